@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A bundle as this replica built it from its own chain.
+ * A bundle that this replica built from its local chain.
  *
- * @param transactions the source transaction of each entry
+ * @param transactions the hash of each entry's source transaction
  */
 public record BuiltBundle(
     BundleHeader header,
@@ -26,12 +26,15 @@ public record BuiltBundle(
     transactions = List.copyOf(transactions);
   }
 
-  /** In which epoch the next bundle is certified. */
+  /** Returns the epoch in which the next bundle is certified. */
   public Epoch epochAfter() {
     return nextEpoch().map(next -> next.table().epoch()).orElse(header.epoch());
   }
 
-  /** Who certifies from the next bundle on, if that changes with this one ([EPOCH-1]). */
+  /**
+   * Returns the validator set that certifies from the next bundle on, if this bundle ends its epoch
+   * ([EPOCH-1]).
+   */
   public Optional<EpochStart> nextEpoch() {
     return EpochEnd.of(header, entries);
   }

@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Cuts finalized entries into bundles: one a block, more where a limit is reached or an epoch ends
- * ([OUT-3], [EPOCH-1]). A pure function of the chain, so that all correct replicas build the same,
- * however their reading was split.
+ * Cuts one stream's finalized entries into bundles: one per block, or several if a limit is reached
+ * or an epoch ends ([OUT-3], [EPOCH-1]). The result depends only on the chain, so all correct
+ * replicas build the same bundles however they split their reads.
  */
 public final class BundleBuilder {
   private final StreamId stream;
@@ -23,9 +23,9 @@ public final class BundleBuilder {
   private final Accumulator accumulator;
 
   /**
-   * A builder for one stream.
+   * Creates a builder for one stream.
    *
-   * @param epoch in which the first bundle is certified that it is asked for
+   * @param epoch the epoch in which the first bundle to be built is certified
    */
   public BundleBuilder(StreamId stream, Epoch epoch, BundleLimits limits, Accumulator accumulator) {
     this.stream = stream;
@@ -34,16 +34,16 @@ public final class BundleBuilder {
     this.accumulator = accumulator;
   }
 
-  /** The same from another epoch on. */
+  /** Returns a copy of this builder that starts in the given epoch. */
   public BundleBuilder in(Epoch other) {
     return new BundleBuilder(stream, other, limits, accumulator);
   }
 
   /**
-   * Builds what follows.
+   * Builds the bundles for the given blocks, which follow the last bundle built.
    *
-   * @param lastSequence number of the last bundle built, 0 for none
-   * @param acc the accumulator after it
+   * @param lastSequence the sequence number of the last bundle built, or 0 if there is none
+   * @param acc the accumulator after that bundle
    */
   public List<BuiltBundle> build(long lastSequence, Hash32 acc, List<BlockEntries> blocks) {
     List<BuiltBundle> bundles = new ArrayList<>();

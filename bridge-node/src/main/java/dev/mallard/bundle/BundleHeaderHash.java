@@ -6,16 +6,15 @@ import dev.mallard.stake.Hash32;
 import java.nio.ByteBuffer;
 
 /**
- * keccak256 over all fields of a header in their order, integers as 8 bytes big-endian.
- * Attestations bind it, so that numbers and boundaries of bundles are certified with their entries
- * ([CERT-1]); contracts never compute it.
+ * Computes keccak256 over all fields of a bundle header in order, with integers as 8 bytes
+ * big-endian. Attestations sign this hash, so a bundle's number and boundaries are certified
+ * together with its entries ([CERT-1]). The contracts never compute it.
  */
 public final class BundleHeaderHash {
   private static final int BYTES = 7 * Long.BYTES + 3 * 32;
 
   private BundleHeaderHash() {}
 
-  /** The hash of a header. */
   public static Hash32 of(BundleHeader header) {
     ByteBuffer buffer = ByteBuffer.allocate(BYTES);
     buffer.putLong(header.stream().source().value());

@@ -5,28 +5,28 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Consecutive certified bundles of a stream, as a node serves them to holders. A client cannot
- * trust any of it: the Inbox verifies.
+ * Consecutive certified bundles of a stream, as a node serves them to token holders. A client must
+ * not trust the content; the Inbox verifies it.
  *
- * @param next what the node says of the bundle after the last one
+ * @param next the status, according to the node, of the bundle that follows the page
  */
 public record BundlePage(List<CertifiedBundle> bundles, Next next) {
-  /** Bundles of a page at the most. */
+  /** The maximum number of bundles in a page. */
   public static final int BUNDLES_MAX = 64;
 
-  /** No bundle is added to a page whose entries and signatures have this many bytes. */
+  /** The size of entries and signatures, in bytes, at which a page accepts no further bundle. */
   public static final int BYTES_MAX = 64 * 1024;
 
   /** Why a page ends. */
   public enum Next {
     /** The page is full. */
     MORE,
-    /** The node has not seen a certificate of the bundle yet. */
+    /** The node has not yet seen a certificate for the next bundle. */
     UNCERTIFIED,
-    /** The stream is past the bundle, and the node does not keep it. */
+    /** The stream has moved past the next bundle, and the node does not store it. */
     PRUNED;
 
-    /** Its name in JSON. */
+    /** Returns this value's name in JSON. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }

@@ -3,15 +3,16 @@ package dev.mallard.bundle;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 
-/** A node that is asked for certified bundles. */
+/** A node from which certified bundles can be requested. */
 public interface BundleSource {
-  /** Where it is asked. */
+  /** Returns the node's URL. */
   String url();
 
   /**
-   * The bundles from a sequence number on.
+   * Requests a page of bundles, starting at sequence number {@code from}.
    *
-   * @throws IOException with what the node did instead, such as "does not answer"
+   * @throws IOException if the request fails; the message describes the node's behaviour, such as
+   *     "does not answer"
    */
   BundlePage bundles(StreamId stream, long from) throws IOException;
 }

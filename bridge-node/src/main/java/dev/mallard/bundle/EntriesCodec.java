@@ -12,20 +12,26 @@ import org.apache.tuweni.rlp.RLP;
 import org.apache.tuweni.rlp.RLPException;
 import org.apache.tuweni.rlp.RLPReader;
 
-/** Entries as an RLP list of lists, fields in the order of {@link OutboxEntry}. */
+/**
+ * Encodes and decodes entries as an RLP list of lists, with the fields in the order of {@link
+ * OutboxEntry}.
+ */
 public final class EntriesCodec {
   private static final int FIELDS = 8;
 
   /**
-   * Exactly: shorter or longer accounts would hash like others, and one certificate would fit
-   * several bodies ([G-1]).
+   * The exact length of an account. Shorter or longer accounts could hash like others, so that one
+   * certificate would match several bundle bodies ([G-1]).
    */
   private static final int ACCOUNT_BYTES = 20;
 
   private static final int FLAGS_MAX = 0xff;
   private static final int FEE_BYTES_MAX = 12;
 
-  /** The highest byte that stands for itself, and the longest content whose length fits its tag. */
+  /**
+   * The highest byte that RLP encodes as itself. {@code SHORT_MAX} is the longest content whose
+   * length fits in the RLP prefix byte.
+   */
   private static final int SINGLE_MAX = 0x7f;
 
   private static final int SHORT_MAX = 55;
@@ -35,14 +41,14 @@ public final class EntriesCodec {
 
   private EntriesCodec() {}
 
-  /** The bytes that cross, are kept, and come back. */
+  /** Encodes entries in the canonical form in which they are transmitted and stored. */
   public static EncodedEntries encode(List<OutboxEntry> entries) {
     return new EncodedEntries(Bytes.wrap(encoded(entries)));
   }
 
   /**
-   * Straight into one array: the library's writer makes a chain of small ones, several times
-   * slower.
+   * Encodes directly into one array. The RLP library's writer chains many small arrays, which is
+   * several times slower.
    */
   private static byte[] encoded(List<OutboxEntry> entries) {
     long contentBytes = entriesBytes(entries);
@@ -53,8 +59,8 @@ public final class EntriesCodec {
   }
 
   /**
-   * Reads untrusted bytes; empty unless they are exactly {@code count} entries numbered from {@code
-   * firstIndex}, in the one form that {@link #encode} writes.
+   * Decodes untrusted bytes. Returns empty unless they hold exactly {@code count} entries numbered
+   * from {@code firstIndex}, in the canonical form that {@link #encode} writes.
    */
   public static Optional<List<OutboxEntry>> decode(Bytes encoded, long firstIndex, long count) {
     try {
@@ -71,7 +77,8 @@ public final class EntriesCodec {
       if (entries.size() != count) {
         return Optional.empty();
       }
-      // One form only: what was certified is what is carried on. Of all forms it is the shortest.
+      // Accept only the canonical encoding, so that the forwarded bytes are those that were
+      // certified. It is the shortest encoding, so comparing lengths suffices.
       return isContiguous(entries, firstIndex) && listBytes(entriesBytes(entries)) == encoded.size()
           ? Optional.of(List.copyOf(entries))
           : Optional.empty();
@@ -113,7 +120,7 @@ public final class EntriesCodec {
         + valueBytes(entry.payload());
   }
 
-  /** Of an unsigned number: a small one is its own form. */
+  /** Returns the encoded length of an unsigned number. A number up to 0x7f takes a single byte. */
   private static long numberBytes(long number) {
     return number >= 0 && number <= SINGLE_MAX ? 1 : 1 + digits(number);
   }
@@ -122,7 +129,10 @@ public final class EntriesCodec {
     return value.size() == 1 && value.get(0) >= 0 ? 1 : listBytes(value.size());
   }
 
-  /** Of a list, or of a value of more than one byte, with what comes before it. */
+  /**
+   * Returns the encoded length, including the prefix, of a list or of a value that is not encoded
+   * as a single byte by itself.
+   */
   private static long listBytes(long contentBytes) {
     return contentBytes <= SHORT_MAX ? 1 + contentBytes : 1 + digits(contentBytes) + contentBytes;
   }
@@ -172,7 +182,7 @@ public final class EntriesCodec {
     }
   }
 
-  /** Bytes of an unsigned number without leading zeros. */
+  /** Returns the number of bytes in an unsigned number, without leading zeros. */
   private static int digits(long number) {
     return (Long.SIZE - Long.numberOfLeadingZeros(number) + 7) / 8;
   }
@@ -204,7 +214,10 @@ public final class EntriesCodec {
     return bytes;
   }
 
-  /** Deadlines use all 64 bits: a sender may write the largest for "never". */
+  /**
+   * Converts a deadline to an unsigned long. All 64 bits are used, because a sender may write the
+   * largest value to mean "never".
+   */
   private static long deadline(BigInteger deadline) {
     if (deadline.bitLength() > Long.SIZE) {
       throw new IllegalArgumentException("a deadline of " + deadline.bitLength() + " bits");

@@ -7,15 +7,18 @@ import dev.mallard.stake.EpochStart;
 import java.util.List;
 import java.util.Optional;
 
-/** An epoch ends with the bundle whose last entry names the next validators ([EPOCH-1]). */
+/**
+ * Detects the end of an epoch: the bundle whose last entry announces the next validator set
+ * ([EPOCH-1]).
+ */
 public final class EpochEnd {
   private EpochEnd() {}
 
   /**
-   * Who certifies what follows a bundle, if others do. An update to the present epoch or a former
-   * one changes nothing.
+   * Returns the validator set that certifies the following bundles, if the given bundle ends its
+   * epoch. An update to the current or an earlier epoch is ignored.
    *
-   * @param entries of the bundle
+   * @param entries the bundle's entries
    */
   public static Optional<EpochStart> of(BundleHeader header, List<OutboxEntry> entries) {
     return TableUpdate.read(header.stream().source(), entries.getLast())

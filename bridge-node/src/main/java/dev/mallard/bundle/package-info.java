@@ -1,4 +1,7 @@
-/** From the entries of finalized blocks to bundles, the same at every correct replica ([OUT-3]). */
+/**
+ * Cuts the entries of finalized blocks into bundles and encodes them, identically at every correct
+ * replica ([OUT-3]).
+ */
 @NullMarked
 package dev.mallard.bundle;
 

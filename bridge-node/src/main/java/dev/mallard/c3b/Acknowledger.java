@@ -22,11 +22,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link StreamReceiver} acknowledges, and to whom: to all source replicas in turn
- * ([ACK-2]), or to collectors ([ACK-3]).
+ * Decides when a {@link StreamReceiver} sends acks, and to which source replicas: to all of them in
+ * turn, called a sweep ([ACK-2]), or to each bundle's collectors ([ACK-3]).
+ *
+ * <p>Sweeps are simple, but their traffic grows with the product of the two validator sets' sizes.
+ * A large source therefore uses collectors: the ack for a bundle goes to only two source replicas,
+ * which share the resulting quack with their peers. Sweeps remain as the fallback, so that liveness
+ * does not depend on collectors. They cover nodes too old to support collectors, and all source
+ * replicas while this replica is stuck at a gap.
  */
 final class Acknowledger {
-  /** What follows from the newest validator sets. */
+  /** The state that is derived from the newest validator sets. */
   record Source(StakeTable table, Schedule schedule, SourceProgress progress, OfferCheck check) {}
 
   private final C3bParameters parameters;
@@ -37,7 +43,7 @@ final class Acknowledger {
   private LastCrossing lastCrossing = LastCrossing.NONE;
   private @Nullable PhiList phiOfStep;
 
-  /** When p last grew, or nothing was missing. */
+  /** The time at which the cumulative ack last grew, or no bundle was missing. */
   private long wholeAt;
 
   private boolean isStuck;
@@ -55,7 +61,7 @@ final class Acknowledger {
     begin(source, self);
   }
 
-  /** Every source replica is owed an ack. */
+  /** Resets the state for new validator sets. Every source replica is then owed an ack. */
   void begin(Source newest, int self) {
     source = newest;
     sweeps = new AckSchedule(newest.table().size(), Math.max(self, 0), parameters);
@@ -81,7 +87,7 @@ final class Acknowledger {
     return senders.filter(this::isCollecting).toList();
   }
 
-  /** A bundle came straight from the source. */
+  /** Records that a bundle arrived directly from a source replica. */
   void onCrossed(ReplicaId from, long sequence) {
     lastCrossing = new LastCrossing(from.key(), sequence);
   }
@@ -96,7 +102,9 @@ final class Acknowledger {
           isByFirstPair
               ? new LastCrossing(source.table().keyOf(sender), sequence)
               : LastCrossing.NONE;
-      if (isByFirstPair && !isSampled) { // so that no sender waits for its turn to learn the delay
+      if (isByFirstPair && !isSampled) {
+        // Ack the first sample to all senders, so that none must wait for its turn to measure the
+        // delay.
         isSampled = true;
         collectors.onDurable(
             collecting(IntStream.range(0, source.table().size()).boxed()), sample, bytes);
@@ -108,12 +116,12 @@ final class Acknowledger {
     }
   }
 
-  /** Something beyond p was received or announced. */
+  /** Records that a bundle beyond the cumulative ack was received or announced. */
   void onNews() {
     sweeps.onNews();
   }
 
-  /** p has grown. */
+  /** Records that the cumulative ack has grown. */
   void onProgress() {
     wholeAt = clock.now();
     sweeps.onProgress();
@@ -122,7 +130,10 @@ final class Acknowledger {
     }
   }
 
-  /** A source replica has announced something; it may lack an ack. */
+  /**
+   * Handles a source replica's announcement, and schedules an ack if the announcement shows that
+   * the replica needs one.
+   */
   void onAnnounced(int sender) {
     if (isAsking(sender)) {
       sweeps.onAsked(sender, clock.now());
@@ -130,8 +141,9 @@ final class Acknowledger {
   }
 
   /**
-   * It validates no more, and is in no sweep; but it still sends what was built in its epoch, until
-   * it knows that all of that is held ([EPOCH-4]).
+   * Responds to an announcement by a former validator of the source. Such a replica is in no sweep,
+   * but it keeps sending the bundles of its epoch until it learns that all of them are held
+   * ([EPOCH-4]).
    */
   void answerFormer(Input.Announced announced, Consumer<Effect.Receiver> out) {
     boolean isAsking =
@@ -161,8 +173,10 @@ final class Acknowledger {
   }
 
   /**
-   * Whoever is left behind, or has missed a bundle for long, acks to everybody: fetching takes the
-   * word of many source replicas ([GC-2]), and they answer only those that they hear.
+   * Falls back to acking to all source replicas if this replica lacks a bundle that a sender calls
+   * quacked, or has had a gap for twice the initial loss timeout. Fetching needs announcements from
+   * a quorum of source replicas ([GC-2]), and they respond only to replicas whose acks they
+   * receive.
    */
   private void lookIfStuck(boolean isOutstanding, long now) {
     if (!isOutstanding) {
@@ -179,7 +193,10 @@ final class Acknowledger {
     }
   }
 
-  /** All that are told in one step are told the same: the list is made once, if at all. */
+  /**
+   * Sends an ack. All acks of one step carry the same phi-list, so it is built lazily and at most
+   * once.
+   */
   private void send(int sender, LastCrossing crossing, Consumer<Effect.Receiver> out) {
     PhiList phi = phiOfStep;
     if (phi == null) {
@@ -191,8 +208,9 @@ final class Acknowledger {
   }
 
   /**
-   * Speaks only of what would be taken: what lies beyond is not missed, so nobody resends it
-   * ([G-4]). Whoever alone claims a bundle may be right, and is told that it is missing.
+   * Builds the phi-list. It covers only bundles that this replica would accept, so that later ones
+   * are not reported missing and resent ([G-4]). It does cover a bundle that only one source
+   * replica has announced, because that replica may be right.
    */
   private PhiList phi() {
     PhiBuilder phi =
@@ -203,7 +221,9 @@ final class Acknowledger {
   }
 
   /**
-   * Goes by a quorum's word: one Byzantine replica's claim would keep this replica awake for ever.
+   * Returns whether a bundle beyond the cumulative ack is known to exist. An announcement counts
+   * only with a quorum; otherwise one Byzantine replica could keep this replica from ever becoming
+   * idle.
    */
   private boolean isOutstanding() {
     return lastKnown(source.progress().top()) > held.cumulative();
@@ -213,7 +233,7 @@ final class Acknowledger {
     return Math.min(source.check().last(), Math.max(held.highest(), announced));
   }
 
-  /** Whether nothing is missing, and only heartbeats are due. */
+  /** Returns whether no bundle is missing and only heartbeats are due. */
   boolean isIdle() {
     return !isOutstanding() && sweeps.isSettled() && collectors.isSettled();
   }

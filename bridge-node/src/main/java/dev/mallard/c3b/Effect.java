@@ -11,40 +11,41 @@ import dev.mallard.stake.ReplicaId;
 import java.util.Map;
 
 /**
- * What a replica wants done. Effects are carried out in order. What must wait for the disk is not
- * emitted before the input that reports durability ({@link Input.BundlesJournaled}), so a runtime
- * cannot get the order wrong.
+ * An action that a replica's state machine asks the runtime to perform. The runtime executes
+ * effects in order. An effect that must wait for the disk is emitted only after the input that
+ * reports durability ({@link Input.BundlesJournaled}), so a runtime cannot get the order wrong.
  */
 public sealed interface Effect {
-  /** What the source side of a stream wants done. */
+  /** An effect of the source side of a stream. */
   sealed interface Sender extends Effect {}
 
-  /** What the destination side of a stream wants done. */
+  /** An effect of the destination side of a stream. */
   sealed interface Receiver extends Effect {}
 
   // --- source side ---
 
   /**
-   * Send a bundle to a replica of the destination ([SEND-1]).
+   * Sends a bundle to a destination replica ([SEND-1]).
    *
-   * @param round 0 for the scheduled crossing, i for the i-th resend round ([SCHED-3])
-   * @param quacked to ride along ([SEND-3])
+   * @param round 0 for the first transmission, i for the i-th resend round ([SCHED-3])
+   * @param top the highest certified bundle, announced with the bundle
+   * @param quacked the quack frontier, announced with the bundle ([SEND-3])
    */
   record SendBundle(ReplicaId receiver, CertifiedBundle bundle, int round, long top, long quacked)
       implements Sender {}
 
   /**
-   * Tell a replica of the destination how far this one is; it answers with an acknowledgement
-   * ([SEND-3]).
+   * Announces the highest certified and highest quacked bundle to a destination replica, which
+   * responds with an ack ([SEND-3]).
    */
   record SendAnnounce(ReplicaId receiver, long top, long quacked) implements Sender {}
 
   /**
-   * Everything up to {@code quacked} is cumulatively quacked: make the frontier durable and drop
-   * outbound state ([GC-1]).
+   * Reports that all bundles up to {@code quacked} are quacked. The runtime persists this frontier
+   * and drops the outbound state behind it ([GC-1]).
    *
-   * @param proofs the newest signed acks of the replicas behind it: the quack certificate
-   *     ([QUACK-2])
+   * @param proofs the newest signed acks of the replicas that support the frontier, which form the
+   *     quack's certificate ([QUACK-2])
    */
   record QuackAdvanced(long quacked, Map<ReplicaId, SignedAck> proofs) implements Sender {
     public QuackAdvanced {
@@ -53,64 +54,70 @@ public sealed interface Effect {
   }
 
   /**
-   * A single bundle, perhaps beyond the cumulative frontier, has a quack ([QUACK-1]); for status
-   * and metrics.
+   * Reports, for status and metrics, that a single bundle has a quack ([QUACK-1]). The bundle may
+   * be beyond the cumulative frontier.
    */
   record BundleQuacked(long sequence) implements Sender {}
 
-  /** Send the signed acks behind the frontier to every local peer ([QUACK-3]). */
+  /** Sends the signed acks that prove the quack frontier to every local peer ([QUACK-3]). */
   record ShareQuack(long quacked, Map<ReplicaId, SignedAck> proofs) implements Sender {
     public ShareQuack {
       proofs = Map.copyOf(proofs);
     }
   }
 
-  /** A complaint quorum opened a resend round ([LOSS-2]); for metrics. */
+  /** Reports, for metrics, that a quorum of complaints has opened a resend round ([LOSS-2]). */
   record RoundOpened(long sequence, int round) implements Sender {}
 
   // --- destination side ---
 
   /**
-   * Check hash chain and certificate off the loop, then answer BundleVerified or BundleRefused
-   * ([RECV-1]).
+   * Verifies a bundle's hash chain and certificate off the event loop ([RECV-1]). The runtime
+   * responds with {@link Input.BundleVerified} or {@link Input.BundleRefused}.
    */
   record VerifyBundle(ReplicaId from, OfferedBundle bundle) implements Receiver {}
 
-  /** Make durable, then answer BundlesJournaled ([RECV-3]). */
+  /**
+   * Writes a bundle to disk. The runtime responds with {@link Input.BundlesJournaled} once it is
+   * durable ([RECV-3]).
+   */
   record JournalBundle(CertifiedBundle bundle) implements Receiver {}
 
-  /** Send to every local peer ([RECV-2]). */
+  /** Sends a bundle to every local peer ([RECV-2]). */
   record BroadcastBundle(CertifiedBundle bundle) implements Receiver {}
 
   /**
-   * Sign and send an acknowledgement to a replica of the source ([ACK-1], [ACK-2]).
+   * Signs an ack and sends it to a source replica ([ACK-1], [ACK-2]).
    *
-   * @param crossing the last bundle that came straight from the source ([LOSS-1])
+   * @param crossing the last bundle that this replica received directly from the source ([LOSS-1])
    */
   record SendAck(ReplicaId receiver, long cumulative, PhiList phi, LastCrossing crossing)
       implements Receiver {}
 
-  /** Ask a replica for bundles {@code from .. from+count-1} ([GC-2]). */
+  /** Requests the bundles {@code from .. from+count-1} from a replica ([GC-2]). */
   record FetchBundles(ReplicaId peer, long from, int count) implements Receiver {}
 
   /**
-   * Send a replica of the destination those of {@code from .. from+count-1} that are on disk
+   * Sends a destination replica those of the bundles {@code from .. from+count-1} that are on disk
    * ([GC-2]).
    */
   record ServeBundles(ReplicaId peer, long from, int count) implements Sender, Receiver {}
 
-  /** Sign a bundle that is on disk once more, in this epoch, for a replica of the destination. */
+  /** Re-signs a stored bundle in the given epoch, for the destination replica that requested it. */
   record AttestAgain(ReplicaId peer, Epoch epoch, long sequence) implements Sender {}
 
-  /** Bundles up to here are held without a gap: delivery may submit them ([DLV-1]). */
+  /**
+   * Reports that all bundles up to {@code sequence} are held without a gap, so they may be
+   * submitted to the Inbox ([DLV-1]).
+   */
   record HeldAdvanced(long sequence) implements Receiver {}
 
   /**
-   * Inbound state up to here is executed at a finalized block: drop it once retention has passed
-   * ([GC-1]).
+   * Reports that all bundles up to {@code sequence} are executed in a finalized block. The runtime
+   * drops them after the retention period ([GC-1]).
    */
   record InboundExecuted(long sequence) implements Receiver {}
 
-  /** Something a peer sent was turned down ([RECV-1]). */
+  /** Reports that a peer's message was rejected and counts against that peer ([RECV-1]). */
   record PeerFaulted(ReplicaId peer, PeerFault fault) implements Receiver {}
 }

@@ -8,19 +8,19 @@ import dev.mallard.stake.StakeTable;
 import java.util.List;
 
 /**
- * The schedule by which a former epoch's bundles cross ([EPOCH-3]), with senders by their places in
- * the table of today.
+ * The transmission schedule for the bundles of an earlier epoch ([EPOCH-3]), with senders
+ * translated to their indices in the current validator set.
  *
- * @param then who validated the source
- * @param now who validates it
+ * @param then the source's validator set in that epoch
+ * @param now the source's current validator set
  * @param self this replica
- * @param schedule between {@code then} and the destination of today
+ * @param schedule the schedule between {@code then} and the destination's current validator set
  */
 record FormerSenders(StakeTable then, StakeTable now, ReplicaId self, Schedule schedule) {
-  /** The place of this replica if it has left. */
+  /** The sender index of this replica if it has left the validator set. */
   static final int SELF_GONE = -1;
 
-  /** The place of others who have left. */
+  /** The sender index of any other replica that has left the validator set. */
   private static final int OTHER_GONE = -2;
 
   boolean isOf(Epoch epoch) {

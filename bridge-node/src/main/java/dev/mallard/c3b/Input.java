@@ -14,34 +14,38 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that can happen to a stream's replica. Inputs of a {@link Sender} come to the source
- * side of a stream, those of a {@link Receiver} to its destination side. The time of an input is
- * handed over beside it: milliseconds of any clock that never goes back.
+ * An event that a stream's state machine processes. {@link Sender} inputs go to the source side of
+ * a stream, and {@link Receiver} inputs to its destination side. The caller passes the time with
+ * each input, in milliseconds of any monotonic clock.
  */
 public sealed interface Input {
-  /** What the source side of a stream takes. */
+  /** An input to the source side of a stream. */
   sealed interface Sender extends Input {}
 
-  /** What the destination side of a stream takes. */
+  /** An input to the destination side of a stream. */
   sealed interface Receiver extends Input {}
 
   /**
-   * Time has passed; owed at least every {@code C3bParameters.tickMillis} while anything is
-   * outstanding.
+   * Time has passed. The runtime must send a tick at least every {@code C3bParameters.tickMillis}
+   * while the state machine is not idle.
    */
   record Tick() implements Sender, Receiver {}
 
-  /** Others validate now, here or there: the newest stake tables are to be asked for again. */
+  /**
+   * The local or remote validator set has changed, so the state machine must read the newest sets
+   * again.
+   */
   record TablesChanged() implements Sender, Receiver {}
 
   /**
-   * How acks travel from now on ([ACK-3]); all to all until this is first said.
+   * The routing of acks has changed ([ACK-3]). Until the first such input, every ack goes to every
+   * source replica.
    *
    * @param hasCollectors whether acks go to collectors instead of to every source replica
-   * @param released the other chain's replicas that know no collectors
+   * @param released the remote replicas whose wire version is too old to support collectors
    */
   record RoutesChanged(boolean hasCollectors, Set<ReplicaId> released) implements Sender, Receiver {
-    /** Every ack goes to everybody. */
+    /** The initial routing, in which every ack goes to every source replica. */
     public static final RoutesChanged ALL_TO_ALL = new RoutesChanged(false, Set.of());
 
     public RoutesChanged {
@@ -52,7 +56,8 @@ public sealed interface Input {
   /**
    * A local peer has shared a quack ([QUACK-3]).
    *
-   * @param acks verified; none if the quack is no news here, and so was not verified
+   * @param acks the verified acks; empty if the quack does not advance this replica's frontier, and
+   *     so was not verified
    */
   record QuackShared(long quacked, Map<ReplicaId, SignedAck> acks) implements Sender {
     public QuackShared {
@@ -60,26 +65,29 @@ public sealed interface Input {
     }
   }
 
-  /** The source has taken back what it announced ([EPOCH-9]). */
+  /**
+   * The source has lowered the numbers that it announced, as it does after a rewind ([EPOCH-9]).
+   */
   record SourceRewound() implements Receiver {}
 
-  /** The next bundle in order has its certificate ([CERT-2]). */
+  /** The next bundle in sequence has been certified ([CERT-2]). */
   record BundleCertified(CertifiedBundle bundle) implements Sender {}
 
   /**
-   * A replica of the destination acknowledged; its signature has been verified ([ACK-1]).
+   * A destination replica's ack has arrived, and its signature has been verified ([ACK-1]).
    *
-   * @param cumulative p: it holds every bundle up to it
-   * @param crossing the last bundle that came to it straight from the source, unsigned ([LOSS-1])
+   * @param cumulative the number p up to which the replica holds every bundle
+   * @param crossing the last bundle that the replica received directly from the source; not signed
+   *     ([LOSS-1])
    */
   record AckArrived(
       ReplicaId replica, long cumulative, PhiList phi, LastCrossing crossing, SignedAck proof)
       implements Sender {}
 
   /**
-   * Others are seen to be down, or up again ([DLV-5]).
+   * The set of replicas that are suspected to be down has changed ([DLV-5]).
    *
-   * @param down of both sides
+   * @param down all suspected replicas, of both chains
    */
   record PeersChanged(Set<ReplicaId> down) implements Sender {
     public PeersChanged {
@@ -88,17 +96,21 @@ public sealed interface Input {
   }
 
   /**
-   * A bundle arrived: unbelieved.
+   * A bundle has arrived and is not yet verified.
    *
-   * @param from a replica of the source, or another one of the destination: a broadcast ([RECV-2])
-   *     or an answer to a fetch ([GC-2])
+   * @param from a source replica, or a local peer that broadcasts the bundle ([RECV-2]) or responds
+   *     to a fetch ([GC-2])
    */
   record BundleOffered(ReplicaId from, OfferedBundle bundle) implements Receiver {}
 
-  /** The verifier passed a bundle that {@link Effect.VerifyBundle} named. */
+  /** The bundle of an {@link Effect.VerifyBundle} has passed verification. */
   record BundleVerified(ReplicaId from, CertifiedBundle bundle) implements Receiver {}
 
-  /** The verifier turned a bundle down. */
+  /**
+   * The bundle of an {@link Effect.VerifyBundle} was rejected.
+   *
+   * @param fault the sender's fault; empty if the sender is not to blame
+   */
   record BundleRefused(ReplicaId from, OfferedBundle bundle, Optional<PeerFault> fault)
       implements Receiver {}
 
@@ -110,30 +122,30 @@ public sealed interface Input {
   }
 
   /**
-   * A replica of the source told how far it is ([SEND-3]); rides on every frame.
+   * A source replica has announced its progress, as it does on every frame ([SEND-3]).
    *
-   * @param top the highest bundle it knows to be certified
-   * @param quacked the highest cumulatively quacked one
+   * @param top the highest bundle that the replica knows to be certified
+   * @param quacked the replica's cumulative quack frontier
    */
   record Announced(ReplicaId replica, long top, long quacked) implements Receiver {}
 
   /**
-   * The local chain's Inbox has accepted bundles up to a number ([GC-3]).
+   * The local Inbox has accepted bundles up to a sequence number, in a finalized block ([GC-3]).
    *
-   * @param sequence at the finalized block
-   * @param count entries accepted up to that bundle
+   * @param sequence the last accepted bundle
+   * @param count the number of entries accepted up to and including that bundle
    */
   record InboxFinalized(long sequence, long count) implements Receiver {}
 
   /**
-   * A replica of the destination asks for bundles that it misses: another one first, and the source
-   * where nobody has them any more ([GC-2], [EPOCH-4]).
+   * A destination replica requests bundles that it lacks. It tries its local peers first, and the
+   * source if none of them still has the bundles ([GC-2], [EPOCH-4]).
    */
   record FetchAsked(ReplicaId peer, long from, int count) implements Sender, Receiver {}
 
   /**
-   * A replica of the destination asks for another signature under a bundle, in an epoch whose
-   * validators its chain believes ([EPOCH-8]).
+   * A destination replica requests a new attestation of a bundle, in an epoch whose validator set
+   * its chain trusts ([EPOCH-8]).
    */
   record RenewalAsked(ReplicaId peer, Epoch epoch, long sequence) implements Sender {}
 }

@@ -10,15 +10,18 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
- * Whom one replica of the source sees to be down ([DLV-5]). Others may see it differently, so this
- * only says whom not to wait for: a wrong hint costs a duplicate, or the wait for a loss ([LOSS-1])
- * that there is without it.
+ * The replicas that one source replica suspects to be down ([DLV-5]). Other replicas may disagree,
+ * so a suspicion only shortens waits. A wrong one costs a duplicate transmission, or the wait for
+ * loss detection ([LOSS-1]) that would be needed without suspicions too.
  *
- * @param locals indices in the own side's stake table
- * @param remotes indices in the other side's
+ * @param locals the suspected replicas' indices in the source's validator set
+ * @param remotes the suspected replicas' indices in the destination's validator set
  */
 record PeersSeen(Set<Integer> locals, Set<Integer> remotes) {
-  /** Of a stream from {@code source} to {@code destination}; others are passed over. */
+  /**
+   * Returns the suspicions for a stream from {@code source} to {@code destination}. Replicas in
+   * neither set are ignored.
+   */
   static PeersSeen of(Set<ReplicaId> down, StakeTable source, StakeTable destination) {
     return new PeersSeen(places(down, source), places(down, destination));
   }
@@ -30,17 +33,21 @@ record PeersSeen(Set<Integer> locals, Set<Integer> remotes) {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Whether a first crossing between the two would be waited for in vain. */
+  /**
+   * Returns whether the pair's sender or receiver is suspected, so that waiting for its
+   * transmission is pointless.
+   */
   boolean isBroken(SendPair pair) {
     return locals.contains(pair.sender()) || remotes.contains(pair.receiver());
   }
 
   /**
-   * Who carries a bundle instead: the next sender and the next receiver of its walk that are up.
-   * Never an earlier one, so that peers who come and go can't have a bundle sent for ever.
+   * Returns the pair that transmits a bundle instead: the first sender and the first receiver in
+   * its resend order, from those of {@code pair} on, that are not suspected. It never returns to an
+   * earlier replica, so peers that keep reconnecting cannot cause endless transmissions.
    *
-   * @param pair of {@code walk}, or what this returned before
-   * @param walk of the bundle ([SCHED-3])
+   * @param pair an element of {@code walk}, or an earlier result of this method
+   * @param walk the bundle's resend order ([SCHED-3])
    */
   SendPair standIn(SendPair pair, List<SendPair> walk) {
     return new SendPair(

@@ -3,17 +3,17 @@ package dev.mallard.c3b;
 import java.util.List;
 
 /**
- * The destination side of a stream at one moment, for people to look at.
+ * A snapshot of the destination side of a stream, for status displays.
  *
- * @param executed last bundle that the local chain executed at a finalized block
- * @param held p: everything up to it is durable here
+ * @param executed the last bundle that the local chain executed in a finalized block
+ * @param held the cumulative ack p: every bundle up to it is durable here or executed
  * @param highest the highest bundle held
- * @param missing the first bundles that are known to exist and not held, at most {@value
+ * @param missing the first bundles that are known to exist but not held, at most {@value
  *     #MISSING_LISTED_MAX}
- * @param announcedTop the highest certified bundle that is believed to exist
- * @param announcedQuacked the highest quacked one
- * @param pending bundles being verified or written
- * @param fetching requests to local peers under way
+ * @param announcedTop the highest certified bundle according to a quorum of source replicas
+ * @param announcedQuacked the highest quacked bundle according to such a quorum
+ * @param pending the number of bundles being verified or written
+ * @param fetching the number of fetch requests in flight
  */
 public record ReceiverStatus(
     long executed,
@@ -24,7 +24,10 @@ public record ReceiverStatus(
     long announcedQuacked,
     int pending,
     int fetching) {
-  /** Enough to see on what a stream waits. */
+  /**
+   * The maximum length of the list of missing bundles; enough to show which bundles a stream is
+   * waiting for.
+   */
   public static final int MISSING_LISTED_MAX = 16;
 
   public ReceiverStatus {

@@ -5,16 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The source side of a stream at one moment, for people to look at.
+ * A snapshot of the source side of a stream, for status displays.
  *
  * @param top the highest bundle known to be certified
  * @param quacked the cumulative quack frontier
- * @param inFlight bundles sent or to be sent by somebody, not yet quacked
- * @param inFlightBytes their payload
- * @param waiting certified bundles that the window has no room for
- * @param isWindowOpen whether more bundles would find room ([SEND-2])
- * @param acknowledged by destination replica: its last cumulative ack, 0 before the first
- * @param oldest what the frontier waits for; empty when everything is quacked
+ * @param inFlight the number of unquacked bundles that some source replica has sent or is due to
+ *     send
+ * @param inFlightBytes the payload size of the bundles in flight
+ * @param waiting the number of certified bundles that do not fit in the send window yet
+ * @param isWindowOpen whether the send window can take more bundles ([SEND-2])
+ * @param acknowledged each destination replica's last cumulative ack, by index; 0 before its first
+ * @param oldest the bundle that the frontier is waiting for; empty if all bundles are quacked
  */
 public record SenderStatus(
     long top,
@@ -32,8 +33,9 @@ public record SenderStatus(
   /**
    * The oldest bundle without a cumulative quack.
    *
-   * @param round resend rounds opened for it so far
-   * @param missing destination replicas that have not acknowledged it, cumulatively or by phi-list
+   * @param round the number of resend rounds opened for the bundle so far
+   * @param missing the destination replicas that have not acknowledged the bundle, cumulatively or
+   *     by phi-list
    */
   public record Waiting(long sequence, int round, List<ReplicaId> missing) {
     public Waiting {

@@ -3,8 +3,9 @@ package dev.mallard.c3b;
 import dev.mallard.c3b.base.StepClock;
 
 /**
- * A rising number, read with a delay: what it was at least a while ago. What lags behind the
- * settled value is late; what lags behind the present one may simply be on its way.
+ * Tracks an increasing number and reports the value that it had at least a given delay ago. A
+ * replica behind this settled value is really late, whereas one that is only behind the current
+ * value may just have messages in flight.
  */
 public final class SettledValue {
   private final long delayMillis;
@@ -13,8 +14,9 @@ public final class SettledValue {
   private long pendingSince = StepClock.LONG_AGO;
 
   /**
-   * @param delayMillis how old a value must be to count as settled; it does after at most twice as
-   *     long
+   * Creates a tracker with the initial value {@code start}.
+   *
+   * @param delayMillis the minimum age of a settled value; a value settles within twice this time
    */
   public SettledValue(long delayMillis, long start) {
     this.delayMillis = delayMillis;
@@ -22,7 +24,7 @@ public final class SettledValue {
     this.pending = start;
   }
 
-  /** Takes the present value. */
+  /** Records the current value. */
   public void observe(long value, long now) {
     if (now - pendingSince >= delayMillis) {
       settled = pending;
@@ -31,7 +33,7 @@ public final class SettledValue {
     }
   }
 
-  /** What the value was a while ago. */
+  /** Returns the value that the number had at least the delay ago. */
   public long settled() {
     return settled;
   }

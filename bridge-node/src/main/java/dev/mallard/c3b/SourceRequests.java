@@ -7,9 +7,14 @@ import dev.mallard.stake.StakeTable;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
-/** What the destination's replicas may ask of a {@link StreamSender}, and how often. */
+/**
+ * Validates and rate-limits the fetch and re-signing requests that destination replicas send to a
+ * {@link StreamSender}.
+ */
 final class SourceRequests {
-  /** Each replica of the destination may ask for one more signature so often ([EPOCH-8]). */
+  /**
+   * The interval at which each destination replica earns one more re-signing request ([EPOCH-8]).
+   */
   private static final long RENEWAL_MILLIS = 250;
 
   private final int batchBundles;
@@ -29,9 +34,9 @@ final class SourceRequests {
   }
 
   /**
-   * A quack says that a correct replica holds a bundle, not that it always will: it may lose its
-   * disk, or too much stake may be Byzantine. So the source keeps serving it for a while
-   * ([EPOCH-4]).
+   * Serves quacked bundles to a destination replica, within its budget. A quack proves that a
+   * correct replica holds a bundle, not that it always will: it may lose its disk, or too much
+   * stake may be Byzantine. So the source keeps serving the bundle for a while ([EPOCH-4]).
    */
   void onFetchAsked(Input.FetchAsked asked, long quacked, Consumer<Effect.Sender> out) {
     OptionalInt receiver = destination.indexOf(asked.peer());
@@ -49,8 +54,9 @@ final class SourceRequests {
   }
 
   /**
-   * The trusting period of a bundle's signers has ended. A current validator attests it again
-   * ([EPOCH-8]), even if it built the bundle and never saw its certificate.
+   * Handles a request to re-sign a bundle whose signers' trusting period has ended. A current
+   * validator attests it again ([EPOCH-8]), even if it built the bundle and never saw its
+   * certificate.
    */
   void onRenewalAsked(Input.RenewalAsked asked, Consumer<Effect.Sender> out) {
     OptionalInt receiver = destination.indexOf(asked.peer());

@@ -31,23 +31,29 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The destination side of one stream at one replica: takes bundles from the other RSM and from
- * local peers, has them verified and made durable ([RECV-1], [RECV-3]), passes on what came across
- * ([RECV-2]), acknowledges ([ACK-1], [ACK-2]), and fetches from local peers what a correct one must
- * hold ([GC-2]).
+ * The state machine for the destination side of one stream at one replica. It accepts bundles from
+ * the source and from local peers, has them verified and made durable ([RECV-1], [RECV-3]),
+ * broadcasts those that came from the source ([RECV-2]), and acknowledges them ([ACK-1], [ACK-2]).
+ * It fetches missing bundles that a correct local peer must hold ([GC-2]).
  *
- * <p>Of one frame {@link Input.Announced} comes before {@link Input.BundleOffered}: a lagging
- * replica then knows that a bundle beyond its window is no fault of the sender. Each {@link
- * Effect.VerifyBundle} is answered once.
+ * <p>Without faults a bundle crosses between the chains once, to a single receiver, and reaches the
+ * other replicas by local broadcast. Any sender may be Byzantine, so each replica verifies every
+ * bundle itself. The source stops sending a bundle once it is quacked, so a replica acknowledges
+ * only durable bundles, and one that missed a broadcast must fetch the bundle.
+ *
+ * <p>For each frame, the caller must pass {@link Input.Announced} before {@link
+ * Input.BundleOffered}, so that a lagging replica knows that a bundle beyond its window is not the
+ * sender's fault. The caller must respond exactly once to each {@link Effect.VerifyBundle}.
  */
 public final class StreamReceiver {
   /**
-   * Windows of bytes that may wait to be verified. The source goes on as soon as others hold a
-   * bundle; whoever is a moment behind them has it and the next ones to verify.
+   * The limit on unverified bytes, as a multiple of the send window. The source moves on as soon as
+   * other replicas hold a bundle, so a slightly slower replica has both that bundle and the next
+   * ones to verify.
    */
   private static final int UNVERIFIED_WINDOWS = 2;
 
-  /** The place of a replica that is not in the newest table. */
+  /** The index of a replica that is not in the newest validator set. */
   private static final int NOWHERE = -1;
 
   private final StreamId stream;
@@ -64,10 +70,14 @@ public final class StreamReceiver {
   private final Acknowledger acks;
   private boolean isStarted;
 
-  /** Between who validated the source in an epoch and the destination of now. */
+  /**
+   * For each epoch, the schedule between the source's validator set of that epoch and the
+   * destination's current set.
+   */
   private final Map<Epoch, Schedule> schedules = new HashMap<>();
 
-  // What follows from the newest stake tables; replicas are numbered by their places in them.
+  // This state is derived from the newest validator sets, and identifies replicas by their indices
+  // in those sets.
   private StakeTable source;
   private StakeTable destination;
   private int self;
@@ -77,11 +87,13 @@ public final class StreamReceiver {
   private ServeBudget serves;
 
   /**
-   * @param self one of the destination
-   * @param executedSequence last bundle that the local Inbox executed at a finalized block, as the
-   *     disk remembers
-   * @param executedCount entries up to it
-   * @param held headers of all bundles on disk beyond it, in order, perhaps with gaps
+   * Creates a receiver from the state on disk.
+   *
+   * @param self this replica, which belongs to the destination
+   * @param executedSequence the last bundle that the local Inbox executed in a finalized block, as
+   *     stored on disk
+   * @param executedCount the number of entries up to and including that bundle
+   * @param held the headers of all later bundles on disk, in order and possibly with gaps
    */
   public StreamReceiver(
       StreamId stream,
@@ -114,7 +126,8 @@ public final class StreamReceiver {
   }
 
   /**
-   * Begins anew with the newest tables: what replicas said before is to be said again.
+   * Rebuilds the state that depends on the newest validator sets. Earlier announcements are
+   * discarded, so source replicas must repeat them.
    *
    * @param quacked a bundle that is known to be quacked
    */
@@ -142,11 +155,11 @@ public final class StreamReceiver {
   }
 
   /**
-   * Takes one input.
+   * Processes one input and passes the resulting effects to {@code out}.
    *
-   * @param nowMillis of a clock that never goes back
-   * @throws IllegalStateException if an invariant broke: a bug, after which this stream must not go
-   *     on
+   * @param nowMillis the time on a monotonic clock
+   * @throws IllegalStateException if an invariant is violated, which is a bug; the stream must then
+   *     stop
    */
   public void step(long nowMillis, Input.Receiver input, Consumer<Effect.Receiver> out) {
     clock.advance(nowMillis);
@@ -166,7 +179,10 @@ public final class StreamReceiver {
     checkInvariants();
   }
 
-  /** What local peers were given stays between the same peers. */
+  /**
+   * Handles a validator set change. Local peers keep their used-up fetch budgets if the
+   * destination's members are unchanged.
+   */
   private void onTables() {
     List<ReplicaId> before = destination.replicas();
     ServeBudget served = serves;
@@ -206,7 +222,7 @@ public final class StreamReceiver {
     }
   }
 
-  /** Whether what a replica sends came across, and not from a local peer. */
+  /** Returns whether the sender belongs to the source chain, as opposed to being a local peer. */
   private boolean hasCrossed(ReplicaId from) {
     return from.rsm().equals(source.rsm());
   }
@@ -219,8 +235,8 @@ public final class StreamReceiver {
   }
 
   /**
-   * A replica of the source sends again what is held here: others miss it, so they shall get it
-   * from here ([RECV-2]).
+   * Handles an offer of a bundle that is already held. A resend from the source means that other
+   * replicas lack the bundle, so it is verified and broadcast again ([RECV-2]).
    */
   private void relay(ReplicaId from, OfferedBundle bundle, Consumer<Effect.Receiver> out) {
     long sequence = bundle.header().sequence();
@@ -238,7 +254,7 @@ public final class StreamReceiver {
   private void onVerified(ReplicaId from, CertifiedBundle bundle, Consumer<Effect.Receiver> out) {
     PendingBundle verified = pending.get(bundle.sequence());
     if (verified == null || !verified.isVerifying(from)) {
-      return; // executed in the meantime
+      return; // The bundle was executed in the meantime.
     }
     if (verified.stage() == Stage.VERIFYING_TO_RELAY) {
       pending.remove(bundle.sequence());
@@ -285,21 +301,31 @@ public final class StreamReceiver {
     }
   }
 
-  /** Where its sender has caused too many, only a later resend makes peers hear of the bundle. */
+  /**
+   * Broadcasts a bundle to local peers, unless its sender has used up its budget of off-schedule
+   * broadcasts. In that case the peers get the bundle only through a later resend.
+   */
   private void broadcast(ReplicaId from, CertifiedBundle bundle, Consumer<Effect.Receiver> out) {
     relays.onBroadcast(bundle.sequence(), clock.now());
-    int sender = source.indexOf(from).orElse(source.size()); // all who left count as one
+    // All former validators share one budget.
+    int sender = source.indexOf(from).orElse(source.size());
     if (crossings.takeBroadcast(sender, isInTurn(bundle.header())) && destination.size() > 1) {
       out.accept(new Effect.BroadcastBundle(bundle));
     }
   }
 
-  /** Whether this replica is the first receiver, as those who built the bundle see it. */
+  /**
+   * Returns whether this replica is the bundle's first receiver, by the schedule of the bundle's
+   * epoch.
+   */
   private boolean isInTurn(BundleHeader header) {
     return scheduleOf(header.epoch()).firstPair(header.sequence()).receiver() == self;
   }
 
-  /** Whether a copy is the first crossing or its broadcast, and so no resend ([LOSS-1]). */
+  /**
+   * Returns whether a copy is the bundle's first transmission or the broadcast of it, and therefore
+   * not a resend ([LOSS-1]).
+   */
   private boolean isByFirstPair(ReplicaId from, BundleHeader header) {
     if (!header.epoch().equals(source.epoch())) {
       return false;
@@ -352,7 +378,9 @@ public final class StreamReceiver {
 
   private void onAnnounced(Input.Announced announced, Consumer<Effect.Receiver> out) {
     if (!sources.isBelieved(source.epoch())) {
-      return; // this chain's council has yet to name others
+      // The source's validator set is no longer trusted, and the local council has yet to replace
+      // it.
+      return;
     }
     int sender = source.indexOf(announced.replica()).orElse(NOWHERE);
     if (sender == NOWHERE) {
@@ -370,7 +398,8 @@ public final class StreamReceiver {
   // --- fetching from local peers ---
 
   /**
-   * Fetches what should have come by broadcast long ago; what was quacked just now is on its way.
+   * Requests the missing bundles that were quacked a while ago, and so should have arrived by
+   * broadcast. Bundles that were quacked only recently may still be in flight.
    */
   private void sendFetches(Consumer<Effect.Receiver> out) {
     long to = Math.min(check.last(), Math.min(settledQuack.settled(), progress.quacked()));
@@ -389,7 +418,7 @@ public final class StreamReceiver {
   private void onFetchAsked(Input.FetchAsked asked, Consumer<Effect.Receiver> out) {
     int peer = destination.indexOf(asked.peer()).orElse(NOWHERE);
     if (peer == NOWHERE) {
-      return; // it validates no more
+      return; // The requester is no longer a validator.
     }
     long last = Math.min(held.highest(), asked.from() + asked.count() - 1L);
     if (asked.from() < 1
@@ -407,47 +436,56 @@ public final class StreamReceiver {
 
   // --- views ---
 
-  /** p: every bundle up to it is durable here or executed by the local chain. */
+  /**
+   * Returns the cumulative ack p: every bundle up to it is durable here or executed by the local
+   * chain.
+   */
   public long held() {
     return held.cumulative();
   }
 
-  /** The highest bundle that is durable here, perhaps beyond a gap. */
+  /** Returns the highest bundle that is durable here, which may be beyond a gap. */
   public long highest() {
     return held.highest();
   }
 
-  /** Every bundle up to it is executed by the local chain at a finalized block. */
+  /** Returns the last bundle that the local chain has executed in a finalized block. */
   public long executed() {
     return held.executed();
   }
 
-  /** Bundles that are being verified or written ([G-4]). */
+  /** Returns the number of bundles that are being verified or written ([G-4]). */
   public int pendingBundles() {
     return pending.size();
   }
 
-  /** Copies of them that nobody has verified yet ([G-4]). */
+  /** Returns the number of copies of pending bundles that are not yet verified ([G-4]). */
   public int unverifiedCopies() {
     return pending.offers();
   }
 
-  /** The bytes of these copies ([G-4]). */
+  /** Returns the total size in bytes of the unverified copies of pending bundles ([G-4]). */
   public long unverifiedBytes() {
     return pending.offeredBytes();
   }
 
-  /** Broadcasts remembered ([G-4]). */
+  /** Returns the number of past broadcasts that are tracked to limit repeats ([G-4]). */
   public int relaysRemembered() {
     return relays.size();
   }
 
-  /** Whether nothing is missing, under way or owed: ticks may be rare until something comes. */
+  /**
+   * Returns whether no bundle is missing or pending, and no ack is owed. The caller may then tick
+   * rarely until the next input.
+   */
   public boolean isIdle() {
     return pending.size() == 0 && fetches.size() == 0 && acks.isIdle();
   }
 
-  /** What to show people: what is missing, and how far the source says it is. */
+  /**
+   * Returns a snapshot for status displays, with the missing bundles and the source's announced
+   * progress.
+   */
   public ReceiverStatus status() {
     return new ReceiverStatus(
         held.executed(),

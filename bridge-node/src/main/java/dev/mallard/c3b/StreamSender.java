@@ -31,17 +31,26 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source side of one stream at one replica: sends what the schedule gives it ([SEND-1]),
- * gathers acks to quacks ([QUACK-1]), and resends what a quorum misses when it is its turn
- * ([LOSS-1], [LOSS-2]), under a window ([SEND-2]). For a first crossing it steps in when those
- * before it in the bundle's walk are seen to be down ([DLV-5]).
+ * The state machine for the source side of one stream at one replica. It sends the bundles that the
+ * schedule assigns to it ([SEND-1]) within a window ([SEND-2]), combines acks into quacks
+ * ([QUACK-1]), and resends in its turn the bundles that a quorum reports missing ([LOSS-1],
+ * [LOSS-2]). It takes over a first transmission if the senders before it in the bundle's resend
+ * order are suspected to be down ([DLV-5]).
  *
- * <p>After a restart the certified bundles that the disk still holds are handed in again as {@link
- * Input.BundleCertified} before the first {@link Input.Tick}: those may have crossed already, so
- * nothing is sent for them until a loss shows ([CATCH-1]), or who was to carry them is down.
+ * <p>Every source replica tracks every bundle and computes the same sequence of sender and receiver
+ * pairs for it, so without faults a bundle is sent once and replicas need no coordination. Acks
+ * from more stake than may fail form a quack, which proves that a correct replica holds the bundle.
+ * A bundle counts as lost only when more stake than may be Byzantine reports it missing, so
+ * Byzantine replicas alone cannot cause a resend. Each resend uses the next pair, until one joins
+ * two correct replicas.
+ *
+ * <p>After a restart, the caller passes the certified bundles that are still on disk as {@link
+ * Input.BundleCertified} before the first {@link Input.Tick}. They may have been transmitted
+ * already, so they are sent only if a loss is detected ([CATCH-1]) or a replica of their scheduled
+ * pair is down.
  */
 public final class StreamSender {
-  /** The place of a replica that is not in the newest table. */
+  /** The index of a replica that is not in the newest validator set. */
   private static final int NOWHERE = FormerSenders.SELF_GONE;
 
   private final StreamId stream;
@@ -57,7 +66,8 @@ public final class StreamSender {
   private long top;
   private boolean isStarted;
 
-  // What follows from the newest stake tables; replicas are numbered by their places in them.
+  // This state is derived from the newest validator sets, and identifies replicas by their indices
+  // in those sets.
   private StakeTable source;
   private StakeTable destination;
   private int self;
@@ -74,8 +84,10 @@ public final class StreamSender {
   private SourceRequests requests;
 
   /**
-   * @param self one of the source
-   * @param quackedDurable the quack frontier that the disk remembers, 0 for a new stream
+   * Creates a sender that uses the standard {@link TransmissionSchedule}.
+   *
+   * @param self this replica, which belongs to the source
+   * @param quackedDurable the quack frontier stored on disk; 0 for a new stream
    */
   public StreamSender(
       StreamId stream,
@@ -95,7 +107,11 @@ public final class StreamSender {
         quackedDurable);
   }
 
-  /** With another schedule than {@link TransmissionSchedule}, made of both stake tables. */
+  /**
+   * Creates a sender with a custom schedule in place of {@link TransmissionSchedule}.
+   *
+   * @param schedules builds the schedule from the source's and the destination's validator set
+   */
   public StreamSender(
       StreamId stream,
       C3bParameters parameters,
@@ -116,7 +132,9 @@ public final class StreamSender {
     begin(quackedDurable);
   }
 
-  /** Begins anew with the newest tables, knowing nothing but what is quacked. */
+  /**
+   * Rebuilds the state that depends on the newest validator sets, keeping only the quack frontier.
+   */
   private void begin(long quacked) {
     source = sources.newest();
     destination = destinations.newest();
@@ -141,11 +159,11 @@ public final class StreamSender {
   }
 
   /**
-   * Takes one input.
+   * Processes one input and passes the resulting effects to {@code out}.
    *
-   * @param nowMillis of a clock that never goes back
-   * @throws IllegalStateException if an invariant broke: a bug, after which this stream must not go
-   *     on
+   * @param nowMillis the time on a monotonic clock
+   * @throws IllegalStateException if an invariant is violated, which is a bug; the stream must then
+   *     stop
    */
   public void step(long nowMillis, Input.Sender input, Consumer<Effect.Sender> out) {
     clock.advance(nowMillis);
@@ -166,7 +184,8 @@ public final class StreamSender {
   private void onTick(Consumer<Effect.Sender> out) {
     isStarted = true;
     settledQuack.observe(quacked(), clock.now());
-    boolean hasNoAcks = self == NOWHERE; // but for those that it asks for ([EPOCH-4])
+    // A former validator gets only the acks that it requests ([EPOCH-4]).
+    boolean hasNoAcks = self == NOWHERE;
     announcer.sendDue(
         clock.now(),
         !hasCollectors() && (hasNoAcks || top > quacked()),
@@ -181,7 +200,10 @@ public final class StreamSender {
     shareIfDue(out);
   }
 
-  /** A replica that has left is nobody's collector, and keeps asking everybody. */
+  /**
+   * Returns whether this replica relies on collectors. A former validator does not: it collects for
+   * no bundle, and keeps requesting acks from all destination replicas.
+   */
   private boolean hasCollectors() {
     return routes.hasCollectors() && self != NOWHERE;
   }
@@ -190,7 +212,7 @@ public final class StreamSender {
 
   private void onCertified(CertifiedBundle bundle, Consumer<Effect.Sender> out) {
     if (bundle.sequence() <= top) {
-      return; // quacked or taken before
+      return; // The bundle is already quacked or was passed in before.
     }
     Invariant.check(
         bundle.sequence() == top + 1 && bundle.header().stream().equals(stream),
@@ -208,7 +230,10 @@ public final class StreamSender {
     admit(out);
   }
 
-  /** Puts in flight what the window has room for; a receiver would turn down what lies beyond. */
+  /**
+   * Puts waiting bundles in flight while the window has capacity. A receiver would reject bundles
+   * beyond the window.
+   */
   private void admit(Consumer<Effect.Sender> out) {
     for (CertifiedBundle next = window.takeAdmissible();
         next != null;
@@ -229,8 +254,9 @@ public final class StreamSender {
   }
 
   /**
-   * Others validate now, here or there ([EPOCH-3]). What is in flight has been sent: it goes on
-   * like after a restart, and who is there now resends what others left.
+   * Handles a change of the local or remote validator set ([EPOCH-3]). Bundles in flight have
+   * already been sent, so they are treated as after a restart: the current validators resend them
+   * only if they are lost.
    */
   private void onTables(Consumer<Effect.Sender> out) {
     List<CertifiedBundle> flight = window.flight();
@@ -245,11 +271,12 @@ public final class StreamSender {
     admit(out);
   }
 
-  // --- who is down ---
+  // --- suspected peers ---
 
   /**
-   * What went to or through a replica that is down may be lost: the next one sends it, unless
-   * somebody correct is known to hold it. What is resent already goes its own way ([LOSS-2]).
+   * Reassigns first transmissions whose sender or receiver is now suspected to be down, because
+   * they may be lost. A quacked bundle is skipped because a correct replica holds it, and a bundle
+   * in a resend round is left to loss recovery ([LOSS-2]).
    */
   private void onPeers(Set<ReplicaId> nowDown, Consumer<Effect.Sender> out) {
     down = nowDown;
@@ -269,7 +296,7 @@ public final class StreamSender {
     }
   }
 
-  /** The pair itself, or whoever stands in for it. */
+  /** Returns the given pair, or its substitute if one of its replicas is suspected to be down. */
   private SendPair carrier(long sequence, SendPair pair) {
     return seen.isBroken(pair) ? seen.standIn(pair, schedule.pairs(sequence)) : pair;
   }
@@ -279,7 +306,7 @@ public final class StreamSender {
   private void onAck(Input.AckArrived ack, Consumer<Effect.Sender> out) {
     int receiver = destination.indexOf(ack.replica()).orElse(NOWHERE);
     if (receiver == NOWHERE || !destinations.isBelieved(destination.epoch())) {
-      return; // it validates no more
+      return; // The ack's signer is no longer a trusted validator.
     }
     long cumulative = Math.clamp(ack.cumulative(), 0, C3bParameters.SEQUENCE_MAX);
     long before = quacks.cumulativeOf(receiver);
@@ -297,8 +324,7 @@ public final class StreamSender {
         shareIfDue(out);
       }
     }
-    if (cumulative
-        >= before) { // an older one that was overtaken shows what was missing, not what is
+    if (cumulative >= before) { // An older, reordered ack shows outdated gaps.
       losses.onMissing(receiver, cumulative, ack.phi(), bundle -> onLost(bundle, out));
     }
     if (quacks.cumulativeOf(receiver) < settledQuack.settled()) {
@@ -306,7 +332,10 @@ public final class StreamSender {
     }
   }
 
-  /** Notes all bundles in flight that an ack newly shows as held, cumulatively or by phi-list. */
+  /**
+   * Records the receiver as a holder of each bundle in flight that its ack newly covers,
+   * cumulatively or by phi-list.
+   */
   private void onHeld(
       int receiver, long before, long cumulative, PhiList phi, Consumer<Effect.Sender> out) {
     long last = Math.min(cumulative + phi.length(), window.last());
@@ -323,7 +352,10 @@ public final class StreamSender {
     }
   }
 
-  /** Each ack counts as if its signer had sent it, but is no complaint and no delay sample. */
+  /**
+   * Applies a quack that a local peer shared. Each of its acks counts as if its signer had sent it,
+   * but serves neither as a complaint nor as a delay sample.
+   */
   private void onShared(Input.QuackShared shared, Consumer<Effect.Sender> out) {
     long before = quacked();
     for (int j = 0; j < destination.size() && !shared.acks().isEmpty(); j++) {
@@ -379,8 +411,9 @@ public final class StreamSender {
   }
 
   /**
-   * The next pair of the walk is to send, until one joins two correct replicas ([G-2]); every
-   * replica computes it, one finds itself named ([LOSS-2]).
+   * Opens the next resend round, which belongs to the next pair in the bundle's resend order. Every
+   * replica computes the pair, and only its sender resends ([LOSS-2]). Eventually a pair joins two
+   * correct replicas ([G-2]).
    */
   private void openRound(OutboundBundle bundle, Consumer<Effect.Sender> out) {
     List<SendPair> pairs = bundle.pairs();
@@ -404,32 +437,38 @@ public final class StreamSender {
 
   // --- views ---
 
-  /** Whether everything is quacked: ticks may be rare until something new comes. */
+  /**
+   * Returns whether all bundles are quacked and no quack waits to be shared. The caller may then
+   * tick rarely until the next input.
+   */
   public boolean isIdle() {
     return top == quacked() && sharing.isSettled();
   }
 
-  /** The highest bundle known to be certified. */
+  /** Returns the highest bundle known to be certified. */
   public long top() {
     return top;
   }
 
-  /** The cumulative quack frontier. */
+  /** Returns the cumulative quack frontier. */
   public long quacked() {
     return quacks.quacked();
   }
 
-  /** Whether more bundles would find room in the window ([SEND-2]). */
+  /** Returns whether the send window can take more bundles ([SEND-2]). */
   public boolean isWindowOpen() {
     return window.isOpen();
   }
 
-  /** Bundles between the quack frontier and the last one in flight. */
+  /** Returns the number of bundles from the quack frontier to the last bundle in flight. */
   public int inFlight() {
     return window.inFlight();
   }
 
-  /** What to show people: how far everybody is, and on whom the frontier waits. */
+  /**
+   * Returns a snapshot for status displays, with each destination replica's progress and the bundle
+   * that the frontier is waiting for.
+   */
   public SenderStatus status() {
     return new SenderStatus(
         top,
@@ -442,7 +481,9 @@ public final class StreamSender {
         oldest());
   }
 
-  /** The oldest bundle that is not quacked, and on whom it waits. */
+  /**
+   * Returns the oldest unquacked bundle in flight, with the replicas that have not acknowledged it.
+   */
   public Optional<SenderStatus.Waiting> oldest() {
     @Nullable OutboundBundle bundle = window.get(quacked() + 1);
     if (bundle == null) {

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The pairs that carry a bundle of any epoch, with senders by their places in the newest set. */
+/**
+ * Computes the first pair and the resend order for a bundle of any epoch. Senders are identified by
+ * their indices in the source's newest validator set.
+ */
 final class Walks {
   private final ReplicaId replica;
   private final StakeTables sources;
@@ -22,8 +25,10 @@ final class Walks {
   private @Nullable FormerSenders former;
 
   /**
-   * @param schedule of {@code source}, the newest set
-   * @param schedules of an earlier one
+   * Creates the resend orders for the source's newest validator set.
+   *
+   * @param schedule the schedule for {@code source}, the newest set
+   * @param schedules builds the schedule for an earlier set
    */
   Walks(
       ReplicaId self,
@@ -38,16 +43,20 @@ final class Walks {
     this.schedules = schedules;
   }
 
-  /** As all replicas of the source have it, however soon each hears of a new table ([EPOCH-3]). */
+  /**
+   * Returns the bundle's first pair by the schedule of the bundle's own epoch. All source replicas
+   * therefore agree on it, no matter when each learns of a new validator set ([EPOCH-3]).
+   */
   SendPair firstPair(CertifiedBundle bundle) {
     FormerSenders then = formerSenders(bundle);
     return then == null ? schedule.firstPair(bundle.sequence()) : then.firstPair(bundle.sequence());
   }
 
   /**
-   * Whose window is full reads the chain no further, and may not know yet that others validate now.
-   * If those who know it went by the new table alone, each would wait for the other: both take
-   * turns.
+   * Returns the bundle's resend order. For a bundle of an earlier epoch it alternates between that
+   * epoch's schedule and the current one. A replica with a full window stops reading the chain, and
+   * may not know of the new validator set yet; if the others followed only the new schedule, each
+   * group would wait for the other.
    */
   List<SendPair> walk(CertifiedBundle bundle) {
     List<SendPair> now = schedule.pairs(bundle.sequence());
@@ -64,7 +73,10 @@ final class Walks {
     return all;
   }
 
-  /** Who validated the source when a bundle was built; null if they still do. */
+  /**
+   * Returns the schedule of the epoch in which the bundle was built; null if that is the current
+   * epoch or its validator set is unknown.
+   */
   private @Nullable FormerSenders formerSenders(CertifiedBundle bundle) {
     Epoch epoch = bundle.header().epoch();
     if (epoch.equals(source.epoch())) {

@@ -1,8 +1,8 @@
 /**
- * The replica's state machine of Cross-Cluster Consistent Broadcast: {@link dev.mallard.c3b.Input}s
- * in, {@link dev.mallard.c3b.Effect}s out. No clock, no thread, no randomness, no IO, no logging:
- * time enters with every input, and the same classes run in the node and in the simulator
- * (docs/ARCHITECTURE.md).
+ * A replica's state machines for Cross-Cluster Consistent Broadcast, which turn {@link
+ * dev.mallard.c3b.Input}s into {@link dev.mallard.c3b.Effect}s. They use no clock, thread,
+ * randomness, I/O or logging, and receive the time with every input. The same classes therefore run
+ * in the node and in the simulator (docs/ARCHITECTURE.md).
  */
 @NullMarked
 package dev.mallard.c3b;

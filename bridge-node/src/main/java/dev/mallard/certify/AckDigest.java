@@ -10,14 +10,17 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a destination replica signs under a cumulative ack: EIP-712, bound to the source's chain id
- * ([ACK-1]).
+ * Computes the EIP-712 digest that a destination replica signs for a cumulative ack. The digest is
+ * bound to the source's chain id ([ACK-1]).
  */
 public final class AckDigest {
   private static final Hash32 TYPE =
       TypedData.hash("Ack(uint64 source,uint64 destination,uint64 epoch,uint64 cumulative)");
 
-  /** A power of two; replicas acknowledge the same numbers, one soon after the other. */
+  /**
+   * The size of the digest cache, which must be a power of two. Caching pays off because replicas
+   * acknowledge the same numbers at about the same time.
+   */
   private static final int REMEMBERED = 64;
 
   private record Digested(StreamId stream, Epoch epoch, long cumulative, Hash32 digest) {
@@ -30,12 +33,12 @@ public final class AckDigest {
   private final AtomicReferenceArray<@Nullable Digested> remembered =
       new AtomicReferenceArray<>(REMEMBERED);
 
-  /** For streams of one source. */
+  /** Creates a digest calculator for the streams of one source chain. */
   public AckDigest(RsmId source) {
     domain = TypedData.domain(source);
   }
 
-  /** The 32 bytes that are signed. Any thread. */
+  /** Returns the 32-byte digest to sign. Thread-safe. */
   public Hash32 of(StreamId stream, Epoch epoch, long cumulative) {
     int slot = (int) cumulative & (REMEMBERED - 1);
     Digested known = remembered.get(slot);
@@ -47,7 +50,7 @@ public final class AckDigest {
     return known.digest();
   }
 
-  /** The text that is signed: the digest is its keccak256. */
+  /** Returns the EIP-712 encoding of an ack, whose keccak256 hash is the digest. */
   public byte[] text(StreamId stream, Epoch epoch, long cumulative) {
     return TypedData.text(
         domain,

@@ -12,11 +12,14 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What validators sign under an attestation, as the destination checks it ([CERT-1]). Remembers
- * what it hashed.
+ * Computes and caches the digest that validators sign for an attestation, and that the destination
+ * verifies ([CERT-1]).
  */
 public final class AttestationDigest {
-  /** A power of two; all replicas attest the same bundles, one soon after the other. */
+  /**
+   * The size of each cache, which must be a power of two. Caching pays off because all replicas
+   * attest the same bundles at about the same time.
+   */
   private static final int REMEMBERED = 256;
 
   private final AttestationText text;
@@ -30,18 +33,21 @@ public final class AttestationDigest {
 
   private record Digested(Attestation attestation, Hash32 digest) {}
 
-  /** For one destination, in the version 1 domain. */
+  /** Creates a digest calculator for one destination, using version 1 of the signing domain. */
   public AttestationDigest(RsmId destination, BridgeAddress inbox) {
     this(destination, inbox, Optional.empty());
   }
 
-  /** For one destination: in the version 2 domain if the connection names the source's Outbox. */
+  /**
+   * Creates a digest calculator for one destination. It uses version 2 of the signing domain if the
+   * connection names the source's Outbox, and version 1 otherwise.
+   */
   public AttestationDigest(
       RsmId destination, BridgeAddress inbox, Optional<BridgeAddress> sourceOutbox) {
     text = new AttestationText(destination, inbox, sourceOutbox);
   }
 
-  /** What a replica that built a bundle with this header says of it. Any thread. */
+  /** Returns the attestation that a replica signs for a bundle with this header. Thread-safe. */
   public Attestation attestation(BundleHeader header) {
     int slot = (int) header.sequence() & (REMEMBERED - 1);
     Attested known = attested.get(slot);
@@ -52,7 +58,7 @@ public final class AttestationDigest {
     return known.attestation();
   }
 
-  /** The 32 bytes that are signed. Any thread. */
+  /** Returns the 32-byte digest to sign. Thread-safe. */
   public Hash32 of(Attestation attestation) {
     int slot = (int) attestation.sequence() & (REMEMBERED - 1);
     Digested known = remembered.get(slot);
@@ -63,7 +69,7 @@ public final class AttestationDigest {
     return known.digest();
   }
 
-  /** The text that is signed: the digest is its keccak256. */
+  /** Returns the EIP-712 encoding of an attestation, whose keccak256 hash is the digest. */
   public byte[] text(Attestation attestation) {
     return text.of(
         attestation.stream(),

@@ -4,11 +4,11 @@ import dev.mallard.bundle.BundleHeaderHash;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.BundleHeader;
 
-/** The one attestation that belongs to a bundle header ([CERT-1]). */
+/** Derives the unique attestation that corresponds to a bundle header ([CERT-1]). */
 public final class Attestations {
   private Attestations() {}
 
-  /** What a replica that built this bundle says of it. */
+  /** Returns the attestation that a replica signs for a bundle with this header. */
   public static Attestation of(BundleHeader header) {
     return new Attestation(
         header.stream(),

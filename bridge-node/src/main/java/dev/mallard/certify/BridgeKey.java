@@ -7,11 +7,11 @@ import dev.mallard.stake.Hash32;
 import java.security.SecureRandom;
 
 /**
- * A validator's bridge key. It signs; it is never printed, and its bytes leave it only into an
- * encrypted keystore.
+ * A validator's bridge key, held in this process. The private key is never printed, and is exported
+ * only to an encrypted keystore or a transaction signer.
  */
 public final class BridgeKey implements BridgeSigner {
-  /** Length of a private key in bytes. */
+  /** The length of a private key in bytes. */
   public static final int BYTES = 32;
 
   private final SignatureScheme scheme;
@@ -24,12 +24,16 @@ public final class BridgeKey implements BridgeSigner {
     this.address = scheme.addressOf(privateKey);
   }
 
-  /** Of the bytes of a private key, which are copied; IllegalArgumentException if they are none. */
+  /**
+   * Creates a key from a copy of the given bytes.
+   *
+   * @throws IllegalArgumentException if the bytes are not a valid secp256k1 private key
+   */
   public static BridgeKey of(SignatureScheme scheme, byte[] privateKey) {
     return new BridgeKey(scheme, privateKey.clone());
   }
 
-  /** A new key. */
+  /** Generates a random key. */
   public static BridgeKey generate(SignatureScheme scheme, SecureRandom random) {
     byte[] bytes = new byte[BYTES];
     while (true) {
@@ -37,7 +41,8 @@ public final class BridgeKey implements BridgeSigner {
       try {
         return new BridgeKey(scheme, bytes);
       } catch (IllegalArgumentException e) {
-        // not below the group's order, about once in 2^128
+        // The value is not below the group order, which happens about once in 2^128 draws. Try
+        // again.
       }
     }
   }
@@ -52,12 +57,15 @@ public final class BridgeKey implements BridgeSigner {
     return sign(KeccakAccumulator.keccak(text));
   }
 
-  /** Signs a digest. */
+  /** Signs a 32-byte digest without hashing it again. */
   public Signature sign(Hash32 digest) {
     return scheme.sign(digest, privateKey, address);
   }
 
-  /** The private key, for an encrypted keystore and a transaction signer only; a copy. */
+  /**
+   * Returns a copy of the private key. Use it only for an encrypted keystore or a transaction
+   * signer.
+   */
   public byte[] exportPrivateKey() {
     return privateKey.clone();
   }

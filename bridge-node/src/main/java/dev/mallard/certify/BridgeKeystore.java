@@ -23,11 +23,12 @@ import org.web3j.crypto.WalletFile;
 import org.web3j.protocol.ObjectMapperFactory;
 
 /**
- * The bridge key at rest: a Web3 keystore (version 3), the password in a file of its own. Not
- * opened by web3j, whose scrypt takes 256 MiB of heap for a keystore as geth writes it.
+ * Reads and writes the bridge key as a Web3 keystore (version 3), whose password is typed or kept
+ * in a separate file. It does not use web3j for decryption, because web3j's scrypt needs 256 MiB of
+ * heap for a keystore with geth's parameters.
  */
 public final class BridgeKeystore {
-  /** scrypt's n in new keystores, as geth has it. */
+  /** The scrypt cost parameter n for new keystores, the same as geth's. */
   public static final int WORK = 1 << 18;
 
   private static final int SCRYPT_R = 8;
@@ -38,10 +39,13 @@ public final class BridgeKeystore {
   private static final int DERIVED_BYTES = 32;
   private static final int CIPHER_KEY_BYTES = 16;
 
-  /** r · p, in 128 bytes of memory. */
+  /** The maximum accepted value of scrypt's r · p, which measures memory in units of 128 bytes. */
   private static final int SCRYPT_BLOCKS_MAX = 1024;
 
-  /** n · r · p: twice what geth asks for, some seconds. */
+  /**
+   * The maximum accepted value of scrypt's n · r · p. It is twice geth's value, and takes several
+   * seconds.
+   */
   private static final int SCRYPT_WORK_MAX = 1 << 22;
 
   private static final int PBKDF2_ROUNDS_MAX = 10_000_000;
@@ -49,10 +53,10 @@ public final class BridgeKeystore {
   private BridgeKeystore() {}
 
   /**
-   * Opens a keystore.
+   * Decrypts a keystore with the password in a file.
    *
-   * @throws IOException naming the file and the remedy: missing, not a keystore, wrong password,
-   *     too costly
+   * @throws IOException if a file is missing or damaged, the password is wrong, or key derivation
+   *     would be too expensive; the message names the file and the remedy
    */
   public static BridgeKey load(Path keystore, Path passwordFile, SignatureScheme scheme)
       throws IOException {
@@ -60,9 +64,9 @@ public final class BridgeKeystore {
   }
 
   /**
-   * Opens a keystore with a password that was typed.
+   * Decrypts a keystore with a password that the user typed.
    *
-   * @throws IOException as {@link #load}
+   * @throws IOException in the same cases as {@link #load}
    */
   public static BridgeKey open(Path keystore, String password, SignatureScheme scheme)
       throws IOException {
@@ -104,7 +108,10 @@ public final class BridgeKeystore {
     }
   }
 
-  /** The MAC does not cover the IV, and a wrong IV gives another valid key. */
+  /**
+   * Returns the key after checking it against the address in the keystore, if there is one. The MAC
+   * does not cover the IV, and a corrupt IV decrypts to a different but valid key.
+   */
   private static BridgeKey checked(Path keystore, WalletFile file, BridgeKey key)
       throws IOException {
     String named = Objects.requireNonNullElse(file.getAddress(), "").replaceFirst("^0[xX]", "");
@@ -118,9 +125,9 @@ public final class BridgeKeystore {
   }
 
   /**
-   * The text of a new keystore.
+   * Encrypts a key with the password in a file, and returns the keystore's JSON.
    *
-   * @param work scrypt's n: {@link #WORK}, or less for a key that guards nothing
+   * @param work scrypt's n: {@link #WORK}, or less for a key that protects nothing of value
    */
   public static String encrypt(BridgeKey key, Path passwordFile, int work, SecureRandom random)
       throws IOException {
@@ -132,7 +139,7 @@ public final class BridgeKeystore {
     return encrypt(key, password, work, random);
   }
 
-  /** The same with a password that was typed. */
+  /** Encrypts a key with a password that the user typed, and returns the keystore's JSON. */
   public static String encrypt(BridgeKey key, String password, int work, SecureRandom random) {
     return encrypt(key, password.getBytes(StandardCharsets.UTF_8), work, random);
   }

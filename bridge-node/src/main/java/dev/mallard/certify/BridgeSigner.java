@@ -5,29 +5,32 @@ import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
 
 /**
- * Who signs with a validator's bridge key: this process, or one elsewhere that guards the key. Any
- * thread.
+ * Signs with a validator's bridge key, which is held either in this process or by a remote signer.
+ * Implementations are thread-safe.
  */
 public interface BridgeSigner {
-  /** The Ethereum address that the stake tables know the key by. */
+  /** Returns the Ethereum address that identifies the key in validator sets. */
   BridgeAddress address();
 
   /**
-   * Signs the keccak256 of a text. It may take as long as a call to another machine.
+   * Signs the keccak256 hash of a message. This may block for the duration of a remote call.
    *
-   * @param text never a hash: who guards a key hashes what it signs by itself
-   * @throws SignerAwayException if nobody signs now
+   * @param text the message itself, never its hash, because a remote signer does its own hashing
+   * @throws SignerAwayException if the signer is unavailable
    */
   Signature sign(byte[] text);
 
   /**
-   * Finds out whether it would sign; what it signs for that means nothing to anybody.
+   * Checks that the signer works. Any message signed for this check has no meaning in the protocol.
    *
-   * @throws SignerAwayException if it would not
+   * @throws SignerAwayException if the signer is unavailable
    */
   default void tryOut() {}
 
-  /** Why nothing can be signed now, in words for an operator; empty if all is well. */
+  /**
+   * Returns the reason why signing currently fails, worded for an operator, or empty if no failure
+   * is known.
+   */
   default Optional<String> trouble() {
     return Optional.empty();
   }

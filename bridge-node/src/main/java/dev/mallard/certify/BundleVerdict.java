@@ -5,12 +5,12 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.OutboxEntry;
 import java.util.List;
 
-/** What the verifier found of an offered bundle ([RECV-1]). */
+/** The result of verifying an offered bundle ([RECV-1]). */
 public sealed interface BundleVerdict {
   /**
-   * All checks passed.
+   * The bundle passed all checks.
    *
-   * @param entries decoded on the way
+   * @param entries the entries that were decoded during verification
    */
   record Verified(CertifiedBundle bundle, List<OutboxEntry> entries) implements BundleVerdict {
     public Verified {
@@ -19,11 +19,11 @@ public sealed interface BundleVerdict {
   }
 
   /**
-   * Whoever certified it is believed no more, or not known yet; present validators may do it again
-   * ([EPOCH-8]).
+   * The validator set that certified the bundle is no longer trusted, or is not known yet. The
+   * current validators may re-sign the bundle ([EPOCH-8]).
    */
   record Unbelieved() implements BundleVerdict {}
 
-  /** The first check that failed. */
+  /** The bundle is invalid, and {@code fault} names the first check that failed. */
   record Refused(PeerFault fault) implements BundleVerdict {}
 }

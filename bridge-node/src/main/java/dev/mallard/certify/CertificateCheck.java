@@ -8,13 +8,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies one certificate for each statement. Collectors choose different signers, and a replica
- * needs only the first certificate ([CERT-4]). Safe for any thread.
+ * Verifies certificates, and skips those for an attestation that already has a valid one.
+ * Collectors choose different signers for the same attestation, but a replica needs only the first
+ * certificate ([CERT-4]). Thread-safe.
  */
 public final class CertificateCheck {
   private static final int REMEMBERED = 256;
 
-  /** Its lock makes a second copy wait for the verdict on the first. */
+  /**
+   * One cache entry. Its lock makes a second certificate wait until the first has been verified.
+   */
   private static final class Slot {
     private volatile @Nullable Certificate valid;
   }
@@ -22,17 +25,23 @@ public final class CertificateCheck {
   private final CertificateVerifier verifier;
   private final List<Slot> slots = Stream.generate(Slot::new).limit(REMEMBERED).toList();
 
-  /** Nothing is remembered yet. */
   public CertificateCheck(CertificateVerifier verifier) {
     this.verifier = verifier;
   }
 
-  /** See {@link CertificateVerifier#isJudged}. */
+  /**
+   * Returns whether the validator set that must sign the attestation is known and trusted; see
+   * {@link CertificateVerifier#isJudged}.
+   */
   public boolean isJudged(Attestation said) {
     return verifier.isJudged(said);
   }
 
-  /** A valid certificate for the offered statement: a remembered one, or else the offered one. */
+  /**
+   * Returns a valid certificate for the offered certificate's attestation: the cached one if there
+   * is one, otherwise the offered one. Returns empty if none is cached and the offered one is
+   * invalid.
+   */
   public Optional<Certificate> valid(Certificate offered) {
     Slot slot = slot(offered);
     synchronized (slot) {
@@ -48,7 +57,7 @@ public final class CertificateCheck {
     }
   }
 
-  /** Remembers a certificate made of verified signatures. Never waits. */
+  /** Caches a certificate that was assembled from verified signatures. Never blocks. */
   public void remember(Certificate valid) {
     slot(valid).valid = valid;
   }

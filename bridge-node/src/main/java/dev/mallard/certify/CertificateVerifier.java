@@ -26,9 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The part of [RECV-1] that hashes and checks signatures: epoch, hash chain, certificate, in this
- * order. The only place where an {@link OfferedBundle} becomes a {@link CertifiedBundle} at the
- * destination. Safe for any thread.
+ * Runs the checks of [RECV-1] that need hashing or signature verification: epoch, hash chain and
+ * certificate, in that order. At the destination, this is the only place where an {@link
+ * OfferedBundle} becomes a {@link CertifiedBundle}. Thread-safe.
  */
 public final class CertificateVerifier {
   private static final int REMEMBERED_MAX = 4096;
@@ -39,12 +39,13 @@ public final class CertificateVerifier {
   private final Accumulator accumulator;
 
   /**
-   * Digests of valid certificates: their signatures are checked once, whoever sends them. What was
-   * refused leaves nothing behind, or a liar could fill the memory with it.
+   * The digests of valid certificates, so that their signatures are verified only once, whichever
+   * peer sends them. Rejected certificates are not cached, because a Byzantine peer could use them
+   * to exhaust memory.
    */
   private final Set<Hash32> valid = Collections.newSetFromMap(BoundedMap.lru(REMEMBERED_MAX));
 
-  /** A verifier by the source's stake tables. */
+  /** Creates a verifier that checks certificates against the source's validator sets. */
   public CertificateVerifier(
       StakeTables source,
       AttestationDigest digests,
@@ -56,7 +57,7 @@ public final class CertificateVerifier {
     this.accumulator = accumulator;
   }
 
-  /** Judges an offered bundle. */
+  /** Verifies an offered bundle's epoch, hash chain and certificate. */
   public BundleVerdict verify(OfferedBundle offered) {
     BundleHeader header = offered.header();
     if (source.isBelieved(header.epoch())
@@ -82,7 +83,10 @@ public final class CertificateVerifier {
         new CertifiedBundle(header, offered.body(), certificate), entries.get());
   }
 
-  /** The entries, if body, header and statement belong together. Checks no signature. */
+  /**
+   * Returns the decoded entries if the body, header and attestation match each other, or empty
+   * otherwise. Verifies no signatures.
+   */
   public Optional<List<OutboxEntry>> consistentEntries(OfferedBundle offered) {
     return decode(offered)
         .filter(entries ->
@@ -90,26 +94,29 @@ public final class CertificateVerifier {
                 && isAbout(offered.header(), offered.proof().attestation()));
   }
 
-  /** The same verifier for the certificates of one validator set. */
+  /** Returns a verifier like this one that trusts only the given validator set. */
   public CertificateVerifier trusting(StakeTable signers) {
     return new CertificateVerifier(StakeTables.only(signers), digests, scheme, accumulator);
   }
 
-  /** Also if those of a later epoch have said it again ([EPOCH-8]). */
+  /**
+   * Returns whether the attestation is for this header, either in the header's epoch or re-signed
+   * in a later one ([EPOCH-8]).
+   */
   private boolean isAbout(BundleHeader header, Attestation said) {
     Attestation first = digests.attestation(header);
     return said.equals(first)
         || (said.epoch().compareTo(header.epoch()) > 0 && said.equals(first.in(said.epoch())));
   }
 
-  /** Whether those are known and believed who are said to have made a certificate. */
+  /** Returns whether the validator set that must sign the attestation is known and trusted. */
   public boolean isJudged(Attestation said) {
     return source.signers(said.epoch(), said.sequence()).isPresent();
   }
 
   /**
-   * Whether a certificate's signers are validators of its epoch with enough stake, and all signed
-   * ([CERT-2]).
+   * Returns whether a certificate's signers are validators of its epoch with enough stake, and all
+   * their signatures are valid ([CERT-2]).
    */
   public boolean isValid(Certificate certificate) {
     Attestation said = certificate.attestation();

@@ -16,20 +16,24 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Certification of one stream at one source replica: attestations to certificates ([CERT-1],
- * [CERT-2]). A pure state machine like the core: no clock, thread, randomness or IO; signatures are
- * made and verified outside.
+ * Turns attestations into certificates, for one stream at one source replica ([CERT-1], [CERT-2]).
+ * Like the protocol core, it is a pure state machine without clock, threads, randomness or I/O. The
+ * caller creates and verifies signatures.
  *
- * <p>It never asks for a signature before the high-water mark is durable, because {@link
- * CertifyInput.BundleDurable} is the only way to one. Attestations of peers that are ahead wait
- * here until this replica has built the bundle itself; it counts only what equals its own. In a
- * large set, attestations go to {@link Collectors}, who share the certificate ([CERT-4]).
+ * <p>The certifier never requests a signature before the high-water mark is durable, because only
+ * {@link CertifyInput.BundleDurable} leads to such a request. Attestations from peers that are
+ * ahead are buffered until this replica has built the bundle itself, and count only if they equal
+ * its own. In a large validator set, attestations go to {@link Collectors}, which share the
+ * certificate ([CERT-4]).
  */
 public final class Certifier {
-  /** Certificates kept for peers that still ask, behind the newest. */
+  /** The number of most recent certificates that are retained for lagging peers. */
   public static final int KEPT_MAX = 256;
 
-  /** How long an uncertified bundle waits before its attestation is told again; doubles. */
+  /**
+   * The initial delay before the attestations of uncertified bundles are resent. It doubles with
+   * each resend.
+   */
   private static final long RETELL_MILLIS_MIN = 500;
 
   private static final long RETELL_MILLIS_MAX = 8_000;
@@ -46,16 +50,17 @@ public final class Certifier {
   private long retellAtMillis;
   private long retellMillis = RETELL_MILLIS_MIN;
 
-  /** Of the epoch of the bundle that was built last. */
+  /** The signers of the epoch of the most recently built bundle. */
   private EpochSigners signers;
 
   /**
-   * A certifier of a stream.
+   * Creates the certifier of one stream.
    *
-   * @param tables of the source
-   * @param self one of the source
-   * @param windowBundles how far ahead of this replica peers' attestations are kept
-   * @param quacked the durable quack frontier: nothing up to it needs a certificate
+   * @param tables the source's validator sets
+   * @param self this replica, which belongs to the source
+   * @param windowBundles how many bundles beyond the last certified one peers' attestations are
+   *     buffered for
+   * @param quacked the persisted quack frontier; bundles up to it need no certificate
    */
   public Certifier(
       StakeTables tables, ReplicaId self, int windowBundles, long quacked, Routing routing) {
@@ -69,7 +74,10 @@ public final class Certifier {
     this.signers = new EpochSigners(tables.newest());
   }
 
-  /** Takes one input; time is of any clock that never goes back. */
+  /**
+   * Processes one input and passes the resulting effects to {@code out}. {@code nowMillis} may come
+   * from any monotonic clock.
+   */
   public void step(long nowMillis, CertifyInput input, Consumer<CertifyEffect> out) {
     switch (input) {
       case CertifyInput.BundleDurable built -> onBuilt(nowMillis, built, out);
@@ -86,22 +94,32 @@ public final class Certifier {
     }
   }
 
-  /** The last bundle in order that is certified or needs no certificate. */
+  /**
+   * Returns the highest sequence number up to which every bundle is certified or needs no
+   * certificate.
+   */
   public long certified() {
     return certified;
   }
 
-  /** Bundles built here that still wait for stake. */
+  /** Returns the number of locally built bundles beyond the last certified one. */
   public int uncertified() {
     return (int) Math.max(0, builtUpTo - certified);
   }
 
-  /** Bundles that something is remembered of: built, attested by others, or certified lately. */
+  /**
+   * Returns the number of bundles with state in memory: those built locally, attested by peers, or
+   * recently certified.
+   */
   public int remembered() {
     return pending.size();
   }
 
-  /** Who has not attested the oldest bundle that waits, or the collectors asked; for people. */
+  /**
+   * Returns, for status output, the replicas that the oldest uncertified bundle is waiting for: the
+   * collectors asked so far or, once attestations go to all peers, the validators that have not
+   * attested it.
+   */
   public List<ReplicaId> missingForOldest() {
     PendingCertificate oldest = pending.get(certified + 1);
     if (oldest == null || !oldest.isBuilt()) {
@@ -115,8 +133,9 @@ public final class Certifier {
   }
 
   /**
-   * All that validate the source now or have to certify what waits here, but this one: who left
-   * meanwhile still signs what came before, and may have the certificate ([EPOCH-4]).
+   * Returns the local peers: the source's current validators, and those of all epochs since that of
+   * the oldest uncertified bundle. A validator that has left still signs its epoch's bundles, and
+   * may hold their certificates ([EPOCH-4]).
    */
   private Stream<ReplicaId> peers() {
     PendingCertificate oldest = pending.get(certified + 1);
@@ -222,8 +241,9 @@ public final class Certifier {
   }
 
   /**
-   * A peer that attests what it had attested before, or came late to, lacks what others said: it
-   * gets the certificate. A collector that has not shared it answers the first attestation too.
+   * Handles an attestation for a bundle that is already certified. A peer that repeats its
+   * attestation evidently lacks the certificate, and is sent it. A collector that has not shared
+   * the certificate also sends it in response to a first attestation.
    */
   private void onLateAttestation(
       ReplicaId replica,
@@ -247,7 +267,10 @@ public final class Certifier {
     }
   }
 
-  /** Notes a replica's first statement about a bundle. */
+  /**
+   * Records a replica's first attestation for a bundle, and relays it if it differs from the local
+   * one.
+   */
   private void note(
       ReplicaId replica,
       PendingCertificate bundle,
@@ -279,7 +302,10 @@ public final class Certifier {
     }
   }
 
-  /** Collectors send once, so what they say of a bundle that is built here is always taken. */
+  /**
+   * Returns whether a bundle is too far ahead to buffer its attestations and certificates. A
+   * locally built bundle with collectors never is, because collectors send a certificate only once.
+   */
   private boolean isTooFar(long sequence) {
     if (sequence <= certified + windowBundles) {
       return false;
@@ -289,8 +315,9 @@ public final class Certifier {
   }
 
   /**
-   * Makes and shares the certificate as soon as the stake is there. Waiting for earlier bundles,
-   * which others collect, would limit the stream to one bundle for each network delay.
+   * Assembles the certificate of a bundle with collectors as soon as enough stake has attested, and
+   * shares it if this replica is a collector. Waiting for earlier bundles, which have other
+   * collectors, would limit the stream to one bundle per network delay.
    */
   private void collect(long nowMillis, PendingCertificate bundle, Consumer<CertifyEffect> out) {
     Route route = bundle.route();
@@ -330,8 +357,9 @@ public final class Certifier {
   }
 
   /**
-   * A valid certificate for something else: more stake than may lie says that this replica's own
-   * chain node is wrong.
+   * Reports a disagreement with each signer if a valid certificate differs from the local
+   * attestation. The signers hold more stake than can be Byzantine, so in that case this replica's
+   * own chain node is wrong.
    */
   private void contradict(Attestation own, Certificate certificate, Consumer<CertifyEffect> out) {
     Attestation theirs = certificate.attestation();
@@ -344,8 +372,8 @@ public final class Certifier {
   }
 
   /**
-   * Hands on certified bundles in order; one that peers certified waits until it is built here, and
-   * must be the same.
+   * Emits certified bundles in sequence order. A bundle that peers have certified is emitted only
+   * once this replica has built an identical one.
    */
   private void advance(boolean isNew, Consumer<CertifyEffect> out) {
     for (PendingCertificate next = pending.get(certified + 1);
@@ -372,8 +400,9 @@ public final class Certifier {
   }
 
   /**
-   * A collector may have shown a certificate to this replica alone, and the others may be too few
-   * to make another. So with collectors it stays until the bundle is quacked.
+   * Evicts the state of old certified bundles. A bundle with collectors is kept until it is
+   * quacked, because a collector may have sent the certificate to this replica alone, and the other
+   * replicas may be too few to form another.
    */
   private void dropOld() {
     while (!pending.isEmpty() && pending.firstKey() <= certified - KEPT_MAX) {
@@ -418,8 +447,9 @@ public final class Certifier {
   }
 
   /**
-   * Too few of those are left who validated when it was built, or they have lost their keys: who
-   * validates now says the same ([EPOCH-8]). The destination takes that once it believes them.
+   * Requests new signatures, in the current epoch, for uncertified bundles of earlier epochs, whose
+   * validators may have left or lost their keys ([EPOCH-8]). The destination accepts the resulting
+   * certificates once it trusts the current validator set.
    */
   private void renew(Consumer<CertifyEffect> out) {
     Epoch present = tables.newest().epoch();
@@ -433,7 +463,10 @@ public final class Certifier {
                 .ifPresent(own -> out.accept(new CertifyEffect.Sign(own.in(present)))));
   }
 
-  /** Whether everybody is told again: the bundle has no collectors, or they have all failed. */
+  /**
+   * Returns whether the bundle's attestation should be resent to all peers, because the bundle has
+   * no collectors or all of them have failed.
+   */
   private static boolean isOverdue(PendingCertificate bundle) {
     Route route = bundle.route();
     return !route.hasCollectors()

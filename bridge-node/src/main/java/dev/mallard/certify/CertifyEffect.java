@@ -6,18 +6,21 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.ReplicaId;
 import java.util.List;
 
-/** What certification wants done, in order. */
+/** An action that the certifier asks its caller to perform. Effects must be performed in order. */
 public sealed interface CertifyEffect {
   /**
-   * Sign this with the bridge key and answer {@link CertifyInput.Signed}; it is durable that this
-   * may be signed.
+   * Sign the attestation with the bridge key, and respond with {@link CertifyInput.Signed}. The
+   * double-signing protection record is already durable.
    */
   record Sign(Attestation attestation) implements CertifyEffect {}
 
-  /** Send the own attestation to a local peer. */
+  /** Send this replica's attestation to a local peer. */
   record SendAttestation(ReplicaId replica, SignedAttestation signed) implements CertifyEffect {}
 
-  /** Send a certificate to a local peer: as a collector, or because the peer still attests. */
+  /**
+   * Send a certificate to a local peer, either as a collector or because the peer is still sending
+   * attestations for the bundle.
+   */
   record SendCertificate(ReplicaId replica, Certificate certificate) implements CertifyEffect {}
 
   /** Relay a validator's conflicting statements to a local peer ([CERT-5]). */
@@ -27,17 +30,16 @@ public sealed interface CertifyEffect {
   /**
    * The next bundle in sequence order is certified ([CERT-2]).
    *
-   * @param isNew whether the certificate has to be written down; false for one that the disk
-   *     remembered
+   * @param isNew whether the certificate must be persisted; false if it was restored from disk
    */
   record BundleCertified(CertifiedBundle bundle, boolean isNew) implements CertifyEffect {}
 
-  /** A local peer contradicts itself ([CERT-3]). */
+  /** A local peer has equivocated ([CERT-3]). */
   record EquivocationFound(EquivocationEvidence evidence) implements CertifyEffect {}
 
   /**
-   * A local peer attests something else than this replica built; the stream cannot go on if enough
-   * do.
+   * A local peer attested a different bundle than this replica built. The stream cannot progress if
+   * enough peers do so.
    */
   record Disagreement(ReplicaId replica, Attestation own, Attestation theirs)
       implements CertifyEffect {}

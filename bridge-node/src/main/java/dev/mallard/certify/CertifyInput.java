@@ -7,38 +7,36 @@ import dev.mallard.stake.ReplicaId;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Everything that can happen to the certification of a stream. Signatures have been verified
- * before.
- */
+/** An input to the certifier of a stream. The caller has already verified all signatures in it. */
 public sealed interface CertifyInput {
   /**
-   * The next own bundle, and its high-water mark is durable: it may be signed ([CERT-1]).
+   * This replica has built the next bundle, and its high-water mark is durable, so the bundle may
+   * be signed ([CERT-1]).
    *
-   * @param certificate as the disk remembered it after a restart
+   * @param certificate the bundle's certificate, if one was restored from disk after a restart
    */
   record BundleDurable(BundleHeader header, EncodedEntries body, Optional<Certificate> certificate)
       implements CertifyInput {}
 
-  /** The own signature that {@link CertifyEffect.Sign} asked for. */
+  /** This replica's signature, as requested by {@link CertifyEffect.Sign}. */
   record Signed(SignedAttestation signed) implements CertifyInput {}
 
-  /** A local peer attests; the signature is its own. */
+  /** A local peer sent an attestation with its own signature. */
   record AttestationArrived(ReplicaId replica, SignedAttestation signed) implements CertifyInput {}
 
-  /** A local peer sent a whole certificate; it is valid. */
+  /** A local peer sent a complete, valid certificate. */
   record CertificateArrived(ReplicaId replica, Certificate certificate) implements CertifyInput {}
 
-  /** A local peer relays one or two statements that {@code signer} signed ([CERT-5]). */
+  /** A local peer relayed one or two statements that {@code signer} signed ([CERT-5]). */
   record ConflictArrived(ReplicaId signer, List<SignedAttestation> statements)
       implements CertifyInput {}
 
-  /** A local peer is connected (again): it may have missed what was said. */
+  /** A local peer has connected or reconnected, and may have missed earlier attestations. */
   record PeerConnected(ReplicaId replica) implements CertifyInput {}
 
-  /** Everything up to here is quacked: no certificate is needed for it any more ([GC-1]). */
+  /** All bundles up to {@code sequence} are quacked, and no longer need certificates ([GC-1]). */
   record Quacked(long sequence) implements CertifyInput {}
 
-  /** Time has passed. */
+  /** A periodic timer tick, which drives timeouts and resends. */
   record Tick() implements CertifyInput {}
 }

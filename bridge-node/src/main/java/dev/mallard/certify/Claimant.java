@@ -8,14 +8,14 @@ import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.MutableBytes;
 
 /**
- * Says who speaks instead of signing it. For streams between clusters whose members may crash and
- * never lie ({@link Protection}): connections show who is there, and what one passes on of another
- * is believed.
+ * A signer that writes its address in place of a signature. It serves streams between clusters
+ * whose members may crash but are never Byzantine ({@link Protection}). There, connections identify
+ * the peers, and statements that one peer relays for another are trusted.
  *
- * @param address by which the stake tables know it
+ * @param address the address that identifies this replica in validator sets
  */
 public record Claimant(BridgeAddress address) implements BridgeSigner {
-  /** Believes what is claimed. */
+  /** Returns the address that a placeholder signature claims, without any verification. */
   public static final SignerRecovery BELIEVED = Claimant::claimed;
 
   private static final Bytes REST =

@@ -7,21 +7,24 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Who collects a bundle's attestations: a pure function of the validator set ([CERT-4]). */
+/**
+ * Computes which replicas collect a bundle's attestations, as a pure function of the validator set
+ * ([CERT-4]).
+ */
 public final class CollectorOrder {
-  /** Collectors of one bundle. */
+  /** The maximum number of collectors per bundle. */
   public static final int COLLECTORS_MAX = 16;
 
-  /** 2^32 divided by the golden ratio: its multiples spread evenly around a ring. */
+  /** 2^32 divided by the golden ratio. Its multiples spread evenly around a ring. */
   private static final long STRIDE = 0x9E3779B9L;
 
   private final StakeTable table;
   private final SlotRing slots;
 
   /**
-   * For the bundles of one epoch.
+   * Creates the collector order for the bundles of one epoch.
    *
-   * @param quantum slots of the schedule ([SCHED-1])
+   * @param quantum the number of slots in the schedule ([SCHED-1])
    */
   public CollectorOrder(StakeTable table, int quantum) {
     this.table = table;
@@ -29,8 +32,9 @@ public final class CollectorOrder {
   }
 
   /**
-   * The bundle's scheduled sender, then the owners of slots spread around the ring. So collectors
-   * are drawn by stake, and validators that are neighbours in the set rarely collect together.
+   * Returns a bundle's collectors: its scheduled sender, then the owners of slots spread around the
+   * ring. Collectors are thus chosen by stake, and validators that are adjacent in the set rarely
+   * collect the same bundle.
    */
   public List<ReplicaId> of(long sequence) {
     int size = slots.size();

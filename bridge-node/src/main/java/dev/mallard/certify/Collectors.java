@@ -12,30 +12,44 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the recipients of a replica's attestations, and widens them on timeout ([CERT-4]).
+ * Chooses the recipients of a replica's attestations, and adds more on timeout ([CERT-4]).
  *
- * <p>Recipients are always a prefix of the bundle's collectors. Suspicion lengthens the prefix and
- * removes nobody from it: a certificate may need every correct replica, so replicas that suspect
- * different peers must still meet at one collector.
+ * <p>Sending every attestation to every peer takes a quadratic number of messages. In a large
+ * validator set, a replica therefore sends it to a few collectors, which assemble the certificate
+ * and share it. This takes a linear number of messages, at the cost of a second network delay. If
+ * no certificate arrives in time, the attestation goes to four more collectors, then to all
+ * collectors, and finally to all peers, so liveness never depends on a collector. Collectors that
+ * let a bundle time out are suspected until they send a certificate.
+ *
+ * <p>The collectors that receive an attestation are always a prefix of the bundle's collector
+ * order. Suspicion lengthens the prefix but removes no collector from it: a certificate may need
+ * every correct replica, so replicas that suspect different peers must still reach a common
+ * collector.
  */
 public final class Collectors {
-  /** Unsuspected collectors that get an attestation at once. */
+  /** The number of unsuspected collectors that receive an attestation immediately. */
   public static final int FIRST = 2;
 
-  /** The shortest wait before more are asked. */
+  /** The minimum timeout before an attestation is sent to more collectors. */
   public static final long TIMEOUT_MILLIS_MIN = 250;
 
   private static final int SECOND = 4;
   private static final long TIMEOUT_MILLIS_INITIAL = 400;
   private static final long TIMEOUT_MILLIS_MAX = 4_000;
 
-  /** The last stage is quadratic, so it waits at least this long. */
+  /**
+   * The minimum wait before an attestation is sent to all peers, which takes a quadratic number of
+   * messages.
+   */
   private static final long EVERYBODY_MILLIS_MIN = 1_000;
 
   private final ReplicaId self;
   private final Routing routing;
 
-  /** Of the epoch of {@link #order}: who let a bundle time out, and sent no certificate since. */
+  /**
+   * The collectors that let a bundle time out in the current epoch, and have sent no certificate
+   * since.
+   */
   private final Set<ReplicaId> suspects = new HashSet<>();
 
   private @Nullable CollectorOrder order;
@@ -49,14 +63,14 @@ public final class Collectors {
     onEpoch(table);
   }
 
-  /** The next bundles are of this validator set. */
+  /** Switches to the validator set of the next bundles, and clears all suspicions. */
   void onEpoch(StakeTable table) {
     order =
         table.size() > routing.allToAllMax() ? new CollectorOrder(table, routing.quantum()) : null;
     suspects.clear();
   }
 
-  /** Whether the present validator set is large enough for collectors. */
+  /** Returns whether the current validator set is large enough to use collectors. */
   boolean isInUse() {
     return order != null;
   }
@@ -73,7 +87,10 @@ public final class Collectors {
     return routing.links().apply(peer) == Link.DIRECT;
   }
 
-  /** The collectors that get the own attestation as soon as it is signed. */
+  /**
+   * Starts a bundle's route, and returns the collectors that receive this replica's attestation as
+   * soon as it is signed.
+   */
   List<ReplicaId> start(Route route, long nowMillis) {
     route.sentAtMillis = nowMillis;
     List<ReplicaId> added = extend(route, Stage.FIRST, FIRST, nowMillis);
@@ -81,14 +98,18 @@ public final class Collectors {
     return added;
   }
 
-  /** Who else gets the own attestation of a bundle without a certificate now; mostly nobody. */
+  /**
+   * Advances the route of an uncertified bundle if its timeout has expired, and returns the
+   * additional recipients of this replica's attestation. The result is usually empty.
+   */
   List<ReplicaId> widen(
       Route route, long sequence, long nowMillis, Supplier<Stream<ReplicaId>> peers) {
     long wait =
         route.stage == Stage.ALL_COLLECTORS
             ? Math.max(EVERYBODY_MILLIS_MIN, 2 * timeoutMillis)
             : timeoutMillis;
-    // While certificates arrive in order the bundle is only queued; more messages would slow it.
+    // While certificates arrive in order, this bundle is merely queued, and more messages would
+    // delay it further.
     boolean isQueued = sequence > newestCertificate && nowMillis < certificateAtMillis + wait;
     if (isQueued || nowMillis < route.widenedAtMillis + wait) {
       return List.of();
@@ -118,18 +139,22 @@ public final class Collectors {
     return route.collectors.subList(from, route.asked).stream().filter(this::isCollecting).toList();
   }
 
-  /** A peer sent a certificate, needed or not. */
+  /** Clears any suspicion of a peer that has sent a certificate, even a redundant one. */
   void onHeard(ReplicaId peer) {
     suspects.remove(peer);
   }
 
-  /** A bundle has its first certificate, from a peer or from this replica. */
+  /**
+   * Records a bundle's first certificate, from a peer or from this replica. Adapts the timeout if a
+   * first-stage collector supplied it; otherwise suspects those collectors if they timed out.
+   */
   void onCertificate(Route route, long sequence, ReplicaId from, long nowMillis) {
     newestCertificate = Math.max(newestCertificate, sequence);
     certificateAtMillis = nowMillis;
     List<ReplicaId> first = route.collectors.subList(0, route.first);
     if (first.contains(from)) {
-      // Rises at once to 1.5 times a delay, and falls by a sixteenth with each quicker bundle.
+      // The timeout rises immediately to 1.5 times a measured delay, and decays by a sixteenth with
+      // each faster bundle.
       long measured = (nowMillis - route.sentAtMillis) * 3 / 2;
       timeoutMillis =
           Math.clamp(

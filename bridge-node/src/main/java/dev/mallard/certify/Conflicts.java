@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds replicas that contradict themselves ([CERT-3]). With collectors few replicas see a
- * statement, so conflicting ones are relayed, one hop each ([CERT-5]).
+ * Detects replicas that equivocate ([CERT-3]). With collectors, few replicas see each statement, so
+ * conflicting statements are relayed, each for one hop only ([CERT-5]).
  */
 final class Conflicts {
   private final CountStatements counts = new CountStatements();
@@ -20,7 +20,9 @@ final class Conflicts {
   private final Supplier<Stream<ReplicaId>> peers;
 
   /**
-   * @param bundles the certifier's, by number; only read here
+   * Creates a detector over the certifier's state.
+   *
+   * @param bundles the certifier's bundles by sequence number, which this class only reads
    */
   Conflicts(
       Map<Long, PendingCertificate> bundles,
@@ -39,7 +41,10 @@ final class Conflicts {
     counts.onDropped(own);
   }
 
-  /** Compares a statement with what the replica said of that bundle before. */
+  /**
+   * Compares a statement with the replica's earlier statements for the same bundle, both direct and
+   * relayed, and reports any equivocation.
+   */
   void compare(
       ReplicaId replica,
       PendingCertificate bundle,
@@ -49,7 +54,10 @@ final class Conflicts {
     bundle.relayed(replica).ifPresent(before -> convict(replica, before, signed, out));
   }
 
-  /** The same count under another bundle number is a lie too, and no bundle sees both. */
+  /**
+   * Compares a statement with the replica's statements for the same entry count under other
+   * sequence numbers. Such a pair is also an equivocation, but no single bundle's state holds both.
+   */
   void compareByCount(ReplicaId replica, SignedAttestation signed, Consumer<CertifyEffect> out) {
     ofSameCount(signed.attestation())
         .flatMap(bundle -> bundle.said(replica))
@@ -63,8 +71,9 @@ final class Conflicts {
   }
 
   /**
-   * A replica's statement differs from the bundle built here. It goes to the first collectors of
-   * its number and of its count, who get that replica's true statement if it makes one.
+   * Relays a statement that differs from the locally built bundle. It goes to the first collectors
+   * for its sequence number and for its entry count, because they receive the signer's correct
+   * statement if it makes one.
    */
   void relay(
       ReplicaId replica,
@@ -79,7 +88,9 @@ final class Conflicts {
             peer -> out.accept(new CertifyEffect.SendConflict(peer, replica, List.of(signed))));
   }
 
-  /** A peer relayed two statements. They go no further. */
+  /**
+   * Handles a pair of statements that a peer relayed as evidence. The pair is not relayed again.
+   */
   void onPair(
       ReplicaId replica,
       SignedAttestation one,

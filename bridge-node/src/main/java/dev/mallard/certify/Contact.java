@@ -4,8 +4,9 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.registry.Endpoint;
 
 /**
- * Where a validator's node is reached, as it says itself ([EPOCH-6]).
+ * The network address of a validator's node, as announced by that node ([EPOCH-6]).
  *
- * @param writtenMillis wall clock of the node that wrote it; of two, the later one counts
+ * @param writtenMillis the node's wall-clock time when it wrote the contact; a later contact
+ *     supersedes an earlier one
  */
 public record Contact(ReplicaId replica, Endpoint endpoint, long writtenMillis) {}

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What a validator's bridge key signs under its contact: EIP-712, so that any node may pass it on
- * and none can change it ([EPOCH-6]).
+ * Computes the EIP-712 message that a validator's bridge key signs for its contact. The signature
+ * lets any node relay the contact, and none alter it ([EPOCH-6]).
  */
 public final class ContactDigest {
   private static final Hash32 TYPE =
@@ -16,7 +16,7 @@ public final class ContactDigest {
 
   private ContactDigest() {}
 
-  /** The text that is signed: the digest is its keccak256. */
+  /** Returns the EIP-712 encoding of a contact, whose keccak256 hash is the signed digest. */
   public static byte[] text(Contact contact) {
     byte[] endpoint = contact.endpoint().toString().getBytes(StandardCharsets.US_ASCII);
     return TypedData.text(
@@ -28,7 +28,7 @@ public final class ContactDigest {
             TypedData.word(contact.writtenMillis())));
   }
 
-  /** Whether the validator itself has signed it. */
+  /** Returns whether the contact was signed by the validator that it names. */
   public static boolean isGenuine(SignedContact signed, SignatureScheme scheme) {
     Hash32 digest = KeccakAccumulator.keccak(text(signed.contact()));
     return scheme

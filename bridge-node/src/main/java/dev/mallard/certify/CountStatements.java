@@ -13,12 +13,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a replica that attests one count under two bundle numbers ([CERT-3]): such statements do
- * not meet at a bundle. Of each replica the last few are remembered that do not fit a bundle built
- * here; those that fit are with the bundle.
+ * Detects a replica that attests one entry count under two sequence numbers ([CERT-3]), which
+ * comparing statements per bundle would miss. For each replica it keeps the most recent statements
+ * that match no locally built bundle. Matching statements are stored with their bundle.
  */
 final class CountStatements {
-  /** Of one replica; a liar can make no more of them be kept. */
+  /**
+   * The maximum number of statements kept per replica, which bounds the memory that a Byzantine
+   * replica can use.
+   */
   static final int REMEMBERED_MAX = 16;
 
   private final NavigableMap<Long, Long> builtSequences = new TreeMap<>();
@@ -26,23 +29,29 @@ final class CountStatements {
   private final Set<ReplicaId> convicted = new HashSet<>();
   private final Set<ReplicaId> punishable = new HashSet<>();
 
-  /** A bundle was built here. */
+  /** Records the entry count and sequence number of a locally built bundle. */
   void onBuilt(Attestation own) {
     builtSequences.put(own.count(), own.sequence());
   }
 
-  /** A bundle is forgotten. */
+  /** Removes the record of a bundle that the certifier has evicted. */
   void onDropped(Attestation own) {
     builtSequences.remove(own.count());
   }
 
-  /** The number of the bundle that was built here up to this count, if it is another one. */
+  /**
+   * Returns the sequence number of the locally built bundle that has the attestation's entry count,
+   * if it differs from the attestation's sequence number.
+   */
   Optional<Long> otherSequence(Attestation theirs) {
     return Optional.ofNullable(builtSequences.get(theirs.count()))
         .filter(built -> built != theirs.sequence());
   }
 
-  /** What the replica said of the count before under another number, where no bundle knows it. */
+  /**
+   * Returns the replica's earlier unmatched statement with the same entry count and a different
+   * sequence number, if there is one.
+   */
   Optional<SignedAttestation> saidBefore(ReplicaId replica, Attestation theirs) {
     @Nullable Map<Long, SignedAttestation> recent = odd.get(replica);
     return recent == null
@@ -51,7 +60,10 @@ final class CountStatements {
             .filter(before -> before.attestation().sequence() != theirs.sequence());
   }
 
-  /** Remembers a statement that does not fit a bundle built here, or not yet. */
+  /**
+   * Stores a statement unless it matches the entry count and sequence number of a bundle that has
+   * been built locally.
+   */
   void remember(ReplicaId replica, SignedAttestation signed) {
     Attestation said = signed.attestation();
     Long built = builtSequences.get(said.count());
@@ -62,8 +74,10 @@ final class CountStatements {
   }
 
   /**
-   * One piece of evidence a replica is enough: a liar may not fill the disk with it. But one that
-   * costs nothing, or is too old to be proved, must not protect from another one that does.
+   * Records evidence against a replica, and returns whether it should be reported. Repeated
+   * evidence is ignored so that a Byzantine replica cannot fill the disk. However, evidence that is
+   * not slashable, or is too old to prove, must not hide later evidence that is, so the first
+   * slashable evidence is always reported.
    */
   boolean isNewlyConvicted(EquivocationEvidence evidence) {
     boolean isRecent =

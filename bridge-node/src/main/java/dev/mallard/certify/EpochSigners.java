@@ -16,7 +16,10 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Who certifies the bundles of one epoch, and how much stake it takes ([CERT-2]). */
+/**
+ * The validators that certify the bundles of one epoch, and the stake threshold for a certificate
+ * ([CERT-2]).
+ */
 final class EpochSigners {
   private final StakeTable table;
   private final Quorum quorum;
@@ -28,7 +31,10 @@ final class EpochSigners {
     this.heaviestFirst = heaviestFirst(table);
   }
 
-  /** The sort is stable: at ties the lower index first. */
+  /**
+   * Returns the validators' indices in descending order of stake. The sort is stable, so ties are
+   * in index order.
+   */
   private static int[] heaviestFirst(StakeTable table) {
     return IntStream.range(0, table.size())
         .boxed()
@@ -45,7 +51,10 @@ final class EpochSigners {
     return quorum.newTally();
   }
 
-  /** The place of a replica, as certificates name it; empty for one that has no say. */
+  /**
+   * Returns a replica's index as used in certificates, or empty if it is not a validator of this
+   * epoch.
+   */
   OptionalInt indexOf(ReplicaId replica) {
     return table.indexOf(replica);
   }
@@ -63,10 +72,12 @@ final class EpochSigners {
   }
 
   /**
-   * Of the fewest that are enough, heaviest first, since each signature costs whoever delivers.
+   * Assembles a certificate from as few signers as possible, largest stake first, because each
+   * signature adds to the cost of a delivery.
    *
-   * @param agreeing are {@link #isEnough enough}
-   * @param signatures of all of them
+   * @param agreeing the replicas that signed the attestation, whose stake must be {@link #isEnough
+   *     enough}
+   * @param signatures returns the signature of any of those replicas
    */
   Certificate certificate(
       Attestation said, StakeTally agreeing, Function<ReplicaId, Signature> signatures) {

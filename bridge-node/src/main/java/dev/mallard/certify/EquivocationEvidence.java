@@ -5,14 +5,14 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 
 /**
- * Two statements of one replica that contradict each other; both signatures are verified, and
- * anyone with the stake table can do so again ([CERT-3], [G-6]).
+ * Two contradictory attestations signed by the same replica. Both signatures have been verified,
+ * and any third party with the validator set can verify them again ([CERT-3], [G-6]).
  */
 public record EquivocationEvidence(
     ReplicaId replica, SignedAttestation one, SignedAttestation other) {
   /**
-   * Whether it convicts: one stream, epoch and count or number, two contents, both signed by the
-   * replica.
+   * Returns whether this evidence proves equivocation: the replica is in the validator set, signed
+   * both attestations, and they contradict each other.
    */
   public boolean isProof(StakeTable table, AttestationDigest digests, SignatureScheme scheme) {
     SignerCheck check = new SignerCheck(scheme);
@@ -22,7 +22,10 @@ public record EquivocationEvidence(
         && check.isSignedBy(replica.key(), digests.of(other.attestation()), other.signature());
   }
 
-  /** Whether no correct replica signs both. */
+  /**
+   * Returns whether no correct replica would sign both attestations: they differ, but have the same
+   * stream and epoch, and the same entry count or sequence number.
+   */
   public static boolean contradict(Attestation a, Attestation b) {
     return a.stream().equals(b.stream())
         && a.epoch().equals(b.epoch())
@@ -30,7 +33,10 @@ public record EquivocationEvidence(
         && !a.equals(b);
   }
 
-  /** Whether one of the two was never sent, whatever the chain says: that costs the bond. */
+  /**
+   * Returns whether the attestations give different accumulators for the same entry count. One of
+   * them then attests entries that the chain never sent, which is slashable.
+   */
   boolean isAboutEntries() {
     return one.attestation().count() == other.attestation().count()
         && !one.attestation().acc().equals(other.attestation().acc());

@@ -6,15 +6,16 @@ import dev.mallard.stake.RsmId;
 import java.util.List;
 
 /**
- * What a node says of itself when it meets a peer.
+ * The statement with which a node identifies itself in the peer handshake.
  *
- * @param rsm whose validator speaks; which one, its signature says
- * @param called whom it means to speak with; see {@link #isVisit}
- * @param signsFor the Inboxes of its own chain and of all that it serves, {@link
- *     SigningDomain#ordered}. Two nodes speak of those chains for which they name the same
+ * @param rsm the chain that the node validates; the signature identifies the validator
+ * @param called the peer that the node intends to reach, or a wildcard; see {@link #isVisit}
+ * @param signsFor the Inboxes of the node's own chain and of all chains that it serves, sorted by
+ *     {@link SigningDomain#ordered}. Two nodes communicate only about the chains for which they
+ *     name the same Inbox
  */
 public record Introduction(RsmId rsm, ReplicaId called, List<SigningDomain> signsFor) {
-  /** Chains of one node at the most: its own and those that are connected to it. */
+  /** The maximum number of chains that one node can name: its own and those connected to it. */
   public static final int DOMAINS_MAX = 32;
 
   public Introduction {
@@ -25,12 +26,18 @@ public record Introduction(RsmId rsm, ReplicaId called, List<SigningDomain> sign
     }
   }
 
-  /** Whom a visitor calls: whoever of that chain's validators is there. */
+  /**
+   * Returns the wildcard that a discovery connection uses to address any validator of the given
+   * chain.
+   */
   public static ReplicaId anybody(RsmId rsm) {
     return new ReplicaId(rsm, BridgeAddress.ZERO);
   }
 
-  /** Whether it only comes to hear and tell where others are. */
+  /**
+   * Returns whether the connection is only for peer discovery, that is, for exchanging node
+   * addresses.
+   */
   public boolean isVisit() {
     return called.key().equals(BridgeAddress.ZERO);
   }

@@ -5,9 +5,10 @@ import dev.mallard.chain.TypedData;
 import dev.mallard.stake.Hash32;
 
 /**
- * What a validator's bridge key signs when its node meets a peer: EIP-712, over the TLS key that it
- * speaks with. TLS proves that the speaker has that key, this signature says whose the key is. So
- * nobody can speak in another one's name, or pass on what it was told as its own.
+ * Computes the EIP-712 digest that a validator's bridge key signs in the peer handshake. The digest
+ * covers the node's TLS key. TLS proves that the node holds that key, and this signature binds the
+ * key to the validator, so a peer can neither impersonate a validator nor replay another node's
+ * introduction.
  */
 public final class IntroductionDigest {
   private static final String DOMAIN = "Domain(uint64 chain,address inbox)";
@@ -20,12 +21,12 @@ public final class IntroductionDigest {
 
   private IntroductionDigest() {}
 
-  /** The 32 bytes that are signed. */
+  /** Returns the 32-byte digest to sign. */
   public static Hash32 of(Introduction said, Hash32 tlsKey) {
     return KeccakAccumulator.keccak(text(said, tlsKey));
   }
 
-  /** The text that is signed: the digest is its keccak256. */
+  /** Returns the EIP-712 encoding of an introduction, whose keccak256 hash is the digest. */
   public static byte[] text(Introduction said, Hash32 tlsKey) {
     return TypedData.text(
         TypedData.domain(said.rsm()),

@@ -8,14 +8,18 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The passwords that a file may mean. Tools disagree: geth takes the bytes of the first line, cast
- * drops trailing white space, ethers normalizes to NFKC, and earlier releases of Mallard dropped
- * white space at both ends. The keystore's MAC tells which one it was; a clean file has only one.
+ * Derives the candidate passwords from a password file, because tools read such files differently.
+ * geth takes the bytes of the first line, cast drops trailing white space, ethers normalizes to
+ * NFKC, and earlier releases of Mallard dropped white space at both ends. The keystore's MAC
+ * identifies the right candidate. A file without such ambiguities yields only one.
  */
 final class Passwords {
   private Passwords() {}
 
-  /** The first is what new keystores are encrypted with. */
+  /**
+   * Returns the distinct candidate passwords for a file's content. New keystores are encrypted with
+   * the first.
+   */
   static List<Bytes> inFile(byte[] file) {
     String lenient = new String(file, StandardCharsets.UTF_8);
     String text = TextFile.decode(file).orElse(lenient);

@@ -21,15 +21,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One bundle on its way to a certificate: who attested it so far. An attestation costs the same
- * however many there are: stake is counted as it comes, and signers are chosen once there is
- * enough.
+ * The certification state of one bundle, including the attestations received so far. Each
+ * attestation takes constant time: stake is tallied on arrival, and signers are chosen only once
+ * the threshold is reached.
  */
 final class PendingCertificate {
   private final Map<ReplicaId, SignedAttestation> attestations = new HashMap<>();
   private final Set<ReplicaId> late = new HashSet<>();
 
-  /** Statements that other peers relayed: compared, and never counted ([CERT-5]). */
+  /**
+   * Statements relayed by peers other than their signer. They are compared to detect equivocation,
+   * but never count towards a certificate ([CERT-5]).
+   */
   private final Map<ReplicaId, SignedAttestation> relayed = new HashMap<>();
 
   private Route route = new Route(List.of());
@@ -38,13 +41,16 @@ final class PendingCertificate {
   private @Nullable Certificate certificate;
   private @Nullable SignedAttestation own;
 
-  /** What present validators say, if those of the bundle's epoch stay too few ([EPOCH-8]). */
+  /**
+   * The attestations re-signed by a later validator set, in case the bundle's own set cannot reach
+   * the threshold ([EPOCH-8]).
+   */
   private @Nullable RenewedCertificate renewed;
 
   private @Nullable SignedAttestation ownRenewed;
   private Optional<Epoch> renewedIn = Optional.empty();
 
-  /** What this replica built itself, and who of its epoch's validators says the same. */
+  /** The locally built bundle, and the validators of its epoch whose attestations match it. */
   private record Built(
       BundleHeader header, Attestation attestation, EpochSigners signers, StakeTally agreeing) {
     void onAttested(ReplicaId replica) {
@@ -53,9 +59,10 @@ final class PendingCertificate {
   }
 
   /**
-   * This replica has built the bundle.
+   * Records that this replica has built the bundle, and counts the matching attestations that
+   * arrived earlier.
    *
-   * @param signers of its epoch
+   * @param signers the validators of the bundle's epoch
    */
   void onBuilt(
       BundleHeader header, EncodedEntries builtBody, EpochSigners signers, Route newRoute) {
@@ -71,7 +78,10 @@ final class PendingCertificate {
     return built != null;
   }
 
-  /** Without collectors until the bundle is built. */
+  /**
+   * Returns the route of this replica's attestation. The route has no collectors until the bundle
+   * is built.
+   */
   Route route() {
     return route;
   }
@@ -84,7 +94,7 @@ final class PendingCertificate {
     relayed.putIfAbsent(replica, signed);
   }
 
-  /** In which it was built; empty if it was not. */
+  /** Returns the bundle's epoch, or empty if this replica has not built the bundle. */
   Optional<Epoch> epoch() {
     return attestation().map(Attestation::epoch);
   }
@@ -97,12 +107,15 @@ final class PendingCertificate {
     return Optional.ofNullable(own);
   }
 
-  /** All that this replica has signed of the bundle. */
+  /**
+   * Returns this replica's signed attestations for the bundle: the original and the latest
+   * re-signed one, where they exist.
+   */
   Stream<SignedAttestation> allOwn() {
     return Stream.of(own, ownRenewed).filter(Objects::nonNull).map(Objects::requireNonNull);
   }
 
-  /** Whether it had not signed that yet. */
+  /** Stores an attestation that this replica has signed, and returns whether it is new. */
   boolean onOwn(SignedAttestation signed) {
     if (isRenewal(signed.attestation())) {
       boolean isNew = !signed.equals(ownRenewed);
@@ -114,7 +127,7 @@ final class PendingCertificate {
     return isNew;
   }
 
-  /** Whether validators of a later epoch repeat what this replica built. */
+  /** Returns whether the attestation repeats the locally built one in a later epoch. */
   boolean isRenewal(Attestation said) {
     return attestation()
         .filter(mine -> said.epoch().compareTo(mine.epoch()) > 0)
@@ -122,14 +135,17 @@ final class PendingCertificate {
         .isPresent();
   }
 
-  /** Whether this replica has yet to repeat it in an epoch; asked once for each. */
+  /**
+   * Returns whether this replica has yet to re-sign the bundle in the given epoch, and if so
+   * records the request, so that the result is true only once per epoch.
+   */
   boolean isRenewalDue(Epoch present) {
     boolean isDue = isBuilt() && !present.equals(renewedIn.orElse(epoch().orElse(present)));
     renewedIn = isDue ? Optional.of(present) : renewedIn;
     return isDue;
   }
 
-  /** A present validator repeats it. */
+  /** Counts an attestation that a validator of a later epoch has re-signed. */
   void onRenewed(ReplicaId replica, SignedAttestation signed, StakeTable present) {
     Attestation said = signed.attestation();
     if (present.indexOf(replica).isEmpty()) {
@@ -147,12 +163,15 @@ final class PendingCertificate {
     return Optional.ofNullable(certificate);
   }
 
-  /** A certificate for what this replica built itself. */
+  /** Returns the stored certificate if it matches the locally built bundle. */
   Optional<Certificate> matchingCertificate() {
     return certificate().filter(made -> isMine(made.attestation()));
   }
 
-  /** Whether it is what this replica built, in that epoch or a later one. */
+  /**
+   * Returns whether the attestation matches the locally built bundle, in the bundle's epoch or a
+   * later one.
+   */
   boolean isMine(Attestation said) {
     return Optional.of(said).equals(attestation()) || isRenewal(said);
   }
@@ -161,17 +180,20 @@ final class PendingCertificate {
     certificate = valid;
   }
 
-  /** What the replica said of this bundle before, if it did. */
+  /** Returns the attestation that the replica has sent for this bundle, if any. */
   Optional<SignedAttestation> said(ReplicaId replica) {
     return Optional.ofNullable(attestations.get(replica));
   }
 
-  /** Whether the replica spoke of this certified bundle before; notes that it does now. */
+  /**
+   * Records that the replica attested this bundle after its certification, and returns whether the
+   * replica had attested it before.
+   */
   boolean isRepeated(ReplicaId replica) {
     return !late.add(replica) || attestations.containsKey(replica);
   }
 
-  /** Those who said something else than what this replica built, with what they said. */
+  /** Returns the attestations that differ from the locally built one, by replica. */
   Map<ReplicaId, Attestation> disagreeing() {
     Map<ReplicaId, Attestation> others = new TreeMap<>();
     attestations.forEach((replica, said) -> {
@@ -186,14 +208,18 @@ final class PendingCertificate {
     Built mine = built;
     if (mine != null && mine.attestation().equals(signed.attestation())) {
       mine.onAttested(replica);
-      // The own object instead of its decoded equal: there may be thousands of them.
+      // Share the local Attestation instead of keeping an equal decoded copy, because there may be
+      // thousands of copies.
       attestations.put(replica, new SignedAttestation(mine.attestation(), signed.signature()));
     } else {
       attestations.put(replica, signed);
     }
   }
 
-  /** The certificate, if those who said just what this replica built are enough ([CERT-2]). */
+  /**
+   * Assembles a certificate if enough stake has attested exactly the locally built bundle
+   * ([CERT-2]). Otherwise returns the re-signed certificate, if there is one.
+   */
   Optional<Certificate> assemble() {
     Built mine = built;
     if (mine == null || !mine.signers().isEnough(mine.agreeing())) {
@@ -207,7 +233,10 @@ final class PendingCertificate {
                 replica -> said(replica).orElseThrow().signature()));
   }
 
-  /** Hands on the certified bundle; only what peers may still ask for stays. */
+  /**
+   * Returns the certified bundle and releases its body. Only the state that peers may still need is
+   * retained.
+   */
   CertifiedBundle take(Certificate made) {
     certificate = made;
     CertifiedBundle bundle =

@@ -5,37 +5,46 @@ import dev.mallard.stake.StakeTable;
 import java.util.Locale;
 
 /**
- * How a stream is guarded against those who lie and those who listen. Both sides must have the same
- * one; all but {@link #SIGNED} trust every member of both clusters.
+ * The level at which a stream is protected against Byzantine replicas and eavesdroppers. Both sides
+ * must use the same level. Every level except {@link #SIGNED} trusts all members of both clusters.
  */
 public enum Protection {
-  /** Everything is signed, and connections are encrypted: for chains, and for all who may lie. */
+  /**
+   * All statements are signed and connections are encrypted. Required for chains, and for any
+   * cluster that may have Byzantine members.
+   */
   SIGNED(0),
-  /** Connections are encrypted, and show who is there; nothing else is signed. */
+  /** Connections are encrypted and authenticate the peer, but no other statements are signed. */
   ENCRYPTED(2),
-  /** The same without encryption, for a network that nobody else can reach. */
+  /**
+   * Like {@code ENCRYPTED}, but without encryption. Only for a network that no third party can
+   * reach.
+   */
   PLAIN(3);
 
-  /** What nodes know it by. */
+  /** The value that identifies this level in the handshake. */
   private final int number;
 
   Protection(int number) {
     this.number = number;
   }
 
-  /** Whether what replicas state is signed. */
+  /** Returns whether replicas sign their statements. */
   public boolean isSigned() {
     return this == SIGNED;
   }
 
-  /** Whether nobody on the way can read or change anything. */
+  /**
+   * Returns whether connections are encrypted, so that traffic cannot be read or altered in
+   * transit.
+   */
   public boolean isEncrypted() {
     return this != PLAIN;
   }
 
   /**
-   * A domain as nodes tell it each other first: who is guarded otherwise names another one, and is
-   * turned away.
+   * Returns the signing domain to announce in the handshake. This level is mixed into the Inbox
+   * address, so a peer with another level announces a different domain and is rejected.
    */
   public SigningDomain named(SigningDomain domain) {
     byte[] address = domain.inbox().toBytes();
@@ -43,15 +52,16 @@ public enum Protection {
     return new SigningDomain(domain.chain(), BridgeAddress.of(address));
   }
 
-  /** As a configuration writes it. */
+  /** Returns the name of this level in configuration files. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
   /**
-   * Refuses to trust a cluster whose members may lie.
+   * Checks that this level suits a validator set.
    *
-   * @throws IllegalArgumentException saying what to do
+   * @throws IllegalArgumentException if this level is unsigned and the set may have Byzantine
+   *     members; the message gives the remedy
    */
   public void requireFor(StakeTable table) {
     if (!isSigned() && !table.faultModel().r().isZero()) {

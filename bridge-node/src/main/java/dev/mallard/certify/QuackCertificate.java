@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * The signed acks behind a cumulative quack ([QUACK-2]); anyone with the destination's stake table
- * can check it ([G-6]).
+ * The signed acks that prove a cumulative quack ([QUACK-2]). Any third party with the destination's
+ * validator set can verify them ([G-6]).
  *
- * @param quacked everything up to it is held by a correct replica of the destination
- * @param acks each for {@code quacked} or more
+ * @param quacked the quack frontier: a correct destination replica holds every bundle up to it
+ * @param acks the acks by signer, each for {@code quacked} or a later bundle
  */
 public record QuackCertificate(StreamId stream, long quacked, Map<ReplicaId, SignedAck> acks) {
   public QuackCertificate {
@@ -22,8 +22,9 @@ public record QuackCertificate(StreamId stream, long quacked, Map<ReplicaId, Sig
   }
 
   /**
-   * Whether the acks are of this stream and the table's epoch, say enough, are signed by whom they
-   * are said to be, and together hold a quack's stake ([QUACK-1]).
+   * Returns whether the acks prove the quack ([QUACK-1]). Each must be for this stream and the
+   * validator set's epoch, cover {@code quacked}, and be signed by the validator that it is listed
+   * under. Together they must reach the quack threshold.
    */
   public boolean isValid(StakeTable destination, AckDigest digests, SignerRecovery scheme) {
     SignerCheck signers = new SignerCheck(scheme);

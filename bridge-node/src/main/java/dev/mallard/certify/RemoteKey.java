@@ -17,14 +17,18 @@ import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A bridge key that an HTTP signer guards, with the interface of Web3Signer. Each answer is checked
- * before anybody sees it. While the signer is away, every call waits a while before it tries again.
+ * A bridge key held by a remote HTTP signer with the Web3Signer API. Every returned signature is
+ * verified before use. After a failure, calls wait with exponential back-off before they contact
+ * the signer again.
  */
 public final class RemoteKey implements BridgeSigner {
-  /** How long a signature may take, unless something else is asked for. */
+  /** The default timeout for one signing request. */
   public static final Duration ANSWER_MAX = Duration.ofSeconds(5);
 
-  /** Nothing that a chain or a peer would take for a statement. */
+  /**
+   * The message signed to probe the signer. No chain or peer would accept it as a protocol
+   * statement.
+   */
   private static final byte[] TRIAL =
       "Mallard asks whether its signer is there".getBytes(StandardCharsets.US_ASCII);
 
@@ -32,7 +36,7 @@ public final class RemoteKey implements BridgeSigner {
   private static final long PAUSE_NANOS_MIN = Duration.ofMillis(100).toNanos();
   private static final long PAUSE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
-  /** r, s and v. */
+  /** Matches a 65-byte signature in hex: r, s and v. */
   private static final Pattern SIGNATURE = Pattern.compile("0x[0-9a-fA-F]{130}");
 
   private static final int S_AT = 32;
@@ -47,24 +51,27 @@ public final class RemoteKey implements BridgeSigner {
 
   /** Sends requests to the signer. */
   public interface Transport {
-    /** Returns the response, with any status. An interrupt fails it, and stays set. */
+    /**
+     * Sends a request and returns the response, whatever its status. An interrupt fails the call,
+     * and the thread's interrupt flag stays set.
+     */
     HttpResponse<byte[]> send(HttpRequest request, HttpResponse.BodyHandler<byte[]> body)
         throws IOException;
   }
 
   /**
-   * What the last call has shown.
+   * The outcome of the most recent call to the signer.
    *
-   * @param pauseNanos before the next one
+   * @param pauseNanos the back-off, counted from {@code sinceNanos}, before the next call
    */
   private record Outlook(Optional<String> trouble, long pauseNanos, long sinceNanos) {}
 
   /**
-   * Asks nobody yet.
+   * Creates a remote key without contacting the signer.
    *
-   * @param signer its address, such as {@code http://127.0.0.1:9000}
-   * @param publicKey 64 bytes, by which the signer knows the key
-   * @param answerMax how long a signature may take
+   * @param signer the signer's base URL, such as {@code http://127.0.0.1:9000}
+   * @param publicKey the 64-byte public key by which the signer identifies the key
+   * @param answerMax the timeout for one signing request
    */
   public RemoteKey(
       URI signer, Bytes publicKey, SignatureScheme scheme, Duration answerMax, Transport http) {
@@ -112,7 +119,10 @@ public final class RemoteKey implements BridgeSigner {
         HttpResponse.BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX);
   }
 
-  /** Either parity is tried, since signers write v in several ways. */
+  /**
+   * Parses and verifies the signature in a response. Both parities are tried, because signers
+   * encode v in different ways.
+   */
   private Signature read(HttpResponse<byte[]> answer, Hash32 digest) throws IOException {
     if (answer.statusCode() == 404) {
       throw new IOException(

@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A bundle waited for so long that nobody believes those any more who certified it: the destination
- * gathers what the validators say of it whom its Inbox believes ([EPOCH-8]). What was offered
- * before has no say in it. Not safe for threads.
+ * Gathers a new certificate for a bundle from a later validator set, when the set of the bundle's
+ * own epoch is no longer trusted or cannot certify it ([EPOCH-8]). The result depends only on the
+ * new attestations, not on any copy of the bundle that was offered earlier. Not thread-safe.
  */
 public final class RenewedCertificate {
   private final StreamId stream;
@@ -26,10 +26,11 @@ public final class RenewedCertificate {
   private Optional<Certificate> certificate = Optional.empty();
 
   /**
-   * Nobody has signed yet.
+   * Starts gathering attestations for one bundle.
    *
-   * @param believed the source's validators by the Inbox
-   * @param sequence the bundle's number
+   * @param believed the source validator set that re-signs the bundle; at the destination, the set
+   *     that the Inbox trusts
+   * @param sequence the bundle's sequence number
    */
   public RenewedCertificate(StreamId stream, StakeTable believed, long sequence) {
     this.stream = stream;
@@ -37,12 +38,15 @@ public final class RenewedCertificate {
     this.sequence = sequence;
   }
 
-  /** Whose validators are asked. */
+  /** Returns the epoch of the validator set that re-signs the bundle. */
   public Epoch epoch() {
     return signers.epoch();
   }
 
-  /** Whether a replica was asked for this, and has not answered yet. */
+  /**
+   * Returns whether the attestation is for this bundle and epoch, and comes from a validator that
+   * has not responded yet.
+   */
   public boolean isWanted(ReplicaId replica, Attestation attestation) {
     return attestation.stream().equals(stream)
         && attestation.epoch().equals(epoch())
@@ -51,7 +55,10 @@ public final class RenewedCertificate {
         && !said.containsKey(replica);
   }
 
-  /** A replica says what was {@link #isWanted wanted} of it; the signature is its own. */
+  /**
+   * Adds an attestation that is {@link #isWanted wanted}, and assembles the certificate once enough
+   * stake agrees. The caller must have verified the signature.
+   */
   public void onSigned(ReplicaId replica, SignedAttestation signed) {
     said.put(replica, signed);
     StakeTally agreeing = signers.newTally();
@@ -70,12 +77,12 @@ public final class RenewedCertificate {
     }
   }
 
-  /** Who has not answered. */
+  /** Returns the validators that have not responded yet. */
   public List<ReplicaId> missing() {
     return signers.replicas().stream().filter(replica -> !said.containsKey(replica)).toList();
   }
 
-  /** What enough of them say; empty until they do. */
+  /** Returns the new certificate, or empty until enough stake has signed the same attestation. */
   public Optional<Certificate> certificate() {
     return certificate;
   }

@@ -3,9 +3,14 @@ package dev.mallard.certify;
 import dev.mallard.stake.ReplicaId;
 import java.util.List;
 
-/** How far the own attestation of one bundle has gone ([CERT-4]). {@link Collectors} moves it. */
+/**
+ * Tracks how widely this replica's attestation of one bundle has been sent ([CERT-4]). {@link
+ * Collectors} updates it.
+ */
 final class Route {
-  /** In order. Each stage adds recipients to those before. */
+  /**
+   * The stages of widening, in order. Each stage adds recipients to those of the earlier stages.
+   */
   enum Stage {
     UNSENT,
     FIRST,
@@ -14,19 +19,24 @@ final class Route {
     EVERYBODY
   }
 
-  /** Empty in a small set. */
+  /**
+   * The bundle's collectors in order, or empty if the validator set is too small to use collectors.
+   */
   final List<ReplicaId> collectors;
 
   Stage stage;
 
-  /** How many collectors the first stage covered, and all stages so far. */
+  /**
+   * The number of collectors that the first stage covered. The next field counts those of all
+   * stages so far.
+   */
   int first;
 
   int asked;
   long sentAtMillis;
   long widenedAtMillis;
 
-  /** Whether this replica sent the certificate to its peers. */
+  /** Whether this replica has sent the certificate to its peers. */
   boolean isShared;
 
   Route(List<ReplicaId> collectors) {

@@ -4,26 +4,30 @@ import dev.mallard.stake.ReplicaId;
 import java.util.function.Function;
 
 /**
- * What decides where attestations go ([CERT-4]).
+ * The parameters and connection state that determine where attestations are sent ([CERT-4]).
  *
- * @param allToAllMax the largest validator set in which they go to every peer at once
- * @param quantum slots of the schedule ([SCHED-1])
- * @param links the present connection to each local peer
+ * @param allToAllMax the size of the largest validator set in which attestations go directly to
+ *     every peer
+ * @param quantum the number of slots in the schedule ([SCHED-1])
+ * @param links returns the current state of the connection to a local peer
  */
 public record Routing(int allToAllMax, int quantum, Function<ReplicaId, Link> links) {
-  /** Up to this size a second network delay costs more than the messages that it saves. */
+  /**
+   * The size of the largest validator set that does not use collectors. Up to this size, their
+   * extra network delay outweighs the messages that they save.
+   */
   public static final int ALL_TO_ALL_MAX = 10;
 
-  /** No collectors, whatever the size of the set. */
+  /** The routing that never uses collectors, regardless of the size of the validator set. */
   public static final Routing ALL_TO_ALL = new Routing(Integer.MAX_VALUE, 1, peer -> Link.DIRECT);
 
-  /** The connection to a local peer. */
+  /** The state of the connection to a local peer. */
   public enum Link {
-    /** There is none. */
+    /** The peer is not connected. */
     DOWN,
-    /** The peer knows no collectors, and needs every attestation. */
+    /** The peer does not support collectors, and must be sent every attestation. */
     DIRECT,
-    /** The peer collects, and takes certificates from collectors. */
+    /** The peer can act as a collector, and accepts certificates from collectors. */
     COLLECTING
   }
 }

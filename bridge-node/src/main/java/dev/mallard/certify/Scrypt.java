@@ -13,13 +13,14 @@ import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
 import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
- * scrypt (RFC 7914) in little memory. Its table V has N blocks, 256 MiB in keystores as geth writes
- * them; here only every {@code stride}-th block is kept and the others are computed again when they
- * are needed. The memory lies outside the heap, so the system has it back at once.
+ * An implementation of scrypt (RFC 7914) that trades time for memory. Scrypt's table V has n
+ * blocks, which is 256 MiB with geth's parameters. This class stores only every {@code stride}-th
+ * block and recomputes the others on demand. The table is off-heap, so its memory returns to the
+ * operating system immediately.
  *
- * @param n cost, a power of two
- * @param r block size in units of 128 bytes
- * @param p how often all is done
+ * @param n the cost parameter, a power of two
+ * @param r the block size in units of 128 bytes
+ * @param p the parallelization parameter: the number of independent mixing passes
  */
 record Scrypt(int n, int r, int p) {
   private static final int TABLE_BYTES_MAX = 64 << 20;
@@ -31,7 +32,7 @@ record Scrypt(int n, int r, int p) {
     }
   }
 
-  /** The key of so many bytes that belongs to a password. */
+  /** Derives a key of {@code bytes} bytes from a password and a salt. */
   byte[] derive(byte[] password, byte[] salt, int bytes) {
     int blockInts = 2 * r * SALSA_INTS;
     byte[] mixed = pbkdf2(password, salt, 1, p * blockInts * Integer.BYTES);
@@ -46,14 +47,14 @@ record Scrypt(int n, int r, int p) {
     return key;
   }
 
-  /** PBKDF2 with HMAC-SHA-256 (RFC 8018). */
+  /** Computes PBKDF2 with HMAC-SHA-256 (RFC 8018). */
   static byte[] pbkdf2(byte[] password, byte[] salt, int rounds, int bytes) {
     PKCS5S2ParametersGenerator generator = new PKCS5S2ParametersGenerator(new SHA256Digest());
     generator.init(password, salt, rounds);
     return ((KeyParameter) generator.generateDerivedParameters(bytes * Byte.SIZE)).getKey();
   }
 
-  /** scryptROMix, section 5. */
+  /** Computes scryptROMix (RFC 7914, section 5). */
   private int[] mix(int[] start) {
     long blockBytes = (long) start.length * Integer.BYTES;
     int stride = Math.toIntExact(Math.max(1, n * blockBytes / TABLE_BYTES_MAX));
@@ -84,7 +85,7 @@ record Scrypt(int n, int r, int p) {
     return x;
   }
 
-  /** scryptBlockMix, section 4. */
+  /** Computes scryptBlockMix (RFC 7914, section 4). */
   private int[] mixBlock(int[] block) {
     int[] mixed = new int[block.length];
     int[] x = Arrays.copyOfRange(block, block.length - SALSA_INTS, block.length);

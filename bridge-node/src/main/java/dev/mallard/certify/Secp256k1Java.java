@@ -12,7 +12,10 @@ import org.web3j.crypto.Keys;
 import org.web3j.crypto.Sign;
 import org.web3j.utils.Numeric;
 
-/** Bouncy Castle's curve by way of web3j: for machines without the native library. */
+/**
+ * A pure Java secp256k1 implementation, using Bouncy Castle through web3j. It is the fallback where
+ * the native library is unavailable.
+ */
 final class Secp256k1Java implements SignatureScheme {
   private static final int HALF = 32;
   private static final int PARITY_BIT = 0x80;

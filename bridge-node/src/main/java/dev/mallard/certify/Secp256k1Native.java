@@ -10,12 +10,17 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** libsecp256k1, three to four times as fast as Java. */
+/**
+ * A secp256k1 implementation backed by libsecp256k1, three to four times as fast as the Java one.
+ */
 final class Secp256k1Native implements SignatureScheme {
   private static final int S_OFFSET = 32;
   private static final int PARITY_BIT = 0x80;
 
-  /** n/2: a larger s has a smaller twin, and only the smaller one is accepted. */
+  /**
+   * Half of the group order n. Both s and n - s give a valid signature, so only the lower value is
+   * accepted, to prevent malleability.
+   */
   private static final Hash32 HALF_ORDER =
       Hash32.fromHex("0x7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0");
 

@@ -4,16 +4,26 @@ import dev.mallard.c3b.stream.Signature;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 
-/** secp256k1 over 32-byte digests. Deterministic; safe for any thread. */
+/**
+ * Creates and recovers secp256k1 signatures over 32-byte digests. Implementations are deterministic
+ * and thread-safe.
+ */
 public interface SignatureScheme extends SignerRecovery {
-  /** Signs; s is in the lower half. */
+  /** Signs a digest. The signature's s is in the lower half of the group order. */
   Signature sign(Hash32 digest, byte[] privateKey);
 
-  /** The same; faster for a caller that knows the key's {@link #addressOf address}. */
+  /**
+   * Signs a digest, possibly faster because the caller supplies the key's {@link #addressOf
+   * address}.
+   */
   default Signature sign(Hash32 digest, byte[] privateKey, BridgeAddress address) {
     return sign(digest, privateKey);
   }
 
-  /** The address of a private key; IllegalArgumentException if it is none. */
+  /**
+   * Returns the Ethereum address of a private key.
+   *
+   * @throws IllegalArgumentException if the bytes are not a valid secp256k1 private key
+   */
   BridgeAddress addressOf(byte[] privateKey);
 }

@@ -1,10 +1,10 @@
 package dev.mallard.certify;
 
-/** Which implementation of secp256k1 this machine has. */
+/** Selects a secp256k1 implementation that is available on this platform. */
 public final class SignatureSchemes {
   private SignatureSchemes() {}
 
-  /** The native one where it loads, else Bouncy Castle's. */
+  /** Returns the native implementation if its library loads, and Bouncy Castle's otherwise. */
   public static SignatureScheme fastest() {
     try {
       return new Secp256k1Native();

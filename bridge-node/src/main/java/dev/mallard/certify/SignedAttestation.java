@@ -4,7 +4,7 @@ import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Signature;
 
 /**
- * An attestation as a local peer sent it; unverified until {@code AttestationVerifier} has passed
- * it.
+ * An attestation with one replica's signature. An instance received from a peer is untrusted until
+ * its signature has been verified.
  */
 public record SignedAttestation(Attestation attestation, Signature signature) {}

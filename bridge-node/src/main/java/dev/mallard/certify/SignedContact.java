@@ -2,5 +2,8 @@ package dev.mallard.certify;
 
 import dev.mallard.c3b.stream.Signature;
 
-/** A contact with a signature that may be its node's: {@link ContactDigest} tells. */
+/**
+ * A contact with an unverified signature. {@link ContactDigest} checks whether the named validator
+ * signed it.
+ */
 public record SignedContact(Contact contact, Signature signature) {}

@@ -3,11 +3,13 @@ package dev.mallard.certify;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** The bridge key is elsewhere, and nobody there signs now; the message says why. */
+/**
+ * Thrown when the remote signer that holds the bridge key cannot provide a signature. The message
+ * gives the reason.
+ */
 public final class SignerAwayException extends UncheckedIOException {
   private static final long serialVersionUID = 1L;
 
-  /** Says who does not sign, and why. */
   public SignerAwayException(String message, IOException cause) {
     super(message, cause);
   }

@@ -7,11 +7,11 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a statement was signed with the bridge key that is said to have signed it. One that is
- * repeated costs no second look at its signature. Safe for any thread.
+ * Verifies that a signature was made by a given bridge key. Valid signatures are cached, so a
+ * repeated statement is not verified again. Thread-safe.
  */
 public final class SignerCheck {
-  /** A power of two. What was refused leaves nothing behind. */
+  /** The size of the cache, which must be a power of two. Invalid signatures are never cached. */
   private static final int REMEMBERED = 1024;
 
   private final SignerRecovery scheme;
@@ -20,12 +20,11 @@ public final class SignerCheck {
 
   private record Signed(BridgeAddress key, Hash32 digest, Signature signature) {}
 
-  /** Nothing is remembered yet. */
   public SignerCheck(SignerRecovery scheme) {
     this.scheme = scheme;
   }
 
-  /** Whether the holder of a key made the signature over the digest. */
+  /** Returns whether the signature over the digest was made with the given key. */
   public boolean isSignedBy(BridgeAddress key, Hash32 digest, Signature signature) {
     Signed said = new Signed(key, digest, signature);
     int slot = (digest.hashCode() + key.hashCode()) & (REMEMBERED - 1);

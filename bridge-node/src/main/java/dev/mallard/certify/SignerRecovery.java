@@ -5,12 +5,12 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.Optional;
 
-/** Finds out who signed something. Safe for any thread. */
+/** Recovers the signer's address from a signature. Implementations are thread-safe. */
 @FunctionalInterface
 public interface SignerRecovery {
   /**
-   * The address whose key made the signature; empty for one that no key can have made or whose s is
-   * high.
+   * Returns the address of the key that made the signature, or empty if the signature is malformed
+   * or has a high s.
    */
   Optional<BridgeAddress> recover(Hash32 digest, Signature signature);
 }

@@ -6,21 +6,28 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Where a signature counts: certificates for a chain are bound to its id and its Inbox ([CERT-1]).
+ * The domain in which a signature is valid. Certificates for a chain are bound to its chain id and
+ * its Inbox address ([CERT-1]).
  */
 public record SigningDomain(RsmId chain, BridgeAddress inbox) {
 
-  /** A chain without contracts has no Inbox to name: its id stands in the address' place. */
+  /**
+   * Returns the domain of a ledger. A ledger has no Inbox contract, so its chain id takes the place
+   * of the address.
+   */
   public static SigningDomain ofLedger(RsmId chain) {
     return new SigningDomain(chain, chain.asAddress());
   }
 
-  /** By ascending chain id: the order in which nodes name them. */
+  /**
+   * Returns the domains sorted by ascending chain id, the order in which nodes list them in the
+   * handshake.
+   */
   public static List<SigningDomain> ordered(List<SigningDomain> domains) {
     return domains.stream().sorted(Comparator.comparing(SigningDomain::chain)).toList();
   }
 
-  /** {@code "0x... of chain 31337"}. */
+  /** Returns a description such as {@code "Inbox 0x... of chain 31337"}. */
   @Override
   public String toString() {
     return "Inbox " + inbox + " of chain " + chain;

@@ -1,6 +1,6 @@
 /**
- * From attestations to certificates: what the source RSM's replicas sign, and when enough of them
- * did ([CERT-1] to [CERT-3]).
+ * Certification: the attestations that source replicas sign, and the certificates formed once
+ * enough stake has signed ([CERT-1] to [CERT-3]).
  */
 @NullMarked
 package dev.mallard.certify;

@@ -1,17 +1,20 @@
 package dev.mallard.deliver;
 
-/** Marks the periods that elapse since it was last reset. Time enters with each tick. */
+/**
+ * A periodic timer without a clock of its own: the caller passes the current time with each tick.
+ */
 final class BlockTimer {
   private boolean isRunning;
   private long sinceMillis;
 
-  /** Counting restarts with the next tick. */
+  /** Stops the timer; the next tick starts a new period. */
   void reset() {
     isRunning = false;
   }
 
   /**
-   * Whether this tick ends a period. A suspended process counts one, however long it was paused.
+   * Returns whether this tick ends a period. A suspension of the process counts as one period,
+   * however long it lasted.
    */
   boolean onTick(long nowMillis, long periodMillis) {
     if (!isRunning) {

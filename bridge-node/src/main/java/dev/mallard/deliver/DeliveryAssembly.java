@@ -14,8 +14,9 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Puts held bundles together for one transaction: all their entries, and the last one's certificate
- * ([DLV-1]). How much gas that takes only the chain knows.
+ * Combines consecutive bundles into one delivery transaction: all their entries, and the last
+ * bundle's certificate ([DLV-1]). It limits entries and bytes but not gas, which only the chain can
+ * estimate.
  */
 public final class DeliveryAssembly {
   private final DeliveryLimits limits;
@@ -25,15 +26,21 @@ public final class DeliveryAssembly {
   private Optional<CertifiedBundle> first = Optional.empty();
   private Optional<CertifiedBundle> last = Optional.empty();
 
-  /** An empty one, for a chain that takes so many bytes of entries at once. */
+  /**
+   * Creates an empty assembly.
+   *
+   * @param bytesMax the maximum size of the entries that the chain accepts in one transaction
+   */
   public DeliveryAssembly(DeliveryLimits limits, long bytesMax) {
     this.limits = limits;
     this.bytesMax = bytesMax;
   }
 
   /**
-   * Takes the next bundle; false when there is no room for it any more, or others certify it than
-   * those before ([EPOCH-1]). The first one always fits.
+   * Appends the next bundle. The first bundle is always accepted.
+   *
+   * @return false if the bundle would exceed a limit, or belongs to another epoch than the previous
+   *     bundle ([EPOCH-1])
    */
   public boolean add(CertifiedBundle bundle) {
     if (last.filter(one -> !one.header().epoch().equals(bundle.header().epoch())).isPresent()) {
@@ -55,15 +62,16 @@ public final class DeliveryAssembly {
     return true;
   }
 
-  /** The last bundle; empty if none was added. */
+  /** Returns the last bundle added, or empty if there is none. */
   public Optional<CertifiedBundle> last() {
     return last;
   }
 
   /**
-   * The delivery; at least one bundle was added.
+   * Builds the delivery. At least one bundle must have been added.
    *
-   * @param certificate of the last one: its own, or by others who say the same ([EPOCH-8])
+   * @param certificate the last bundle's certificate: the original, or one that a later validator
+   *     set has re-signed ([EPOCH-8])
    */
   public Delivery delivery(Certificate certificate) {
     CertifiedBundle from = first.orElseThrow();

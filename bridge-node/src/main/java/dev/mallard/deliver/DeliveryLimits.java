@@ -1,29 +1,40 @@
 package dev.mallard.deliver;
 
 /**
- * Limits of deliveries.
+ * The size limits and timeouts of deliveries.
  *
- * @param entriesMax entries that a transaction carries
- * @param turnBundles bundles after which the next replica's turn comes, the same at all replicas
- * @param takeoverBlocks T: local blocks after which the next replica steps in ([DLV-2])
- * @param slotMillis time without a block that counts as one, on a chain without empty blocks
- * @param stallMillis time without a delivery, while one is due, after which a stream is stalled
+ * @param entriesMax the maximum number of entries in one transaction
+ * @param turnBundles the number of bundles in one submitter's turn; must be equal at all replicas
+ * @param takeoverBlocks T, the most local blocks that a submitter may lag before the next replica
+ *     takes over ([DLV-2])
+ * @param slotMillis the time without a block that counts as one block, on a chain without empty
+ *     blocks
+ * @param stallMillis the time after which a stream is stalled if a delivery is due and none arrives
  */
 public record DeliveryLimits(
     int entriesMax, int turnBundles, int takeoverBlocks, long slotMillis, long stallMillis) {
-  /** Above Avalanche's target of 2 s a block. */
+  /**
+   * The default time without a block that counts as one block. It exceeds Avalanche's target block
+   * time of 2 s.
+   */
   public static final long SLOT_MILLIS = 3_000;
 
-  /** Above two Ethereum slots. */
+  /**
+   * The default time without a due delivery after which a stream is stalled. It exceeds two
+   * Ethereum slots.
+   */
   public static final long STALL_MILLIS = 30_000;
 
-  /** So many of the T blocks count as one stall. */
+  /** The number of the T takeover blocks that one stall period stands for. */
   private static final int STALL_BLOCKS = 6;
 
-  /** A short halt causes no takeover, whatever T is. */
+  /**
+   * The minimum number of stalls before a takeover, so that a short halt causes none even if T is
+   * small.
+   */
   private static final int TAKEOVER_STALLS_MIN = 2;
 
-  /** Bundles of a turn in version 1 of the protocol. */
+  /** The number of bundles in a turn in version 1 of the protocol. */
   public static final int TURN_BUNDLES = 64;
 
   public DeliveryLimits {
@@ -47,12 +58,12 @@ public record DeliveryLimits(
     }
   }
 
-  /** With the protocol's times. */
+  /** Creates limits with the default slot and stall times. */
   public DeliveryLimits(int entriesMax, int turnBundles, int takeoverBlocks) {
     this(entriesMax, turnBundles, takeoverBlocks, SLOT_MILLIS, STALL_MILLIS);
   }
 
-  /** Consecutive stalls after which the next replica takes over. */
+  /** Returns the number of consecutive stalls after which the next replica takes over. */
   public int takeoverStalls() {
     return Math.max(TAKEOVER_STALLS_MIN, Math.ceilDiv(takeoverBlocks, STALL_BLOCKS));
   }

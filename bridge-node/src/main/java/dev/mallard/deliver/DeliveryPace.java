@@ -3,26 +3,35 @@ package dev.mallard.deliver;
 import java.util.Arrays;
 
 /**
- * How far deliveries are behind what was due, in blocks, and how long that is usually so: by both a
- * replica decides when to step in for another ([DLV-2]).
+ * Measures by how many blocks deliveries lag, and derives from recent turns how much lag to
+ * tolerate. A replica takes over from the submitter when the lag reaches that timeout ([DLV-2]).
  *
- * <p>Whoever submits has to bring in what was due some blocks ago, or at least a bundle for each of
- * these blocks, and after T blocks everything: to deliver a little now and then keeps nobody's
- * turn. It is given twice the time that turns took of late, of which a third may have been made
- * slow by liars, and T at most.
+ * <p>A submitter is on time if, for each b below T, it has delivered the bundles that were due b
+ * blocks ago, or at least b bundles since then. After T blocks it must have delivered everything
+ * that was due. So it cannot keep its turn with small, occasional deliveries. The timeout is three
+ * blocks plus twice the worst lag of recent turns, and at most T. The slowest third of those turns
+ * is ignored, because Byzantine submitters may have delayed them on purpose.
  */
 final class DeliveryPace {
-  /** Turns that are remembered, and how many of them may have been slow without consequence. */
+  /**
+   * The number of recent turns that determine the timeout; the {@code SLOW_TURNS} slowest are
+   * ignored.
+   */
   private static final int TURNS = 9;
 
   private static final int SLOW_TURNS = 3;
 
-  /** For a transaction to be mined and seen, one that came late to its block too. */
+  /**
+   * The blocks needed for a transaction to be mined and observed, even if it just missed a block.
+   */
   private static final int BLOCKS_MIN = 3;
 
   private final int blocksMax;
 
-  /** By block number, of as many blocks as may count. */
+  /**
+   * The highest bundle held at each of the last T + 1 blocks, as a ring buffer indexed by block
+   * number. {@code accepted} does the same for the Inbox's highest bundle.
+   */
   private final long[] held;
 
   private final long[] accepted;
@@ -32,7 +41,9 @@ final class DeliveryPace {
   private int turns;
 
   /**
-   * @param blocksMax T
+   * Creates a tracker whose timeout starts at its maximum.
+   *
+   * @param blocksMax T, the maximum timeout in blocks
    */
   DeliveryPace(int blocksMax) {
     this.blocksMax = blocksMax;
@@ -41,10 +52,15 @@ final class DeliveryPace {
     Arrays.fill(behindInTurns, blocksMax);
   }
 
-  /** What is held and what the Inbox has, while {@code number} is the newest block. */
+  /**
+   * Records the highest bundle held and the highest that the Inbox has accepted, as of block {@code
+   * number}. Skipped blocks get the previous values.
+   */
   void onBlock(long number, long heldNow, long acceptedNow) {
     if (block < 0 || number < block) {
-      firstBlock = number; // a reorganisation, or an RPC that had named a block far too high
+      // History restarts at the first call, after a reorg, or after an RPC reported too high a
+      // block.
+      firstBlock = number;
     } else {
       for (long missed = Math.max(block + 1, number - blocksMax); missed < number; missed++) {
         note(missed, held[at(block)], accepted[at(block)]);
@@ -64,9 +80,10 @@ final class DeliveryPace {
   }
 
   /**
-   * For how many blocks deliveries have been behind.
+   * Returns the number of blocks for which deliveries have been lagging, at most T; 0 if they are
+   * on time.
    *
-   * @param since what was before this block does not count
+   * @param since the earliest block to consider
    */
   int behind(long since) {
     long present = accepted[at(block)];
@@ -81,12 +98,12 @@ final class DeliveryPace {
     return 0;
   }
 
-  /** A turn is over in which deliveries were behind by so many blocks at the worst. */
+  /** Records the worst lag, in blocks, of a turn that has ended. */
   void onTurn(int behindMost) {
     behindInTurns[turns++ % TURNS] = behindMost;
   }
 
-  /** So many blocks the replica is given whose turn it is. */
+  /** Returns the lag, in blocks, at which the submitter loses its turn. */
   int patience() {
     int[] sorted = behindInTurns.clone();
     Arrays.sort(sorted);

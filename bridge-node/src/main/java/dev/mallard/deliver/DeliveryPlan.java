@@ -6,31 +6,33 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * When this replica submits, and what ([DLV-2]). A pure state machine driven by blocks of the
- * destination chain and by ticks: no clock, thread or IO.
+ * Decides when this replica submits bundles to the Inbox, and which ([DLV-2]). It is a pure state
+ * machine, driven by destination blocks and ticks, with no clock, thread or I/O.
  *
- * <p>Several transactions may be under way, one behind the other, as long as the turn lasts. The
- * next replica steps in, for the rest of the turn, when deliveries are behind for longer than
- * {@link DeliveryPace} allows, or after one block if the one before it is seen to be down
- * ([DLV-5]). Each replica decides that for itself; where two see it differently both may submit,
- * which costs a transaction and nothing else ([DLV-3]).
+ * <p>Any replica can deliver, but each duplicate costs a fee, so replicas take stake-weighted turns
+ * ({@link DeliveryTurns}). The submitter may have several consecutive transactions pending during
+ * its turn. The next replica takes over for the rest of the turn when deliveries lag by the timeout
+ * of {@link DeliveryPace}, or by one block if the submitter is suspected to be down ([DLV-5]). Each
+ * replica decides this from its own view of the Inbox, without agreement. If two disagree, both may
+ * submit, which wastes a transaction but is safe ([DLV-3]).
  *
- * <p>What is due already when the Inbox is first looked at, after a restart, may be in a
- * transaction of an earlier run or of who took over meanwhile: it is left alone for T blocks, or
- * until the Inbox moves.
+ * <p>Bundles that are already due when the Inbox is first read after a restart may be in a pending
+ * transaction, sent by the previous run or by a replica that took over. This replica therefore
+ * waits for T blocks, or until the Inbox advances, before it submits them.
  *
- * <p>No wait depends on a next block alone, because only a delivery may cause one: see {@link
- * #onTick}.
+ * <p>No wait depends on new blocks alone, because on some chains only the delivery itself would
+ * produce one: see {@link #onTick}.
  */
 public final class DeliveryPlan {
-  /** Transactions under way, one behind the other. */
+  /** The maximum number of consecutive transactions that this replica has pending at once. */
   static final int UNDER_WAY_MAX = 8;
 
   private static final int BACKOFF_BLOCKS_MAX = 32;
 
   /**
-   * So long whoever starts again, or was beaten, looks on: another one may deliver. Where
-   * deliveries take some blocks anyway, these come on top, but no more than as many again.
+   * The lag, in blocks, for which a replica yields to another possible submitter after a restart, a
+   * lost race or a validator set change. After a restart or a lost race, the usual lag of
+   * deliveries is added, which at most doubles the wait.
    */
   private static final int LOOK_ON_BLOCKS = 3;
 
@@ -39,13 +41,19 @@ public final class DeliveryPlan {
   private final DeliveryPace pace;
   private final ReplicaId self;
 
-  /** Runs while no block comes, on a chain without empty blocks. */
+  /** Measures the time since the last block, on a chain without empty blocks. */
   private final BlockTimer slots = new BlockTimer();
 
-  /** Runs while a delivery is due and the Inbox does not move, whether or not blocks come. */
+  /**
+   * Measures how long a delivery has been due while the Inbox has not advanced, whether or not
+   * blocks arrive.
+   */
   private final BlockTimer stall = new BlockTimer();
 
-  /** Stall periods in a row with at most one block; more blocks decide a takeover by themselves. */
+  /**
+   * The number of consecutive stall periods with at most one block each. When blocks are more
+   * frequent, the lag in blocks triggers the takeover instead.
+   */
   private int stallsOfSubmitter;
 
   private long stallSinceBlock;
@@ -54,28 +62,35 @@ public final class DeliveryPlan {
   private long held;
   private long accepted = Long.MAX_VALUE;
 
-  /** The newest block's number plus {@link #emptySlots}: the unit of all deadlines. */
+  /**
+   * The newest block's number plus {@link #emptySlots}. All deadlines in blocks are measured
+   * against this value.
+   */
   private long block;
 
   private long emptySlots;
   private long notBeforeBlock;
 
-  // Of the turn that the first bundle lies in which the Inbox lacks.
+  // The next three fields describe the current turn, which contains the first bundle that the Inbox
+  // lacks.
   private long turnSinceBlock;
   private int takeovers;
   private int behindMost;
 
-  /** Blocks that deliveries were behind now, and when they came in of late. */
+  /**
+   * The current lag of deliveries, in blocks. {@code usuallyBehind} is the lag at which recent
+   * deliveries arrived.
+   */
   private int behind;
 
   private int usuallyBehind;
 
   private SubmitterState state;
 
-  /** The last bundle that the chain has told the submitter of; 0 for none. */
+  /** The last bundle whose submitter the chain has reported, or 0 if there is none. */
   private long deliveredTo;
 
-  // Of this replica's own transactions.
+  // The following fields track this replica's own transactions.
   private long sent;
   private long sentMost;
   private int underWay;
@@ -84,19 +99,19 @@ public final class DeliveryPlan {
   private int failures;
 
   /**
-   * Bundles to submit in one transaction.
+   * A range of bundles to submit in one transaction.
    *
-   * @param from the first that neither the Inbox has nor a transaction under way carries
-   * @param to the last that is held
+   * @param from the first bundle that is neither in the Inbox nor in a pending transaction
+   * @param to the last bundle that this replica holds without a gap
    */
   public record Range(long from, long to) {}
 
   /**
-   * A plan that knows nothing yet: nothing is due before the Inbox was seen.
+   * Creates a plan. Nothing is due until {@link #onInbox} has been called.
    *
-   * @param held what the disk remembered, without a gap; 0 for a new replica
-   * @param highest the highest that it remembered: the Inbox may have closed a gap before a crash,
-   *     so that what lies beyond was due
+   * @param held the last bundle recovered from disk without a gap; 0 for a new replica
+   * @param highest the highest bundle recovered from disk. The Inbox may have filled a gap before
+   *     the crash, so the bundles beyond the gap may already have been submitted
    */
   public DeliveryPlan(
       DeliveryTurns turns, DeliveryLimits limits, ReplicaId self, long held, long highest) {
@@ -109,9 +124,9 @@ public final class DeliveryPlan {
     this.state = highest > 0 ? SubmitterState.JOINING : SubmitterState.ACTIVE;
   }
 
-  // --- what happens ---
+  // --- Chain and replica events ---
 
-  /** Bundles up to here are held without a gap. */
+  /** Records that this replica holds all bundles up to {@code sequence}. */
   public void onHeld(long sequence) {
     held = Math.max(held, sequence);
     if (isInboxSeen()) {
@@ -120,9 +135,9 @@ public final class DeliveryPlan {
   }
 
   /**
-   * Others validate here or there now. If it is here, a turn begins in which nobody is late yet.
-   * Whoever has a transaction under way goes on with it; all others look on for some blocks, until
-   * the chain tells who that is.
+   * Handles a change of the local or remote validator set. If the local validators have changed, a
+   * new turn starts with no lag. A replica with a pending transaction remains the submitter; all
+   * others wait a few blocks for the chain to show which replica that is.
    */
   public void onTablesChanged() {
     if (turns.renew() && isInboxSeen()) {
@@ -136,12 +151,15 @@ public final class DeliveryPlan {
     }
   }
 
-  /** These replicas are seen to be down: a hint ([DLV-5]). */
+  /** Sets the replicas that are suspected to be down. Suspicion only shortens waits ([DLV-5]). */
   public void onDown(Set<ReplicaId> replicas) {
     down = Set.copyOf(replicas);
   }
 
-  /** The Inbox in the newest block; it may stand back after a reorganisation. */
+  /**
+   * Records the last bundle that the Inbox has accepted as of the newest block. Both numbers may
+   * decrease after a reorg.
+   */
   public void onInbox(long sequence, long blockNumber) {
     if (blockNumber + emptySlots != block) {
       slots.reset();
@@ -150,10 +168,10 @@ public final class DeliveryPlan {
   }
 
   /**
-   * Lets deadlines expire by time, because blocks may be rare or absent.
+   * Expires deadlines by elapsed time, because blocks may be rare or absent.
    *
    * @param hasEmptyBlocks false if the chain is known to produce blocks only for transactions
-   * @return whether {@link #next} may have a new answer
+   * @return whether the result of {@link #next} may have changed
    */
   public boolean onTick(long nowMillis, boolean hasEmptyBlocks) {
     if (!isInboxSeen()) {
@@ -174,12 +192,13 @@ public final class DeliveryPlan {
   }
 
   /**
-   * Nothing was delivered for a long time: the chain has halted, its blocks are rare, or replicas
-   * wait for each other. The submitter stops waiting. The turn passes only later, because on a
-   * halted chain each takeover costs a duplicate transaction.
+   * Handles a stall period without any delivery: the chain has halted, its blocks are rare, or
+   * replicas are waiting for each other. This replica ends all of its own waits. The turn passes
+   * only after several stalls, because on a halted chain each takeover costs a duplicate
+   * transaction.
    *
-   * <p>Replicas may disagree about how often the turn has passed, but never about who had it first.
-   * That replica therefore takes it back, which ends any mutual wait.
+   * <p>Replicas may disagree about the number of takeovers, but never about the turn's first
+   * submitter. That replica therefore reclaims the turn, which ends any mutual wait.
    */
   private void onStalled(boolean hasEmptyBlocks) {
     notBeforeBlock = 0;
@@ -222,15 +241,17 @@ public final class DeliveryPlan {
     pace.onBlock(block, held, accepted);
     judge();
     if (underWay == 0 && !isPreparing && block > endedAtBlock) {
-      sent = 0; // what was mined and is not there was taken back
+      sent = 0; // A reorg has undone any mined delivery that the Inbox still lacks.
     }
   }
 
   /**
-   * The chain tells whose transaction brought a bundle, and those before it. Who has not seen the
-   * whole turn takes it that he goes on: others know why he stepped in. Once a turn, so that nobody
-   * can use it to hold others off. What this replica sent before it went down is no news of it:
-   * more may be under way.
+   * Records which account delivered the bundles up to {@code sequence}.
+   *
+   * <p>A replica that missed the start of the turn adopts that account as the current submitter,
+   * because the other replicas saw the takeovers that led to it. It does so once per turn, so that
+   * a Byzantine replica cannot use this to hold off the others. It ignores its own deliveries from
+   * before a restart, because more of them may be pending.
    */
   public void onDelivered(long sequence, BridgeAddress submitter) {
     long from = deliveredTo == 0 ? sequence : deliveredTo + 1;
@@ -253,8 +274,8 @@ public final class DeliveryPlan {
   }
 
   /**
-   * A reorganisation, or an RPC that had named a block far too high: what was to happen so many
-   * blocks later happens no later than that from here on.
+   * Moves deadlines back when the block number decreases, after a reorg or after an RPC reported
+   * too high a block. No remaining wait gets longer.
    */
   private void onBlocksBack(long blockNumber) {
     long waits = Math.max(0, notBeforeBlock - block);
@@ -277,12 +298,12 @@ public final class DeliveryPlan {
       takeovers = 0;
       behindMost = 0;
       turnSinceBlock = block;
-      // After a reorganisation nothing is remembered of that turn.
+      // After a reorg into an earlier turn, that turn's takeovers are unknown.
       state = state.resumed().inNewTurn(sequence < accepted);
     } else if (state.isJoining()) {
       state = state.resumed();
       if (isMine) {
-        takeOver(); // another one has stepped in
+        takeOver(); // Another replica has taken over.
       }
     } else if (isMine && sequence > sentMost) {
       state = state.beaten();
@@ -290,7 +311,10 @@ public final class DeliveryPlan {
     accepted = sequence;
   }
 
-  /** Whether the next replica's time has come. */
+  /**
+   * Updates the lag, ends this replica's wait if no other replica is delivering, and passes the
+   * turn on if the submitter has timed out.
+   */
   private void judge() {
     behind = pace.behind(turnSinceBlock);
     int looksOn = Math.min(LOOK_ON_BLOCKS + usuallyBehind, pace.patience());
@@ -312,11 +336,12 @@ public final class DeliveryPlan {
     turnSinceBlock = block;
   }
 
-  // --- this replica's transactions ---
+  // --- This replica's transactions ---
 
   /**
-   * What to submit now, if it is this replica's turn; the caller owes {@link #onSent}, {@link
-   * #onNotSent} or {@link #onNothingSent}.
+   * Returns the bundles to submit now, or empty if this replica should not submit. After a
+   * non-empty result the caller must call {@link #onSent}, {@link #onNotSent} or {@link
+   * #onNothingSent}.
    */
   public Optional<Range> next() {
     long from = Math.max(accepted, sent) + 1;
@@ -333,7 +358,10 @@ public final class DeliveryPlan {
     return Optional.of(new Range(from, held));
   }
 
-  /** The transaction is under way; the caller owes {@link #onMined} or {@link #onFailed}. */
+  /**
+   * Records that a transaction with the bundles up to {@code to} is pending. The caller must later
+   * call {@link #onMined}, {@link #onBeaten} or {@link #onFailed}.
+   */
   public void onSent(long to) {
     isPreparing = false;
     underWay++;
@@ -341,32 +369,38 @@ public final class DeliveryPlan {
     sentMost = Math.max(sentMost, to);
   }
 
-  /** It was not sent, and may be tried again. */
+  /** Records that the range from {@link #next} was not sent, and may be retried at once. */
   public void onNotSent() {
     isPreparing = false;
   }
 
-  /** There was nothing to send: the Inbox has it, and shows it soon. */
+  /**
+   * Records that the range from {@link #next} was not sent, and defers the next attempt by one
+   * block. Typically the Inbox already has the bundles, and will soon show them.
+   */
   public void onNothingSent() {
     isPreparing = false;
     notBeforeBlock = block + 1;
   }
 
-  /** The first of those under way is in a block. */
+  /** Records that the oldest pending transaction was mined. */
   public void onMined() {
     underWay--;
     endedAtBlock = block;
   }
 
-  /** The same, but the Inbox had it already: whoever was faster may go on. */
+  /**
+   * Records that the oldest pending transaction was mined after another submitter had delivered its
+   * bundles. If the turn is this replica's, it yields to that submitter.
+   */
   public void onBeaten() {
     onMined();
     state = submitter(accepted + 1).equals(self) ? state.beaten() : state.resumed();
   }
 
   /**
-   * One could not be sent, or failed: nothing is under way any more, and what the Inbox lacks is
-   * tried again after a growing number of blocks.
+   * Records that a transaction could not be sent or has failed. Forgets all pending transactions,
+   * and retries the undelivered bundles with exponential back-off, counted in blocks.
    */
   public void onFailed() {
     underWay = 0;
@@ -375,14 +409,14 @@ public final class DeliveryPlan {
     notBeforeBlock = block + Math.min(BACKOFF_BLOCKS_MAX, 1 << Math.min(failures, 10));
   }
 
-  // --- views ---
+  // --- Queries ---
 
-  /** Whose turn it is; empty when nothing is due. */
+  /** Returns the replica whose turn it is to submit, or empty if no delivery is due. */
   public Optional<ReplicaId> turn() {
     return accepted < held ? Optional.of(submitter(accepted + 1)) : Optional.empty();
   }
 
-  /** Blocks that the replica is given whose turn it is. */
+  /** Returns the lag, in blocks, at which the submitter loses its turn. */
   int patience() {
     return pace.patience();
   }

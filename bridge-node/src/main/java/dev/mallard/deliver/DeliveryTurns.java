@@ -11,9 +11,13 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
- * Whose turn it is to submit ([DLV-2]): a function of the first bundle that is due, the same at all
- * destination replicas. A turn is a run of bundles, so that one replica can have several
- * transactions under way, one behind the other. Stake decides how often a replica's turn comes.
+ * Computes which destination replica submits a bundle ([DLV-2]).
+ *
+ * <p>The submitter is a function of the first undelivered bundle and the number of takeovers, so
+ * all replicas compute the same order without communicating. A turn spans a run of bundles, so that
+ * one replica can have several consecutive transactions pending. Replicas get turns in proportion
+ * to their stake. A takeover passes the rest of the turn to the next distinct replica in slot
+ * order.
  */
 public final class DeliveryTurns {
   private final StakeTables destinations;
@@ -23,10 +27,10 @@ public final class DeliveryTurns {
   private SlotRing ring;
 
   /**
-   * Turns of the destination's replicas.
+   * Creates the turn order of the destination's newest validator set.
    *
-   * @param quantum how many until they begin again ([SCHED-1])
-   * @param bundles of a turn
+   * @param quantum the number of turns after which the order repeats ([SCHED-1])
+   * @param bundles the number of bundles in a turn
    */
   public DeliveryTurns(StakeTables destinations, int quantum, int bundles) {
     this.destinations = destinations;
@@ -36,7 +40,10 @@ public final class DeliveryTurns {
     this.ring = new SlotRing(destination, quantum);
   }
 
-  /** Looks who validates the destination now: turns are theirs. Whether those are others. */
+  /**
+   * Rebuilds the turn order from the destination's newest validator set, and returns whether the
+   * validators have changed.
+   */
   boolean renew() {
     List<Validator> before = destination.validators();
     destination = destinations.newest();
@@ -44,13 +51,14 @@ public final class DeliveryTurns {
     return !destination.validators().equals(before);
   }
 
-  /** The number of the turn that a bundle lies in. */
+  /** Returns the number of the turn that contains a bundle. */
   long turnOf(long sequence) {
     return (sequence - 1) / bundles;
   }
 
   /**
-   * How often others have stepped in if this one submits a bundle; empty if nobody has this key.
+   * Returns the number of takeovers after which the given account submits a bundle, or empty if the
+   * account is not a validator.
    */
   OptionalLong takeovers(long sequence, BridgeAddress submitter) {
     return LongStream.range(0, destination.size())
@@ -59,10 +67,10 @@ public final class DeliveryTurns {
   }
 
   /**
-   * The replica that submits.
+   * Returns the replica that submits.
    *
    * @param sequence the first bundle that is due
-   * @param takeovers how often the next one in order has stepped in during this turn
+   * @param takeovers the number of times that the turn has passed to the next replica
    */
   public ReplicaId submitter(long sequence, long takeovers) {
     int slot = (int) (turnOf(sequence) % ring.size());

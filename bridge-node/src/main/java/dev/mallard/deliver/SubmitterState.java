@@ -1,18 +1,24 @@
 package dev.mallard.deliver;
 
 /**
- * Whether this replica submits in its turn, or waits because another replica may be doing so
- * ([DLV-2]). In an {@code UNSURE} state it has missed the start of the turn, and so accepts the
- * chain's next report of who delivers.
+ * Whether this replica submits in its turn, or waits because another replica may be submitting
+ * ([DLV-2]). In an {@code UNSURE} state the replica has missed the start of the turn, and so adopts
+ * the sender of the next delivery on chain as the submitter.
  */
 enum SubmitterState {
-  /** Submits when it is its turn. */
+  /** The replica submits when it is its turn. */
   ACTIVE,
   ACTIVE_UNSURE,
-  /** Has just started, and waits: an earlier run or another replica may have a pending delivery. */
+  /**
+   * The replica has just started, and waits because its previous run or another replica may have a
+   * pending delivery.
+   */
   JOINING,
   JOINING_UNSURE,
-  /** Another replica delivers in this one's turn: waits as long as that continues. */
+  /**
+   * Another replica is delivering in this replica's turn; this replica waits as long as that
+   * continues.
+   */
   YIELDING,
   YIELDING_UNSURE;
 
@@ -28,17 +34,17 @@ enum SubmitterState {
     return this == ACTIVE_UNSURE || this == JOINING_UNSURE || this == YIELDING_UNSURE;
   }
 
-  /** The wait is over. */
+  /** Returns the state after a wait has ended. */
   SubmitterState resumed() {
     return isUnsure() ? ACTIVE_UNSURE : ACTIVE;
   }
 
-  /** Another replica was faster. */
+  /** Returns the state after another replica has delivered first. */
   SubmitterState beaten() {
     return isUnsure() ? YIELDING_UNSURE : YIELDING;
   }
 
-  /** Another turn has begun, which ends yielding but not joining. */
+  /** Returns the state at the start of a new turn, which ends yielding but not joining. */
   SubmitterState inNewTurn(boolean isStartMissed) {
     if (isJoining()) {
       return isStartMissed ? JOINING_UNSURE : JOINING;

@@ -10,15 +10,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the local chain for all streams that begin or end there: reads its heads once, then what
- * each {@link LinkFollower} wants of them. A chain that is away is tried again for ever, with
- * back-off. Whoever drives it calls {@link #look} after a hint, or when the time that it asked for
- * is over; never from two threads at once.
+ * Follows the local chain for all streams that begin or end on it. Each poll reads the chain's
+ * heads once, and then lets every {@link LinkFollower} read up to them. An unreachable chain is
+ * retried indefinitely, with exponential back-off.
+ *
+ * <p>The caller invokes {@link #look} after a new-head notification, or when the delay that the
+ * last call returned has passed, and never from two threads at once.
  */
 public final class ChainFollower {
   private static final Logger LOG = LoggerFactory.getLogger(ChainFollower.class);
 
-  /** The longest back-off. */
+  /** The longest delay between polls after repeated failures. */
   public static final int BACKOFF_MILLIS_MAX = 10_000;
 
   private static final int DOUBLINGS_MAX = 6;
@@ -32,9 +34,9 @@ public final class ChainFollower {
   private int failures;
 
   /**
-   * One that has not looked yet.
+   * Creates a follower that has not polled yet.
    *
-   * @param pollMillis between looks when no hint comes
+   * @param pollMillis the interval between polls while no new-head notifications arrive
    */
   public ChainFollower(ChainConnector chain, int pollMillis, ChainListener listener) {
     this.chain = chain;
@@ -43,23 +45,24 @@ public final class ChainFollower {
     this.listener = listener;
   }
 
-  /** From the next look on reads what this one wants, too. Any thread. */
+  /** Adds a link, which is read from the next poll on. May be called from any thread. */
   public void add(LinkFollower link) {
     links.add(link);
   }
 
   /**
-   * Makes the next poll read the contracts again even if no block has come. On the polling thread.
+   * Makes the next poll read the contracts again even if there is no new block. Must be called on
+   * the polling thread.
    */
   public void refresh() {
     links.forEach(LinkFollower::refresh);
   }
 
   /**
-   * Looks once.
+   * Polls the chain once.
    *
-   * @param hinted whether a hint of the chain asked for it
-   * @return milliseconds after which to look again if no hint comes
+   * @param hinted whether a new-head notification triggered this poll
+   * @return the milliseconds after which to poll again unless a notification arrives earlier
    */
   public int look(boolean hinted) {
     try {
@@ -69,7 +72,7 @@ public final class ChainFollower {
       return pace.waitMillis();
     } catch (ChainUnavailableException e) {
       failures++;
-      // Health says it in the log if it lasts, and when it is over.
+      // Debug level suffices: the health check logs a lasting failure, and the recovery from it.
       LOG.debug("chain {} not read, attempt {}: {}", chain.rsm(), failures, e.getMessage());
       listener.onUnavailable(String.valueOf(e.getMessage()));
       return Math.min(BACKOFF_MILLIS_MAX, pollMillis << Math.min(failures, DOUBLINGS_MAX));
@@ -77,7 +80,8 @@ public final class ChainFollower {
   }
 
   /**
-   * Whether there was a new block. No link waits for another one: what failed is told at the end.
+   * Reads the heads and all links, and returns whether there is a new block. A failing link does
+   * not hold up the others; its exception is thrown after all have been read.
    */
   private boolean read() throws ChainUnavailableException {
 

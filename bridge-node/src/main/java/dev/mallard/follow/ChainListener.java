@@ -3,16 +3,19 @@ package dev.mallard.follow;
 import dev.mallard.chain.ChainHeads;
 
 /**
- * Hears how the local chain is: for people, so that nobody has to listen. Called by whoever drives
- * the follower; must return at once.
+ * Receives the status of the local chain for monitoring; all methods are optional. They are called
+ * on the thread that drives the follower, and must not block.
  */
 public interface ChainListener {
-  /** The newest block or the newest finalized one moved. */
+  /** Called when the latest or the finalized block has changed. */
   default void onHeads(ChainHeads heads) {}
 
-  /** A look at the chain went through from its heads to the Inbox, whether or not it moved. */
+  /**
+   * Called after a poll has read the heads and all links successfully, whether or not there was a
+   * new block.
+   */
   default void onAnswered() {}
 
-  /** No RPC answers. */
+  /** Called when a poll has failed because the chain could not be read. */
   default void onUnavailable(String reason) {}
 }

@@ -10,15 +10,21 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How far the Inbox's events were read. They are for display, so pruned ones are skipped. */
+/**
+ * Reads the Inbox's events of one stream, and remembers the last block that was read. The events
+ * are only for display, so blocks that the RPC has pruned are skipped.
+ */
 final class InboxEventCursor {
   private static final Logger LOG = LoggerFactory.getLogger(InboxEventCursor.class);
   private static final int BLOCKS_MAX = 100;
 
-  /** Consecutive failures that count as transient. */
+  /**
+   * The number of consecutive failures that are treated as transient, before the cursor checks for
+   * pruning.
+   */
   private static final int FAILURES_MAX = 2;
 
-  /** Blocks this close to the head are never skipped. */
+  /** The number of blocks behind the head that are never skipped. */
   private static final int RECENT_BLOCKS = 16;
 
   private final ChainConnector chain;
@@ -43,10 +49,11 @@ final class InboxEventCursor {
   }
 
   /**
-   * Reads on. Nearly all events come with accepted entries, so blocks in which the count stood
-   * still need no query.
+   * Reads the events up to the block of the given Inbox state, and passes them to the sink. Nearly
+   * all events accompany accepted entries, so no query is made while the Inbox's count is
+   * unchanged, unless {@code isAnyAwaited} is set.
    *
-   * @param head number of the newest block
+   * @param head the number of the latest block
    */
   void read(InboxState inbox, long head, boolean isAnyAwaited, Consumer<List<InboxEvent>> sink)
       throws ChainUnavailableException {
@@ -77,7 +84,10 @@ final class InboxEventCursor {
     count = inbox.count();
   }
 
-  /** Bisects, and adds a margin because the horizon moves on meanwhile. */
+  /**
+   * Returns the last block to skip as pruned. It finds the pruning horizon by bisection, and adds a
+   * margin because the horizon keeps advancing.
+   */
   private long lastPruned(long pruned, long served) {
     long low = pruned;
     long high = served;

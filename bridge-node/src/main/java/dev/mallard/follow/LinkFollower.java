@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads what the local chain has of the streams with one other chain: the Outbox up to the
- * finalized head, and the Inbox. Entries are skipped only up to a verified checkpoint.
+ * Reads the local chain's side of the two streams with one remote chain: the Outbox up to the
+ * finalized head, and the Inbox. Outbox entries are never skipped, except up to a verified
+ * checkpoint.
  */
 public final class LinkFollower {
   private static final Logger LOG = LoggerFactory.getLogger(LinkFollower.class);
@@ -29,10 +30,16 @@ public final class LinkFollower {
 
   private static final int SEEN_BLOCKS_MAX = 256;
 
-  /** With finality this far behind, unreadable state counts as pruned and causes no back-off. */
+  /**
+   * The finality lag, in blocks, from which unreadable finalized state is assumed to be pruned.
+   * Such a failure causes no back-off.
+   */
   private static final int PRUNED_LAG_BLOCKS_MIN = 32;
 
-  /** A node that was away for longer shows older messages without what became of them. */
+  /**
+   * The maximum number of past blocks whose Inbox events are read. A node that was offline for
+   * longer shows older messages without their outcome.
+   */
   public static final int EVENT_CATCHUP_BLOCKS_MAX = 50_000;
 
   private final ChainConnector chain;
@@ -40,7 +47,7 @@ public final class LinkFollower {
   private final LinkListener listener;
   private final OutboxRecovery recovery;
 
-  /** The Inbox at the newest blocks that were looked at. */
+  /** The Inbox's state at recently polled blocks, cached for when those blocks become final. */
   private final Map<BlockRef, InboxState> seen = BoundedMap.fifo(SEEN_BLOCKS_MAX);
 
   private @Nullable OutboxCursor cursor;
@@ -51,18 +58,21 @@ public final class LinkFollower {
   private final InboxEventCursor settled;
   private boolean finalityBroken;
 
-  /** Whether the cursor is the connector's starting point, on which nothing was built yet. */
+  /**
+   * Whether the cursor is still the connector's starting point, from which nothing has been read.
+   */
   private boolean isCursorInitial;
 
-  /** Whether the Outbox is to be read although the cursor is at the finalized head. */
+  /** Whether the next poll must read the Outbox even if the cursor is at the finalized head. */
   private boolean isRereadDue;
 
   /**
-   * One that has read nothing yet.
+   * Creates a follower that has read nothing yet.
    *
-   * @param cursor where the Outbox was durably read to; empty to start at its deployment
-   * @param eventsFrom the first block whose Inbox events are wanted; 0 for the newest only
-   * @param recovery for a chain whose nodes may have pruned the Outbox's history
+   * @param cursor the persisted position up to which the Outbox was read; empty to start at its
+   *     deployment
+   * @param eventsFrom the first block whose Inbox events are wanted; 0 to start at the newest block
+   * @param recovery the fallback for when the chain's nodes have pruned the Outbox's history
    */
   public LinkFollower(
       ChainConnector chain,
@@ -81,8 +91,8 @@ public final class LinkFollower {
   }
 
   /**
-   * Makes the next {@link #read} repeat what it has read at these heads. Otherwise one wrong
-   * response would stand for as long as the chain is idle.
+   * Makes the next {@link #read} query the contracts again even if the heads are unchanged.
+   * Otherwise one wrong response would persist for as long as the chain is idle.
    */
   void refresh() {
     told = null;
@@ -90,12 +100,13 @@ public final class LinkFollower {
   }
 
   /**
-   * Reads on to these heads. Neither direction waits for the other: an Inbox that is away is
-   * reported after the Outbox was read.
+   * Reads the Inbox and the Outbox up to the given heads. Neither direction holds up the other: a
+   * failure to read the Inbox is thrown only after the Outbox has been read.
    */
   void read(ChainHeads now) throws ChainUnavailableException {
     if (chain.continuity() instanceof Continuity.Replaced(BlockRef expected, BlockRef found)) {
-      breakFinality(expected, found); // also while the send window is full, and nothing is read
+      // This detects a reorg even while a full send window stops Outbox reads.
+      breakFinality(expected, found);
     }
     @Nullable ChainUnavailableException inboxAway = null;
     if (told == null || !told.latest().ref().equals(now.latest().ref()) || isFinalizedNew(now)) {
@@ -130,7 +141,10 @@ public final class LinkFollower {
     }
   }
 
-  /** Whether the cursor moved to a checkpoint. */
+  /**
+   * Reports a failed Outbox read to the recovery, and returns whether the cursor has moved to a
+   * checkpoint.
+   */
   private boolean recover(BlockHead finalized, String reason) {
     Optional<OutboxCursor> adopted =
         recovery.onFailure(cursor == null ? 0 : cursor.count(), finalized, reason);
@@ -151,7 +165,7 @@ public final class LinkFollower {
     }
     if (from.block().number() > finalized.ref().number()) {
       if (isCursorInitial) {
-        cursor = null; // the endpoint that named it may have been wrong
+        cursor = null; // The endpoint that supplied the starting point may have been wrong.
       } else {
         listener.onBehind(from.block());
       }
@@ -225,7 +239,8 @@ public final class LinkFollower {
   }
 
   /**
-   * A finalized block was the newest one a little earlier, nearly always; then its answer is known.
+   * Returns the Inbox's state at a finalized block. The state is nearly always cached, because the
+   * block was the latest block at an earlier poll.
    */
   private InboxState finalizedInbox(BlockRef finalized) throws ChainUnavailableException {
     InboxState known = seen.get(finalized);
@@ -233,8 +248,9 @@ public final class LinkFollower {
   }
 
   /**
-   * Whether the finalized state was read too. Deliveries need only the newest state, which never
-   * stands in for the finalized one ([CATCH-3]).
+   * Reads the Inbox at the latest and the finalized block, and returns whether the finalized state
+   * could be read. Deliveries need only the latest state, but that never substitutes for the
+   * finalized state ([CATCH-3]).
    */
   private boolean readInbox(ChainHeads now) throws ChainUnavailableException {
     InboxState latest = chain.inbox(outgoing.reverse(), now.latest().ref());
@@ -267,12 +283,13 @@ public final class LinkFollower {
       listener.onInbox(latest, finalized);
     }
     lastLatest = latest;
-    readEvents(latest, finalized); // last: deliveries do not wait for it
+    readEvents(latest, finalized); // Events are read last, so that deliveries do not wait for them.
     return true;
   }
 
   /**
-   * Deliveries go on while the finalized state is in doubt, and no bundle is forgotten ([GC-3]).
+   * Returns the finalized Inbox state as the connector confirms it. If confirmation fails, only the
+   * latest state is reported: deliveries continue, but no bundle is pruned ([GC-3]).
    */
   private InboxState confirm(InboxState latest, InboxState finalized)
       throws ChainUnavailableException {
@@ -289,8 +306,9 @@ public final class LinkFollower {
   }
 
   /**
-   * A node that was away hears here who validates the other chain now: what the own chain has
-   * executed it need not fetch ([GC-3]), and former validators may say anything.
+   * Reports the remote validator set that the Inbox trusts, whenever its epoch changes. A node that
+   * was offline learns the current set this way: it does not fetch bundles that its chain has
+   * executed ([GC-3]), and it cannot trust former validators.
    */
   private void readEpoch(InboxState finalized) throws ChainUnavailableException {
     if (!finalized.epoch().equals(epoch) && !chain.continuity().isInDoubt()) {
@@ -299,7 +317,10 @@ public final class LinkFollower {
     }
   }
 
-  /** For people only. One reading serves for both where nothing newer was read yet. */
+  /**
+   * Reads the Inbox's events up to the finalized and the latest block, for display only. While both
+   * cursors are at the same block, one query serves both.
+   */
   private void readEvents(InboxState latest, InboxState finalized)
       throws ChainUnavailableException {
     boolean isAnyAwaited = listener.isAwaitingEvents();

@@ -8,59 +8,89 @@ import dev.mallard.stake.BelievedTable;
 import java.util.List;
 
 /**
- * Hears what the local chain has of the streams with one other chain. Called by whoever drives the
- * follower; must hand over and return.
+ * Receives the local chain's state of the two streams with one remote chain. The methods are called
+ * on the thread that drives the follower, and must hand off their work without blocking.
  */
 public interface LinkListener {
-  /** Whether the source side has room for more of the Outbox ([SEND-2]). */
+  /**
+   * Returns whether the outgoing stream's send window has capacity for more Outbox entries
+   * ([SEND-2]).
+   */
   boolean isReadWanted();
 
-  /** The Outbox was read on; only contiguous, proved entries arrive here ([OUT-2]). */
+  /**
+   * Called when the Outbox cursor has advanced. The entries are contiguous, and verified against
+   * the accumulator ([OUT-2]).
+   */
   void onOutbox(OutboxRead.Progress progress);
 
-  /** A finalized block seems to have left the chain: the outgoing stream must stop. */
+  /**
+   * Called when a finalized block appears to have been replaced by a reorg. The outgoing stream
+   * must halt.
+   */
   void onFinalityBroken(BlockRef expected, BlockRef found);
 
-  /** The chain has confirmed the stream's cursor again, so the reorg was only an RPC's fault. */
+  /**
+   * Called when the chain has confirmed the stream's cursor again, which shows that the apparent
+   * reorg was an RPC fault.
+   */
   default void onFinalityRestored() {}
 
-  /** The Inbox at the newest and at the finalized block. */
+  /** Called with the Inbox's state at the latest and at the finalized block. */
   void onInbox(InboxState latest, InboxState finalized);
 
   /**
-   * By which stake table the Inbox verifies at the finalized block ([EPOCH-6]); at first, and when
-   * it has taken up another one.
+   * Called with the remote validator set that the Inbox trusts at the finalized block ([EPOCH-6]):
+   * after the first read, and whenever the Inbox adopts another set.
    */
   void onInboxEpoch(BelievedTable believed);
 
-  /** The Inbox at the newest block, while its state at the finalized block cannot be read. */
+  /**
+   * Called with the Inbox's state at the latest block while its state at the finalized block cannot
+   * be read.
+   */
   default void onLatestInbox(InboxState latest, String reason) {}
 
-  /** The Inbox at the newest block, while its state at the finalized block is not confirmed. */
+  /**
+   * Called with the Inbox's state at the latest block while its state at the finalized block cannot
+   * be confirmed.
+   */
   default void onUnconfirmedInbox(InboxState latest) {}
 
-  // --- for people ---
+  // The remaining methods serve monitoring and display.
 
-  /** A reading of the Outbox was consistent, whether or not it moved the cursor. */
+  /** Called after a consistent read of the Outbox, whether or not the cursor advanced. */
   default void onOutboxConsistent() {}
 
-  /** The Outbox has so many entries in the newest block; unverified. */
+  /** Called with the Outbox's entry count at the latest block, which is not verified. */
   default void onSent(long count) {}
 
-  /** What the RPC said does not fit together; it is read again. */
+  /**
+   * Called when the RPC's responses about the Outbox are inconsistent. The follower repeats the
+   * read.
+   */
   default void onSuspect(String reason) {}
 
-  /** The finalized head is before {@code readTo}, up to which an earlier run has read. */
+  /**
+   * Called when the finalized head is behind {@code readTo}, the block up to which an earlier run
+   * has read.
+   */
   default void onBehind(BlockRef readTo) {}
 
-  /** Whether events are awaited that need no delivery: then every new block is looked at. */
+  /**
+   * Returns whether the listener expects Inbox events that can occur without a delivery. The
+   * follower then reads the events of every new block.
+   */
   default boolean isAwaitingEvents() {
     return false;
   }
 
-  /** Deliveries and receipts in new blocks, for the index of messages. */
+  /** Called with the deliveries and receipts in new blocks, for the message index. */
   default void onInboxEvents(List<InboxEvent> events) {}
 
-  /** The same once more, when their blocks are final: now nothing takes them back. */
+  /**
+   * Called with the Inbox's events a second time, once their blocks are final and no reorg can undo
+   * them.
+   */
   default void onFinalEvents(List<InboxEvent> events) {}
 }

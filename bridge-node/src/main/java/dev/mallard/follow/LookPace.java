@@ -1,12 +1,16 @@
 package dev.mallard.follow;
 
 /**
- * How long to wait for a hint before looking at the chain without one. As long as hints find new
- * blocks and looks without one don't, hints can be relied on, and a look without one only makes
- * sure; a block that came without a hint ends that. On the follower's thread.
+ * Chooses how long to wait for a new-head notification before polling the chain anyway. While
+ * notifications announce the new blocks, they are considered reliable, and timed polls are only an
+ * infrequent fallback. A block that a timed poll finds first restores the normal interval. Used
+ * only on the follower's thread.
  */
 final class LookPace {
-  /** Poll intervals between looks while hints come; the longest that a lost hint may delay. */
+  /**
+   * The factor by which the poll interval grows while notifications are reliable. It bounds the
+   * delay that a lost notification can cause.
+   */
   static final int HINTED_POLLS = 4;
 
   private final int pollMillis;
@@ -17,10 +21,10 @@ final class LookPace {
   }
 
   /**
-   * A look is done.
+   * Records the result of a poll.
    *
-   * @param hinted whether a hint asked for it
-   * @param moved whether there was a new block
+   * @param hinted whether a new-head notification triggered the poll
+   * @param moved whether the poll found a new block
    */
   void onLook(boolean hinted, boolean moved) {
     if (moved) {

@@ -5,30 +5,34 @@ import dev.mallard.chain.OutboxCursor;
 import java.util.Optional;
 
 /**
- * Gets a follower past Outbox history that it cannot read ([CATCH-2]). On the follower's thread.
+ * Lets a follower skip Outbox history that it cannot read, by adopting a checkpoint ([CATCH-2]).
+ * The methods are called on the follower's thread.
  */
 public interface OutboxRecovery {
-  /** For connectors that handle pruning themselves. */
+  /** A recovery that does nothing, for connectors that handle pruning themselves. */
   OutboxRecovery NONE = new OutboxRecovery() {};
 
-  /** Whether to read the Outbox in this poll: reads that keep failing are paced. */
+  /** Returns whether this poll should read the Outbox. Reads that keep failing are throttled. */
   default boolean isReadDue() {
     return true;
   }
 
-  /** The Outbox was read. */
+  /** Called after the Outbox was read successfully. */
   default void onRead() {}
 
   /**
-   * The entries after the first {@code count} could not be read.
+   * Called when the entries after the first {@code count} could not be read.
    *
-   * @return where reading continues, if the stream has adopted a checkpoint
+   * @return the cursor from which reading continues, if the stream has adopted a checkpoint
    */
   default Optional<OutboxCursor> onFailure(long count, BlockHead finalized, String reason) {
     return Optional.empty();
   }
 
-  /** Whether the failure persists and is reported here, so that it need not slow the follower. */
+  /**
+   * Returns whether the failure persists and this recovery reports it, so that the follower need
+   * not back off.
+   */
   default boolean isStalled() {
     return false;
   }

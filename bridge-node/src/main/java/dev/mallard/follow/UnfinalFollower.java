@@ -14,20 +14,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows messages from the moment that their block is seen. Nothing is signed for them: {@link
- * LinkFollower} reads them again once they are final. Does nothing where blocks are final at once.
- * One call at a time.
+ * Feeds messages from unfinalized blocks into the message index, so that they are shown as soon as
+ * their block is seen. Nothing is signed for them: {@link LinkFollower} reads them again once they
+ * are final. It does nothing on a chain with instant finality. Not thread-safe.
  */
 public final class UnfinalFollower {
   private static final Logger LOG = LoggerFactory.getLogger(UnfinalFollower.class);
 
-  /** Blocks that are looked back; messages of older ones appear when they are final. */
+  /**
+   * The number of recent blocks that are read. Messages in older blocks appear once they are final.
+   */
   static final int BLOCKS_MAX = 64;
 
-  /** Final blocks that are shown still: what reads them needs a moment. */
+  /**
+   * The number of finalized blocks whose messages are still shown, to cover the time until {@link
+   * LinkFollower} has read them.
+   */
   static final int FINAL_BLOCKS = 8;
 
-  /** Messages that are kept; the newest ([G-4]). */
+  /** The maximum number of messages that are kept; the oldest are dropped first ([G-4]). */
   static final int ENTRIES_MAX = 1_024;
 
   private final ChainConnector chain;
@@ -36,13 +41,12 @@ public final class UnfinalFollower {
   private int entries;
   private @Nullable BlockHead last;
 
-  /** One that has seen nothing yet. */
   public UnfinalFollower(ChainConnector chain, MessageIndex index) {
     this.chain = chain;
     this.index = index;
   }
 
-  /** Reads on to these heads; blocks. */
+  /** Reads the messages up to the latest block, and updates the index. Blocks on RPC requests. */
   public void read(ChainHeads heads) {
     BlockHead latest = heads.latest();
     long number = latest.ref().number();
@@ -56,7 +60,7 @@ public final class UnfinalFollower {
             heads.finalized().ref().number() - FINAL_BLOCKS + 1);
     try {
       List<UnfinalEntries> read = chain.unfinal(isNext ? number : oldest, latest);
-      if (!isNext) { // blocks were left out, or have vanished
+      if (!isNext) { // Blocks were skipped, or a reorg has replaced them.
         seen.clear();
         entries = 0;
       }

@@ -1,7 +1,7 @@
 /**
- * Follows the local chain: reads what leaves through its Outbox and what its Inbox has taken, for
- * every chain that is connected. Has neither thread nor clock; {@code app} drives it in a node, the
- * simulator in virtual time.
+ * Follows the local chain: for every connected chain, it reads the entries that the Outbox sends
+ * and the state of the Inbox. This package has no thread or clock of its own. The {@code node}
+ * package drives it in a running node, and the simulator drives it in virtual time.
  */
 @NullMarked
 package dev.mallard.follow;

@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Verifies the signatures of acks, each once: a replica that repeats what it said before is known
- * by the authenticated channel ([ACK-1]). What they weigh is decided later, by the newest table:
- * the replica may be an epoch ahead of what is known here. Any thread.
+ * Verifies the signatures of acks ([ACK-1]). A replica that repeats its last ack is not verified
+ * again, because the channel authenticates it. An ack's stake is determined later, from the newest
+ * validator set, because its sender may be an epoch ahead of this node. Thread-safe.
  */
 final class AckCheck {
   private final SignerCheck signers;
@@ -21,7 +21,9 @@ final class AckCheck {
   private final Workers workers;
   private final PeerTransport peers;
 
-  /** The newest of each replica; as many as validate, since only theirs are kept. */
+  /**
+   * The last verified ack of each replica. Only validators' acks are kept, which bounds the map.
+   */
   private final Map<ReplicaId, SignedAck> verified = new ConcurrentHashMap<>();
 
   AckCheck(SignerCheck signers, AckDigest digests, ReplicaPorts ports) {
@@ -31,7 +33,11 @@ final class AckCheck {
     this.peers = ports.peers();
   }
 
-  /** Whether the ack was taken; then the verdict follows, perhaps at once. */
+  /**
+   * Verifies an ack and passes the result to {@code verdict}, possibly before returning.
+   *
+   * @return false if the workers refused the task, in which case {@code verdict} is not called
+   */
   boolean check(ReplicaId peer, SignedAck ack, Consumer<Boolean> verdict) {
     if (ack.equals(verified.get(peer))) {
       verdict.accept(true);

@@ -10,7 +10,10 @@ import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.StreamId;
 import dev.mallard.wire.PeerMessage.AckMessage;
 
-/** Signs acks ([ACK-1]); one signature serves all receivers of the same number. Any thread. */
+/**
+ * Signs acks ([ACK-1]), and reuses one signature for all acks with the same number and epoch.
+ * Thread-safe.
+ */
 final class AckSigner {
   private final StreamId stream;
   private final StakeTables destinations;

@@ -7,9 +7,9 @@ import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.kv.StoreException;
 
 /**
- * One replica of one RSM in its pair of streams: at the source of the outgoing one, at the
- * destination of the incoming one. The constructor wires it to its {@link ReplicaPorts} and takes
- * up what the disk remembers, {@link #start} sets it going.
+ * One replica of an RSM in a pair of streams: it is a source of the outgoing stream and a
+ * destination of the incoming stream. The constructor wires it to its {@link ReplicaPorts} and
+ * loads the stored state; {@link #start} starts the streams.
  */
 public final class BridgeReplica implements AutoCloseable {
   private final ReplicaValues values;
@@ -20,18 +20,18 @@ public final class BridgeReplica implements AutoCloseable {
   private final CheckpointExchange checkpoints;
 
   /**
-   * Reads the disk; blocks.
+   * Creates a replica from its stored state. Blocks on disk reads.
    *
-   * @throws StoreException if it cannot be read
+   * @throws StoreException if the store cannot be read
    */
   public BridgeReplica(ReplicaValues values, ReplicaPorts ports) throws StoreException {
     this(values, ports, new StateMachines() {});
   }
 
   /**
-   * With other state machines than a node's.
+   * Creates a replica with custom state machines in place of those that a node uses.
    *
-   * @throws StoreException if the disk cannot be read
+   * @throws StoreException if the store cannot be read
    */
   public BridgeReplica(ReplicaValues values, ReplicaPorts ports, StateMachines machines)
       throws StoreException {
@@ -59,13 +59,13 @@ public final class BridgeReplica implements AutoCloseable {
         .forEach(new EpochTransitions(stream, tables, ports)::onStream);
   }
 
-  /** Sets both streams going; what peers say may come from now on. */
+  /** Starts both streams. Peer messages may be passed to the replica from then on. */
   public void start() {
     source.start(recovered);
     destination.start();
   }
 
-  /** Who stands on which side. */
+  /** Returns the local and remote validator sets and this replica's position in them. */
   Topology topology() {
     return values.topology();
   }
@@ -74,22 +74,24 @@ public final class BridgeReplica implements AutoCloseable {
     return checkpoints;
   }
 
-  /** The outgoing stream. */
+  /** Returns the outgoing stream. */
   public SourceStream source() {
     return source;
   }
 
-  /** The incoming stream. */
+  /** Returns the incoming stream. */
   public DestinationStream destination() {
     return destination;
   }
 
-  /** What only the other chain's nodes know of messages. */
+  /**
+   * Returns the service that asks the remote chain's nodes for message status that only they know.
+   */
   public RemoteStatusQuery facts() {
     return facts;
   }
 
-  /** What the disk remembered of the outgoing stream: where reading the chain goes on. */
+  /** Returns the outgoing stream's stored state, which says where reading the chain resumes. */
   public RecoveredSource recovered() {
     return recovered;
   }

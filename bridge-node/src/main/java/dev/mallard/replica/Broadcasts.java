@@ -16,12 +16,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Shows local peers what crossed to this replica ([RECV-2]). The source goes on as soon as enough
- * stake holds a bundle; who has much of it may be faster than all others. So what a connection has
- * no room for is sent later, from the disk. On the stream's loop.
+ * Broadcasts bundles received from the source to local peers ([RECV-2]). The source moves on as
+ * soon as enough stake holds a bundle, so a replica with much stake may outpace all its peers. A
+ * bundle that does not fit into a peer's send queue is therefore sent later, from disk. Confined to
+ * the stream's event loop.
  */
 final class Broadcasts {
-  /** A peer that takes nothing costs a look at the disk each time, and is tried so seldom. */
+  /** The maximum back-off for a peer that accepts no bundles. Each attempt costs a disk read. */
   private static final int PAUSE_TICKS_MAX = 64;
 
   private final StreamId stream;
@@ -32,7 +33,9 @@ final class Broadcasts {
 
   private final Map<ReplicaId, Late> late = new HashMap<>();
 
-  /** What a connected peer is still to be shown. */
+  /**
+   * The bundles that remain to be sent to one connected peer, and the back-off for retrying them.
+   */
   private static final class Late {
     private final NavigableSet<Long> sequences = new TreeSet<>();
     private boolean isUnderWay;
@@ -56,13 +59,16 @@ final class Broadcasts {
     this.loop = loop;
   }
 
-  /** A bundle as peers are shown it. */
+  /** Returns the message that carries a bundle to a local peer. */
   static PeerMessage message(CertifiedBundle bundle) {
     return new PeerMessage.BundleMessage(
         new OfferedBundle(bundle.header(), bundle.body(), bundle.proof()), 0, 0);
   }
 
-  /** A bundle that is durable here. */
+  /**
+   * Sends a locally durable bundle to the given peers, and adds it to the backlog of each connected
+   * peer that cannot accept it now.
+   */
   void show(CertifiedBundle bundle, List<ReplicaId> localPeers) {
     PeerMessage message = message(bundle);
     for (ReplicaId peer : localPeers) {
@@ -73,7 +79,7 @@ final class Broadcasts {
     }
   }
 
-  /** A peer shows a bundle itself: it need not be shown it. */
+  /** Removes a bundle from a peer's backlog, because the peer has sent that bundle itself. */
   void onShownBy(ReplicaId peer, long sequence) {
     Late waiting = late.get(peer);
     if (waiting != null) {
@@ -81,16 +87,16 @@ final class Broadcasts {
     }
   }
 
-  /** Whether every connected peer was shown everything. */
+  /** Returns whether no peer has a backlog. */
   boolean isDone() {
     return late.isEmpty();
   }
 
   /**
-   * Goes on where there was no room.
+   * Retries the backlogs whose back-off has expired.
    *
-   * @param executed what the local chain has executed need not be shown any more; so the window
-   *     bounds what waits
+   * @param executed the last bundle that the local chain has executed; bundles up to it are
+   *     dropped, so the window bounds each backlog
    */
   void onTick(long executed) {
     late.values().forEach(waiting -> waiting.sequences.headSet(executed, true).clear());
@@ -106,7 +112,7 @@ final class Broadcasts {
     });
   }
 
-  /** On a worker. */
+  /** Sends stored bundles to a peer until its send queue is full. Runs on a worker. */
   private void show(ReplicaId peer, List<Long> sequences) {
     int shown = 0;
     try {
@@ -114,7 +120,7 @@ final class Broadcasts {
         shown++;
       }
     } catch (StoreException unreadable) {
-      shown = sequences.size(); // the peer fetches them, from others too
+      shown = sequences.size(); // The peer will fetch these bundles, possibly from other replicas.
     }
     onShown(peer, sequences.subList(0, shown));
   }
@@ -128,7 +134,10 @@ final class Broadcasts {
     });
   }
 
-  /** One that was dropped since then counts. */
+  /**
+   * Sends one stored bundle, and returns whether it can leave the backlog. That includes a bundle
+   * that is no longer stored.
+   */
   private boolean isShown(ReplicaId peer, long sequence) throws StoreException {
     Optional<CertifiedBundle> bundle = journal.readInbound(stream, sequence);
     return bundle.isEmpty() || peers.send(peer, message(bundle.get()));

@@ -17,26 +17,31 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * From proved readings of the Outbox to bundles, and what has to be durable before they are
- * attested: cursor, bundle and high-water mark in one batch ([CERT-1]). On the stream's loop, but
- * for {@link #hasRoom} and {@link #onHandedOver}.
+ * Builds bundles from verified Outbox reads, together with the writes that must be durable before
+ * the bundles are attested: cursor, bundle and high-water mark in one batch ([CERT-1]). Confined to
+ * the stream's event loop, except for {@link #hasRoom} and {@link #onHandedOver}.
  */
 final class BundleIntake {
   /**
-   * A cursor over blocks without entries is written down this often, so that a restart does not
-   * read them all again.
+   * The interval, in blocks, at which the cursor is persisted while blocks hold no entries, so that
+   * a restart does not read them all again.
    */
   private static final int IDLE_CURSOR_BLOCKS = 256;
 
-  /** A commit of more bundles is split; the store takes several times as much. */
+  /**
+   * The maximum bundle bytes in one commit; a larger batch is split. The store accepts several
+   * times as much.
+   */
   static final long COMMIT_BYTES_MAX = 8L << 20;
 
-  /** Readings that the follower may have handed over and the loop not yet built. */
+  /**
+   * The maximum number of Outbox reads that the follower has queued and the loop has not yet built.
+   */
   private static final int HANDED_OVER_MAX = 4;
 
   private final StreamId stream;
 
-  /** Of the epoch in which the next bundle is certified. */
+  /** The builder for the epoch in which the next bundle is certified. */
   private BundleBuilder builder;
 
   private final int windowBundles;
@@ -44,7 +49,10 @@ final class BundleIntake {
   private Hash32 acc;
   private long durableBlock;
 
-  /** Entries of a block that was read in part, too few yet for a bundle; fewer than one holds. */
+  /**
+   * The trailing entries of a partly read block, held back until the end of their bundle is known.
+   * They amount to one bundle at most.
+   */
   private Optional<BlockEntries> open = Optional.empty();
 
   private volatile long lastSequence;
@@ -64,21 +72,22 @@ final class BundleIntake {
   }
 
   /**
-   * What one reading gave.
+   * The result of building one Outbox read.
    *
-   * @param commits to be made durable in this order; empty when nothing has to be
+   * @param commits the commits to make durable, in this order; empty if nothing needs to be written
    */
   record Built(List<BuiltBundle> bundles, List<Durable> commits) {}
 
   /**
-   * One commit.
+   * One atomic commit to the journal.
    *
-   * @param bundles that may be signed once it is durable
+   * @param bundles the bundles that may be signed once the commit is durable
    */
   record Durable(List<StoreWrite> writes, List<BuiltBundle> bundles) {}
 
   /**
-   * Whether the follower may read on: bundles not yet quacked stay within the window ([SEND-2]).
+   * Returns whether the follower may read more: the unquacked bundles are within the window
+   * ([SEND-2]), and the queue of reads is not full.
    */
   boolean hasRoom(long quacked) {
     return lastSequence - quacked < windowBundles && handedOver.get() < HANDED_OVER_MAX;
@@ -88,18 +97,22 @@ final class BundleIntake {
     handedOver.incrementAndGet();
   }
 
-  /** Whether the follower pauses because of what it handed over, and not because of the window. */
+  /**
+   * Returns whether the queue of reads is full, which pauses the follower regardless of the window.
+   */
   boolean isFullOfReadings() {
     return handedOver.get() >= HANDED_OVER_MAX;
   }
 
   /**
-   * Boundaries of bundles do not depend on how the chain was read ([OUT-3]): the last bundle of a
-   * block that was read in part waits until the next reading tells where it ends.
+   * Builds the bundles of one Outbox read. Bundle boundaries must not depend on how the chain was
+   * read ([OUT-3]), so the last bundle of a partly read block waits until the next read shows where
+   * it ends.
    */
   Built build(OutboxRead.Progress progress) {
     handedOver.decrementAndGet();
-    if (progress.passedBundles() > 0) { // acks bring the quack frontier there
+    if (progress.passedBundles() > 0) {
+      // Acks will advance the quack frontier past the skipped bundles.
       lastSequence = progress.passedBundles();
       acc = progress.next().acc();
       count = progress.next().count();
@@ -171,8 +184,9 @@ final class BundleIntake {
   }
 
   /**
-   * The cursor moves with the last bundles only: after a crash in between the same blocks give the
-   * same bundles again. Split, because a busy chain's reading may be more than one commit takes.
+   * Groups the bundles' writes into commits, because one read of a busy chain may exceed the size
+   * of a commit. Only the last commit moves the cursor: after a crash between commits, the same
+   * blocks yield the same bundles again.
    */
   private List<Durable> commits(List<BuiltBundle> bundles, OutboxCursor next) {
     List<Durable> commits = new ArrayList<>();
@@ -207,12 +221,12 @@ final class BundleIntake {
     return lastSequence;
   }
 
-  /** Entries read so far. */
+  /** Returns the number of entries built into bundles so far. */
   long count() {
     return count;
   }
 
-  /** The finalized block up to which the Outbox was read. */
+  /** Returns the finalized block up to which the Outbox has been read. */
   long readBlock() {
     return readBlock;
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends peers what they miss, from the disk ([GC-2]). On workers. */
+/** Serves stored bundles to peers that lack them ([GC-2]). Runs on workers. */
 final class BundleServer {
   private static final Logger LOG = LoggerFactory.getLogger(BundleServer.class);
 
@@ -20,10 +20,10 @@ final class BundleServer {
   private final Shelf shelf;
   private final LogThrottle<StreamId> unread = new LogThrottle<>();
 
-  /** Where the bundles are. */
+  /** The storage from which bundles are served. */
   @FunctionalInterface
   interface Shelf {
-    /** One of them, if it is there. */
+    /** Returns a bundle, or empty if it is not stored. */
     Optional<CertifiedBundle> read(StreamId stream, long sequence) throws StoreException;
   }
 
@@ -34,7 +34,9 @@ final class BundleServer {
     this.shelf = shelf;
   }
 
-  /** Until all are sent, or the connection has no room. */
+  /**
+   * Sends the requested bundles that are stored, and stops early if the peer's send queue is full.
+   */
   void serve(Effect.ServeBundles serve) {
     try {
       for (long sequence = serve.from(); sequence < serve.from() + serve.count(); sequence++) {

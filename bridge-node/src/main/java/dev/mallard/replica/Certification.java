@@ -29,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives {@link Certifier} for one stream: signs, verifies what peers signed, gossips, keeps
- * evidence. On the stream's loop.
+ * Drives the {@link Certifier} of one stream: signs attestations, verifies and gossips signatures,
+ * and stores evidence of equivocation. Runs on the stream's event loop; peer messages may arrive on
+ * any thread.
  */
 final class Certification {
   private static final Logger LOG = LoggerFactory.getLogger(Certification.class);
@@ -52,13 +53,20 @@ final class Certification {
   private final CertifiedSink certified;
   private volatile long quacked;
 
-  /** Takes certified bundles in order. */
+  /** Receives certified bundles in sequence order. */
   interface CertifiedSink {
-    /** Whether {@code isNew}, the certificate has to be written down. */
+    /**
+     * Handles the next certified bundle.
+     *
+     * @param isNew whether the certificate still has to be persisted
+     */
     void onCertified(CertifiedBundle bundle, boolean isNew);
   }
 
-  /** {@code durablyQuacked}: no bundle up to it needs a certificate. */
+  /**
+   * Creates the certification of a stream whose bundles up to {@code durablyQuacked} need no
+   * certificate.
+   */
   Certification(
       ReplicaValues values,
       ReplicaPorts ports,
@@ -81,7 +89,7 @@ final class Certification {
     this.certified = certified;
   }
 
-  // --- from any thread ---
+  // --- Called from any thread ---
 
   boolean onAttestation(ReplicaId replica, SignedAttestation signed, Runnable done) {
     CertifyInput input = new CertifyInput.AttestationArrived(replica, signed);
@@ -104,7 +112,10 @@ final class Certification {
             done);
   }
 
-  /** A false signature counts against the peer that relays it ([CERT-5]). */
+  /**
+   * Verifies conflicting statements that a peer relays. An invalid signature counts against the
+   * relaying peer ([CERT-5]).
+   */
   boolean onConflict(ReplicaId replica, PeerMessage.ConflictMessage conflict, Runnable done) {
     ReplicaId signer = new ReplicaId(replica.rsm(), conflict.signer());
     CertifyInput input = new CertifyInput.ConflictArrived(signer, conflict.statements());
@@ -122,7 +133,12 @@ final class Certification {
     return signers.isSignedBy(signer.key(), digests.of(signed.attestation()), signed.signature());
   }
 
-  /** Peers repeat it, so it may be dropped under backpressure; {@code done} runs in any case. */
+  /**
+   * Verifies a peer's message on a worker, and passes it to the loop if it is valid. Peers repeat
+   * these messages, so they may be dropped under backpressure.
+   *
+   * @return whether a worker accepted the task; if so, {@code done} runs whatever the outcome
+   */
   private boolean check(
       ReplicaId peer, Supplier<Optional<CertifyInput>> verified, PeerFault fault, Runnable done) {
     return workers.offer(
@@ -139,7 +155,7 @@ final class Certification {
         done);
   }
 
-  // --- on the loop ---
+  // --- Called on the event loop ---
 
   void onBuilt(List<BuiltBundle> bundles) {
     for (BuiltBundle bundle : bundles) {
@@ -164,17 +180,20 @@ final class Certification {
     step(new CertifyInput.Tick());
   }
 
-  /** Whether every bundle that was built is certified. */
+  /** Returns whether every built bundle is certified. */
   boolean isIdle() {
     return certifier.uncertified() == 0;
   }
 
-  /** On whom the oldest uncertified bundle waits; empty if none does. */
+  /**
+   * Returns the replicas whose attestations the oldest uncertified bundle lacks; empty if all
+   * bundles are certified.
+   */
   List<ReplicaId> missing() {
     return certifier.missingForOldest();
   }
 
-  /** Bundles that something is remembered of. */
+  /** Returns the number of bundles for which the certifier holds state. */
   int remembered() {
     return certifier.remembered();
   }
@@ -215,8 +234,9 @@ final class Certification {
   }
 
   /**
-   * Signs as soon as the signer is reachable; until then each call takes longer than the last. What
-   * is quacked meanwhile no longer needs a signature, so the windows bound what waits.
+   * Signs an attestation, and retries until the signer is reachable; the signer backs off between
+   * failed calls. A bundle that is quacked meanwhile no longer needs a signature, so the windows
+   * bound the pending tasks.
    */
   private void sign(Attestation attestation) {
     signing.post(

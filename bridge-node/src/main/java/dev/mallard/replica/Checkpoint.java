@@ -6,6 +6,7 @@ import dev.mallard.stake.StakeTable;
 /**
  * A bundle header certified by a trusted validator set ([CATCH-2]).
  *
- * @param validators certify the next bundle: the new set if this bundle ends an epoch
+ * @param validators the set that certifies the next bundle, which is the new set if this bundle
+ *     ends an epoch
  */
 record Checkpoint(BundleHeader header, StakeTable validators) {}

@@ -20,15 +20,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Requests checkpoints of the outgoing stream from the other chain's nodes, and serves theirs
- * ([CATCH-2]). A request is an Ask for an entry that cannot exist, and goes only to peers of wire
- * version 10 or later; the response is the bundle. Any thread.
+ * Requests checkpoints of the outgoing stream from the remote chain's nodes, and serves their
+ * requests ([CATCH-2]). A request is an Ask message for an entry index that cannot exist, and goes
+ * only to peers of wire version 10 or later; the response is the bundle. Thread-safe.
  */
 final class CheckpointExchange {
   /** An Ask for this index plus k requests bundle k. */
   static final long REQUEST_BASE = PeerMessage.AskMessage.CHECKPOINT_BASE;
 
-  /** Each peer is served one bundle in this time ([G-4]). */
+  /** The period in which each peer is served at most one bundle ([G-4]). */
   private static final long SERVE_MILLIS = 1_000;
 
   private final StreamId outgoing;
@@ -44,9 +44,9 @@ final class CheckpointExchange {
   private long requested;
 
   /**
-   * A self-consistent response, whose signatures are unverified.
+   * A checkpoint response that is self-consistent, but whose signatures have not been verified.
    *
-   * @param next the validator set that the bundle's last entry names
+   * @param next the validator set that the bundle's last entry announces, if any
    */
   record Offer(
       ReplicaId peer, BundleHeader header, Certificate certificate, Optional<EpochStart> next) {}
@@ -66,7 +66,10 @@ final class CheckpointExchange {
     return message.index() > REQUEST_BASE;
   }
 
-  /** Always false: the connection does not wait for the response. */
+  /**
+   * Serves a checkpoint request, subject to the rate limit. Always returns false, because the
+   * connection need not wait for the response.
+   */
   synchronized boolean onRequest(ReplicaId peer, PeerMessage.AskMessage message) {
     long now = loop.nowMillis();
     if (now >= servedUntilMillis) {
@@ -80,7 +83,7 @@ final class CheckpointExchange {
     return false;
   }
 
-  /** Starts a round, in which each validator of the other chain may respond once. */
+  /** Requests a bundle from all remote validators. Each may respond once until the next request. */
   void request(long sequence) {
     List<ReplicaId> remotes = topology.remoteTable().replicas();
     synchronized (this) {
@@ -96,12 +99,18 @@ final class CheckpointExchange {
     remotes.forEach(peer -> ports.peers().send(peer, request));
   }
 
-  /** Whether a bundle can be a response, perhaps a late one. */
+  /**
+   * Returns whether a bundle may be a checkpoint response, including a late response to an earlier
+   * request.
+   */
   synchronized boolean isResponse(OfferedBundle bundle) {
     return bundle.header().sequence() <= requested;
   }
 
-  /** Whether the response was taken; then {@code done} runs once it is checked. */
+  /**
+   * Returns whether the response was accepted for checking. If so, {@code done} runs after the
+   * check.
+   */
   synchronized boolean onResponse(ReplicaId peer, OfferedBundle bundle, Runnable done) {
     return bundle.header().sequence() == requested
         && awaited.remove(peer)
@@ -135,7 +144,8 @@ final class CheckpointExchange {
   }
 
   /**
-   * Whether {@code signers} certified an offer. A forgery is dropped and counts against its peer.
+   * Returns whether {@code signers} certified an offer. A forged offer is dropped and counts
+   * against its peer.
    */
   boolean verify(Offer offer, StakeTable signers) {
     if (verifier.trusting(signers).isValid(offer.certificate())) {

@@ -12,10 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a checkpoint against the local chain: all later logs, folded onto its accumulator, must
- * give the Outbox's finalized count and accumulator ([CATCH-2]). Blocks.
+ * give the Outbox's finalized count and accumulator ([CATCH-2]). Blocks on RPC calls.
  */
 final class CheckpointReplay {
-  /** Reads of one step: deliveries share the follower's thread. */
+  /**
+   * The maximum number of Outbox reads in one step, because the same follower thread also drives
+   * deliveries.
+   */
   private static final int READS_MAX = 64;
 
   private static final int READ_BLOCKS_MAX = 32;
@@ -35,7 +38,8 @@ final class CheckpointReplay {
   }
 
   /**
-   * The cursor just after the checkpoint, once the replay has reached {@code finalized}.
+   * Advances the replay. Returns the cursor just after the checkpoint once the replay has reached
+   * {@code finalized}, and empty until then.
    *
    * @throws ChainUnavailableException if logs are missing or contradict the checkpoint
    */

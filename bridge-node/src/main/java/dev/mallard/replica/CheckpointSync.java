@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves the outgoing stream to a checkpoint when its Outbox history stays unreadable ([CATCH-2]).
- * The checkpoint is the bundle at the quack frontier, so the destination holds all that is skipped.
- * On the follower's thread, except {@link #problem}.
+ * The checkpoint is the bundle at the quack frontier, so the destination holds every skipped
+ * bundle. Confined to the follower's thread, except for {@link #problem} and {@link
+ * #stalledMillis}.
  */
 public final class CheckpointSync implements OutboxRecovery {
-  /** Consecutive failed reads that count as transient. */
+  /** The number of consecutive failed reads that still count as transient. */
   private static final int FAILURES_MAX = 2;
 
   private static final long PAUSE_MILLIS_MIN = 1_000;
@@ -37,7 +38,10 @@ public final class CheckpointSync implements OutboxRecovery {
   private String obstacle = "";
   private volatile String problem = "";
 
-  /** {@code chain} and {@code registry} are the replica's own. */
+  /**
+   * Creates the checkpoint sync of a replica; {@code chain} and {@code registry} belong to the
+   * replica's local chain.
+   */
   public CheckpointSync(BridgeReplica replica, ChainConnector chain, ValidatorList registry) {
     this.chain = chain;
     this.source = replica.source();
@@ -46,12 +50,18 @@ public final class CheckpointSync implements OutboxRecovery {
     this.trust = new CheckpointTrust(registry, replica.topology(), exchange);
   }
 
-  /** Why the node attests no new bundle of this stream. Any thread. */
+  /**
+   * Returns why the node attests no new bundle of this stream, or empty if reading is not stalled.
+   * Thread-safe.
+   */
   public Optional<String> problem() {
     return Optional.of(problem).filter(text -> !text.isEmpty());
   }
 
-  /** How long reading has failed, while there is a {@link #problem}. Any thread. */
+  /**
+   * Returns how long reads have been failing. Meaningful only while there is a {@link #problem}.
+   * Thread-safe.
+   */
   public long stalledMillis() {
     return loop.nowMillis() - failingSinceMillis;
   }
@@ -95,7 +105,7 @@ public final class CheckpointSync implements OutboxRecovery {
       requestDueMillis = now + ROUND_MILLIS;
       exchange.request(source.status().quacked());
     }
-    // A search through pruned history can be slow; it gets half of the follower's time at most.
+    // A search through pruned history can be slow, so it gets at most half of the follower's time.
     readDueMillis = now + Math.max(PAUSE_MILLIS_MIN, now - attemptMillis);
     problem =
         "this node signs no new bundle: it cannot read the Outbox after entry "
@@ -139,7 +149,8 @@ public final class CheckpointSync implements OutboxRecovery {
     if (offers.isEmpty()) {
       return Optional.empty();
     }
-    // An idle chain's last block is old, and the local clock may be slow: the later time counts.
+    // An idle chain's last block is old, and the local clock may be slow, so the later time is
+    // used.
     long seconds = Math.max(loop.wallMillis() / 1000, finalized.timestampSeconds());
     return trust.choose(offers, Instant.ofEpochSecond(seconds), why -> obstacle = why);
   }

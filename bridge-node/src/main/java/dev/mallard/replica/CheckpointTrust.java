@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Picks the offer that a still-trusted validator set certified, by the local chain's finalized
- * registry ([CATCH-2]). Blocks.
+ * Selects a checkpoint offer that is certified by a validator set still in its trusting period,
+ * according to the local chain's finalized registry ([CATCH-2]). Blocks on RPC calls.
  */
 final class CheckpointTrust {
   private final ValidatorList registry;
@@ -27,7 +27,10 @@ final class CheckpointTrust {
     this.exchange = exchange;
   }
 
-  /** {@code onRefusal} is told why each offer before the chosen one was refused. */
+  /**
+   * Returns the first acceptable offer as a checkpoint, and passes the reason for each earlier
+   * offer's rejection to {@code onRefusal}.
+   */
   Optional<Checkpoint> choose(
       List<CheckpointExchange.Offer> offers, Instant now, Consumer<String> onRefusal)
       throws IOException {
@@ -53,7 +56,8 @@ final class CheckpointTrust {
       throws IOException {
     Epoch epoch = offer.certificate().attestation().epoch();
     if (offer.header().sequence() > offer.header().firstIndex()) {
-      return Optional.of("it counts more bundles than entries"); // slashable, [EPOCH-7]
+      // Signing such a header is slashable ([EPOCH-7]).
+      return Optional.of("it counts more bundles than entries");
     }
     if (epoch.compareTo(current) > 0) {
       return Optional.of("its epoch " + epoch + " is not finalized on this chain");
@@ -70,8 +74,9 @@ final class CheckpointTrust {
   }
 
   /**
-   * A replaced set can unbond before it expires, and then renumber real entries at no cost. So a
-   * correct node of the destination must hold the same header.
+   * Returns whether enough remote stake offers the header to include a correct node. This is
+   * required because a replaced set can unbond before it expires, and could then renumber real
+   * entries at no cost.
    */
   private boolean isCorroborated(BundleHeader header, List<CheckpointExchange.Offer> offers) {
     StakeTable remote = topology.remoteTable();

@@ -27,18 +27,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Submits an incoming stream's bundles when {@link DeliveryPlan} says that it is this replica's
- * turn: transactions are prepared one after the other, and watched from the first under way on. On
- * the stream's loop; what blocks (disk, chain) is done by workers of its own, so that a chain that
- * hangs holds up nothing else.
+ * Submits an incoming stream's bundles to the Inbox when {@link DeliveryPlan} gives this replica
+ * the turn. Transactions are prepared one at a time, and the oldest pending transaction is polled
+ * until it is mined or dropped. Confined to the stream's event loop; blocking disk and chain calls
+ * run on dedicated workers, so that a hanging chain delays nothing else.
  */
 final class DeliveryRunner {
   private static final Logger LOG = LoggerFactory.getLogger(DeliveryRunner.class);
 
-  /** A transaction is looked at with every block, and at least this often. */
+  /**
+   * The maximum interval between checks of a pending transaction. It is also checked at every
+   * block.
+   */
   private static final long WATCH_MILLIS_MAX = 5_000;
 
-  /** Bundles of a transaction, where the chain has shown no other limit. */
+  /** The maximum number of bundles in a transaction, unless the chain has shown a lower limit. */
   private static final int BUNDLES_MAX = 64;
 
   private final StreamId stream;
@@ -50,43 +53,46 @@ final class DeliveryRunner {
   private final Journal journal;
   private final Workers workers;
 
-  /** With the chain and not in a block yet, as far as is known; the first to be mined first. */
+  /** The transactions that were sent and are not yet known to be mined, oldest first. */
   private final Deque<Flight> underWay = new ArrayDeque<>();
 
   private boolean isChecking;
   private int bundlesMax = BUNDLES_MAX;
 
-  /** In the delivery that a worker has brought to the chain last. */
+  /** The number of bundles in the delivery that a worker submitted last. */
   private volatile int bundlesTried;
 
   private long checkedAtMillis;
   private long executed;
   private long executedCount;
 
-  /** The epoch by whose validators the Inbox verifies. */
+  /** The epoch of the validator set that the Inbox trusts. */
   private Epoch believed = Epoch.FIRST;
 
   private long submitted;
   private long failed;
   private String trouble = "";
 
-  /** Whether the log says that deliveries fail, and not yet that they go on. */
+  /** Whether a delivery failure has been logged, and no recovery since. */
   private boolean isTroubleTold;
 
   private final SubmissionFailures unsent = new SubmissionFailures();
 
-  /** A transaction under way, and the last bundle that it carries. */
+  /** A pending transaction, and the last bundle that it carries. */
   private record Flight(Submission.Sent sent, long to) {}
 
-  /** What became of a delivery that was to be made. */
+  /** The result of an attempt to submit a delivery. */
   private sealed interface Answered {
-    /** There is nothing to deliver any more. */
+    /** No bundle is left to deliver. */
     record Nothing() implements Answered {}
 
-    /** Whoever certified the last bundle is believed no more ([EPOCH-8]). */
+    /** The Inbox no longer trusts the validator set that certified the last bundle ([EPOCH-8]). */
     record Unbelieved(DeliveryAssembly assembly, CertifiedBundle last) implements Answered {}
 
-    /** The chain's answer to a delivery of so many bundles. */
+    /**
+     * The chain's response to a delivery of {@code bundles} bundles, of which the last is {@code
+     * to}.
+     */
     record Submitted(Submission submission, long to, int bundles) implements Answered {}
   }
 
@@ -109,7 +115,7 @@ final class DeliveryRunner {
     this.workers = workers;
   }
 
-  // --- inputs ---
+  // --- Inputs ---
 
   void onHeld(long sequence) {
     plan.onHeld(sequence);
@@ -118,7 +124,7 @@ final class DeliveryRunner {
 
   void onInbox(InboxState latest) {
     if (latest.sequence() > executed) {
-      trouble = ""; // somebody has delivered what this replica could not
+      trouble = ""; // The Inbox has advanced, so this replica's last error is obsolete.
     }
     executed = latest.sequence();
     executedCount = latest.count();
@@ -128,19 +134,22 @@ final class DeliveryRunner {
     submitIfDue();
   }
 
-  /** Whose transaction brought a bundle and those before it. */
+  /**
+   * Records that a transaction from account {@code by} delivered the bundles up to {@code
+   * sequence}.
+   */
   void onDelivered(long sequence, BridgeAddress by) {
     plan.onDelivered(sequence, by);
     submitIfDue();
   }
 
-  /** Others validate here now. */
+  /** Handles a change of the local or remote validator set. */
   void onTablesChanged() {
     plan.onTablesChanged();
     submitIfDue();
   }
 
-  /** These replicas are seen to be down ([DLV-5]). */
+  /** Updates the replicas that are suspected to be down ([DLV-5]). */
   void onDown(Set<ReplicaId> replicas) {
     plan.onDown(replicas);
   }
@@ -161,7 +170,8 @@ final class DeliveryRunner {
   }
 
   /**
-   * On a worker. Empty if the chain takes deliveries again; otherwise the reason, if one is known.
+   * Returns empty if the chain accepts deliveries again; otherwise the reason, which is an empty
+   * string if unknown. Runs on a worker.
    */
   private Optional<String> probe() {
     try {
@@ -177,7 +187,7 @@ final class DeliveryRunner {
         () -> unsent.onProbePassed(loop.nowMillis()));
   }
 
-  // --- submitting ---
+  // --- Submitting ---
 
   private void submitIfDue() {
     plan.next()
@@ -195,18 +205,20 @@ final class DeliveryRunner {
   }
 
   /**
-   * On a worker.
+   * Submits the assembled bundles, unless their certificate must be renewed first. Runs on a
+   * worker.
    *
-   * @param epoch by whose validators the Inbox verifies
+   * @param epoch the epoch of the validator set that the Inbox trusts
    */
   private Answered submit(DeliveryAssembly assembly, Epoch epoch) throws ChainUnavailableException {
     if (assembly.last().isEmpty()) {
-      return new Answered.Nothing(); // executed and dropped from the store
+      return new Answered.Nothing(); // The bundles were executed and pruned from the store.
     }
     CertifiedBundle last = assembly.last().get();
+    // The Inbox will trust that epoch once the earlier bundles arrive.
     boolean isBelieved =
         last.proof().attestation().epoch().equals(epoch)
-            || last.header().epoch().compareTo(epoch) > 0; // it is, once those before it are there
+            || last.header().epoch().compareTo(epoch) > 0;
     return isBelieved
         ? submit(assembly.delivery(last.proof()))
         : new Answered.Unbelieved(assembly, last);
@@ -292,7 +304,10 @@ final class DeliveryRunner {
     plan.onNothingSent();
   }
 
-  /** Half as many bundles need less gas, and fewer coins. */
+  /**
+   * Retries with half as many bundles, which need less gas and a lower balance. Fails if the
+   * delivery had only one bundle.
+   */
   private void sendLess(int bundles, String reason) {
     if (bundles == 1) {
       failToSend(reason);
@@ -303,17 +318,21 @@ final class DeliveryRunner {
     submitIfDue();
   }
 
-  // --- watching ---
+  // --- Tracking pending transactions ---
 
   private void checkFirst() {
     Flight first = underWay.peek();
     if (!isChecking && first != null) {
-      // If no worker has room it is looked at later: forgetting it could send a second one.
+      // If the workers are busy, the check waits: forgetting the transaction could send a
+      // duplicate.
       isChecking = isTaken(() -> check(first), status -> onChecked(first, status));
     }
   }
 
-  /** On a worker; an RPC that is away only makes it wait. */
+  /**
+   * Returns a transaction's status, which counts as pending while the RPC is unreachable. Runs on a
+   * worker.
+   */
   private SubmissionStatus check(Flight flight) {
     try {
       return submitter.check(flight.sent());
@@ -327,7 +346,7 @@ final class DeliveryRunner {
     isChecking = false;
     checkedAtMillis = loop.nowMillis();
     if (!flight.equals(underWay.peek())) {
-      return; // given up meanwhile
+      return; // The transaction was abandoned during the check.
     }
     switch (status) {
       case SubmissionStatus.Pending pending -> {
@@ -364,9 +383,12 @@ final class DeliveryRunner {
     submitIfDue();
   }
 
-  // --- what goes wrong ---
+  // --- Failures ---
 
-  /** Nothing that stands behind a transaction that failed can succeed. */
+  /**
+   * Records a failed delivery and abandons all pending transactions, because none can succeed after
+   * an earlier one has failed.
+   */
   private void fail(String reason) {
     if (isTroubleTold) {
       LOG.debug("stream {}: a delivery failed again: {}", stream, reason);
@@ -382,7 +404,10 @@ final class DeliveryRunner {
     plan.onFailed();
   }
 
-  /** What is under way goes on, and may clear the way; if nothing is, the next try comes later. */
+  /**
+   * Handles a delivery that could not be sent. Pending transactions are kept, since they may remove
+   * the cause; if there are none, the next attempt follows a back-off.
+   */
   private void failToSend(String reason) {
     if (underWay.isEmpty()) {
       plan.onNotSent();
@@ -395,14 +420,14 @@ final class DeliveryRunner {
 
   private void failUnsent(String reason) {
     unsent.onFailure(reason, loop.nowMillis());
-    // Perhaps the chain node could not simulate so much in time.
+    // The chain node may have timed out while simulating so large a delivery.
     bundlesMax = Math.max(1, Math.min(bundlesMax, bundlesTried) / 2);
     failToSend("the chain does not take it: " + reason);
   }
 
   /**
-   * Lets a worker do what blocks, and goes on on the loop, whatever happens there; false if no
-   * worker has room.
+   * Runs a blocking call on a worker, and then handles its result or failure on the loop. Returns
+   * false if the workers' queue is full.
    */
   private <T> boolean isTaken(Callable<T> blocking, Consumer<T> then) {
     Runnable bug = () -> loop.post(this::onBug);
@@ -429,7 +454,7 @@ final class DeliveryRunner {
     }
   }
 
-  // --- views ---
+  // --- Status ---
 
   long executed() {
     return executed;
@@ -447,17 +472,20 @@ final class DeliveryRunner {
     return failed;
   }
 
-  /** Whose turn it is. */
+  /** Returns the replica whose turn it is to submit, or empty if no delivery is due. */
   Optional<ReplicaId> turn() {
     return plan.turn();
   }
 
-  /** Why this replica can't submit whatever its turn brings; empty if it can. */
+  /**
+   * Returns why this replica's submissions keep failing, whether or not it has the turn; empty if
+   * they do not.
+   */
   String unable() {
     return unsent.lastingReason();
   }
 
-  /** What stands in the way of this replica's own submission; empty if nothing does. */
+  /** Returns why this replica's latest delivery attempt failed; empty if no failure is current. */
   String trouble() {
     return trouble;
   }

@@ -3,16 +3,17 @@ package dev.mallard.replica;
 import dev.mallard.stake.StreamId;
 
 /**
- * The destination side of a stream: remote chain to local one.
+ * The status of the destination side of a stream, which runs from the remote chain to the local
+ * chain.
  *
- * @param announced highest bundle that source replicas told of
- * @param held bundles held durably without a gap
- * @param executed bundles the Inbox has accepted in the newest block
- * @param executedFinal the same at the finalized block
- * @param executedCount entries accepted in the newest block
- * @param submitted deliveries this node sent to the chain
- * @param submittedFailed those that were mined and reverted
- * @param unable why no RPC takes this node's transactions, several times in a row; empty if not so
+ * @param announced the highest bundle that source replicas have announced
+ * @param held the bundle up to which all are held durably
+ * @param executed the last bundle that the Inbox has accepted, at the newest block
+ * @param executedFinal the last bundle that the Inbox has accepted, at the finalized block
+ * @param executedCount the number of entries that the Inbox has accepted, at the newest block
+ * @param submitted the number of deliveries that this node has sent to the chain
+ * @param submittedFailed how many of those deliveries were mined and reverted
+ * @param unable why no RPC has accepted this node's last several transactions; empty otherwise
  */
 public record DestinationStatus(
     StreamId stream,
@@ -28,8 +29,8 @@ public record DestinationStatus(
     String waitsOn,
     String halted) {
   /**
-   * Stands in {@code waitsOn} before what the chain's node said of this node's own deliveries: for
-   * its operator only.
+   * The marker in {@code waitsOn} that precedes the chain node's error for this node's own
+   * deliveries. The text after it is for this node's operator only.
    */
   public static final String OWN_TROUBLE = "; here: ";
 }

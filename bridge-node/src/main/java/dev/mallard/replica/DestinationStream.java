@@ -29,9 +29,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The destination side of a stream: receive, verify, journal, broadcast, acknowledge, deliver.
- * Drives {@link StreamReceiver} on the stream's loop and carries out its effects; signatures and
- * disk run on workers and the journal's thread.
+ * The destination side of a stream: receives, verifies, journals, broadcasts, acknowledges and
+ * delivers bundles. Drives {@link StreamReceiver} on the stream's event loop and executes its
+ * effects; signature and disk work runs on workers and the journal's thread.
  */
 public final class DestinationStream implements AutoCloseable, StreamLoop.Driven {
   private final StreamId stream;
@@ -67,7 +67,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   private volatile DestinationStatus status;
   private long statusDueAt = Long.MIN_VALUE;
 
-  /** Builds its parts, with the bundles that the disk has {@code held}. */
+  /** Creates the stream, with the bundles recovered from disk in {@code held}. */
   DestinationStream(
       ReplicaValues values, ReplicaPorts ports, StateMachines machines, RecoveredDestination held) {
     this.stream = values.incoming();
@@ -103,42 +103,46 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     this.memory = ports.memory().incoming().open();
     this.tables = new TableWatch(topology);
     this.watch = new PeerWatch(topology, peers);
-    this.retentionBundles = Math.max(1, values.retentionBundles()); // the last one is a checkpoint
+    // The last executed bundle is always kept, to serve as a checkpoint.
+    this.retentionBundles = Math.max(1, values.retentionBundles());
     this.server = new BundleServer(stream, loop, peers, journal::readInbound);
     this.status = snapshot();
   }
 
-  /** Starts the loop. */
+  /** Starts the stream's event loop. */
   public void start() {
     loop.start(this);
   }
 
-  /** Which stream. */
   public StreamId stream() {
     return stream;
   }
 
-  /** Made while ticking; not older than {@link StreamLoop#STATUS_MILLIS} and a tick. */
+  /**
+   * Returns the latest status snapshot, which is at most {@link StreamLoop#STATUS_MILLIS} plus one
+   * tick old.
+   */
   public DestinationStatus status() {
     return status;
   }
 
-  /** Whether the Inbox still follows the stream. */
+  /** Returns the check of whether the Inbox's state agrees with the stream. */
   public InboxCheck inbox() {
     return inbox;
   }
 
-  // --- inputs from other threads ---
+  // --- Inputs from other threads ---
 
   /**
-   * While the disk is behind or memory is short, the bundle itself is passed over; it comes again
-   * ([LOSS-1], [GC-2]). Capacity is left for what is read of the chain, or a busy stream could keep
-   * all others from it.
+   * Handles a bundle from a peer. If memory or the journal lacks capacity, the bundle is dropped
+   * and later resent or fetched ([LOSS-1], [GC-2]). Journal capacity for one commit of Outbox reads
+   * stays free, so that a busy incoming stream cannot starve the outgoing streams.
    */
   boolean onBundle(ReplicaId from, PeerMessage.BundleMessage message, Runnable done) {
     return loop.offer(
         () -> {
-          if (hasCrossed(from)) { // first: it moves the window that the bundle must lie in
+          if (hasCrossed(from)) {
+            // The announcement comes first, because it moves the window that the bundle must fit.
             announce(from, message.top(), message.quacked());
           } else {
             broadcasts.onShownBy(from, message.bundle().header().sequence());
@@ -160,12 +164,14 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     return loop.offer(() -> step(new Input.FetchAsked(replica, from, count)), done);
   }
 
-  /** A remote peer signs once more what it was asked for ([EPOCH-8]). */
+  /**
+   * Handles an attestation that a remote peer has re-signed at this replica's request ([EPOCH-8]).
+   */
   boolean onAttestation(ReplicaId replica, SignedAttestation signed, Runnable done) {
     return loop.offer(() -> renewal.onAttestation(replica, signed), done);
   }
 
-  /** The local chain moved. */
+  /** Updates the Inbox's latest and finalized state after a new local block. */
   public void onInbox(InboxState latest, InboxState finalized) {
     loop.post(() -> {
       delivery.onInbox(latest);
@@ -177,7 +183,10 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     });
   }
 
-  /** The local chain moved, and its finalized state is unreadable: nothing more counts as final. */
+  /**
+   * Updates only the Inbox's latest state, for when the finalized state is unreadable. No further
+   * bundle counts as finally executed.
+   */
   public void onLatestInbox(InboxState latest) {
     loop.post(() -> {
       delivery.onInbox(latest);
@@ -185,24 +194,32 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     });
   }
 
-  /** Bundles up to this one came with a transaction of this account. */
+  /**
+   * Records that a transaction from {@code submitter} delivered the bundles up to {@code sequence}.
+   */
   public void onDelivered(long sequence, BridgeAddress submitter) {
     loop.post(() -> delivery.onDelivered(sequence, submitter));
   }
 
-  /** The local Inbox verifies by this table now: its word counts. */
+  /**
+   * Adopts the remote validator set that the local Inbox now trusts, which takes precedence over
+   * sets learned from the stream.
+   */
   public void onInboxEpoch(BelievedTable trusted) {
     loop.post(() -> onEpoch(trusted.start(), epochs.onChain(trusted)));
   }
 
-  // --- on the loop ---
+  // --- Called on the event loop ---
 
   private void announce(ReplicaId replica, long top, long quacked) {
     retreat.onReport(replica, top, loop.nowMillis());
     step(new Input.Announced(replica, top, quacked));
   }
 
-  /** The core refuses a bundle that does not fit the Inbox unverified; it may prove a forgery. */
+  /**
+   * Verifies a bundle that contradicts the Inbox. The state machine rejects such a bundle
+   * unverified, but a valid certificate would prove a forgery.
+   */
   private void probe(OfferedBundle bundle) {
     if (!isProbing && inbox.divergence().isEmpty() && inbox.contradicts(bundle.header())) {
       isProbing =
@@ -270,7 +287,10 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     }
   }
 
-  /** After a forgery it is the genuine bundles that do not fit ([EPOCH-9]). */
+  /**
+   * Reports a peer's fault, except for broken continuity after a forgery, when the genuine bundles
+   * are the ones that do not fit ([EPOCH-9]).
+   */
   private void blame(Effect.PeerFaulted fault) {
     if (fault.fault() != PeerFault.BROKEN_CONTINUITY || inbox.divergence().isEmpty()) {
       peers.onFault(fault.peer(), fault.fault());
@@ -286,8 +306,9 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   }
 
   /**
-   * A bundle that waited for too long; no peer is at fault. If the trusted validators have yet to
-   * certify it, it comes again ([LOSS-1]).
+   * Handles a bundle whose certifying validator set is no longer trusted, which is no peer's fault.
+   * Verifies it again if a renewed certificate is available; otherwise drops it, and it is resent
+   * ([LOSS-1]).
    */
   private void renew(Effect.VerifyBundle verify) {
     OfferedBundle old = verify.bundle();
@@ -333,7 +354,10 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     }
   }
 
-  /** From a worker, once for each bundle that it was given. */
+  /**
+   * Frees a slot of the verification queue and applies the verdict, on the loop. Called exactly
+   * once for each bundle given to a worker.
+   */
   private void onVerdict(Runnable consequence) {
     loop.post(() -> {
       unverified.onDone();
@@ -374,7 +398,10 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
         });
   }
 
-  /** What lies behind that and retention is dropped ([GC-1]). */
+  /**
+   * Persists the execution frontier, and prunes the bundles that are behind it by at least the
+   * retention count ([GC-1]).
+   */
   private void recordExecuted(long sequence) {
     disk.commitNewest(
         List.of(
@@ -383,7 +410,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     epochs.onSettled(sequence, disk);
   }
 
-  /** Whether what a replica sends comes from the other RSM. */
+  /** Returns whether a replica belongs to the stream's source chain. */
   private boolean hasCrossed(ReplicaId from) {
     return from.rsm().equals(stream.source());
   }
@@ -411,7 +438,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
         halted);
   }
 
-  /** What the oldest message that is not executed waits for. */
+  /** Describes what the oldest unexecuted bundle is waiting for. */
   private String waitsOn(long announced) {
     if (core.held() > delivery.executed()) {
       String mine =
@@ -433,12 +460,12 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     return "";
   }
 
-  /** The state machine, for the simulator's checks; on the loop only. */
+  /** Returns the state machine, for the simulator's checks. Call only on the event loop. */
   public StreamReceiver core() {
     return core;
   }
 
-  /** Work that waits on the loop, for metrics. */
+  /** Returns the number of tasks queued on the event loop, for metrics. */
   public int waiting() {
     return loop.waiting();
   }

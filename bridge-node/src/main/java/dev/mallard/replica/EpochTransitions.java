@@ -11,7 +11,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adopts the validator sets that certify a stream, and makes new validators peers. Any thread. */
+/**
+ * Adopts the validator sets that certify a stream, and registers new validators as peers.
+ * Thread-safe.
+ */
 final class EpochTransitions {
   private static final Logger LOG = LoggerFactory.getLogger(EpochTransitions.class);
 
@@ -20,7 +23,7 @@ final class EpochTransitions {
   private final ReplicaPorts ports;
 
   /**
-   * @param tables of the stream's source
+   * Creates the transitions for a stream; {@code tables} holds the validator sets of its source.
    */
   EpochTransitions(StreamId stream, EpochTables tables, ReplicaPorts ports) {
     this.stream = stream;
@@ -28,17 +31,20 @@ final class EpochTransitions {
     this.ports = ports;
   }
 
-  /** The stream itself says so; whether that was news. */
+  /** Adopts a validator set announced in the stream, and returns whether it was new. */
   boolean onStream(EpochStart next) {
     return told(next, tables.add(next));
   }
 
-  /** The local chain says so; whether that was news. */
+  /** Adopts the validator set that the local Inbox trusts, and returns whether it was new. */
   boolean onChain(BelievedTable trusted) {
     return told(trusted.start(), tables.settle(trusted));
   }
 
-  /** The own chain's registry names them, and the stream has yet to come to that. */
+  /**
+   * Adopts a validator set from the local chain's registry if the stream has not reached that epoch
+   * yet.
+   */
   void onRegistry(StakeTable present) {
     if (present.epoch().compareTo(tables.newest().epoch()) > 0) {
       EpochStart next = new EpochStart(present, EpochStart.TO_COME);
@@ -46,7 +52,7 @@ final class EpochTransitions {
     }
   }
 
-  /** The validator sets of the bundles up to this one are no longer needed. */
+  /** Prunes old validator sets that only bundles up to {@code bundle} needed. */
   void onSettled(long bundle, StreamJournal disk) {
     tables
         .onSettled(bundle)
@@ -63,7 +69,10 @@ final class EpochTransitions {
     return isNews;
   }
 
-  /** Each newcomer is greeted with a signature. */
+  /**
+   * Registers a set's validators as peers. The handshake with each new peer needs a signature, so
+   * this runs on the signing pool and is retried while the signer is unreachable.
+   */
   private void greet(EpochStart next) {
     ports
         .signing()

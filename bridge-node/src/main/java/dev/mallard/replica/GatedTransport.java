@@ -8,8 +8,8 @@ import dev.mallard.wire.PeerMessage;
 import java.util.List;
 
 /**
- * A transport that can be closed for one stream. To the protocol that is a partition, from which it
- * recovers by itself. Any thread.
+ * A transport whose sending can be switched off for one stream. The protocol sees that as a
+ * partition, from which it recovers by itself. Thread-safe.
  */
 final class GatedTransport implements PeerTransport {
 

@@ -13,12 +13,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the finalized Inbox with the certified bundles around it ([EPOCH-9]). They differ only
- * if the source's validators have certified something that their chain did not send. On the
- * stream's loop, except {@link #divergence} and {@link #isRewound}.
+ * Compares the finalized Inbox state with the certified bundles around it ([EPOCH-9]). They differ
+ * only if the source's validators have certified something that their chain did not send. Confined
+ * to the stream's event loop, except for {@link #divergence} and {@link #isRewound}.
  */
 public final class InboxCheck {
-  /** Of bundles that are held or being written, from the Inbox's last one on ([G-4]). */
+  /**
+   * The headers of the bundles that are held or being written, starting at the Inbox's last bundle
+   * ([G-4]).
+   */
   private final NavigableMap<Long, BundleHeader> headers = new TreeMap<>();
 
   private @Nullable InboxState inbox;
@@ -29,7 +32,7 @@ public final class InboxCheck {
     held.forEach(header -> headers.put(header.sequence(), header));
   }
 
-  /** Takes the finalized state; false if it contradicts a held bundle. */
+  /** Records the Inbox's finalized state, and returns false if it contradicts a held bundle. */
   boolean onFinalized(InboxState now) {
     InboxState before = inbox;
     isRewound |= before != null && now.count() < before.count();
@@ -50,13 +53,13 @@ public final class InboxCheck {
     return contradicted.isEmpty();
   }
 
-  /** A verified bundle is about to be written. */
+  /** Records a verified bundle that is about to be written, and compares it with the Inbox. */
   void onHeld(BundleHeader header) {
     headers.put(header.sequence(), header);
     onCertified(header);
   }
 
-  /** A bundle has a valid certificate. */
+  /** Records a divergence if a bundle with a valid certificate contradicts the Inbox. */
   void onCertified(BundleHeader header) {
     InboxState now = inbox;
     if (now != null && contradicts(header)) {
@@ -70,11 +73,11 @@ public final class InboxCheck {
     }
   }
 
-  /** Whether the header and the Inbox cannot both belong to one stream. */
+  /** Returns whether the header and the Inbox's state cannot both belong to the same stream. */
   boolean contradicts(BundleHeader header) {
     InboxState now = inbox;
     if (now == null || now.acc().equals(Hash32.ZERO)) {
-      return false; // empty, or a log without an accumulator
+      return false; // The Inbox is empty, or is a log without an accumulator.
     }
     long ahead = header.sequence() - now.sequence();
     if (ahead == 0) {
@@ -86,12 +89,12 @@ public final class InboxCheck {
     return ahead > 0 ? header.firstIndex() <= now.count() : header.lastIndex() >= now.count();
   }
 
-  /** How the Inbox differs from the stream; empty if it is not known to. */
+  /** Describes how the Inbox differs from the stream; empty if no difference is known. */
   public String divergence() {
     return divergence;
   }
 
-  /** Whether the finalized Inbox has gone back. */
+  /** Returns whether the Inbox's finalized entry count has been seen to decrease. */
   public boolean isRewound() {
     return isRewound;
   }

@@ -19,9 +19,9 @@ import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands what peers say to the stream it is about, of all chains that this node serves. Which kind
- * of peer may say what is checked here, and that each speaks of its own chain only; anything else
- * is a fault of the peer.
+ * Routes peer messages to their stream, for all chains that this node serves. Checks that the
+ * sender's side may send the message type, and that a remote peer refers only to its own chain's
+ * streams; any other message counts as a fault of the peer.
  */
 public final class PeerRouter implements PeerListener {
   private final RsmId local;
@@ -31,22 +31,24 @@ public final class PeerRouter implements PeerListener {
   private volatile Optional<PeerChannel.Receiver> connector = Optional.empty();
 
   /**
-   * For a node of one RSM; {@link #bind} follows.
+   * Creates the router for a node of the {@code local} RSM. Call {@link #bind} next.
    *
-   * @param served the other RSMs. Of those whose streams have not begun, what is said is passed
-   *     over
+   * @param served the remote RSMs; messages for those whose streams have not started are ignored
    */
   public PeerRouter(RsmId local, Set<RsmId> served) {
     this.local = local;
     this.served = Set.copyOf(served);
   }
 
-  /** Once, before anything arrives: whom to tell of faults. */
+  /** Sets the transport to which faults are reported. Call once, before any message arrives. */
   public void bind(PeerTransport transport) {
     peers = transport;
   }
 
-  /** Before anything arrives: joins the local chain's connector to those of the local peers. */
+  /**
+   * Connects the local chain's connector to the connectors of the local peers. Call before any
+   * message arrives.
+   */
   public void attach(
       Function<PeerChannel, Optional<PeerChannel.Receiver>> chain, PeerTransport transport) {
     connector =
@@ -54,7 +56,7 @@ public final class PeerRouter implements PeerListener {
             transport.send(new ReplicaId(local, peer), new PeerMessage.ConnectorMessage(message)));
   }
 
-  /** The streams with one other RSM begin; before they are started. */
+  /** Registers the streams with one remote RSM. Call before they are started. */
   public void add(BridgeReplica replica) {
     replicas.put(replica.source().stream().destination(), replica);
   }
@@ -76,14 +78,17 @@ public final class PeerRouter implements PeerListener {
     done.run();
   }
 
-  /** Whether the message was taken; then {@code done} runs once it has been worked off. */
+  /**
+   * Routes one message, and returns whether it was accepted for processing. If so, {@code done}
+   * runs once it has been processed.
+   */
   private boolean onMessage(ReplicaId from, PeerMessage message, Runnable done) {
     if (message instanceof PeerMessage.ConnectorMessage(var content)) {
       return toConnector(from, content, done);
     }
     StreamId stream = message.subject().orElse(null);
     if (stream == null) {
-      return false; // a ping
+      return false; // A ping belongs to no stream.
     }
     RsmId other = stream.source().equals(local) ? stream.destination() : stream.source();
     boolean isFromLocal = from.rsm().equals(local);
@@ -169,6 +174,6 @@ public final class PeerRouter implements PeerListener {
 
   @Override
   public void onDisconnected(ReplicaId peer) {
-    // the transport says who is connected; the protocol needs no more
+    // The protocol polls the transport for connection state, so it needs no notification.
   }
 }

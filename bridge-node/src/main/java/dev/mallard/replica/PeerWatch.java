@@ -11,21 +11,26 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Whom this replica sees to be down ([DLV-5]): who has had no connection with it for a moment, or
- * has lately been caught lying. Nobody's word counts, and who is cut off itself draws no
- * conclusions. Belongs to one loop, which looks with every tick.
+ * Detects which peers this replica suspects to be down ([DLV-5]): those that have been disconnected
+ * for a short time, or were recently caught misbehaving. It uses only local observations, never
+ * peers' claims, and draws no conclusions about a side from which this replica itself appears
+ * partitioned. Confined to one event loop, which polls it at every tick.
  */
 final class PeerWatch {
   /**
-   * A broken connection is dialled again after 0.1 s and is up some round trips later, so that one
-   * that flickers is not taken for a dead peer. The shortest loss time-out is longer ([LOSS-1]).
+   * How long a peer must be disconnected before it is suspected. A broken connection is redialled
+   * after 0.1 s and is up a few round trips later, so a flapping connection is not mistaken for a
+   * dead peer. The shortest loss timeout is longer than this ([LOSS-1]).
    */
   static final int GONE_MILLIS = 500;
 
   private final Topology topology;
   private final PeerTransport peers;
 
-  /** When the first look was that found a replica without a connection; of those that have none. */
+  /**
+   * For each replica that is currently disconnected or misbehaving, the time of the first poll that
+   * found it so.
+   */
   private final Map<ReplicaId, Long> goneAt = new HashMap<>();
 
   private Set<ReplicaId> down = Set.of();
@@ -35,7 +40,10 @@ final class PeerWatch {
     this.peers = peers;
   }
 
-  /** Looks at all connections; whether somebody went down or came back since the last look. */
+  /**
+   * Polls all connections, and returns whether the set of suspected peers has changed since the
+   * last poll.
+   */
   boolean isNews(long nowMillis) {
     StakeTable local = topology.localTable();
     StakeTable remote = topology.remoteTable();
@@ -53,7 +61,7 @@ final class PeerWatch {
     return isNews;
   }
 
-  /** Whom the last look showed to be down, of both sides. */
+  /** Returns the local and remote replicas that the last poll suspected to be down. */
   Set<ReplicaId> down() {
     return Set.copyOf(down);
   }
@@ -71,7 +79,10 @@ final class PeerWatch {
     return gone;
   }
 
-  /** Whether it sees as much stake of its own side as is sure to be alive, Δ − u. */
+  /**
+   * Returns whether this replica is connected to at least Δ − u of its own side's stake, the amount
+   * that is guaranteed to be alive.
+   */
   private boolean isAmongItsOwn(StakeTable local) {
     if (goneAt.isEmpty()) {
       return true;

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Shares quacks with local peers, and verifies those that they share ([QUACK-3]). */
+/** Shares quacks with local peers, and verifies the quacks that they share ([QUACK-3]). */
 final class QuackExchange {
   private final StreamId stream;
   private final Topology topology;
@@ -38,14 +38,17 @@ final class QuackExchange {
   }
 
   /**
-   * The destination has taken acks back ([EPOCH-9]). A peer could replay them, so in its present
-   * epoch only what it says itself counts.
+   * Records that the destination has withdrawn acks ([EPOCH-9]). A peer could replay them in a
+   * shared quack, so only direct acks count for the rest of the destination's current epoch.
    */
   void onAcksWithdrawn() {
     withdrawn = Optional.of(topology.remoteTable().epoch());
   }
 
-  /** Sends just enough acks of the newest epoch; nothing if there are too few. On the loop. */
+  /**
+   * Sends local peers just enough acks of the newest epoch to prove the quack, or nothing if there
+   * are too few. Runs on the event loop.
+   */
   void share(Effect.ShareQuack quack) {
     StakeTable table = topology.remoteTable();
     Quorum quorum = new Quorum(table);
@@ -67,9 +70,10 @@ final class QuackExchange {
   }
 
   /**
-   * Whether the message was taken; then the verdict follows. Any thread.
+   * Verifies a shared quack on a worker, and passes the result to {@code verdict}. Thread-safe.
    *
-   * @param quacked this replica's frontier: what is not beyond it is not verified
+   * @param quacked this replica's quack frontier; a quack that does not exceed it is not verified
+   * @return false if the workers refused the task, in which case {@code verdict} is not called
    */
   boolean check(
       ReplicaId peer,

@@ -24,38 +24,50 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The half of a message's life that only the other chain knows: requested from its nodes when a
- * client reads the message, and served to them. A response is accepted once replicas with r + 1
- * stake agree, because one of them is correct; so a Byzantine replica can only stay silent. For
- * display only. Any thread.
+ * Exchanges the part of a message's status that only one of the two chains knows: requests it from
+ * the remote chain's nodes when a client reads the message, and serves their requests. A response
+ * is accepted once replicas with r + 1 stake agree, because one of them is correct; so a Byzantine
+ * replica can only withhold. The result is for display only. Thread-safe.
  */
 public final class RemoteStatusQuery {
-  /** Questions that wait for their answers; the newest ([G-4]). */
+  /** The maximum number of pending requests; the newest are kept ([G-4]). */
   static final int OPEN_MAX = 32;
 
-  /** Questions in a second, however many people read; each goes to all replicas over there. */
+  /**
+   * The maximum number of requests sent per second, however many clients read. Each goes to all
+   * remote replicas.
+   */
   static final int ASKED_PER_SECOND_MAX = 8;
 
-  /** Questions of one replica that are answered in a second: some may come late and together. */
+  /**
+   * The maximum number of requests served per second for each replica. It exceeds the sending rate
+   * because delayed requests may arrive together.
+   */
   static final int ANSWERED_PER_SECOND_MAX = 2 * ASKED_PER_SECOND_MAX;
 
-  /** Who has not answered is asked again after this long, then later and later. */
+  /** The initial timeout before an unanswered request is repeated. It doubles with each attempt. */
   static final int TIMEOUT_MILLIS = 2_000;
 
   static final int TIMEOUT_MILLIS_MAX = 30_000;
 
-  /** Answered ones of which is remembered when to ask again; the newest ([G-4]). */
+  /**
+   * The maximum number of answered requests whose next retry time is kept; the newest are kept
+   * ([G-4]).
+   */
   private static final int ANSWERED_MAX = 1_024;
 
-  /** After the last reading; long enough for chains that take a quarter of an hour to be final. */
+  /**
+   * How long a request stays pending after a client last read its message. This is long enough for
+   * chains that take 15 minutes to finalize.
+   */
   static final int FORGOTTEN_MILLIS = 30 * 60_000;
 
   private static final int SECOND_MILLIS = 1_000;
 
-  /** The end of the year 9999, since 1970. */
+  /** The end of the year 9999, in Unix seconds. */
   private static final long SECONDS_MAX = 253_402_300_799L;
 
-  /** Of what each chain's nodes speak, in this order. */
+  /** The stages that the source's nodes report, in the order of a response's facts. */
   private static final List<MessageStage> AT_SOURCE =
       List.of(MessageStage.SENT, MessageStage.RECEIPT);
 
@@ -69,10 +81,16 @@ public final class RemoteStatusQuery {
 
   private final Map<MessageId, Asked> open = BoundedMap.fifo(OPEN_MAX);
 
-  /** What the other chain has said may change: tokens wait, a receipt is to come. */
+  /**
+   * The requests that have been answered. They may be repeated, because the status can still
+   * change: tokens may be delayed, or a receipt outstanding.
+   */
   private final Map<MessageId, Asked> answered = BoundedMap.fifo(ANSWERED_MAX);
 
-  /** Questions in this second: our own under our own name. */
+  /**
+   * The number of requests from each replica in the current second, including those that this
+   * replica sent.
+   */
   private final Map<ReplicaId, Integer> counts = new HashMap<>();
 
   private volatile long executedTo;
@@ -80,8 +98,8 @@ public final class RemoteStatusQuery {
   private long secondEndsAtMillis = Long.MIN_VALUE;
 
   /**
-   * A question, and what each replica has answered last: one that lags says the same as the others
-   * a little later.
+   * A request and each replica's latest response to it. A lagging replica agrees with the others a
+   * little later, so a newer response replaces its earlier one.
    */
   private static final class Asked {
     private final Map<ReplicaId, List<EntryFact>> answers = new HashMap<>();
@@ -90,7 +108,7 @@ public final class RemoteStatusQuery {
     private int timeoutMillis = TIMEOUT_MILLIS;
   }
 
-  /** {@code clockMillis} never goes back. */
+  /** Creates the query service; {@code clockMillis} must be monotonic. */
   RemoteStatusQuery(
       Topology topology,
       MessageIndex index,
@@ -104,22 +122,28 @@ public final class RemoteStatusQuery {
     this.clockMillis = clockMillis;
   }
 
-  // --- what we want to know ---
+  // --- Outgoing requests ---
 
-  /** A client reads a message of these two chains; asks if there can be more to know. */
+  /**
+   * Requests the remote status of a message that a client has read, if the remote chain may know
+   * more about it. The message must belong to this pair of chains.
+   */
   public void onRead(MessageRecord message) {
     if (isMoreToKnow(message)) {
       ask(new MessageId(message.stream(), message.index()));
     }
   }
 
-  /** Asks the other chain's nodes about a message, unless that was done a moment ago. */
+  /**
+   * Requests a message's status from the remote chain's nodes, unless it was requested recently.
+   */
   public void ask(MessageId message) {
     ask(onWanted(message));
   }
 
   /**
-   * The newest outgoing entry that the other chain's nodes have reported as executed; 0 for none.
+   * Returns the newest outgoing entry that the remote chain's nodes have reported as executed, or 0
+   * if there is none.
    */
   public long executedTo() {
     return executedTo;
@@ -139,12 +163,18 @@ public final class RemoteStatusQuery {
                 && !fate.has(MessageStage.RECEIPT));
   }
 
-  /** Asks again what has no answer yet, because a client may follow the message. Now and then. */
+  /**
+   * Repeats the unanswered requests that are due, because a client may be watching their messages.
+   * Call periodically.
+   */
   public void onLook() {
     ask(due());
   }
 
-  /** Without the lock: the transport has its own. */
+  /**
+   * Sends the requests. Must be called without this object's lock, because the transport has its
+   * own.
+   */
   private void ask(Map<MessageId, List<ReplicaId>> questions) {
     questions.forEach((message, replicas) -> {
       PeerMessage question = new PeerMessage.AskMessage(message.stream(), message.index());
@@ -176,7 +206,10 @@ public final class RemoteStatusQuery {
     return questions;
   }
 
-  /** All of them, if it is time to ask. */
+  /**
+   * Returns all remote replicas and backs off the request if it is due and within the rate limit;
+   * otherwise returns none.
+   */
   private List<ReplicaId> toAsk(Asked asked, long now) {
     if (now < asked.againAtMillis || !isWithin(topology.self(), ASKED_PER_SECOND_MAX, now)) {
       return List.of();
@@ -186,7 +219,10 @@ public final class RemoteStatusQuery {
     return topology.remoteTable().replicas();
   }
 
-  /** A response to no open request is ignored. Never leaves work behind. */
+  /**
+   * Records a response, and indexes its facts once enough stake agrees. Ignores a response that
+   * matches no pending request. Always returns false, because no processing remains.
+   */
   synchronized boolean onAnswer(ReplicaId from, PeerMessage.FactMessage told) {
     MessageId message = new MessageId(told.stream(), told.index());
     List<MessageStage> stages =
@@ -217,7 +253,10 @@ public final class RemoteStatusQuery {
             .allMatch(fact -> fact.outcome().isPresent() == isDestination && isDated(fact));
   }
 
-  /** People see its times, and not all that shows them can tell of later years. */
+  /**
+   * Returns whether a fact's times are no later than the year 9999, since not every display can
+   * format later years.
+   */
   private static boolean isDated(EntryFact fact) {
     long seconds =
         fact.delay().map(delay -> TimeUnit.MILLISECONDS.toSeconds(delay.untilMillis())).orElse(0L);
@@ -235,9 +274,12 @@ public final class RemoteStatusQuery {
     return new Quorum(table).isFact(tally.stake());
   }
 
-  // --- what others want to know ---
+  // --- Incoming requests ---
 
-  /** Answers if there is something final to say. Never leaves work behind. */
+  /**
+   * Responds to a request if the index has finalized facts about the message, subject to the rate
+   * limit. Always returns false, because the connection need not wait for the response.
+   */
   synchronized boolean onQuestion(ReplicaId from, PeerMessage.AskMessage asked) {
     if (isWithin(from, ANSWERED_PER_SECOND_MAX, clockMillis.getAsLong())) {
       boolean _ = workers.offer(() -> answer(from, asked));
@@ -252,7 +294,7 @@ public final class RemoteStatusQuery {
         peers.send(from, new PeerMessage.FactMessage(asked.stream(), asked.index(), facts));
       }
     } catch (StoreException unreadable) {
-      // REST reports it to the operator; the peer gets its response from other replicas
+      // REST reports the failure to the operator, and other replicas respond to the peer.
     }
   }
 

@@ -18,20 +18,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Has bundles certified again by whom the Inbox believes, where those who did it before are
- * believed no more ([EPOCH-8]). On the stream's loop.
+ * Obtains new certificates from the validator set that the Inbox trusts, for bundles whose original
+ * signers it no longer trusts ([EPOCH-8]). Confined to the stream's event loop.
  */
 final class Renewal {
-  /** Whoever has not answered is asked again after this long. */
+  /** The time after which a request is repeated to the replicas that have not responded. */
   private static final long PATIENCE_MILLIS = 1_000;
 
   /**
-   * Bundles that are asked for at once; the first ones, for they are needed first. A liar can cause
-   * a question to all for each ([G-4]).
+   * The maximum number of bundles with a pending request ([G-4]); a Byzantine peer can trigger a
+   * request to all replicas for each. The lowest bundles are kept, because they are needed first.
    */
   private static final int OPEN_MAX = 32;
 
-  /** Certificates that wait to be used; the first ones. */
+  /**
+   * The maximum number of renewed certificates that wait to be used; those of the lowest bundles
+   * are kept.
+   */
   private static final int MADE_MAX = 1_024;
 
   private final StreamId stream;
@@ -74,20 +77,21 @@ final class Renewal {
   }
 
   /**
-   * A bundle's certificate by those who are believed now; until there is one, they are asked again
-   * and again.
+   * Returns a bundle's certificate by the trusted validator set. Until there is one, returns empty
+   * and requests the missing attestations, at most once per timeout.
    *
-   * @param believed the epoch by whose validators the Inbox verifies
+   * @param believed the epoch of the validator set that the Inbox trusts
    */
   Optional<Certificate> certificate(Epoch believed, long sequence) {
     Certificate known = made.get(sequence);
     if (known != null && known.attestation().epoch().equals(believed)) {
       return Optional.of(known);
     }
+    // A set that is not known yet will be known soon.
     sources
         .of(believed)
         .filter(table -> sources.isBelieved(believed))
-        .ifPresent(table -> ask(table, sequence)); // or it is known soon
+        .ifPresent(table -> ask(table, sequence));
     return Optional.empty();
   }
 
@@ -108,13 +112,13 @@ final class Renewal {
     }
   }
 
-  /** Nobody needs certificates up to here any more. */
+  /** Drops the requests and certificates of the executed bundles up to {@code sequence}. */
   void onExecuted(long sequence) {
     open.headMap(sequence, true).clear();
     made.headMap(sequence, true).clear();
   }
 
-  /** A replica of the source answers; its signature is verified by a worker. */
+  /** Handles a source replica's re-signed attestation. A worker verifies its signature. */
   void onAttestation(ReplicaId replica, SignedAttestation signed) {
     Asked one = open.get(signed.attestation().sequence());
     if (one != null && one.renewed.isWanted(replica, signed.attestation())) {

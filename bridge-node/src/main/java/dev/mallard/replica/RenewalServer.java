@@ -15,13 +15,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signs for the destination once more what an expired validator set had certified ([EPOCH-8]). What
- * was sent stays true in every later epoch. On workers.
+ * Re-signs, at the destination's request, bundles that an expired validator set had certified
+ * ([EPOCH-8]). This is safe because a statement of what the chain sent stays true in every later
+ * epoch. Runs on workers.
  */
 final class RenewalServer {
   private static final Logger LOG = LoggerFactory.getLogger(RenewalServer.class);
 
-  /** All replicas of the destination ask for the same bundles; then all are forgotten. */
+  /**
+   * The size of the signature cache, which is cleared when full. It helps because all destination
+   * replicas request the same bundles.
+   */
   private static final int REMEMBERED_MAX = 256;
 
   private final StreamId stream;
@@ -37,8 +41,8 @@ final class RenewalServer {
   }
 
   /**
-   * Only what the own chain has sent, and in no epoch that was over before. The epoch may be ahead
-   * of what the stream has told so far.
+   * Re-signs a bundle that the local chain has sent, unless the requested epoch precedes the
+   * bundle's own. The epoch may be later than any that the stream has announced so far.
    */
   void serve(Effect.AttestAgain asked, long nowMillis) {
     try {

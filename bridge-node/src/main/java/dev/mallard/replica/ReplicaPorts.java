@@ -8,16 +8,16 @@ import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.journal.Journal;
 
 /**
- * What a replica needs of the world.
+ * The external services that a replica depends on.
  *
- * @param loops where its state machines run
- * @param workers for checks of signatures and disk reads
- * @param signing where the bridge key signs, which may take long if it is elsewhere; may be {@code
- *     workers}
- * @param deliveryWorkers for calls to the chain that bring deliveries in
- * @param index for people; no guarantee depends on it
- * @param wakeReader run when there is room to read the Outbox again ([SEND-2])
- * @param memory shared with the node's other streams
+ * @param loops creates the event loops on which the state machines run
+ * @param workers verify signatures and read from disk
+ * @param signing runs signing with the bridge key, which may be slow with a remote signer; may be
+ *     the same as {@code workers}
+ * @param deliveryWorkers run the chain calls that submit deliveries
+ * @param index the message index, for display only; no guarantee depends on it
+ * @param wakeReader called when there is capacity to read the Outbox again ([SEND-2])
+ * @param memory the memory budget shared with the node's other streams
  */
 public record ReplicaPorts(
     StreamLoop.Factory loops,
@@ -33,7 +33,7 @@ public record ReplicaPorts(
     Runnable wakeReader,
     StreamMemory memory) {
 
-  /** The same with another transport. */
+  /** Returns a copy with a different transport. */
   ReplicaPorts withPeers(PeerTransport other) {
     return new ReplicaPorts(
         loops,

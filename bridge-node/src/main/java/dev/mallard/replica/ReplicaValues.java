@@ -9,15 +9,18 @@ import dev.mallard.stake.StreamId;
 import java.util.Optional;
 
 /**
- * What a replica is and how it is set, as values.
+ * The identity and settings of a replica.
  *
- * @param topology who stands on which side
- * @param localInbox the Inbox of the local chain, which incoming certificates are bound to
- * @param remoteInbox that of the other chain
- * @param retentionBundles executed bundles kept for peers that lag ([GC-1])
- * @param bundleLimits of the outgoing stream, as its source chain records them ([OUT-3])
- * @param outboxes what attestations name ([CERT-1]); empty for the version 1 domain
- * @param allToAllMax the largest validator set that attests without collectors ([CERT-4])
+ * @param topology the local and remote validator sets, and this replica's key
+ * @param localInbox the local chain's Inbox, to which incoming certificates are bound
+ * @param remoteInbox the remote chain's Inbox, to which outgoing certificates are bound
+ * @param retentionBundles the number of executed bundles kept for lagging peers ([GC-1])
+ * @param bundleLimits the outgoing stream's bundle limits, as its source chain records them
+ *     ([OUT-3])
+ * @param outboxes the Outboxes to which attestations are bound ([CERT-1]); empty for the version 1
+ *     domain
+ * @param allToAllMax the size of the largest validator set that attests without collectors
+ *     ([CERT-4])
  */
 public record ReplicaValues(
     Topology topology,
@@ -29,12 +32,12 @@ public record ReplicaValues(
     BundleLimits bundleLimits,
     Optional<NamedOutboxes> outboxes,
     int allToAllMax) {
-  /** From the local chain to the other one. */
+  /** Returns the stream from the local chain to the remote chain. */
   public StreamId outgoing() {
     return new StreamId(topology.localTable().rsm(), topology.remoteTable().rsm());
   }
 
-  /** From the other chain to the local one. */
+  /** Returns the stream from the remote chain to the local chain. */
   public StreamId incoming() {
     return outgoing().reverse();
   }

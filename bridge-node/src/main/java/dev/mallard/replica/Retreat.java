@@ -11,11 +11,15 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Notices that the other chain's replicas have taken back a frontier that they reported
- * ([EPOCH-9]): all stake but what may be faulty keeps reporting less. On the stream's loop.
+ * Detects that the remote replicas have rolled back a frontier that they reported earlier
+ * ([EPOCH-9]): replicas with at least Δ − u stake keep reporting a lower value. Confined to the
+ * stream's event loop.
  */
 final class Retreat {
-  /** The frontier must stand still, and the lower reports last, for this long. */
+  /**
+   * How long the frontier must stay unchanged, and the lower reports persist, before a rollback is
+   * declared.
+   */
   static final long PATIENCE_MILLIS = 10_000;
 
   private static final long LOOK_MILLIS = 1_000;
@@ -30,16 +34,17 @@ final class Retreat {
 
   private record Report(long value, long atMillis) {}
 
-  /** Takes an ack, or the top of an announcement. */
+  /** Records a replica's report: the number of an ack, or the highest bundle of an announcement. */
   void onReport(ReplicaId replica, long value, long nowMillis) {
     reports.put(replica, new Report(Math.max(0, value), nowMillis));
   }
 
   /**
-   * The frontier that the reports support, once it is certain that it is lower.
+   * Returns the lower frontier that the reports support once the rollback is certain, and empty
+   * until then.
    *
-   * @param table of the replicas that report
-   * @param accepted the frontier that their earlier reports gave
+   * @param table the validator set of the reporting replicas
+   * @param accepted the frontier that their earlier reports established
    */
   OptionalLong look(StakeTable table, long accepted, long nowMillis) {
     if (nowMillis < lookAtMillis) {
@@ -54,7 +59,7 @@ final class Retreat {
       return OptionalLong.empty();
     }
     sinceMillis = Math.min(sinceMillis, nowMillis);
-    // Only recent reports count now: an old one may have been overtaken on its way.
+    // Only recent reports count here, because an old report may have been overtaken in transit.
     return nowMillis - sinceMillis < PATIENCE_MILLIS
         ? OptionalLong.empty()
         : lower(table, sinceMillis + PATIENCE_MILLIS / 2);

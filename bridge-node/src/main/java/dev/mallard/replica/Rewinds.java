@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the store back to where a recovered stream continues ([EPOCH-9]). The streams must be
- * stopped meanwhile, and start from the store afterwards. Blocks.
+ * Rewinds the store to the point from which a stream continues after a recovery ([EPOCH-9]). The
+ * streams must be stopped during a rewind, and restarted from the store afterwards. Blocks on disk
+ * and RPC calls.
  */
 public final class Rewinds {
   private static final Logger LOG = LoggerFactory.getLogger(Rewinds.class);
@@ -35,7 +36,7 @@ public final class Rewinds {
   private final BridgeStore store;
   private final FinalizedState stored;
 
-  /** For all streams of a node. */
+  /** Creates an instance that serves all streams of a node. */
   public Rewinds(ChainConnector chain, BridgeStore store) {
     this.chain = chain;
     this.store = store;
@@ -45,7 +46,10 @@ public final class Rewinds {
   /** A replacement of the remote validator set that the store does not reflect yet. */
   public record Replacement(StreamId incoming, InboxRecovery recovery, InboxState inbox) {}
 
-  /** Empty also while the finalized state is unreadable ([CATCH-3]): the caller asks again. */
+  /**
+   * Returns the replacement of a remote validator set that has yet to be applied, if any. Also
+   * returns empty while the finalized state is unreadable ([CATCH-3]), so the caller must poll.
+   */
   public Optional<Replacement> pending(RsmId remote) throws StoreException {
     StreamId incoming = new StreamId(remote, chain.rsm());
     long applied = stored.replaced(remote).recovery().replacements();
@@ -65,8 +69,8 @@ public final class Rewinds {
   }
 
   /**
-   * Forgets the remote validator sets, and after a rewind all held bundles: any of them may be
-   * forged. The replacement is marked last, so a crash repeats this.
+   * Drops the remote validator sets and, after an Inbox rewind, all held bundles, since any of them
+   * may be forged. The replacement is marked as applied last, so that a crash repeats this method.
    */
   public void apply(Replacement replacement) throws IOException {
     StreamId incoming = replacement.incoming();
@@ -95,8 +99,8 @@ public final class Rewinds {
   }
 
   /**
-   * Lowers the quack frontier. Later bundles come from the store if it has all of them, else from
-   * the Outbox's logs.
+   * Lowers the quack frontier to {@code sequence}. Later bundles are resent from the store if it
+   * has all of them, and otherwise rebuilt from the Outbox's logs.
    */
   public void resendAfter(StreamId outgoing, long sequence) throws IOException {
     RecoveredSource source = store.loadSource(outgoing);
@@ -119,7 +123,7 @@ public final class Rewinds {
         isReadAgain ? ", which needs the Outbox's logs from its deployment on" : "");
   }
 
-  /** Validator sets of long ago are pruned. */
+  /** Returns whether the store still has an epoch's validator set; old sets are pruned. */
   private boolean isKnown(StreamId outgoing, Epoch epoch) throws StoreException {
     return store.loadStakes(outgoing).stream()
             .anyMatch(start -> start.table().epoch().equals(epoch))

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Whether a stream's acks go to collectors, and which remote replicas know none ([ACK-3]). Belongs
- * to one loop, which looks with every tick.
+ * Tracks whether a stream's acks go to collectors, and which remote replicas are too old to support
+ * collectors ([ACK-3]). Confined to one event loop, which polls it at every tick.
  */
 final class RouteWatch {
   private final Supplier<StakeTable> source;
@@ -21,7 +21,10 @@ final class RouteWatch {
   private final PeerTransport peers;
   private Input.RoutesChanged routes = Input.RoutesChanged.ALL_TO_ALL;
 
-  /** For the stream whose source has this newest validator set. */
+  /**
+   * Creates a monitor for one stream; {@code source} supplies the newest validator set of its
+   * source.
+   */
   RouteWatch(Supplier<StakeTable> source, ReplicaValues values, PeerTransport peers) {
     this.source = source;
     this.topology = values.topology();
@@ -29,7 +32,7 @@ final class RouteWatch {
     this.peers = peers;
   }
 
-  /** The routes, if they have changed since the last look. */
+  /** Returns the routes if they have changed since the last poll. */
   Optional<Input.RoutesChanged> look() {
     Input.RoutesChanged before = routes;
     routes = source.get().size() > allToAllMax ? ofPeers() : Input.RoutesChanged.ALL_TO_ALL;
@@ -46,7 +49,7 @@ final class RouteWatch {
         released.add(peer);
       }
     }
-    // While nobody is connected there is nothing to learn.
+    // With no peer connected, no wire version is known, so the routes stay.
     return isAnyCurrent || !released.isEmpty()
         ? new Input.RoutesChanged(isAnyCurrent, released)
         : routes;

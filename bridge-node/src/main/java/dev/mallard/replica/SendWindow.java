@@ -4,8 +4,8 @@ import dev.mallard.chain.OutboxRead;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The bytes that an outgoing stream keeps in memory until the other side holds them, against its
- * own window ([SEND-2]) and the memory of all streams ([G-4]). Any thread.
+ * Counts the bytes that an outgoing stream keeps in memory until they are quacked, against the
+ * stream's own window ([SEND-2]) and the memory shared by all streams ([G-4]). Thread-safe.
  */
 final class SendWindow {
   private final long bytesMax;
@@ -17,18 +17,20 @@ final class SendWindow {
     this.shared = shared;
   }
 
-  /** Whether the chain may be read once more; a read may overshoot. */
+  /**
+   * Returns whether there is capacity for another Outbox read. That read may overshoot the limits.
+   */
   boolean isOpen() {
     return unquacked.get() < bytesMax && shared.hasRoom(1);
   }
 
-  /** Bundles were built; negative if they were quacked. */
+  /** Adds the bytes of built bundles; a negative value releases the bytes of quacked bundles. */
   void add(long bytes) {
     unquacked.addAndGet(bytes);
     shared.add(bytes);
   }
 
-  /** A read waits for the stream's loop. */
+  /** Charges the shared memory for a read that is queued for the stream's event loop. */
   void onRead(OutboxRead.Progress read) {
     shared.add(payloadBytes(read));
   }

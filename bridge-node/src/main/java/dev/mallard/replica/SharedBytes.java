@@ -1,22 +1,25 @@
 package dev.mallard.replica;
 
 /**
- * Bytes that several streams share ([G-4]). Each has an equal reserve, so a stalled stream cannot
- * stop the others; beyond it they borrow from one pool, so a single busy stream can fill its
- * window. Any thread.
+ * A byte budget that several streams share ([G-4]). Each stream has an equal reserve, so a stalled
+ * stream cannot stop the others. Beyond its reserve a stream borrows from a common pool, so a
+ * single busy stream can fill its window. Thread-safe.
  */
 public final class SharedBytes {
   private final long reserve;
   private final long poolBytes;
   private long borrowed;
 
-  /** With reserves that add up to {@code reservedBytes}. */
+  /**
+   * Creates a budget that divides {@code reservedBytes} equally among the streams, and has a common
+   * pool of {@code poolBytes}.
+   */
   public SharedBytes(long reservedBytes, long poolBytes, int streams) {
     this.reserve = reservedBytes / Math.max(1, streams);
     this.poolBytes = poolBytes;
   }
 
-  /** For one more stream. */
+  /** Opens the account of one more stream. */
   public Account open() {
     return new Account();
   }
@@ -25,13 +28,16 @@ public final class SharedBytes {
     return Math.max(0, held - reserve);
   }
 
-  /** What one stream holds. */
+  /** One stream's usage of the budget. */
   public final class Account {
     private long held;
 
     private Account() {}
 
-    /** Whether it may take so many more. A stream that holds nothing may take any one bundle. */
+    /**
+     * Returns whether the stream may use {@code bytes} more. A stream that holds nothing may always
+     * take one bundle of any size.
+     */
     public boolean hasRoom(long bytes) {
       synchronized (SharedBytes.this) {
         long more = loan(held + bytes) - loan(held);
@@ -39,14 +45,14 @@ public final class SharedBytes {
       }
     }
 
-    /** Counts bytes whether there is room or not; negative ones are returned. */
+    /** Adds to the stream's usage, even beyond the budget. A negative value releases bytes. */
     public void add(long bytes) {
       synchronized (SharedBytes.this) {
         set(held + bytes);
       }
     }
 
-    /** It holds so many now. */
+    /** Sets the stream's total usage. */
     public void set(long bytes) {
       synchronized (SharedBytes.this) {
         borrowed += loan(bytes) - loan(held);

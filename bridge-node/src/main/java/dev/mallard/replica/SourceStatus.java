@@ -3,18 +3,18 @@ package dev.mallard.replica;
 import dev.mallard.stake.StreamId;
 
 /**
- * The source side of a stream: local chain to remote one.
+ * The status of the source side of a stream, which runs from the local chain to the remote chain.
  *
- * @param readBlock the finalized block up to which the Outbox was read
- * @param count entries read up to there
- * @param built bundles built, {@code certified} of them with a certificate
- * @param quacked cumulative quack frontier: held by the destination, which says nothing of
- *     execution ([G-7])
- * @param inFlight bundles between the frontier and {@code certified}
- * @param intakeOpen false while the window is full and reading pauses ([SEND-2])
- * @param crossings bundles this node sent across as scheduled
- * @param resends bundles it sent in resend rounds ([LOSS-2])
- * @param halted why the stream has stopped; empty when it runs
+ * @param readBlock the finalized block up to which the Outbox has been read
+ * @param count the number of entries read up to that block
+ * @param built the number of bundles built, of which {@code certified} have a certificate
+ * @param quacked the cumulative quack frontier: the destination holds these bundles, but may not
+ *     have executed them ([G-7])
+ * @param inFlight the number of bundles between the frontier and {@code certified}
+ * @param intakeOpen false while the window is full and reading is paused ([SEND-2])
+ * @param crossings the number of first transmissions that this node has sent to the destination
+ * @param resends the number of bundles that this node has sent in resend rounds ([LOSS-2])
+ * @param halted why the stream has stopped; empty while it runs
  */
 public record SourceStatus(
     StreamId stream,
@@ -30,6 +30,8 @@ public record SourceStatus(
     String waitsOn,
     String halted) {
 
-  /** Begins {@code halted} during a suspected reorg, the only halt that can end by itself. */
+  /**
+   * The prefix of {@code halted} during a suspected reorg, the only halt that can end by itself.
+   */
   public static final String REORG = "finalized block ";
 }

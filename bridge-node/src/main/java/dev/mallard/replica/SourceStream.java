@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The source side of a stream: finalized entries to bundles, bundles to certificates, certified
- * bundles across, acks to quacks. Drives {@link Certification} and {@link StreamSender} on the
- * stream's loop.
+ * The source side of a stream: builds bundles from finalized entries, certifies them, sends them to
+ * the destination, and collects acks into quacks. Drives {@link Certification} and {@link
+ * StreamSender} on the stream's event loop.
  */
 public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private static final Logger LOG = LoggerFactory.getLogger(SourceStream.class);
@@ -57,7 +57,10 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private final PeerWatch watch;
   private final BundleServer server;
 
-  /** Bundles beyond the quack frontier: which entries a number stands for. */
+  /**
+   * The bundles beyond the quack frontier, by sequence number. Their headers map a bundle to its
+   * entries.
+   */
   private final NavigableMap<Long, Unquacked> unquacked = new TreeMap<>();
 
   private final SendWindow window;
@@ -70,16 +73,16 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private long resends;
   private volatile String halted = "";
 
-  /** Why nothing leaves this node while a reorg is suspected; empty otherwise. */
+  /** The reason why the stream sends nothing while a reorg is suspected; empty otherwise. */
   private volatile String suspended = "";
 
   private volatile SourceStatus status;
   private long statusDueAt = Long.MIN_VALUE;
 
-  /** A bundle that the other side may not hold yet. */
+  /** A bundle that the destination may not hold yet. */
   private record Unquacked(BundleHeader header, int bytes) {}
 
-  /** Builds its parts, at the durable quack frontier of {@code recovered}. */
+  /** Creates the stream at the durable quack frontier of {@code recovered}. */
   SourceStream(
       ReplicaValues values,
       ReplicaPorts shared,
@@ -113,7 +116,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     this.status = snapshot();
   }
 
-  /** Starts the loop and resumes what the disk remembered as unquacked ([CATCH-1]). */
+  /** Starts the event loop, and resumes the unquacked bundles recovered from disk ([CATCH-1]). */
   public void start(RecoveredSource recovered) {
     loop.post(() -> {
       for (RecoveredSource.Outbound bundle : recovered.outbound()) {
@@ -124,17 +127,22 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     loop.start(this);
   }
 
-  /** Which stream. */
   public StreamId stream() {
     return stream;
   }
 
-  /** Made while ticking; not older than {@link StreamLoop#STATUS_MILLIS} and a tick. */
+  /**
+   * Returns the latest status snapshot, which is at most {@link StreamLoop#STATUS_MILLIS} plus one
+   * tick old.
+   */
   public SourceStatus status() {
     return status;
   }
 
-  /** Whether reading the Outbox may go on; asked by the chain's follower ([SEND-2]). */
+  /**
+   * Returns whether the stream has capacity for another Outbox read ([SEND-2]). Called by the chain
+   * follower.
+   */
   public boolean isReadWanted() {
     return halted.isEmpty()
         && window.isOpen()
@@ -143,8 +151,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   }
 
   /**
-   * Whether so much waits for certificates that the chain is read no further: then the stream does
-   * not tell who validates now, and {@link #onRegistry} helps ([EPOCH-8]).
+   * Returns whether reading is paused while bundles wait for certificates. The stream cannot reach
+   * the next validator set in that state, so {@link #onRegistry} must supply it ([EPOCH-8]).
    */
   public boolean isUncertified() {
     SourceStatus now = status;
@@ -152,8 +160,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   }
 
   /**
-   * The bundle to which the destination has gone back behind the quack frontier, if it has: the
-   * stream must start again from there ([EPOCH-9]).
+   * Returns the bundle to which the destination has rolled back, if that is behind the quack
+   * frontier. The stream must then restart after that bundle ([EPOCH-9]).
    */
   public OptionalLong withdrawnTo() {
     return withdrawnTo;
@@ -163,31 +171,36 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     return loop;
   }
 
-  // --- inputs from other threads ---
+  // --- Inputs from other threads ---
 
-  /** Who validates this chain now, by its StakeRegistry at a finalized block. */
+  /**
+   * Supplies the current local validator set, as read from the StakeRegistry at a finalized block.
+   */
   public void onRegistry(StakeTable present) {
     epochs.onRegistry(present);
   }
 
-  /** The follower read on; after {@link #isReadWanted} said so. */
+  /**
+   * Queues an Outbox read for building. The follower calls this only after {@link #isReadWanted}
+   * has returned true.
+   */
   public void onOutbox(OutboxRead.Progress progress) {
     intake.onHandedOver();
     window.onRead(progress);
     loop.post(() -> build(progress));
   }
 
-  /** The follower skips to a verified checkpoint; its later readings start at {@code cursor}. */
+  /** Skips to a verified checkpoint. The follower's later reads start at {@code cursor}. */
   void onCheckpoint(Checkpoint checkpoint, OutboxCursor cursor) {
     loop.post(() -> adopt(checkpoint, cursor));
   }
 
-  /** Takes what local peers say. */
+  /** Returns the component that handles local peers' attestations and certificates. */
   Certification certification() {
     return certification;
   }
 
-  /** A remote peer acknowledges. */
+  /** Handles an ack from a remote peer. */
   boolean onAck(ReplicaId replica, PeerMessage.AckMessage message, Runnable done) {
     SignedAck ack = message.ack();
     return ackCheck.check(
@@ -198,12 +211,12 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
               new Input.AckArrived(
                   replica, ack.cumulative(), message.phi(), message.crossing(), ack);
           if (!passed || !loop.offer(() -> onAck(arrived), done)) {
-            done.run(); // a peer says it again: it may be dropped under backpressure
+            done.run(); // Peers repeat acks, so an ack may be dropped under backpressure.
           }
         });
   }
 
-  /** A local peer shares a quack. */
+  /** Handles a quack that a local peer shares. */
   boolean onQuack(ReplicaId replica, PeerMessage.QuackMessage message, Runnable done) {
     return quacks.check(
         replica,
@@ -216,17 +229,23 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
         });
   }
 
-  /** Before the start that follows {@link #withdrawnTo}. */
+  /**
+   * Stops accepting shared quacks of the destination's current epoch. Call before the restart that
+   * follows {@link #withdrawnTo}.
+   */
   public void onAcksWithdrawn() {
     quacks.onAcksWithdrawn();
   }
 
-  /** A remote peer misses bundles that no replica of its chain still has. */
+  /** Handles a remote peer's request for bundles that no replica of its chain still has. */
   boolean onFetch(ReplicaId replica, long from, int count, Runnable done) {
     return loop.offer(() -> step(new Input.FetchAsked(replica, from, count)), done);
   }
 
-  /** A remote peer's chain no longer trusts the validators that certified a bundle. */
+  /**
+   * Handles a request to re-sign a bundle whose certifying validator set the remote chain no longer
+   * trusts.
+   */
   boolean onRenewal(ReplicaId replica, PeerMessage.RenewMessage asked, Runnable done) {
     return loop.offer(
         () -> step(new Input.RenewalAsked(replica, asked.epoch(), asked.sequence())), done);
@@ -236,19 +255,21 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     loop.post(() -> certification.onPeerConnected(replica));
   }
 
-  /** The chain seems to have replaced a finalized block: the stream sends nothing ([OUT-2]). */
+  /**
+   * Suspends all sending, because the chain appears to have replaced a finalized block ([OUT-2]).
+   */
   public void onFinalityBroken(BlockRef expected, BlockRef found) {
     peers.setOpen(false);
     suspended = SourceStatus.REORG + expected + " was replaced by " + found;
   }
 
-  /** The chain has this node's blocks again. */
+  /** Resumes sending, because the chain again contains the blocks that this node has read. */
   public void onFinalityRestored() {
     suspended = "";
     peers.setOpen(true);
   }
 
-  // --- on the loop ---
+  // --- Called on the event loop ---
 
   private void onAck(Input.AckArrived ack) {
     retreat.onReport(ack.replica(), ack.cumulative(), loop.nowMillis());
@@ -275,7 +296,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
       if (header.sequence() > core.quacked()) {
         keep(header, bundle.body());
       } else {
-        stage(header, MessageStage.QUACKED, wall); // others were faster
+        // Other replicas got the bundle quacked before this replica built it.
+        stage(header, MessageStage.QUACKED, wall);
       }
     }
     for (BundleIntake.Durable durable : built.commits()) {
@@ -283,7 +305,10 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     }
   }
 
-  /** Cursor and validator set go into one commit, ahead of any later bundle ([CATCH-2]). */
+  /**
+   * Continues from a checkpoint. Its cursor and validator set go into one commit, ahead of any
+   * later bundle ([CATCH-2]).
+   */
   private void adopt(Checkpoint checkpoint, OutboxCursor cursor) {
     BundleHeader header = checkpoint.header();
     EpochStart start = new EpochStart(checkpoint.validators(), header.sequence() + 1);
@@ -435,7 +460,10 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
         halted.isEmpty() ? suspended : halted);
   }
 
-  /** The oldest message that is not quacked, and who is missing. */
+  /**
+   * Describes what an unquacked bundle is waiting for: the missing attestations of the oldest
+   * uncertified bundle, or else the missing acks of the oldest bundle.
+   */
   private String waitsOn() {
     if (intake.lastSequence() > core.top()) {
       return "bundle "
@@ -453,17 +481,17 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
         .orElse("");
   }
 
-  /** Work that waits on the loop, for metrics. */
+  /** Returns the number of tasks queued on the event loop, for metrics. */
   public int waiting() {
     return loop.waiting();
   }
 
-  /** Bundles that are not quacked ([G-4]). */
+  /** Returns the number of unquacked bundles ([G-4]). */
   public int bundlesWaiting() {
     return unquacked.size();
   }
 
-  /** Bundles that certification remembers something of ([G-4]). */
+  /** Returns the number of bundles for which certification holds state ([G-4]). */
   public int attestedBundles() {
     return certification.remembered();
   }
@@ -473,7 +501,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     loop.close();
   }
 
-  /** The state machine, for the simulator's checks; on the loop only. */
+  /** Returns the state machine, for the simulator's checks. Call only on the event loop. */
   public StreamSender core() {
     return core;
   }

@@ -21,27 +21,27 @@ import dev.mallard.wire.WireFormat;
 import java.util.Optional;
 
 /**
- * Makes the state machines of a replica. The defaults are what a node runs; whoever asks what a
- * wrong threshold or schedule would do hands in other ones.
+ * Creates the state machines of a replica. A node runs the defaults. The simulator and benchmarks
+ * override them, for example to show the effect of a wrong threshold or schedule.
  */
 public interface StateMachines {
-  /** The hash chain over entries ([OUT-1]). */
+  /** Returns the hash chain over entries ([OUT-1]). */
   default Accumulator accumulator() {
     return new StreamAccumulator();
   }
 
-  /** What acks of a source's streams are signed over ([ACK-1]). */
+  /** Returns the digest that is signed in acks of a source's streams ([ACK-1]). */
   default AckDigest ackDigest(RsmId source) {
     return new AckDigest(source);
   }
 
-  /** What attestations for an Inbox are signed over ([CERT-1]). */
+  /** Returns the digest that is signed in attestations for an Inbox ([CERT-1]). */
   default AttestationDigest attestationDigest(
       RsmId destination, BridgeAddress inbox, Optional<BridgeAddress> sourceOutbox) {
     return new AttestationDigest(destination, inbox, sourceOutbox);
   }
 
-  /** {@link #attestationDigest} of the outgoing stream. */
+  /** Returns the {@link #attestationDigest} of the outgoing stream. */
   default AttestationDigest outgoingDigest(ReplicaValues values) {
     return attestationDigest(
         values.outgoing().destination(),
@@ -49,7 +49,7 @@ public interface StateMachines {
         values.outboxes().map(NamedOutboxes::local));
   }
 
-  /** {@link #attestationDigest} of the incoming stream. */
+  /** Returns the {@link #attestationDigest} of the incoming stream. */
   default AttestationDigest incomingDigest(ReplicaValues values) {
     return attestationDigest(
         values.incoming().destination(),
@@ -57,7 +57,7 @@ public interface StateMachines {
         values.outboxes().map(NamedOutboxes::remote));
   }
 
-  /** The source side's core, from the quack frontier on that the disk remembers. */
+  /** Creates the source side's state machine, starting at the stored quack frontier. */
   default StreamSender sender(ReplicaValues values, long quacked) {
     Topology topology = values.topology();
     return new StreamSender(
@@ -69,7 +69,7 @@ public interface StateMachines {
         quacked);
   }
 
-  /** The destination side's core, with what the disk remembers. */
+  /** Creates the destination side's state machine from the stored state. */
   default StreamReceiver receiver(ReplicaValues values, RecoveredDestination held) {
     Topology topology = values.topology();
     return new StreamReceiver(
@@ -83,14 +83,17 @@ public interface StateMachines {
         held.held());
   }
 
-  /** Gathers attestations of the local RSM ([CERT-2]). */
+  /**
+   * Creates the state machine that collects the local RSM's attestations into certificates
+   * ([CERT-2]).
+   */
   default Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
     Topology topology = values.topology();
     return new Certifier(
         topology.locals(), topology.self(), values.c3b().windowBundles(), quacked, routing);
   }
 
-  /** Where attestations go ([CERT-4]). */
+  /** Creates the routing that decides which peers receive an attestation ([CERT-4]). */
   default Routing routing(ReplicaValues values, PeerTransport peers) {
     return new Routing(
         values.allToAllMax(),
@@ -103,19 +106,24 @@ public interface StateMachines {
         });
   }
 
-  /** Verifies certificates of the local RSM ([CERT-2]). */
+  /** Creates the verifier for the local RSM's certificates ([CERT-2]). */
   default CertificateVerifier localVerifier(ReplicaValues values, SignerRecovery scheme) {
     return new CertificateVerifier(
         values.topology().locals(), outgoingDigest(values), scheme, accumulator());
   }
 
-  /** Verifies what the other RSM sends ([RECV-1]). */
+  /** Creates the verifier for the remote RSM's bundles ([RECV-1]). */
   default CertificateVerifier verifier(ReplicaValues values, SignerRecovery scheme) {
     return new CertificateVerifier(
         values.topology().remotes(), incomingDigest(values), scheme, accumulator());
   }
 
-  /** Decides who submits ([DLV-2]), of what the disk remembered without a gap and beyond. */
+  /**
+   * Creates the plan that decides which replica submits deliveries ([DLV-2]).
+   *
+   * @param held the bundle up to which all are stored
+   * @param highest the highest stored bundle, which may follow a gap
+   */
   default DeliveryPlan plan(ReplicaValues values, long held, long highest) {
     Topology topology = values.topology();
     return new DeliveryPlan(

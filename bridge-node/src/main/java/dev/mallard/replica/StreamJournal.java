@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * A stream's way to the disk, on its loop: commits become durable in order. If one fails, the
- * stream halts, so that nothing is acknowledged or signed.
+ * Commits one stream's writes to the journal, from the stream's event loop. Commits become durable
+ * in order. If a commit fails, the stream halts, so that nothing further is acknowledged or signed.
  */
 final class StreamJournal {
   private final Journal journal;
@@ -21,7 +21,7 @@ final class StreamJournal {
     this.loop = loop;
   }
 
-  /** Commits, then runs {@code then} on the loop. */
+  /** Commits the writes, and runs {@code then} on the loop once they are durable. */
   void commit(List<StoreWrite> writes, Runnable then) {
     CompletableFuture<Void> _ =
         journal
@@ -36,8 +36,9 @@ final class StreamJournal {
   }
 
   /**
-   * Commits how far others are; only the newest word counts. One such commit is under way at a
-   * time: while a disk hangs the world goes on, and nothing piles up ([G-4]).
+   * Commits a progress marker, such as a frontier, of which only the newest value matters. One such
+   * commit is in flight at a time and newer writes replace waiting ones, so nothing accumulates
+   * while the disk hangs and peers advance ([G-4]).
    */
   void commitNewest(List<StoreWrite> writes) {
     newest = writes;

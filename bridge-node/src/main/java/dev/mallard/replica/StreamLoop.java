@@ -1,63 +1,75 @@
 package dev.mallard.replica;
 
 /**
- * The event loop of one side of a stream: it drives the side's state machines one step at a time,
- * so that none of them needs a lock (docs/ARCHITECTURE.md). Nothing that blocks runs on it. In a
- * node it is a thread, in the simulator virtual time.
+ * The event loop of one side of a stream. It drives that side's state machines one step at a time,
+ * so that none of them needs a lock (docs/ARCHITECTURE.md). Nothing that blocks runs on it. A node
+ * implements it with a thread, the simulator in virtual time.
  *
- * <p>Work from outside ({@link #offer}) is refused beyond a limit. Completions of work that the
- * loop itself has asked for ({@link #post}) are always taken; their number is bounded by the
- * windows of the state machines.
+ * <p>External work ({@link #offer}) is refused beyond a limit. Completions of work that the loop
+ * itself has requested ({@link #post}) are always accepted; the windows of the state machines bound
+ * their number.
  */
 public interface StreamLoop extends AutoCloseable {
-  /** How old what a stream tells of itself may be, in milliseconds, and one tick more. */
+  /**
+   * The interval between a stream's status snapshots, in milliseconds. A snapshot may be one tick
+   * older than this.
+   */
   int STATUS_MILLIS = 100;
 
-  /** What a loop drives, on the loop. */
+  /** The component that a loop drives. Its methods run on the loop. */
   interface Driven {
-    /** Time has passed. */
+    /** Handles a timer tick. */
     void onTick(long nowMillis);
 
-    /** Whether nothing is outstanding, so that ticks may be rare. */
+    /** Returns whether nothing is outstanding, so that the loop may tick less often. */
     boolean isIdle();
 
-    /** The loop stopped for good: a bug, or a contradiction that must not be acted upon. */
+    /**
+     * Handles the loop's permanent halt, caused by a bug or by a contradiction that must not be
+     * acted upon.
+     */
     void onHalt(Throwable cause);
   }
 
-  /** Makes loops. */
+  /** Creates event loops. */
   interface Factory {
-    /** One that is not running yet. */
+    /** Creates a loop that has not been started. */
     StreamLoop create(String name);
   }
 
-  /** Begins; work that was handed over before waits until then. Once. */
+  /** Starts the loop. Work submitted earlier waits until this call. Call only once. */
   void start(Driven driven);
 
-  /** Milliseconds of a clock that never goes back; every input of this loop carries it. */
+  /**
+   * Returns the time of a monotonic clock, in milliseconds. Every input of this loop is stamped
+   * with it.
+   */
   long nowMillis();
 
-  /** Milliseconds since 1970, for people to read. */
+  /**
+   * Returns the wall-clock time, in milliseconds since the Unix epoch, for display and for
+   * comparison with trusting periods.
+   */
   long wallMillis();
 
   /**
-   * Takes work from outside, unless too much is waiting or the loop has ended.
+   * Queues external work, and returns false if the queue is full or the loop has ended.
    *
-   * @param done runs once if the work was taken: after it, or instead of it when the loop ends
-   *     first
+   * @param done runs once if the work was accepted: after the work, or instead of it if the loop
+   *     ends first
    */
   boolean offer(Runnable work, Runnable done);
 
-  /** Takes the completion of work that this loop asked for; forgets it when the loop has ended. */
+  /** Queues the completion of work that this loop requested. Drops it if the loop has ended. */
   void post(Runnable completion);
 
   /**
-   * Stops the stream for good: a contradiction was found, and going on could do harm. Any thread;
-   * no step begins after it.
+   * Halts the stream permanently, because a contradiction was found and continuing could do harm.
+   * No step begins after this call. Thread-safe.
    */
   void halt(Throwable cause);
 
-  /** Work that waits, for metrics. */
+  /** Returns the number of queued tasks, for metrics. */
   int waiting();
 
   @Override

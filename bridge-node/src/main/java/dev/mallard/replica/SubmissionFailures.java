@@ -1,12 +1,15 @@
 package dev.mallard.replica;
 
 /**
- * Counts the submissions in a row that no RPC took, and decides when to probe for a recovery: this
- * replica's next turn may be far off, and its health must not wait for that. Only an accepted
- * submission or a passed probe ends a failure; time alone never does. Not thread-safe.
+ * Counts consecutive submissions that no RPC accepted, and decides when to probe for a recovery.
+ * Probes are needed because this replica's next turn may be far off, and its health check must not
+ * wait for that. Only an accepted submission or a successful probe clears the failures; time alone
+ * never does. Not thread-safe.
  */
 final class SubmissionFailures {
-  /** So many failures in a row are more than bad luck. */
+  /**
+   * The number of consecutive failures from which they count as persistent rather than transient.
+   */
   private static final int LASTING_COUNT = 3;
 
   private static final long PROBE_MILLIS = 10_000;
@@ -34,7 +37,9 @@ final class SubmissionFailures {
     isProbing = true;
   }
 
-  /** Changes nothing if a submission has failed while the probe ran. */
+  /**
+   * Clears the failures after a successful probe, unless a submission failed while the probe ran.
+   */
   void onProbePassed(long nowMillis) {
     isProbing = false;
     if (nowMillis >= probeAtMillis) {
@@ -42,14 +47,17 @@ final class SubmissionFailures {
     }
   }
 
-  /** {@code why} is empty if the probe could not tell. */
+  /** Records a failed probe; {@code why} is empty if the probe could not determine the cause. */
   void onProbeFailed(String why, long nowMillis) {
     isProbing = false;
     reason = why.isEmpty() ? reason : why;
     probeAtMillis = nowMillis + PROBE_MILLIS;
   }
 
-  /** Why this replica cannot submit; empty if it can, or if the failures may be bad luck. */
+  /**
+   * Returns why this replica cannot submit; empty if it can, or if the failures may still be
+   * transient.
+   */
   String lastingReason() {
     return count < LASTING_COUNT ? "" : reason;
   }

@@ -3,8 +3,8 @@ package dev.mallard.replica;
 import dev.mallard.stake.StakeTable;
 
 /**
- * Notices that others validate now, here or there. Belongs to one loop, which looks with every
- * tick.
+ * Detects changes of the local or remote validator set. Confined to one event loop, which polls it
+ * at every tick.
  */
 final class TableWatch {
   private final Topology topology;
@@ -17,7 +17,7 @@ final class TableWatch {
     this.remote = topology.remoteTable();
   }
 
-  /** Whether a newer table of either side has come since the last look. */
+  /** Returns whether the local or remote validator set has changed since the last poll. */
   boolean isNews() {
     StakeTable localBefore = local;
     StakeTable remoteBefore = remote;

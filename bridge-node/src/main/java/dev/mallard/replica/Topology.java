@@ -7,43 +7,46 @@ import dev.mallard.stake.StakeTable;
 import java.util.List;
 
 /**
- * Who stands on which side, seen from this node. Replicas are known by their bridge keys; places in
- * a table are those of the newest one.
+ * The local and remote validator sets, as this node sees them. Replicas are identified by their
+ * bridge keys; validator indices refer to the newest set.
  *
- * @param locals as the outgoing stream brings them
- * @param remotes as the incoming stream brings them
- * @param key of this node
+ * @param locals the local chain's validator sets, as the outgoing stream announces them
+ * @param remotes the remote chain's validator sets, as the incoming stream announces them
+ * @param key this node's bridge key
  */
 public record Topology(EpochTables locals, EpochTables remotes, BridgeAddress key) {
-  /** As two RSMs begin, seen from the replica in a place of the local table. */
+  /**
+   * Returns the initial topology of two RSMs, as seen by the local validator with index {@code
+   * self}.
+   */
   public static Topology of(StakeTable local, StakeTable remote, int self) {
     return new Topology(new EpochTables(local), new EpochTables(remote), local.keyOf(self));
   }
 
-  /** Who validates this RSM now. */
+  /** Returns the newest local validator set. */
   public StakeTable localTable() {
     return locals.newest();
   }
 
-  /** Who validates the other RSM now. */
+  /** Returns the newest remote validator set. */
   public StakeTable remoteTable() {
     return remotes.newest();
   }
 
-  /** This node. */
+  /** Returns this node's replica id. */
   public ReplicaId self() {
     return new ReplicaId(localTable().rsm(), key);
   }
 
   /**
-   * Whether a replica validates either of the two, or did in an epoch that is remembered: it still
-   * has to certify and to send what was built then ([EPOCH-4]).
+   * Returns whether a replica is a validator of either RSM in any retained epoch. A former
+   * validator still has to certify and send the bundles of its epoch ([EPOCH-4]).
    */
   boolean isValidator(ReplicaId replica) {
     return locals.isKnown(replica) || remotes.isKnown(replica);
   }
 
-  /** All replicas of the local RSM but this one. */
+  /** Returns all replicas of the newest local validator set except this node. */
   public List<ReplicaId> localPeers() {
     return localTable().replicas().stream().filter(peer -> !peer.key().equals(key)).toList();
   }

@@ -7,12 +7,14 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * Hands a stream's bundles to the workers a few at a time, lowest number first. So a backlog is
- * acknowledged in order, and other streams' work does not wait behind it. The receiver's window
- * bounds what waits ([G-4]). On the stream's loop.
+ * Passes a stream's bundles to the workers a few at a time, lowest number first. A backlog is
+ * therefore acknowledged in order, and other streams' work does not wait behind it. The receiver's
+ * window bounds the queue ([G-4]). Confined to the stream's event loop.
  */
 final class VerificationQueue {
-  /** Enough that no worker waits for the loop. */
+  /**
+   * The maximum number of concurrent verifications, high enough that no worker waits for the loop.
+   */
   static final int RUNNING_MAX = 16;
 
   private final Consumer<Effect.VerifyBundle> start;
@@ -20,7 +22,10 @@ final class VerificationQueue {
       new PriorityQueue<>(Comparator.comparingLong(one -> one.bundle().header().sequence()));
   private int running;
 
-  /** Each call of {@code start} must be followed by one of {@link #onDone}. */
+  /**
+   * Creates a queue that starts verifications with {@code start}. Each call of {@code start} must
+   * be followed by one call of {@link #onDone}.
+   */
   VerificationQueue(Consumer<Effect.VerifyBundle> start) {
     this.start = start;
   }

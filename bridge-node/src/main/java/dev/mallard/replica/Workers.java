@@ -1,27 +1,29 @@
 package dev.mallard.replica;
 
-/** Where signatures, disk reads and calls to the chain run, off the loops; the queue is bounded. */
+/**
+ * A worker pool with a bounded queue, which keeps signature work, disk reads and chain calls off
+ * the event loops.
+ */
 public interface Workers {
   /**
-   * Hands over what peers want done; false when the queue is full: the caller drops it, and the
-   * protocol recovers.
+   * Queues work on behalf of a peer. Returns false if the queue is full; the caller then drops the
+   * work, and the protocol recovers.
    */
   default boolean offer(Runnable work) {
     return offer(work, () -> {});
   }
 
   /**
-   * Hands over work of the node's own, which is never refused: the windows bound it.
+   * Queues the node's own work. It is never refused, because the protocol's windows bound it.
    *
-   * @param failed as below
+   * @param failed runs if the work throws
    */
   void post(Runnable work, Runnable failed);
 
   /**
-   * Hands work over, which must not fail.
+   * Queues work that is not expected to throw, and returns false if the queue is full.
    *
-   * @param failed runs instead of the rest of work that met a bug, so that nobody waits for it for
-   *     ever
+   * @param failed runs if the work throws, so that no caller waits for its result forever
    */
   boolean offer(Runnable work, Runnable failed);
 }

@@ -1,7 +1,7 @@
 /**
- * One replica: both sides of a stream pair around the pure cores, as they run in a node and in the
- * simulator. No thread, clock, randomness or socket of its own; loops, workers, peers, disk and
- * chain are handed in.
+ * One replica: drives the pure state machines of a pair of streams, in a node and in the simulator
+ * alike. This package has no threads, clocks, randomness or sockets of its own; event loops,
+ * workers, peers, storage and the chain are injected.
  */
 @NullMarked
 package dev.mallard.replica;

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Finalized blocks of a made-up chain, and bundles of them, for tests. */
+/** Builds finalized blocks of a fictitious chain, and their bundles, for tests. */
 public final class Blocks {
   public static final StreamId STREAM = new StreamId(new RsmId(31337), new RsmId(31338));
 
@@ -30,12 +30,12 @@ public final class Blocks {
         account(0xb0),
         gasLimit,
         OutboxEntry.RECEIPT,
-        index % 2 == 0 ? 0 : -1, // the largest deadline there is
+        index % 2 == 0 ? 0 : -1, // -1 is the largest unsigned deadline.
         BigInteger.valueOf(index * 1000),
         Bytes.repeat((byte) index, payloadBytes));
   }
 
-  /** The entry by which others validate the source from there on. */
+  /** Returns the system entry that announces the source's next validator set. */
   public static OutboxEntry update(long index, StakeTable next) {
     return new OutboxEntry(
         index,
@@ -58,7 +58,6 @@ public final class Blocks {
     return Hash32.fromHex(String.format(java.util.Locale.ROOT, "0x%064x", number));
   }
 
-  /** Block {@code number} with these entries. */
   public static BlockEntries block(long number, List<OutboxEntry> entries) {
     BlockHead head =
         new BlockHead(new BlockRef(number, hash(number)), hash(number - 1), 1_000 + number);
@@ -66,7 +65,10 @@ public final class Blocks {
     return new BlockEntries(head, entries, transactions);
   }
 
-  /** One small entry a block from entry 1 on: {@code count} bundles. */
+  /**
+   * Returns {@code count} bundles, each from its own block with one small entry, starting at entry
+   * 1.
+   */
   public static List<BuiltBundle> bundles(int count) {
     List<BlockEntries> blocks = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
@@ -75,7 +77,7 @@ public final class Blocks {
     return builder(BundleLimits.V1).build(0, Hash32.ZERO, blocks);
   }
 
-  /** A single bundle of several entries in one block. */
+  /** Returns a single bundle with the given number of entries, all from one block. */
   public static BuiltBundle bundleOf(int entries) {
     List<OutboxEntry> all = new ArrayList<>();
     for (int i = 1; i <= entries; i++) {

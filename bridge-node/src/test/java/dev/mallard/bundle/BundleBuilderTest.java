@@ -115,7 +115,10 @@ class BundleBuilderTest {
     assertEquals(expected, Blocks.builder(SMALL).build(0, Hash32.ZERO, hashed(elsewhere, blocks)));
   }
 
-  /** Entry by entry, as a connector may put a block together. */
+  /**
+   * Returns the blocks with precomputed accumulators, joined entry by entry as a connector may
+   * assemble them.
+   */
   private static List<BlockEntries> hashed(Hash32 start, List<BlockEntries> blocks) {
     List<BlockEntries> hashed = new ArrayList<>();
     Hash32 acc = start;
@@ -159,7 +162,7 @@ class BundleBuilderTest {
             Blocks.entry(1, 8, 50_000),
             Blocks.update(2, next),
             Blocks.entry(3, 8, 50_000),
-            Blocks.update(4, next)); // once more the same changes nothing
+            Blocks.update(4, next)); // Repeating the same update changes nothing.
     List<BuiltBundle> bundles =
         Blocks.builder(BundleLimits.V1)
             .build(

@@ -50,7 +50,10 @@ class EntriesCodecTest {
     }
   }
 
-  /** The form must be the shortest, which is found by computing how long it is. */
+  /**
+   * The decoder accepts only the shortest encoding and checks that by its computed length, so the
+   * length must be right for every field value.
+   */
   @Property(tries = 2000)
   @net.jqwik.api.Tag("G-1")
   void whatIsEncodedIsDecoded(
@@ -117,8 +120,8 @@ class EntriesCodecTest {
   }
 
   /**
-   * Such a body hashes like the true one, would be certified by the same certificate, and could not
-   * be submitted.
+   * A padded body hashes like the genuine one and would match the same certificate, but could not
+   * be submitted to the Inbox.
    */
   @Test
   @Tag("G-1")

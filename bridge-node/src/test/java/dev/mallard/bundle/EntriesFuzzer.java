@@ -18,14 +18,17 @@ import java.math.BigInteger;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A bundle's body never throws, has exactly one encoding, and its entries can be hashed. */
+/**
+ * A fuzz target that checks that decoding a bundle's body never throws, that a decoded body has
+ * exactly one encoding, and that its entries can be hashed.
+ */
 public final class EntriesFuzzer {
   private static final StreamId STREAM = StreamId.parse("1-2");
   private static final int ENTRIES_MAX = 3;
 
   private EntriesFuzzer() {}
 
-  /** A message, and a message followed by a validator set. */
+  /** Returns the seed inputs: a message, and a message followed by a validator set update. */
   public static List<byte[]> seeds() {
     BridgeAddress key = BridgeAddress.fromHex("0x" + "ab".repeat(20));
     StakeTable validators =
@@ -43,7 +46,7 @@ public final class EntriesFuzzer {
     return List.of(encoded(List.of(message)), encoded(List.of(message, update)));
   }
 
-  /** Reads the input as the first entries of a stream. */
+  /** Decodes the input as the first entries of a stream. */
   public static void fuzzerTestOneInput(byte[] input) {
     for (int count = 1; count <= ENTRIES_MAX; count++) {
       EntriesCodec.decode(Bytes.wrap(input), 1, count)

@@ -14,7 +14,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Acks and fetches of replica 0 of four, against four source replicas with u = r = 1. */
+/**
+ * Tests the acks and fetches of destination replica 0 of four, against four source replicas with u
+ * = r = 1.
+ */
 final class AcknowledgeTest {
   private static final StakeTable SOURCE = Tables.bft(1, 1, 1, 1, 1);
   private static final StakeTable DESTINATION = Tables.bft(2, 1, 1, 1, 1);
@@ -65,7 +68,7 @@ final class AcknowledgeTest {
     assertTrue(acks.stream().allMatch(a -> a.cumulative() == 2));
   }
 
-  /** Or the source's window would be full long before the next ack: here of 64 bundles. */
+  /** Otherwise the source's window, here 64 bundles, would fill long before the next ack. */
   @Test
   @Tag("ACK-2")
   void whileMuchCrossesEachShareOfTheWindowIsTold() {
@@ -222,7 +225,7 @@ final class AcknowledgeTest {
         bench.take(Effect.PeerFaulted.class).stream().allMatch(f -> f.fault() == PeerFault.FLOOD));
   }
 
-  /** A correct peer lacks each bundle once, or twice if an answer is lost. */
+  /** A correct peer requests each bundle once, or twice if a response is lost. */
   @Test
   @Tag("G-4")
   void whoAsksForTheSameForEverIsServedSlowlyInTheEnd() {

@@ -10,7 +10,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Bundles that wait in a receiver's queue are not lost, and their delay is not remembered. */
+/**
+ * Tests that bundles which wait in a receiver's queue do not count as lost, and that their delay
+ * does not inflate later timeouts.
+ */
 @Tag("LOSS-1")
 final class BacklogTest {
   private static final int BACKLOG = 1_000;
@@ -21,7 +24,7 @@ final class BacklogTest {
               C3bParameters.defaults(), 0, Tables.bft(1, 1, 1, 1, 1), Tables.bft(2, 1, 1, 1, 1), 0)
           .started();
 
-  /** Every 250 ms, all replicas acknowledge so many more bundles. */
+  /** Makes all replicas acknowledge {@code bundlesPerStep} more bundles every 250 ms. */
   private void drain(int from, int to, int bundlesPerStep, int top) {
     for (int held = from + bundlesPerStep; held <= to; held += bundlesPerStep) {
       bench.pass(250);

@@ -15,7 +15,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A receiver of a source with 40 equal replicas: bundle k's collectors are k and k + 1. */
+/**
+ * Tests a receiver's acks to a source with 40 equal replicas, where the collectors of bundle k are
+ * replicas k and k + 1.
+ */
 @Tag("ACK-3")
 final class CollectedAcksTest {
   private static final int SIZE = 40;
@@ -32,7 +35,7 @@ final class CollectedAcksTest {
     return Tables.bft(rsm, LongStream.generate(() -> 1).limit(SIZE).toArray());
   }
 
-  /** Bundle 1 has arrived, and all have heard of it. */
+  /** Enables collectors and delivers bundle 1, which is acked to all source replicas. */
   private void start(ReplicaId... released) {
     bench.step(new Input.RoutesChanged(true, Set.of(released)));
     bench.pass(1_000);

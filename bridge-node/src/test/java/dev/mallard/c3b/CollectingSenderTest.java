@@ -22,8 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * 40 equal replicas a side with collectors: 14 make a quack or a loss. Sender k + i has place i in
- * the walk of bundle k. The timeout is 3 s until delays are measured.
+ * Tests a sender with collectors and 40 equal replicas on each side, of which 14 form a quack or
+ * report a loss. Sender k + i is at position i in the resend order of bundle k. The timeout is 3 s
+ * until delays are measured.
  */
 final class CollectingSenderTest {
   private static final int SIZE = 40;
@@ -35,7 +36,7 @@ final class CollectingSenderTest {
     return Tables.bft(rsm, LongStream.generate(() -> 1).limit(SIZE).toArray());
   }
 
-  /** Bundle 1 is in flight. */
+  /** Returns a sender with collectors enabled and bundle 1 in flight. */
   private static SenderBench sender(int self) {
     SenderBench bench = new SenderBench(C3bParameters.defaults(), self, SOURCE, DESTINATION, 0);
     bench.step(new Input.RoutesChanged(true, Set.of()));
@@ -56,7 +57,10 @@ final class CollectingSenderTest {
     return new Input.QuackShared(1, acks);
   }
 
-  /** So many replicas answer each poll that they miss the bundle; milliseconds until a resend. */
+  /**
+   * Returns the milliseconds until the sender resends, or -1 if it does not within a minute, while
+   * {@code complainers} replicas respond to each poll that they lack the bundle.
+   */
   private static long untilResend(SenderBench bench, int complainers, long p) {
     for (long millis = 100; millis <= 60_000; millis += 100) {
       bench.pass(100);

@@ -20,7 +20,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** From offer to disk to broadcast, at replica 0 of four. */
+/**
+ * Tests how destination replica 0 of four verifies, persists and broadcasts the bundles that it is
+ * offered.
+ */
 final class ReceiveTest {
   private static final StakeTable SOURCE = Tables.bft(1, 1, 1, 1, 1);
   private static final StakeTable DESTINATION = Tables.bft(2, 1, 1, 1, 1);
@@ -77,7 +80,10 @@ final class ReceiveTest {
     assertEquals(1, bench.take(Effect.VerifyBundle.class).size());
   }
 
-  /** Their keys may be anybody's by now; and who is ahead of this replica does nothing wrong. */
+  /**
+   * Former validators' keys may have been compromised since. A peer that is an epoch ahead of this
+   * replica is not at fault.
+   */
   @Test
   @Tag("RECV-1")
   @Tag("EPOCH-1")
@@ -210,7 +216,8 @@ final class ReceiveTest {
   }
 
   /**
-   * Read out of the code by an attacker: who sent all to all had each bundle told by all to all.
+   * Without a limit, a Byzantine sender that sent every bundle to every receiver would make each
+   * receiver broadcast every bundle.
    */
   @Test
   @Tag("RECV-2")
@@ -226,7 +233,7 @@ final class ReceiveTest {
     assertTrue(told < 2 * inTurn + Crossings.OUT_OF_TURN_MAX, () -> told + " of 300");
   }
 
-  /** Found by the simulator (seed 6): what a peer showed was passed on to all the others. */
+  /** A copy from a local peer must not be relayed to the other local peers. */
   @Test
   @Tag("RECV-2")
   void aLocalCopyOfWhatIsHeldIsNotPassedOn() {

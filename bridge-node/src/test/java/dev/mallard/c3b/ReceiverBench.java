@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** One receiver with a hand on its clock, a verifier and a disk that answer when told to. */
+/**
+ * A test harness for one {@code StreamReceiver}. The test controls the clock, and plays the roles
+ * of verifier and disk.
+ */
 final class ReceiverBench {
   final C3bParameters parameters;
   final EpochTables sources;
@@ -51,7 +54,7 @@ final class ReceiverBench {
     step(new Input.BundleOffered(peer, FakeStream.offered(stream.get(sequence))));
   }
 
-  /** From offer to disk. */
+  /** Offers, verifies and journals the bundles {@code from} to {@code to}, inclusive. */
   void deliver(ReplicaId peer, long from, long to) {
     List<CertifiedBundle> bundles = LongStream.rangeClosed(from, to).mapToObj(stream::get).toList();
     for (CertifiedBundle bundle : bundles) {
@@ -76,7 +79,7 @@ final class ReceiverBench {
     }
   }
 
-  /** What was emitted since the last look, of one kind. */
+  /** Removes and returns the recorded effects of the given type. */
   <E extends Effect> List<E> take(Class<E> kind) {
     List<E> found = effects.stream().filter(kind::isInstance).map(kind::cast).toList();
     effects.removeIf(kind::isInstance);

@@ -14,7 +14,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Four equal replicas on both sides, u = r = 1; destination replica 2 lies. */
+/**
+ * Tests the timing of resend rounds with four equal replicas on each side and u = r = 1.
+ * Destination replica 2 is Byzantine.
+ */
 final class ResendPaceTest {
   private static final StakeTable SOURCE = Tables.bft(1, 1, 1, 1, 1);
   private static final StakeTable DESTINATION = Tables.bft(2, 1, 1, 1, 1);
@@ -28,8 +31,9 @@ final class ResendPaceTest {
       new SenderBench(PARAMETERS, 0, SOURCE, DESTINATION, 0).started();
 
   /**
-   * The liar has made the pair of the first resend round a slow one, by complaining of what it got
-   * and then naming it. Twice the initial time-out is 6 s, whatever the round.
+   * The Byzantine replica makes the pair of the first resend round look slow, by complaining about
+   * a bundle that it received and then reporting its arrival. A slow pair is allowed twice the
+   * initial timeout, 6 s, in total and not per round.
    */
   @Test
   @Tag("LOSS-1")

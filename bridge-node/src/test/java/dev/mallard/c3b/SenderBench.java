@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** One sender with a hand on its clock, and what it emitted since somebody looked. */
+/**
+ * A test harness for one {@code StreamSender}, which lets the test control the clock and records
+ * the emitted effects.
+ */
 final class SenderBench {
   final C3bParameters parameters;
   final TransmissionSchedule schedule;
@@ -60,12 +63,15 @@ final class SenderBench {
             FakeStream.ack(replica, cumulative)));
   }
 
-  /** An ack that speaks of {@code length} bundles beyond p and holds none of them. */
+  /**
+   * Sends an ack whose phi-list shows all {@code length} bundles after {@code cumulative} as
+   * missing.
+   */
   void missing(int replica, long cumulative, int length) {
     ack(replica, cumulative, PhiList.of(new long[length / Long.SIZE + 1], length));
   }
 
-  /** Lets time pass with ticks. */
+  /** Advances the clock, with a tick at every tick interval. */
   void pass(long millis) {
     for (long end = now + millis; now < end; ) {
       now = Math.min(end, now + parameters.tickMillis());
@@ -73,12 +79,12 @@ final class SenderBench {
     }
   }
 
-  /** Lets time pass without a step: the machine was paused. */
+  /** Advances the clock without ticks, as if the process had been paused. */
   void pause(long millis) {
     now += millis;
   }
 
-  /** What was emitted since the last look, of one kind. */
+  /** Removes and returns the recorded effects of the given type. */
   <E extends Effect> List<E> take(Class<E> kind) {
     List<E> found = effects.stream().filter(kind::isInstance).map(kind::cast).toList();
     effects.removeIf(kind::isInstance);

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * First crossings among four and four equal replicas of which some are seen to be down. The walk of
- * bundle 1 is 1 to 1, 2 to 2, 3 to 3.
+ * Tests first transmissions between four equal replicas on each side, some of which are suspected
+ * to be down. The resend order of bundle 1 is sender 1 to receiver 1, then 2 to 2, then 3 to 3.
  */
 @Tag("DLV-5")
 final class StandInTest {
@@ -107,7 +107,10 @@ final class StandInTest {
     assertEquals(List.of(), sends(bench, 2), "2 went to 2, and is quacked");
   }
 
-  /** Two see it differently: nobody sends, and the loss shows as it does without hints. */
+  /**
+   * If replicas disagree about which peers are down, none may send the bundle. It is then recovered
+   * as an ordinary loss.
+   */
   @Test
   void aWrongHintCostsNoMoreThanALoss() {
     SenderBench bench = bench(2);
@@ -121,7 +124,9 @@ final class StandInTest {
     assertEquals(List.of(new SendPair(2, 2)), sends(bench, 2), "round 1 of the walk");
   }
 
-  /** Otherwise losses would be found later from then on. */
+  /**
+   * Sampling that wait would lengthen the timeout, and later losses would be detected more slowly.
+   */
   @Test
   @Tag("LOSS-1")
   void theWaitForAStandInIsNotTakenForTheNetworksDelay() {
@@ -153,7 +158,7 @@ final class StandInTest {
     }
   }
 
-  /** How long until the next bundle counts as lost. */
+  /** Returns the milliseconds until bundle 42, which never arrives, counts as lost. */
   private static long lostAfter(SenderBench bench) {
     bench.certify(42, 42);
     for (long millis = 100; ; millis += 100) {

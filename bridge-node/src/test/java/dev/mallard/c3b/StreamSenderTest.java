@@ -18,7 +18,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Four equal replicas on both sides, u = r = 1: two make a quack, two a loss. */
+/**
+ * Tests a sender with four equal replicas on each side and u = r = 1, so that two replicas form a
+ * quack or report a loss.
+ */
 final class StreamSenderTest {
   private static final int SELF = 1;
   private static final StakeTable SOURCE = Tables.bft(1, 1, 1, 1, 1);
@@ -73,7 +76,10 @@ final class StreamSenderTest {
     assertEquals(LongStream.rangeClosed(1, 40).boxed().toList(), all);
   }
 
-  /** More lied than should, or a disk was lost: the other side has nobody left to ask. */
+  /**
+   * If too much stake was Byzantine or a disk was lost, no destination replica may still have the
+   * bundle, and only the source can serve it.
+   */
   @Test
   @Tag("EPOCH-4")
   void whatWasQuackedIsGivenAgainInMeasure() {
@@ -119,12 +125,12 @@ final class StreamSenderTest {
   @Tag("SEND-2")
   void bytesCloseTheWindowTooButALargeBundleFliesAlone() {
     SenderBench bench = bench(SELF, 16, 450, 0).started();
-    bench.certify(1, 3); // 100 + 200 + 300 bytes
+    bench.certify(1, 3); // These bundles have 100, 200 and 300 bytes.
     assertEquals(2, bench.sender.inFlight());
     assertFalse(bench.sender.isWindowOpen());
     bench.ack(0, 2, PhiList.EMPTY);
     bench.ack(1, 2, PhiList.EMPTY);
-    bench.certify(4, 5); // 400, 500 bytes
+    bench.certify(4, 5); // These bundles have 400 and 500 bytes.
     bench.ack(0, 4, PhiList.EMPTY);
     bench.ack(1, 4, PhiList.EMPTY);
     assertEquals(1, bench.sender.inFlight(), "500 bytes in a window of 450");
@@ -182,7 +188,7 @@ final class StreamSenderTest {
   void aPhiListQuacksSingleBundlesButMovesNoFrontier() {
     SenderBench bench = bench();
     bench.certify(1, 6);
-    bench.ack(0, 0, PhiList.of(new long[] {0b1010}, 6)); // holds 2 and 4
+    bench.ack(0, 0, PhiList.of(new long[] {0b1010}, 6)); // The replica holds bundles 2 and 4.
     bench.ack(1, 3, PhiList.EMPTY);
     assertEquals(List.of(new Effect.BundleQuacked(2)), bench.take(Effect.BundleQuacked.class));
     assertEquals(0, bench.sender.quacked());
@@ -240,7 +246,8 @@ final class StreamSenderTest {
   // --- losses ---
 
   /**
-   * Bundles 1 to 4 are certified, everybody holds 1, 3, 4; replicas as given show 2 missing, twice.
+   * Returns a sender that has certified bundles 1 to 4, and whose given replicas have repeatedly
+   * acked bundles 1, 3 and 4 with bundle 2 missing.
    */
   private static SenderBench withLoss(int self, int... complainers) {
     SenderBench bench = bench(self, 16, 1 << 20, 0).started();
@@ -312,7 +319,7 @@ final class StreamSenderTest {
     SenderBench bench = bench();
     bench.certify(1, 4);
     for (int i = 0; i < 5; i++) {
-      bench.pause(10_000); // acks have waited in the queue
+      bench.pause(10_000); // The acks waited in the queue during the pause.
       complain(bench, 0, 2);
     }
     assertEquals(List.of(), bench.take(Effect.RoundOpened.class));

@@ -19,7 +19,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Validators 1 to 4 of both sides become 2 to 5 while bundles cross. */
+/**
+ * Tests a change of the validator sets, from validators 1 to 4 to validators 2 to 5, while bundles
+ * are in flight.
+ */
 @Tag("EPOCH-3")
 final class TablesChangeTest {
   private static final StakeTable SOURCE = Tables.bft(1, 1, 1, 1, 1);
@@ -31,7 +34,7 @@ final class TablesChangeTest {
   private static final C3bParameters PARAMETERS =
       new C3bParameters(WINDOW, 1 << 20, WINDOW, 4, 50, 3_000, 1_000, 30_000, 100, 3_000, 64);
 
-  /** Of the replica that stands in place 1 first, and in place 0 then. */
+  /** Returns the sender that has index 1 before the change and index 0 after it. */
   private static SenderBench sender() {
     return new SenderBench(PARAMETERS, 1, SOURCE, DESTINATION, 0).started();
   }
@@ -42,7 +45,7 @@ final class TablesChangeTest {
     bench.step(new Input.TablesChanged());
   }
 
-  /** From a bundle on that no test reaches. */
+  /** Adds the next validator set, starting at a bundle that no test reaches. */
   private static void next(EpochTables tables, StakeTable next) {
     assertTrue(tables.add(new EpochStart(next, 1_000)));
   }
@@ -65,7 +68,7 @@ final class TablesChangeTest {
     assertEquals(List.of(9L), sent(bench), "of 9 to 12, by the schedule when they were built");
   }
 
-  /** Whoever receives the first one must know whose signatures to expect. */
+  /** The receiver of the new epoch's first bundle must already know which signers to expect. */
   @Test
   void theNextEpochsBundlesWaitUntilAllBeforeThemIsHeld() {
     SenderBench bench = sender();
@@ -84,7 +87,7 @@ final class TablesChangeTest {
     assertEquals(4, bench.sender.inFlight());
   }
 
-  /** All replicas must agree who sends, however soon each hears of the new table. */
+  /** All replicas must agree on the sender, no matter when each learns of the new validator set. */
   @Test
   void whatTheFormerValidatorsBuiltTheySendFirst() {
     SenderBench unaware = sender();
@@ -138,7 +141,7 @@ final class TablesChangeTest {
     assertFalse(sentTo.contains(LEAVER));
   }
 
-  /** Found by the demo: the stream stood until the source took such a bundle for lost. */
+  /** Without the broadcast, the stream would stall until the source detected the bundle as lost. */
   @Test
   @Tag("RECV-2")
   void whatALeaverBringsIsShownToAll() {

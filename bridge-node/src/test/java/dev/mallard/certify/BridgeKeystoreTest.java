@@ -40,7 +40,7 @@ class BridgeKeystoreTest {
         Validators.key(1).address(), BridgeKeystore.load(keystore, password, scheme).address());
   }
 
-  /** The two test vectors of the Web3 Secret Storage Definition. */
+  /** Uses the two test vectors of the Web3 Secret Storage Definition. */
   @ParameterizedTest
   @ValueSource(
       strings = {

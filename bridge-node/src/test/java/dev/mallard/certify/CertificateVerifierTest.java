@@ -158,7 +158,10 @@ class CertificateVerifierTest {
     assertEquals(once + 3, scheme.recoveries.get());
   }
 
-  /** One validator sent 250 of them, and nodes died. */
+  /**
+   * If rejected certificates were retained, one validator could exhaust a node's memory with a few
+   * hundred large ones.
+   */
   @Test
   @Tag("G-4")
   void refusedCertificatesLeaveNothingBehind() {
@@ -231,7 +234,10 @@ class CertificateVerifierTest {
                 validators.replica(1), validators.attest(1, a), validators.attest(1, later))));
   }
 
-  /** Former validators may be anybody; a council has named others, who know what was sent. */
+  /**
+   * The keys of an expired validator set may be in any hands. The council has named a new set,
+   * whose validators know what the source sent.
+   */
   @Test
   @Tag("EPOCH-5")
   @Tag("EPOCH-8")

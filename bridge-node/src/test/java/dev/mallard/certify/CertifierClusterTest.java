@@ -25,9 +25,9 @@ import net.jqwik.api.constraints.IntRange;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Several certifiers that talk over a network which loses and reorders, some of whose members lie
- * or are silent, with and without collectors. Signatures are made up: verifying them is somebody
- * else's task.
+ * Runs several certifiers over a network that loses and reorders messages, with and without
+ * collectors, and with Byzantine or silent members. Signatures are fake, because the certifier does
+ * not verify them.
  */
 class CertifierClusterTest {
   private static final int BUNDLES = 6;
@@ -41,7 +41,10 @@ class CertifierClusterTest {
         .run();
   }
 
-  /** r is 33 of 100: replicas 2 and 3 lie or are silent, 70 remain where 67 are needed. */
+  /**
+   * With r = 33 of 100, replicas 2 and 3 are Byzantine or silent. The correct replicas hold 70, and
+   * a certificate needs 67.
+   */
   @Property(tries = 200)
   @Tag("CERT-2")
   @Tag("CERT-3")
@@ -96,7 +99,7 @@ class CertifierClusterTest {
       check();
     }
 
-    /** One after the other, at any time. */
+    /** Makes a replica build the remaining bundles in order, each at a random point of the run. */
     private void buildAll(int replica, int built) {
       if (built < BUNDLES) {
         BuiltBundle bundle = bundles.get(built);
@@ -109,7 +112,10 @@ class CertifierClusterTest {
       }
     }
 
-    /** To some the truth, to some something else, to some nothing. */
+    /**
+     * Makes a Byzantine replica send each correct replica a random selection of the genuine and a
+     * forged attestation.
+     */
     private void lie(int liar) {
       for (BuiltBundle bundle : bundles) {
         Attestation truth = Attestations.of(bundle.header());

@@ -19,7 +19,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One replica's certifier, number 0 of four equal ones: three make a certificate. */
+/**
+ * Tests the certifier of replica 0 in a set of four equal validators, where three signatures form a
+ * certificate.
+ */
 class CertifierTest {
   private static final int WINDOW = 10;
 
@@ -64,7 +67,7 @@ class CertifierTest {
     assertEquals(before, after);
   }
 
-  /** Found by the simulator: what one reading builds may be more than a window. */
+  /** A single read of the chain can build more bundles than fit in the window. */
   @Test
   @Tag("CERT-1")
   void theOwnAttestationIsKeptHoweverFarAheadTheBundleWasBuilt() {
@@ -152,7 +155,10 @@ class CertifierTest {
     assertEquals(0, certifier.certified());
   }
 
-  /** Found on chains whose validators came and went: each of them was said to disagree. */
+  /**
+   * A former validator's matching attestation must not be reported as a disagreement merely because
+   * it carries no stake.
+   */
   @Test
   @Tag("EPOCH-4")
   void whoValidatesNoMoreAndSaysTheSameDoesNotDisagree() {
@@ -184,7 +190,10 @@ class CertifierTest {
     assertEquals(List.of(), step(new CertifyInput.AttestationArrived(peer(2), second)));
   }
 
-  /** Both orders, with and without the bundle built here: they never meet at one bundle. */
+  /**
+   * Covers both arrival orders, with and without the bundle built locally. The two statements never
+   * belong to the same bundle.
+   */
   @Test
   @Tag("CERT-3")
   void oneCountUnderTwoNumbersConvictsToo() {
@@ -209,7 +218,10 @@ class CertifierTest {
         1, found.stream().filter(e -> e instanceof CertifyEffect.EquivocationFound).count());
   }
 
-  /** It costs nothing to number a bundle anew, and whoever does may lie in earnest after it. */
+  /**
+   * Renumbering a bundle is not slashable, so a replica could do it first to mask a later,
+   * slashable attestation.
+   */
   @Test
   @Tag("CERT-3")
   @Tag("EPOCH-7")
@@ -232,7 +244,10 @@ class CertifierTest {
         said.stream(), said.epoch(), sequence, said.count(), said.acc(), said.header());
   }
 
-  /** Statements of honest replicas that are ahead fit no bundle yet, and convict nobody. */
+  /**
+   * The statements of correct replicas that are ahead match no local bundle yet, but are not
+   * evidence of equivocation.
+   */
   @Test
   @Tag("CERT-3")
   void whoIsAheadIsNotConvicted() {
@@ -369,7 +384,7 @@ class CertifierTest {
     assertEquals(certificate, restored.bundle().proof());
   }
 
-  /** Of those who validated when it was built, too many have lost their keys. */
+  /** Simulates that too many validators of the bundle's epoch have lost their keys. */
   @Test
   @Tag("EPOCH-8")
   void whoeverValidatesNowCertifiesWhatFormerOnesLeft() {
@@ -395,7 +410,7 @@ class CertifierTest {
     assertEquals(repeated, made(effects).getFirst().bundle().proof().attestation());
   }
 
-  // --- steps ---
+  // --- helpers ---
 
   private ReplicaId peer(int index) {
     return validators.replica(index);
@@ -429,7 +444,10 @@ class CertifierTest {
             peer(replica), validators.attest(replica, bundle(sequence))));
   }
 
-  /** Replicas 1, 2 and 3 attest; which bundles that certifies. */
+  /**
+   * Delivers attestations from replicas 1, 2 and 3, and returns the sequence numbers of the bundles
+   * that become certified.
+   */
   private List<Long> certify(int sequence) {
     List<Long> sequences = new ArrayList<>();
     for (int replica = 1; replica <= 3; replica++) {

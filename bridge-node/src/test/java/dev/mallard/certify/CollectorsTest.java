@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where attestations and certificates go in a large set. Times are virtual. */
+/** Tests the routing of attestations and certificates in a large validator set, in virtual time. */
 @Tag("CERT-4")
 class CollectorsTest {
   private static final int SIZE = 40;

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A Byzantine replica among replicas that use collectors. */
+/**
+ * Tests that a Byzantine replica's equivocation is detected in a validator set that uses
+ * collectors.
+ */
 @Tag("CERT-5")
 @Tag("CERT-3")
 class ConflictsTest {

@@ -17,7 +17,10 @@ import org.web3j.crypto.ECKeyPair;
 import org.web3j.crypto.Wallet;
 import org.web3j.protocol.ObjectMapperFactory;
 
-/** Keystores as geth writes them ask for 256 MiB; a node has a heap of 128. */
+/**
+ * Tests that a keystore with geth's scrypt parameters, which nominally need 256 MiB, opens in a
+ * node's 128 MiB heap.
+ */
 @Tag("system")
 class GethKeystoreTest {
   @TempDir private Path folder;
@@ -42,7 +45,10 @@ class GethKeystoreTest {
     assertTrue(peakKib < SmallHeap.RESIDENT_KIB_MAX, peakKib + " KiB");
   }
 
-  /** Opens a keystore and prints the key's address and its own peak of memory. */
+  /**
+   * A child process that opens a keystore, then prints the key's address and its own peak memory
+   * use in KiB.
+   */
   static final class Child {
     private Child() {}
 

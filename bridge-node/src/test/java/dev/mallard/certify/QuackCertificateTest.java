@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class QuackCertificateTest {
   private static final StreamId STREAM = Blocks.STREAM;
 
-  /** u = r = 33, so 34 make a quack. */
+  /** A validator set with u = r = 33, so a quack needs a stake of 34. */
   private final Validators destination = Validators.ofDestination(STREAM, 40, 30, 20, 10);
 
   private SignedAck ack(int replica, long cumulative) {
@@ -33,7 +33,7 @@ class QuackCertificateTest {
     return new SignedAck(stream, epoch, cumulative, signature);
   }
 
-  /** A stranger where the table ends. */
+  /** Returns the replica at an index, or a non-validator if the index is beyond the set. */
   private ReplicaId replica(int index) {
     return index < destination.table().size()
         ? destination.replica(index)

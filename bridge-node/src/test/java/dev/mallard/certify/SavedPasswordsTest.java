@@ -24,7 +24,10 @@ import org.web3j.crypto.Keys;
 import org.web3j.crypto.Wallet;
 import org.web3j.protocol.ObjectMapperFactory;
 
-/** Keystores that web3j encrypts open with password files as other tools read them. */
+/**
+ * Tests that keystores encrypted by web3j open with password files in each of the forms that other
+ * tools accept.
+ */
 final class SavedPasswordsTest {
   private static final ECKeyPair KEY = ECKeyPair.create(BigInteger.valueOf(7));
 

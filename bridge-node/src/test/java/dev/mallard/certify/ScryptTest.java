@@ -13,7 +13,7 @@ class ScryptTest {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** RFC 7914, section 12, those with a password. */
+  /** Uses the test vectors of RFC 7914, section 12, that have a non-empty password. */
   @Test
   void theVectorsOfTheRfcComeOut() throws Exception {
     assertEquals(

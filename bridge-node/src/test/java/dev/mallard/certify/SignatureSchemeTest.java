@@ -29,7 +29,7 @@ class SignatureSchemeTest {
     assertInstanceOf(Secp256k1Native.class, SignatureSchemes.fastest());
   }
 
-  /** The first account of every development chain. */
+  /** Uses the well-known first account of Ethereum development chains. */
   @Test
   void addressesAreThoseOfEthereum() {
     byte[] secret =
@@ -60,8 +60,8 @@ class SignatureSchemeTest {
   }
 
   /**
-   * EIP-2098 has 255 bits for s, a little more than n/2: nearly every twin has no compact form, the
-   * others are refused.
+   * EIP-2098 has 255 bits for s, slightly more than n/2 needs. Most high-s values therefore have no
+   * compact form, and the remaining ones must be rejected.
    */
   @Test
   void valuesOutsideTheGroupAreRefused() {

@@ -22,19 +22,22 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Certifiers of equal stake in virtual time. Signatures are made up. */
+/**
+ * A simulated cluster of certifiers with equal stake, which runs in virtual time and uses fake
+ * signatures.
+ */
 final class TimedCluster {
   static final int QUANTUM = 256;
   private static final int TICK_MILLIS = 100;
   private static final Signature SIGNATURE = new Signature(Bytes.wrap(new byte[Signature.BYTES]));
 
-  /** An effect of a replica. */
+  /** An effect that a replica emitted, with its virtual time. */
   record Event(long atMillis, int replica, CertifyEffect effect) {}
 
   final StakeTable table;
   final List<Event> events = new ArrayList<>();
 
-  /** Connected, and send nothing. */
+  /** The replicas that appear connected but send nothing. */
   final BitSet silent = new BitSet();
 
   final BitSet down = new BitSet();
@@ -113,7 +116,10 @@ final class TimedCluster {
     step(replica, new CertifyInput.BundleDurable(bundle.header(), bundle.body(), Optional.empty()));
   }
 
-  /** Everybody builds a bundle; returns how long until all correct replicas have it certified. */
+  /**
+   * Makes all replicas build a bundle, and returns the milliseconds until all correct replicas have
+   * certified it.
+   */
   long certify(int sequence) {
     all().forEach(i -> build(i, sequence));
     return awaitCertified(sequence);
@@ -143,7 +149,9 @@ final class TimedCluster {
     return events.stream().filter(event -> kind.isInstance(event.effect())).toList();
   }
 
-  /** Attestations and certificates sent since the events were cleared. */
+  /**
+   * Returns the number of attestations and certificates sent since the events were last cleared.
+   */
   int messages() {
     return events(CertifyEffect.SendAttestation.class).size()
         + events(CertifyEffect.SendCertificate.class).size();

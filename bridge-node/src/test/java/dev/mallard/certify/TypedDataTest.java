@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.web3j.crypto.StructuredDataEncoder;
 import org.web3j.utils.Numeric;
 
-/** Against web3j's encoder, which knows nothing of ours. */
+/** Checks the EIP-712 digests against web3j's independent encoder. */
 class TypedDataTest {
   private static final BridgeAddress INBOX =
       BridgeAddress.fromHex("0x5fbdb2315678afecb367f032d93f642f64180aa3");

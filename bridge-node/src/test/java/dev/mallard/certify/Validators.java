@@ -19,7 +19,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Validators with real keys, for tests: replica i has the private key i + 1. */
+/** A test validator set with real keys, in which replica i has the private key i + 1. */
 public final class Validators {
   static final BridgeAddress INBOX =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000ff");
@@ -40,17 +40,17 @@ public final class Validators {
     digests = new AttestationDigest(destination, INBOX);
   }
 
-  /** Those of the stream's source. */
+  /** Returns validators of the stream's source with the given stakes. */
   public static Validators ofSource(StreamId stream, long... stakes) {
     return new Validators(stream.source(), stream.destination(), stakes);
   }
 
-  /** Those of the stream's destination. */
+  /** Returns validators of the stream's destination with the given stakes. */
   public static Validators ofDestination(StreamId stream, long... stakes) {
     return new Validators(stream.destination(), stream.destination(), stakes);
   }
 
-  /** The key that has this number as its secret. */
+  /** Returns the bridge key whose private key is the given number. */
   public static BridgeKey key(int number) {
     byte[] secret = new byte[BridgeKey.BYTES];
     secret[30] = (byte) (number >> 8);
@@ -62,17 +62,17 @@ public final class Validators {
     return table;
   }
 
-  /** The same people in a later epoch. */
+  /** Returns the same validator set for another epoch. */
   public StakeTable in(Epoch epoch) {
     return new StakeTable(table.rsm(), epoch, table.validators(), table.faultModel());
   }
 
-  /** The table, of an epoch that goes on. */
+  /** Returns a history that consists of this validator set only, whose epoch never ends. */
   public StakeTables tables() {
     return StakeTables.only(table);
   }
 
-  /** The replica in a place of the table. */
+  /** Returns the replica at the given index of the validator set. */
   public ReplicaId replica(int index) {
     return table.replica(index);
   }
@@ -97,7 +97,7 @@ public final class Validators {
     return attest(replica, Attestations.of(bundle.header()));
   }
 
-  /** A certificate by the named replicas, whether they are enough or not. */
+  /** Returns a certificate signed by the given replicas, whether or not they hold enough stake. */
   public Certificate certificate(BuiltBundle bundle, int... signers) {
     BitSet set = new BitSet();
     List<Signature> signatures = new ArrayList<>();

@@ -68,7 +68,7 @@ class DeliveryAssemblyTest {
     assertTrue(assembly(2).add(certified(Blocks.bundleOf(10))));
   }
 
-  /** The Inbox verifies a delivery by one table. */
+  /** The Inbox verifies a whole delivery against a single validator set. */
   @Test
   @Tag("EPOCH-1")
   void aDeliveryEndsWithItsEpoch() {
@@ -104,7 +104,9 @@ class DeliveryAssemblyTest {
         payload >= 64_000 && payload <= DeliveryCost.ENTRIES_BYTES_MAX, "payload " + payload);
   }
 
-  /** With the last bundle's own certificate. */
+  /**
+   * Builds the delivery with the last bundle's original certificate; empty if no bundle was added.
+   */
   private static Optional<Delivery> delivery(DeliveryAssembly assembly) {
     return assembly.last().map(last -> assembly.delivery(last.proof()));
   }

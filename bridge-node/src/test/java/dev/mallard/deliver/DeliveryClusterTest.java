@@ -25,22 +25,23 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 /**
- * Replicas of one destination chain, one block a round. They hear of a bundle up to a block apart,
- * and a transaction is mined one or two blocks after it was sent, in the order of its sender.
+ * Simulates the replicas of one destination chain, one block per round. Replicas receive a bundle
+ * up to one block apart. A transaction is mined one or two blocks after it was sent, in its
+ * sender's nonce order.
  */
 class DeliveryClusterTest {
   private static final int T = 12;
   private static final int BUNDLES = 200;
   private static final int KILLED_BLOCKS = 15;
 
-  /** What a replica does when it is its turn. */
+  /** How a replica behaves in its turn. */
   enum Manner {
     HONEST,
-    /** It sends nothing. */
+    /** Submits nothing. */
     SILENT,
-    /** It sends everything, as late as it may. */
+    /** Submits all due bundles, as late as the timeout allows. */
     LATE,
-    /** It sends as little and as late as keeps its turn. */
+    /** Submits a single bundle, as late as the timeout allows. */
     MISERLY
   }
 
@@ -76,8 +77,9 @@ class DeliveryClusterTest {
   }
 
   /**
-   * Who comes back finds that another one has its turn; two that go on would both pay. Of 20,000
-   * runs five wasted more than one transaction a kill, and none more than two.
+   * A restarted replica must yield to the replica that took over its turn, or both would pay for
+   * each delivery. Of 20,000 runs, five wasted more than one transaction per kill, and none more
+   * than two.
    */
   @Property(tries = 300)
   @Tag("DLV-2")
@@ -92,7 +94,10 @@ class DeliveryClusterTest {
     assertTrue(chain.wasted <= 2 * chain.kills, chain.wasted + " after " + chain.kills + " kills");
   }
 
-  /** It costs the others the time until it is known, and then a few blocks each turn. */
+  /**
+   * A Byzantine submitter costs the full timeout until the others have measured the usual lag, and
+   * then only a few blocks per turn.
+   */
   @Example
   @Tag("DLV-2")
   void oneOfFourCannotKeepTheOthersFromDelivering() {
@@ -125,7 +130,7 @@ class DeliveryClusterTest {
         .table();
   }
 
-  /** As many as u allows, in a random order. */
+  /** Picks Byzantine replicas in random order, as many as fit within the stake bound u. */
   private static Set<Integer> liars(StakeTable table, long seed) {
     List<Integer> order = new ArrayList<>(IntStream.range(0, table.size()).boxed().toList());
     Collections.shuffle(order, new Random(seed));
@@ -268,7 +273,10 @@ class DeliveryClusterTest {
       }
     }
 
-    /** Some hear of a bundle a block later than others. */
+    /**
+     * Returns the last bundle that a replica holds. Some replicas receive a bundle one block later
+     * than others.
+     */
     private long heldBy(int replica, int block) {
       long heard = madeAt.size() - 1L;
       while (heard > accepted && madeAt.get((int) heard) == block && (heard + replica) % 2 == 0) {
@@ -277,7 +285,9 @@ class DeliveryClusterTest {
       return heard;
     }
 
-    /** Delivers at the last moment at which an honest one would still leave it the turn. */
+    /**
+     * Acts as a Byzantine submitter that delivers just before the honest replicas would take over.
+     */
     private void cheat(int replica, int block, long made) {
       int other = IntStream.range(0, plans.size()).filter(this::isHonest).findFirst().orElseThrow();
       boolean isDue = plans.get(other).turn().equals(Optional.of(table.replica(replica)));

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The plan's waits while no block arrives, with the default T. */
+/**
+ * Tests the deadlines of {@code DeliveryPlan} while blocks are rare or absent, with the default T.
+ */
 @Tag("DLV-2")
 final class DeliveryDeadlinesTest {
   private static final int T = 12;
@@ -25,7 +27,7 @@ final class DeliveryDeadlinesTest {
           64);
   private long nowMillis;
 
-  /** Of the replica that submits after so many takeovers. */
+  /** Creates the plan of the replica that submits after the given number of takeovers. */
   private DeliveryPlan plan(int takeovers, long accepted, long stored) {
     DeliveryPlan plan =
         new DeliveryPlan(

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The plan of a replica that is alone, so that every turn is its own, unless a test says otherwise.
+ * Tests {@code DeliveryPlan}. Unless a test sets up more replicas, there is only one, which has
+ * every turn.
  */
 class DeliveryPlanTest {
   private static final int T = 5;
@@ -101,7 +102,10 @@ class DeliveryPlanTest {
             .count());
   }
 
-  /** The other chain's validators change much more often than somebody steps in for another. */
+  /**
+   * The remote validator set changes much more often than a takeover happens, so a change must not
+   * undo one.
+   */
   @Test
   @Tag("DLV-2")
   void whoHasSteppedInGoesOnThoughValidatorsOfTheOtherChainChange() {
@@ -148,7 +152,7 @@ class DeliveryPlanTest {
     ReplicaId self = before.replica(0);
     DeliveryPlan beaten = new DeliveryPlan(new DeliveryTurns(tables, 100, 64), LIMITS, self, 0, 0);
     beaten.onInbox(0, 100);
-    beaten.onInbox(1, 101); // somebody else has delivered
+    beaten.onInbox(1, 101); // Another account has delivered.
     beaten.onHeld(2);
     assertEquals(Optional.empty(), beaten.next());
     tables.add(new EpochStart(alone(before, self), 2));
@@ -158,7 +162,7 @@ class DeliveryPlanTest {
     assertEquals(Optional.of(new DeliveryPlan.Range(2, 2)), beaten.next());
   }
 
-  /** It was down when the next one stepped in: the chain tells who delivers since. */
+  /** The replica was down during the takeover, and learns the new submitter from the chain. */
   @Test
   @Tag("DLV-2")
   void whoComesBackLeavesTheTurnToWhoeverHasSteppedIn() {
@@ -175,11 +179,11 @@ class DeliveryPlanTest {
       back.onInbox(4, block);
       assertEquals(Optional.empty(), back.next());
     }
-    back.onDelivered(4, owner.key()); // a liar's copy would come too late
+    back.onDelivered(4, owner.key()); // A second report, such as a Byzantine duplicate, is ignored.
     assertEquals(Optional.of(second), back.turn());
   }
 
-  /** Up to eight transactions may have been under way when it went down. */
+  /** Up to eight of the replica's transactions may have been pending when it went down. */
   @Test
   @Tag("DLV-2")
   void whoComesBackWaitsForWhatItHadUnderWay() {
@@ -217,7 +221,7 @@ class DeliveryPlanTest {
     assertEquals(Optional.of(new DeliveryPlan.Range(2, 2)), busy.next());
   }
 
-  /** The next epoch's table, in which one is left. */
+  /** Returns the next epoch's validator set, with only the given replica in it. */
   private static StakeTable alone(StakeTable before, ReplicaId left) {
     Stake stake = before.stakeOf(before.indexOf(left).orElseThrow());
     return new StakeTable(
@@ -236,7 +240,10 @@ class DeliveryPlanTest {
     assertTrue(String.valueOf(message).contains("entries 0 "), message);
   }
 
-  /** An RPC that once names a block far ahead must not keep the replica silent ever after. */
+  /**
+   * An RPC that once reports a block far ahead must not stop the replica from submitting
+   * permanently.
+   */
   @Test
   @Tag("DLV-2")
   void aBlockNumberThatWasTooHighHoldsNothingUp() {
@@ -304,7 +311,7 @@ class DeliveryPlanTest {
     assertEquals(32, lastGap);
     plan.onFailed();
     plan.onHeld(2);
-    plan.onInbox(1, ++block); // by somebody else: it is left to him for some blocks
+    plan.onInbox(1, ++block); // Another account delivers, so the plan yields for a few blocks.
     plan.onInbox(1, block + T);
     assertTrue(plan.next().isPresent());
   }
@@ -387,7 +394,10 @@ class DeliveryPlanTest {
     assertEquals(Optional.of(new DeliveryPlan.Range(3, 3)), slow.next());
   }
 
-  /** Two paid for every bundle, where a busy machine needed three blocks for a delivery. */
+  /**
+   * If deliveries take three blocks, as on a busy machine, a fixed wait would make two replicas pay
+   * for every bundle.
+   */
   @Test
   @Tag("DLV-2")
   void whoSeesThatSomebodyElseDeliversSlowlyLooksOnToo() {

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A peer that takes less than crosses to this replica. */
+/** Tests broadcasts to a peer that accepts bundles more slowly than this replica receives them. */
 @Tag("RECV-2")
 final class BroadcastsTest {
   private static final ReplicaId SLOW = Tables.bft(2, 1, 1, 1).replica(1);
@@ -62,7 +62,8 @@ final class BroadcastsTest {
 
   private void tick(long executed) {
     broadcasts.onTick(executed);
-    broadcasts.onTick(executed); // no second one while the first is under way
+    // This tick must start no second task while the first is in flight.
+    broadcasts.onTick(executed);
     workers.work();
     loop.turn();
   }

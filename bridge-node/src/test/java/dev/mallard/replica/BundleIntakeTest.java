@@ -32,7 +32,10 @@ class BundleIntakeTest {
           8,
           new RecoveredSource(Optional.empty(), 0, Optional.empty(), 0, Map.of(), List.of()));
 
-  /** A reading of blocks with one entry of {@code payloadBytes} each, from entry 1 on. */
+  /**
+   * Returns an Outbox read of blocks with one entry of {@code payloadBytes} each, starting at entry
+   * 1.
+   */
   private static OutboxRead.Progress reading(int blocks, int payloadBytes) {
     List<BlockEntries> read = new ArrayList<>();
     for (int i = 1; i <= blocks; i++) {
@@ -82,7 +85,10 @@ class BundleIntakeTest {
         intake.build(new OutboxRead.Progress(all.blocks().subList(3, 5), all.next())).bundles());
   }
 
-  /** A block of 200 entries between two small ones, as readings of at most so many entries. */
+  /**
+   * Returns a block of 200 entries between two small blocks, split into reads of at most {@code
+   * entriesMax} entries.
+   */
   private static List<OutboxRead.Progress> readings(int entriesMax) {
     List<BlockEntries> chain = new ArrayList<>();
     chain.add(Blocks.block(101, entries(1, 3)));
@@ -148,7 +154,10 @@ class BundleIntakeTest {
     return bundles;
   }
 
-  /** What the disk says after so many readings is enough to go on from. */
+  /**
+   * Returns the bundles built when the intake crashes after {@code crash} reads and resumes from
+   * its last stored cursor.
+   */
   private static List<BuiltBundle> builtWithCrash(List<OutboxRead.Progress> readings, int crash) {
     BundleIntake first = fresh(Optional.empty(), 0);
     List<BuiltBundle> bundles = new ArrayList<>();
@@ -170,7 +179,7 @@ class BundleIntakeTest {
     return bundles;
   }
 
-  /** The same chain as a reader finds it that has {@code count} entries already. */
+  /** Returns the reads as seen by a reader that already has the first {@code count} entries. */
   private static List<OutboxRead.Progress> after(long count, List<OutboxRead.Progress> readings) {
     List<OutboxRead.Progress> rest = new ArrayList<>();
     for (OutboxRead.Progress reading : readings) {

@@ -50,8 +50,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A replica whose chain has pruned bundles 1 and 2. Block 300 holds bundle 3, which ends epoch 1,
- * and bundle 4; block 400 holds bundle 5. It must sign what a replica with all history signs.
+ * Tests that a replica whose chain has pruned bundles 1 and 2 signs the same statements as a
+ * replica with full history. Block 300 holds bundle 3, which ends epoch 1, and bundle 4; block 400
+ * holds bundle 5.
  */
 @Tag("CATCH-2")
 class CheckpointSyncTest {
@@ -140,7 +141,9 @@ class CheckpointSyncTest {
     return certified(bundles.get(sequence - 1));
   }
 
-  /** Validly certified, with a number, epoch or entry that the chain does not have. */
+  /**
+   * Returns a validly certified bundle with a number, epoch or entry that the chain does not have.
+   */
   private OfferedBundle invented(long sequence, long epoch, OutboxEntry fifth) {
     return certified(
         Blocks.builder(BundleLimits.V1)
@@ -159,7 +162,10 @@ class CheckpointSyncTest {
     poll(2);
   }
 
-  /** In epoch 2 the node's own signature is a certificate, which it stores. */
+  /**
+   * Asserts that the node has signed exactly the given bundles of epoch 2. In that epoch its own
+   * signature is a certificate, which it stores.
+   */
   private void assertSigned(Integer... sequences) throws StoreException {
     for (int k = 1; k <= bundles.size(); k++) {
       Optional<Attestation> expected =

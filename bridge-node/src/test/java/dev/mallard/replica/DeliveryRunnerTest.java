@@ -38,7 +38,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A replica whose turn it always is, on a loop and workers that the test turns by hand. */
+/**
+ * Tests deliveries by a replica that always has the turn, on a loop and workers that the test runs
+ * manually.
+ */
 class DeliveryRunnerTest {
   private static final int BUNDLES = 3;
   private static final int T = 5;
@@ -64,7 +67,10 @@ class DeliveryRunnerTest {
   private Epoch believed = Epoch.FIRST;
   private long block = 100;
 
-  /** What the chain will say; the newest transaction is still pending unless told otherwise. */
+  /**
+   * A submitter with scripted responses. By default it accepts every submission and reports it as
+   * pending.
+   */
   private static final class Script implements DeliverySubmitter {
     private final List<Long> submitted = new ArrayList<>();
     private Epoch certifiedIn = Epoch.FIRST;
@@ -125,7 +131,10 @@ class DeliveryRunnerTest {
         workers);
   }
 
-  /** The next block shows so much executed; everything that follows from it is done. */
+  /**
+   * Produces a block in which the Inbox has executed {@code executed} bundles, and runs all
+   * resulting work.
+   */
   private void block(long executed) {
     block++;
     show(executed);
@@ -182,7 +191,10 @@ class DeliveryRunnerTest {
     assertEquals("", runner.trouble());
   }
 
-  /** Each end of a submission lets the next one begin, by blocks, and says why it failed. */
+  /**
+   * Every kind of failure is reported with its reason, and is retried after a back-off counted in
+   * blocks.
+   */
   @Test
   @Tag("DLV-2")
   void howeverASubmissionFailsItIsTriedAgainAndNamed() {
@@ -323,7 +335,7 @@ class DeliveryRunnerTest {
     assertEquals("", runner.trouble());
   }
 
-  /** Forgetting the transaction because nobody could look at it would send a second one. */
+  /** Forgetting the transaction because no worker could check it would send a duplicate. */
   @Test
   @Tag("DLV-2")
   void workersThatAreBusyDuringACheckOnlyDelayIt() {
@@ -379,9 +391,9 @@ class DeliveryRunnerTest {
   void aReorganisationWhileACheckIsUnderWayLeavesOneTransaction() {
     hold();
     block++;
-    show(BUNDLES); // a worker has the check, and has not begun
+    show(BUNDLES); // The check is queued on a worker and has not started.
     block++;
-    show(0); // taken back meanwhile
+    show(0); // A reorg removes the delivery meanwhile.
     settle();
     block(0);
     assertEquals(List.of(3L), chain.submitted, "the first one is still pending");
@@ -406,7 +418,7 @@ class DeliveryRunnerTest {
     assertEquals(1, runner.failed());
   }
 
-  /** This chain believed nobody any more, until its council named others. */
+  /** The Inbox's trusted validator set expired, and the council then named a new set. */
   @Test
   @Tag("EPOCH-8")
   void whoeverIsBelievedCertifiesAgainWhatOthersDidBefore() {

@@ -16,12 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A disk in memory that is behind, sick or slow when a test wants it. */
+/** An in-memory journal that a test can make full, failing or slow. */
 final class FakeJournal implements Journal {
-  /** What was taken, in order. */
+  /** The accepted commits, in order. */
   final List<List<StoreWrite>> taken = new ArrayList<>();
 
-  /** Of what was taken, in order; the test completes them unless {@link #isQuick}. */
+  /**
+   * The futures of the accepted commits, in order. The test completes them unless {@link #isQuick}
+   * is set.
+   */
   final List<CompletableFuture<Void>> futures = new ArrayList<>();
 
   final Map<Long, CertifiedBundle> inbound = new HashMap<>();

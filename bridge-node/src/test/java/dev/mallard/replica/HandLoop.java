@@ -3,13 +3,13 @@ package dev.mallard.replica;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** A loop that a test turns by hand; time stands still until the test moves it. */
+/** An event loop that a test runs manually. Time advances only when the test moves it. */
 final class HandLoop implements StreamLoop {
   private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
   long now = 1_000;
   @Nullable Throwable haltCause;
 
-  /** Works off what waits, and what that brings. */
+  /** Runs all queued tasks, including those that they queue. */
   void turn() {
     for (Runnable step = queue.poll(); step != null; step = queue.poll()) {
       step.run();

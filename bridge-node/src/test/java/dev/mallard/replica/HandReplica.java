@@ -36,7 +36,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Replica 0 of a chain on a real store, with loops and workers that the test turns. */
+/** Replica 0 of a chain on a real store, with loops and workers that the test runs manually. */
 final class HandReplica implements PeerTransport, LinkListener, Journal {
   private static final BridgeAddress INBOX =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000ff");
@@ -45,7 +45,9 @@ final class HandReplica implements PeerTransport, LinkListener, Journal {
   final List<PeerFault> faults = new ArrayList<>();
   final BridgeReplica replica;
 
-  /** Commits after so many never reach the disk, as after kill -9. */
+  /**
+   * The number of further commits that reach the disk. Later commits are lost, as after kill -9.
+   */
   int commitsLeft = Integer.MAX_VALUE;
 
   private final List<HandLoop> loops = new ArrayList<>();
@@ -112,7 +114,7 @@ final class HandReplica implements PeerTransport, LinkListener, Journal {
     replica.source().onTick(loops.getFirst().now);
   }
 
-  /** Lets time pass for both streams. */
+  /** Advances time and ticks both streams. */
   void pass(long millis) {
     settle();
     loops.forEach(loop -> loop.now += millis);

@@ -2,7 +2,7 @@ package dev.mallard.replica;
 
 import java.util.ArrayDeque;
 
-/** Workers that work when the test says so, and have as much room as it says. */
+/** Workers that run only when the test asks, with a queue capacity that the test sets. */
 final class HandWorkers implements Workers {
   private final ArrayDeque<Work> queue = new ArrayDeque<>();
   int room = Integer.MAX_VALUE;
@@ -27,7 +27,7 @@ final class HandWorkers implements Workers {
     return queue.size();
   }
 
-  /** Does what waits, as a node's workers do it: a bug is told to who handed the work over. */
+  /** Runs all queued tasks. As in a node, a task that throws runs its failure callback. */
   void work() {
     for (Work next = queue.poll(); next != null; next = queue.poll()) {
       try {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Keeps nothing: no guarantee depends on the index. */
+/** A message index that stores nothing, which is safe because no guarantee depends on the index. */
 class NoIndex implements MessageIndex {
   @Override
   public void onEntries(

@@ -57,7 +57,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What peers say to a replica whose loops and workers the test turns by hand. */
+/**
+ * Tests the handling of peer messages by a replica whose loops and workers the test runs manually.
+ */
 class PeerRouterTest {
   private static final StreamId OUT = Blocks.STREAM;
   private static final RsmId NOT_BEGUN = new RsmId(5);
@@ -133,7 +135,7 @@ class PeerRouterTest {
     }
   }
 
-  /** Replica 0's key, elsewhere. */
+  /** A remote signer with replica 0's key, which can be made to fail. */
   private static final class Signer implements BridgeSigner {
     private final BridgeKey key = key(1);
     private int failures;
@@ -173,7 +175,7 @@ class PeerRouterTest {
     return loop;
   }
 
-  /** The private key of replica {@code number - 1}, as {@link Validators} has it. */
+  /** Returns the private key of replica {@code number - 1}, as {@link Validators} derives it. */
   private static BridgeKey key(int number) {
     byte[] secret = new byte[BridgeKey.BYTES];
     secret[31] = (byte) number;
@@ -205,7 +207,7 @@ class PeerRouterTest {
         new OfferedBundle(built.header(), built.body(), sources.certificate(built, 0)), 1, 0);
   }
 
-  /** The chain's follower reads one message. */
+  /** Simulates the chain follower reading one message from the Outbox. */
   private void readMessage() {
     BlockEntries block = Blocks.block(101, List.of(Blocks.entry(1, 8, 50_000)));
     Hash32 acc = Blocks.bundles(1).getFirst().header().accAfter();
@@ -229,7 +231,7 @@ class PeerRouterTest {
     } while (workers.waiting() > 0);
   }
 
-  /** Hands the incoming stream a bundle, which no worker verifies yet. */
+  /** Passes a bundle to the incoming stream without running the workers that verify it. */
   private void offer(long sequence) {
     OfferedBundle other = bundle().bundle();
     Hash32 hash = Hash32.ZERO;
@@ -414,7 +416,7 @@ class PeerRouterTest {
     assertEquals(3, attestationsSent(), "to each local peer");
   }
 
-  /** Else more and more would wait for a signer that is away for long. */
+  /** Otherwise signing tasks would accumulate during a long outage of the signer. */
   @Test
   @Tag("G-4")
   void whatIsQuackedIsNotSignedAnyMore() {
@@ -431,7 +433,7 @@ class PeerRouterTest {
     assertEquals(calls, signer.calls);
   }
 
-  /** Else a reader that was faster than the loop would wait for its next poll. */
+  /** Otherwise a reader that outpaced the loop would wait for its next poll. */
   @Test
   @Tag("SEND-2")
   void aReaderThatPausedBecauseTheLoopWasBehindIsWokenWhenItHasCaughtUp() {

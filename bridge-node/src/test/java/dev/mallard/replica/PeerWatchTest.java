@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Replica 0 of four looks at its side and at four others; u = 1. */
+/** Tests failure detection by replica 0, with four replicas on each side and u = 1. */
 @Tag("DLV-5")
 final class PeerWatchTest {
   private static final Topology TOPOLOGY =

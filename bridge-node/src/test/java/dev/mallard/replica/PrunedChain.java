@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A chain in memory whose RPC has lost old logs or state, with its validator registry. */
+/** An in-memory chain and validator registry whose RPC has pruned old logs or state. */
 public final class PrunedChain implements ChainConnector, ValidatorList {
   final List<BlockEntries> blocks = new ArrayList<>();
   final Set<Epoch> expired = new HashSet<>();

@@ -28,7 +28,7 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Four replicas over there, of which one may lie. */
+/** Tests status queries to four remote replicas, of which one may be Byzantine. */
 class RemoteStatusQueryTest {
   private static final StreamId OUT = Blocks.STREAM;
   private static final StreamId IN = OUT.reverse();
@@ -62,7 +62,7 @@ class RemoteStatusQueryTest {
     }
   }
 
-  /** What it was told, and what it tells. */
+  /** A message index that records the facts it is given, and serves the facts that a test sets. */
   private static final class Index extends NoIndex {
     private final Map<String, EntryFact> learned = new HashMap<>();
     private final Map<Long, EntryFact> known = new HashMap<>();
@@ -86,7 +86,7 @@ class RemoteStatusQueryTest {
     return fact(transaction, Optional.of(outcome), Optional.empty());
   }
 
-  /** That it was sent, or that its receipt came. */
+  /** Returns a fact that the source reports: the message was sent, or its receipt arrived. */
   private static EntryFact atSource(int transaction) {
     return fact(transaction, Optional.empty(), Optional.empty());
   }
@@ -108,7 +108,10 @@ class RemoteStatusQueryTest {
     return message(stream, index, 0, Optional.empty(), Optional.empty(), stages);
   }
 
-  /** Each node knows what its own chain does. */
+  /**
+   * Returns a message record with the local chain's transactions filled in, as a node's index has
+   * it.
+   */
   private static MessageRecord message(
       StreamId stream,
       long index,
@@ -190,7 +193,7 @@ class RemoteStatusQueryTest {
     }
     read(8);
     for (int replica = 0; replica < 4; replica++) {
-      answer(replica, 8, atSource(1)); // the source's half, from the destination
+      answer(replica, 8, atSource(1)); // The destination must not report a fact of the source.
       answer(replica, OUT, 8);
       answer(replica, OUT, 8, EXECUTED, EXECUTED);
       facts.onAnswer(
@@ -210,7 +213,7 @@ class RemoteStatusQueryTest {
     assertEquals(Map.of("2 SENT", atSource(4)), index.learned);
   }
 
-  /** The nodes over there are at different heights. */
+  /** The remote nodes are at different block heights. */
   @Test
   void whoLagsSaysTheSameALittleLater() {
     read(7);
@@ -225,7 +228,10 @@ class RemoteStatusQueryTest {
     assertEquals(Map.of("7 EXECUTED", paidLate(TransferDelay.State.RELEASED)), index.learned);
   }
 
-  /** Else who lies could repeat what a correct one has said before. */
+  /**
+   * Otherwise a Byzantine replica could complete a quorum by repeating a correct replica's outdated
+   * response.
+   */
   @Test
   void whatIsOverDoesNotComeBack() {
     read(7);
@@ -270,7 +276,10 @@ class RemoteStatusQueryTest {
     return message(IN, 2, flags, Optional.of(Outcome.FAILED), delay, MessageStage.EXECUTED, last);
   }
 
-  /** Whoever refused a message sees that its sender was told, and got his tokens back. */
+  /**
+   * The destination of a failed message learns that the receipt reached the sender, and that the
+   * tokens were refunded.
+   */
   @Test
   @Tag("DLV-4")
   void theDestinationHearsWhatCameOfItsAnswer() {
@@ -314,7 +323,10 @@ class RemoteStatusQueryTest {
     assertEquals(List.of(), asked, "nobody reads it any more");
   }
 
-  /** Else each answer is a change, which is read, which asks again. */
+  /**
+   * Without the back-off, each response would update the record, cause another read, and so trigger
+   * another request.
+   */
   @Test
   @Tag("G-4")
   void aKeptMessageThatFailedIsAskedForNowAndThen() {

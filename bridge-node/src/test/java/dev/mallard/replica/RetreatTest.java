@@ -15,7 +15,10 @@ class RetreatTest {
   private final Retreat retreat = new Retreat();
   private long now;
 
-  /** Replica i reports {@code values[i]} each second. */
+  /**
+   * Runs for the given time while replica i reports {@code values[i]} each second, and returns the
+   * result of the last poll.
+   */
   private OptionalLong after(int seconds, long frontier, long... values) {
     OptionalLong found = OptionalLong.empty();
     for (int second = 0; second < seconds; second++) {

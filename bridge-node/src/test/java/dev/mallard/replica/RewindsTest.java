@@ -59,7 +59,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One replica on each side, on real stores. Two genuine entries arrive before each forgery. */
+/**
+ * Tests recovery after a forgery, with one replica on each side, on real stores. Two genuine
+ * entries are delivered before each forgery.
+ */
 @Tag("EPOCH-9")
 class RewindsTest {
   private static final StreamId STREAM = Blocks.STREAM;
@@ -80,7 +83,7 @@ class RewindsTest {
   private InboxState inbox = new InboxState(block(1), 0, 0, Epoch.FIRST, Hash32.ZERO);
   private InboxState anchor = inbox;
 
-  /** Checks position and epoch, as the contract does. */
+  /** A fake Inbox that checks a delivery's position and epoch, as the contract does. */
   private final class FakeInbox implements DeliverySubmitter {
     @Override
     public Submission submit(Delivery delivery) {
@@ -171,7 +174,10 @@ class RewindsTest {
     chain.blocks.add(Blocks.block(chain.finalized, List.of(entry)));
   }
 
-  /** Lets seconds pass, and rewinds the source when it asks for that, as a node does. */
+  /**
+   * Runs both replicas for the given time, and rewinds the source when it detects withdrawn acks,
+   * as a node does.
+   */
   private void run(int seconds) throws IOException {
     for (int i = 0; i < seconds * 1_000 / STEP_MILLIS; i++) {
       follower.look(false);
@@ -209,7 +215,10 @@ class RewindsTest {
     startDestination(sources.in(epoch));
   }
 
-  /** Everything arrives once, later entries too, and neither side waits for more. */
+  /**
+   * Asserts that every entry, including a later one, is executed exactly once, and that neither
+   * side is left waiting.
+   */
   private void assertRecovers() throws IOException {
     run(30);
     assertEquals(sent, executed);
@@ -255,7 +264,7 @@ class RewindsTest {
     run(3);
     send(3);
     run(3);
-    // What 4096 further bundles would bring about.
+    // This write prunes the store as 4096 further bundles would.
     Attestation later =
         new Attestation(STREAM, Epoch.FIRST, 4_200, 4_200, Hash32.ZERO, Hash32.ZERO);
     sourceStore.commit(List.of(new StoreWrite.HighWater(later))).join();
@@ -299,7 +308,7 @@ class RewindsTest {
     send(1);
     follower.look(false);
     source.pass(STEP_MILLIS);
-    forge(9, 3); // before the node's own delivery
+    forge(9, 3); // The forgery precedes the node's own delivery.
     pass(source, destination);
     run(5);
     assertEquals(
@@ -347,7 +356,7 @@ class RewindsTest {
     forge(4, 4);
     reanchor(Epoch.FIRST);
     new Rewinds(chain, sourceStore).resendAfter(STREAM, 2);
-    stop(); // writes the indexes
+    stop(); // Closing the stores flushes their indexes.
     sourceStore = open(STREAM.source());
     destinationStore = open(STREAM.destination());
     assertEquals(Optional.empty(), destinationStore.messages().find(STREAM, 3));

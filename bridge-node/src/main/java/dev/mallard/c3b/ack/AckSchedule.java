@@ -7,13 +7,16 @@ import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 /**
- * When to acknowledge to which replica of the source ([ACK-2]). Acks go round in sweeps: each
- * growth of p owes every source replica one ack, sent in steps an ack interval apart. While
- * something is missing, sweeps repeat, ever more slowly as long as nothing changes, so that nobody
- * can make this replica chatter. Otherwise a slow heartbeat goes round.
+ * Decides when a destination replica sends an ack to each source replica ([ACK-2]).
+ *
+ * <p>Acks are sent in sweeps. Each increase of the cumulative ack number p makes one ack due to
+ * every source replica, and these acks are sent in steps one ack interval apart. While bundles are
+ * missing, sweeps repeat with exponential back-off until something changes, so that no peer can
+ * provoke a flood of acks. An idle stream only sends a slow heartbeat to each source replica in
+ * turn.
  */
 public final class AckSchedule {
-  /** A sweep takes at most this many steps, however many replicas the source has. */
+  /** The maximum number of steps in a sweep, regardless of the number of source replicas. */
   static final int SWEEP_STEPS_MAX = 8;
 
   private final int sources;
@@ -33,15 +36,17 @@ public final class AckSchedule {
   private long lastStepAt;
   private long sweepGapMillis;
 
-  // Durable since the last step: the source's window may be full before the next one is due.
+  // These count the data that has become durable since the last step. They can trigger a step
+  // early, because the source's window may fill up before the next step is due.
   private int untoldBundles;
   private long untoldBytes;
 
   /**
-   * A schedule that owes everybody an ack.
+   * Creates a schedule in which an ack is due to every source replica.
    *
-   * @param sources replicas of the source
-   * @param self this replica's index; acknowledgers start their rounds at different replicas
+   * @param sources the number of source replicas
+   * @param self this replica's index, so that different replicas start their sweeps at different
+   *     source replicas
    */
   public AckSchedule(int sources, int self, C3bParameters parameters) {
     this.sources = sources;
@@ -58,49 +63,59 @@ public final class AckSchedule {
     resetPace();
   }
 
-  /** From now on sweeps skip the others, once each has had one ack ([ACK-3]). */
+  /**
+   * Restricts sweeps to the given source replicas. Any other replica is skipped once it has been
+   * sent one ack ([ACK-3]).
+   */
   public void sweepOnly(IntPredicate replicas) {
     isSwept = replicas;
   }
 
-  /** A replica was sent an ack outside of this schedule. */
+  /** Records that an ack was sent to a source replica, possibly outside this schedule. */
   public void onSent(int replica, long now) {
     sentAt[replica] = now;
     told.set(replica);
   }
 
-  /** Whoever asks is answered at the pace of a live stream again. */
+  /** Resets the back-off between responses to ack requests, for all source replicas. */
   public void resetAnswers() {
     Arrays.fill(answerGapMillis, 2 * ackIntervalMillis);
   }
 
-  /** p has grown: everybody is to hear of it, and the pace is that of a live stream again. */
+  /**
+   * Records that the cumulative ack number has increased, which makes an ack due to every source
+   * replica and resets the back-off.
+   */
   public void onProgress() {
     owed = sources;
     resetPace();
   }
 
-  /** A bundle has become durable. */
+  /** Records that a bundle has become durable. */
   public void onDurable(int sizeBytes) {
     untoldBundles++;
     untoldBytes += sizeBytes;
   }
 
-  /** Whether so much is untold that the next step is not waited for. */
+  /**
+   * Returns whether enough data is unacknowledged to take the next step without waiting for the ack
+   * interval.
+   */
   private boolean isPressing() {
     return untoldBundles >= untoldBundlesMax || untoldBytes >= untoldBytesMax;
   }
 
   /**
-   * Something beyond p was received or believed: what is missing is worth telling at a live pace.
+   * Resets the back-off between sweeps, so that gaps are reported promptly. Called when a bundle
+   * beyond the cumulative ack number has been received, or announced by a quorum.
    */
   public void onNews() {
     sweepGapMillis = 2 * ackIntervalMillis;
   }
 
   /**
-   * A source replica showed that it may lack an ack; it is answered soon, unless a sweep comes by
-   * first.
+   * Records that a source replica appears to lack an ack. The replica is sent one soon, unless a
+   * sweep reaches it first.
    */
   public void onAsked(int replica, long now) {
     if (!asking.get(replica)) {
@@ -110,10 +125,10 @@ public final class AckSchedule {
   }
 
   /**
-   * Sends what is due.
+   * Sends the acks that are due.
    *
-   * @param isOutstanding whether bundles beyond p are known to exist
-   * @param isStillAsking whether a replica that asked still seems to lack an ack
+   * @param isOutstanding whether bundles beyond the cumulative ack number are known to exist
+   * @param isStillAsking tests whether a replica that requested an ack still appears to lack one
    */
   public void sendDue(
       long now, boolean isOutstanding, IntPredicate isStillAsking, IntConsumer sendAck) {
@@ -121,7 +136,9 @@ public final class AckSchedule {
     answer(now, isStillAsking, sendAck);
   }
 
-  /** Whether everybody has been told and nobody asks: only heartbeats are due. */
+  /**
+   * Returns whether only heartbeats are due: the sweep is complete and no ack request is pending.
+   */
   public boolean isSettled() {
     return owed == 0 && asking.isEmpty();
   }

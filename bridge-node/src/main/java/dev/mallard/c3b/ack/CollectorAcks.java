@@ -9,15 +9,19 @@ import java.util.List;
 import java.util.function.ObjIntConsumer;
 
 /**
- * The acks that are owed to collectors ([ACK-3]). Those owed to one collector merge. They leave in
- * the steps of a sweep, so that many bundles never cost more than acks to everybody would.
+ * Tracks the acks that are due to collectors ([ACK-3]). Acks due to the same collector are merged.
+ * They are sent in steps like those of a sweep, so that even under load they never cost more than
+ * acknowledging to every source replica.
  */
 public final class CollectorAcks {
   private final C3bParameters parameters;
   private final int stepReplicas;
   private final BitSet owed = new BitSet();
 
-  /** By collector: the oldest bundle owed to it that came by its first pair. */
+  /**
+   * For each collector, the delay sample for its next ack: the oldest bundle not yet acknowledged
+   * to it that arrived through its first pair.
+   */
   private final LastCrossing[] samples;
 
   private int next;
@@ -26,7 +30,7 @@ public final class CollectorAcks {
   private int untoldBundles;
   private long untoldBytes;
 
-  /** Nothing is owed yet to any of so many source replicas. */
+  /** Creates a tracker for {@code sources} source replicas, with no acks due. */
   public CollectorAcks(int sources, C3bParameters parameters) {
     this.parameters = parameters;
     this.stepReplicas =
@@ -36,9 +40,10 @@ public final class CollectorAcks {
   }
 
   /**
-   * A bundle has become durable.
+   * Records that a bundle has become durable, which makes an ack due to each of its collectors.
    *
-   * @param sample names it if it came by its first pair, so that its delay may be measured
+   * @param sample identifies the bundle if it arrived through its first pair, so that the
+   *     collectors can measure its delay; otherwise {@code LastCrossing.NONE}
    */
   public void onDurable(List<Integer> collectors, LastCrossing sample, int sizeBytes) {
     untoldBundles++;
@@ -51,17 +56,23 @@ public final class CollectorAcks {
     }
   }
 
-  /** The next step tells all that are owed anything, however many they are. */
+  /** Makes the next step send all due acks, ignoring the limit per step. */
   public void hurry() {
     isHurried = true;
   }
 
-  /** p has grown to a bundle with these collectors. */
+  /**
+   * Records that the cumulative ack number has advanced to a bundle with the given collectors,
+   * which makes an ack due to each of them.
+   */
   public void onProgress(List<Integer> collectors) {
     collectors.forEach(owed::set);
   }
 
-  /** Makes a step if one is due; {@code send} gets each collector with its sample, or none. */
+  /**
+   * Sends the next step of acks if it is due. {@code send} receives each collector's delay sample,
+   * or {@code LastCrossing.NONE}, and the collector's index.
+   */
   public void sendDue(long now, ObjIntConsumer<LastCrossing> send) {
     boolean isPressing =
         untoldBundles >= parameters.ackBundles() || untoldBytes >= parameters.ackBytes();
@@ -82,7 +93,7 @@ public final class CollectorAcks {
     }
   }
 
-  /** Whether nothing is owed. */
+  /** Returns whether no acks are due. */
   public boolean isSettled() {
     return owed.isEmpty();
   }

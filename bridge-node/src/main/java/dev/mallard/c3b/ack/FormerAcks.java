@@ -5,22 +5,26 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * When those who validate the source no more were told what is held here ([EPOCH-4]). No sweep
- * reaches them; they get an ack when they ask, and not too often.
+ * Rate-limits acks to former validators of the source ([EPOCH-4]). Sweeps do not include former
+ * validators, so they get an ack only on request.
  */
 public final class FormerAcks {
-  /** Whom it remembers; each was a validator in some epoch. */
+  /**
+   * The maximum number of former validators that are tracked. Each was a validator in some epoch.
+   */
   static final int REPLICAS_MAX = 1_024;
 
   private final long pauseMillis;
   private final Map<ReplicaId, Long> toldAt = new HashMap<>();
 
-  /** Nobody was told yet. */
+  /** Creates a limiter that allows each former validator one ack per {@code pauseMillis}. */
   public FormerAcks(long pauseMillis) {
     this.pauseMillis = pauseMillis;
   }
 
-  /** Whether one who asks gets an ack now; then it does. */
+  /**
+   * Returns whether the former validator may be sent an ack now, and if so records the ack as sent.
+   */
   public boolean take(ReplicaId former, long now) {
     Long before = toldAt.get(former);
     if (before != null && now - before < pauseMillis) {

@@ -3,17 +3,19 @@ package dev.mallard.c3b.ack;
 import dev.mallard.stake.BridgeAddress;
 
 /**
- * The last bundle that came to a replica of the destination straight from one of the source. Rides
- * on acks: the source learns how long its pairs take, also those whose bundles others resent in the
- * meantime, and so tells slow ones from those that are down ([LOSS-1]). Not signed: the connection
- * says who speaks, and a liar only makes the source wait longer, within bounds, for what it carries
- * itself. To a collector it names instead a bundle that came by its first pair, also if through a
- * local peer ([ACK-3]).
+ * Identifies the last bundle that a destination replica received directly from a source replica.
  *
- * @param sender key of the replica of the source
- * @param sequence the bundle's number, 0 if none came so far
+ * <p>Acks carry this value so that the source can measure the delay of each sender-receiver pair,
+ * even for bundles that other pairs have since resent, and can distinguish slow pairs from offline
+ * ones ([LOSS-1]). It is unsigned: the connection authenticates the reporter, and a Byzantine
+ * reporter can only cause a bounded extra wait for the bundles that it carries itself. In an ack to
+ * a collector it instead names a bundle that arrived through its first pair, directly or by way of
+ * a local peer ([ACK-3]).
+ *
+ * @param sender the bridge key of the source replica that sent the bundle
+ * @param sequence the bundle's sequence number, or 0 if no bundle has arrived yet
  */
 public record LastCrossing(BridgeAddress sender, long sequence) {
-  /** Nothing came so far. */
+  /** The value that names no bundle. */
   public static final LastCrossing NONE = new LastCrossing(BridgeAddress.ZERO, 0);
 }

@@ -1,15 +1,17 @@
 package dev.mallard.c3b.ack;
 
-/** Collects the bits of a phi-list ([ACK-1]). */
+/** Builds a phi-list, the bitmap of bundles held beyond the cumulative ack number ([ACK-1]). */
 public final class PhiBuilder {
   private final long cumulative;
   private final int length;
   private final long[] words;
 
   /**
-   * @param cumulative p
-   * @param last the highest bundle known to exist: a phi-list speaks of none beyond
-   * @param bitsMax φ
+   * Creates a builder in which no bundle is marked as held.
+   *
+   * @param cumulative the cumulative ack number p
+   * @param last the highest bundle known to exist; the list does not extend beyond it
+   * @param bitsMax φ, the maximum length of the list
    */
   public PhiBuilder(long cumulative, long last, int bitsMax) {
     this.cumulative = cumulative;
@@ -17,7 +19,7 @@ public final class PhiBuilder {
     this.words = new long[(length + Long.SIZE - 1) / Long.SIZE];
   }
 
-  /** Notes a bundle beyond p as held; one beyond the list is passed over. */
+  /** Marks a bundle as held. A bundle outside the list's range is ignored. */
   public void onHeld(long sequence) {
     long offset = sequence - cumulative - 1;
     if (offset >= 0 && offset < length) {
@@ -25,7 +27,6 @@ public final class PhiBuilder {
     }
   }
 
-  /** The list. */
   public PhiList build() {
     return length == 0 ? PhiList.EMPTY : PhiList.of(words, length);
   }

@@ -3,12 +3,12 @@ package dev.mallard.c3b.ack;
 import java.util.Arrays;
 
 /**
- * Which of the bundles just beyond a cumulative acknowledgement p are held: bit i speaks of bundle
- * p + 1 + i ([ACK-1]). Bit 0 is never set by a correct replica (it would have raised p). Unsigned
- * by design: it is never relayed.
+ * A bitmap of the bundles held just beyond a cumulative ack number p: bit i stands for bundle p + 1
+ * + i ([ACK-1]). A correct replica never sets bit 0, because holding that bundle would have raised
+ * p. The list is deliberately unsigned, because it is never relayed.
  */
 public final class PhiList {
-  /** Holds nothing beyond p, and speaks of no bundle beyond p. */
+  /** The list of length 0, which reports no bundle as either held or missing. */
   public static final PhiList EMPTY = new PhiList(new long[0], 0);
 
   private final long[] words;
@@ -20,9 +20,9 @@ public final class PhiList {
   }
 
   /**
-   * Of the words of a bitmap, little end first.
+   * Creates a list from the words of a bitmap, least significant word first.
    *
-   * @param length bits that are spoken of; bits beyond are cut off
+   * @param length the number of bits in the list; further bits are discarded
    */
   public static PhiList of(long[] words, int length) {
     int wordCount = (length + Long.SIZE - 1) / Long.SIZE;
@@ -37,17 +37,17 @@ public final class PhiList {
     return new PhiList(copy, length);
   }
 
-  /** Bits spoken of: bundles p + 1 … p + length. */
+  /** Returns the number of bits. The list covers bundles p + 1 to p + length. */
   public int length() {
     return length;
   }
 
-  /** Whether bundle p + 1 + offset is held; false beyond {@link #length}. */
+  /** Returns whether bundle p + 1 + offset is held, or false if the offset is outside the list. */
   public boolean isHeld(int offset) {
     return offset >= 0 && offset < length && (words[offset / Long.SIZE] >>> offset & 1) != 0;
   }
 
-  /** The bitmap's words, little end first; a copy. */
+  /** Returns a copy of the bitmap's words, least significant word first. */
   public long[] words() {
     return words.clone();
   }

@@ -5,10 +5,11 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;
 
 /**
- * A replica's signed cumulative acknowledgement ([ACK-1]); can be shown to anyone ([G-6],
- * [QUACK-2]).
+ * A destination replica's signed cumulative acknowledgement ([ACK-1]), which any third party can
+ * verify ([G-6], [QUACK-2]).
  *
- * @param epoch of the receiving RSM's stake table
- * @param cumulative p: it holds every bundle up to it
+ * @param epoch the epoch of the destination's validator set
+ * @param cumulative the cumulative ack number p: the replica holds every bundle up to and including
+ *     p
  */
 public record SignedAck(StreamId stream, Epoch epoch, long cumulative, Signature signature) {}

@@ -1,6 +1,6 @@
 /**
- * Acknowledgements: the cumulative number, the phi-list beyond it, and when to send them ([ACK-1],
- * [ACK-2]).
+ * Acknowledgements: the cumulative ack number p, the phi-list of bundles held beyond p, and the
+ * schedules that decide when acks are sent ([ACK-1], [ACK-2]).
  */
 @NullMarked
 package dev.mallard.c3b.ack;

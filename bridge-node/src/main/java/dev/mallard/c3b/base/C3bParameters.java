@@ -1,23 +1,27 @@
 package dev.mallard.c3b.base;
 
 /**
- * Limits and times of one stream; the same at all replicas where a sentence says so.
+ * The limits and timeouts of one stream. Replicas may use different values, except where noted.
  *
- * @param windowBundles W: bundles in flight beyond the quack frontier, and accepted beyond the held
- *     one ([SEND-2]); same everywhere
- * @param windowBytes B: payload bytes in flight beyond the quack frontier ([SEND-2])
- * @param phiBits φ: bundles beyond p that a phi-list speaks of ([ACK-1]), at most {@code
- *     windowBundles}
- * @param quantum q: slots a schedule apportions ([SCHED-1]); same everywhere
- * @param tickMillis how often Tick is owed while something is outstanding
- * @param lossTimeoutMillisInitial before any delay was measured; up to twice as long a replica or a
- *     link is waited for that alone is slow ([LOSS-1])
- * @param lossTimeoutMillisMin never below, so that a busy machine is not taken for a lossy one
- * @param lossTimeoutMillisMax back-off ends here
- * @param ackIntervalMillis between acks to the next source replica while something is outstanding
- *     ([ACK-2])
- * @param heartbeatMillis between acks on an idle stream ([ACK-2])
- * @param fetchBatchBundles bundles a fetch asks for at most ([GC-2])
+ * @param windowBundles W, the maximum number of bundles that the source has in flight beyond the
+ *     quack frontier, and that a receiver accepts beyond its cumulative ack ([SEND-2]); must be the
+ *     same at all replicas
+ * @param windowBytes B, the maximum payload bytes in flight beyond the quack frontier ([SEND-2])
+ * @param phiBits φ, the number of bundles beyond the cumulative ack that a phi-list can cover
+ *     ([ACK-1]); at most {@code windowBundles}
+ * @param quantum q, the number of slots that a schedule apportions ([SCHED-1]); must be the same at
+ *     all replicas
+ * @param tickMillis the interval at which the state machines need a {@code Tick} input while
+ *     bundles are outstanding
+ * @param lossTimeoutMillisInitial the loss timeout before any delay has been measured; a single
+ *     slow replica or link is allowed up to twice this time ([LOSS-1])
+ * @param lossTimeoutMillisMin the lower bound of the loss timeout, so that a busy machine is not
+ *     mistaken for message loss
+ * @param lossTimeoutMillisMax the upper bound of the loss timeout, including back-off
+ * @param ackIntervalMillis the interval between acks to successive source replicas while bundles
+ *     are outstanding ([ACK-2])
+ * @param heartbeatMillis the interval between acks on an idle stream ([ACK-2])
+ * @param fetchBatchBundles the maximum number of bundles in one fetch request ([GC-2])
  */
 public record C3bParameters(
     int windowBundles,
@@ -33,19 +37,19 @@ public record C3bParameters(
     int fetchBatchBundles) {
 
   /**
-   * No stream gets that far; higher numbers are lies, and cutting them here keeps arithmetic on
-   * them exact.
+   * An upper bound on sequence numbers that no real stream reaches. Higher numbers can only come
+   * from Byzantine peers, and are clamped to this value so that arithmetic on them cannot overflow.
    */
   public static final long SEQUENCE_MAX = 1L << 62;
 
   /**
-   * Bundles that a replica holds at most beyond what its chain has executed ([G-4]). The source
-   * keeps as many behind the quack frontier: whatever a destination loses, it still has
-   * ([EPOCH-4]).
+   * The maximum number of bundles that a replica holds beyond the last one that its chain has
+   * executed ([G-4]). The source retains the same number behind the quack frontier, so it can serve
+   * again any bundle that the destination loses ([EPOCH-4]).
    */
   public static final int HELD_AHEAD_MAX = 4_096;
 
-  /** Good for chains with blocks of a second or so. */
+  /** Returns the default parameters, which suit chains with a block time of about one second. */
   public static C3bParameters defaults() {
     return new C3bParameters(1024, 16L << 20, 256, 256, 100, 3_000, 1_000, 30_000, 100, 3_000, 64);
   }
@@ -88,44 +92,53 @@ public record C3bParameters(
   }
 
   /**
-   * Bytes that a replica holds and has not told of before it acknowledges at once ([ACK-2]): while
-   * much crosses, the source's window moves on before it is full.
+   * Returns the number of durable but unacknowledged bytes at which a replica sends an ack
+   * immediately ([ACK-2]). Under load, this lets the source's window advance before it fills up.
    */
   public long ackBytes() {
     return windowBytes / 16;
   }
 
-  /** The same in bundles. */
+  /**
+   * Returns the number of durable but unacknowledged bundles at which a replica sends an ack
+   * immediately.
+   */
   public int ackBundles() {
     return Math.max(1, windowBundles / 16);
   }
 
-  /** Whether time-outs follow measured delays; otherwise all are the same ([LOSS-1]). */
+  /** Returns whether loss timeouts adapt to measured delays, instead of being fixed ([LOSS-1]). */
   public boolean isLossTimeoutMeasured() {
     return lossTimeoutMillisMin < lossTimeoutMillisMax;
   }
 
-  /** How long a step may be late before the time counts as this machine's own pause ([LOSS-1]). */
+  /**
+   * Returns the longest gap between two steps that counts in full towards loss timeouts. Any excess
+   * is treated as a pause of this process ([LOSS-1]).
+   */
   public long pauseMillisMax() {
     return 4L * tickMillis;
   }
 
-  /** How far apart two acks must arrive to be two pieces of evidence for one loss ([LOSS-1]). */
+  /**
+   * Returns the minimum interval between two acks for them to count as separate evidence of one
+   * loss ([LOSS-1]).
+   */
   public long lossConfirmMillis() {
     return Math.max(2L * tickMillis, lossTimeoutMillisMin / 4);
   }
 
   /**
-   * Silence after which a sender with outstanding bundles first speaks up ([SEND-3]); doubles up to
-   * the heartbeat.
+   * Returns how long a sender with outstanding bundles stays silent before its first announcement
+   * ([SEND-3]). The interval then doubles, up to the heartbeat interval.
    */
   public long announceMillis() {
     return Math.max(ackIntervalMillis, lossTimeoutMillisMin / 2);
   }
 
   /**
-   * Most bundles held beyond what the local chain has executed; beyond, a receiver takes and misses
-   * nothing ([G-4]).
+   * Returns the maximum number of bundles held beyond the last one that the local chain has
+   * executed. A receiver neither accepts later bundles nor reports them as missing ([G-4]).
    */
   public long heldAheadBundles() {
     return Math.min(HELD_AHEAD_MAX, 8L * windowBundles);

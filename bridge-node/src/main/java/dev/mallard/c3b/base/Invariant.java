@@ -3,16 +3,17 @@ package dev.mallard.c3b.base;
 import java.util.function.Supplier;
 
 /**
- * What must hold after every step of the core, in production too. A breach is a bug of ours, never
- * a peer's doing.
+ * Checks the conditions that must hold after every step of the core. The checks also run in
+ * production. A violation always indicates a bug in this code, never peer misbehaviour.
  */
 public final class Invariant {
   private Invariant() {}
 
   /**
-   * Stops the stream rather than let it go on from a state that should not exist.
+   * Throws if an invariant is violated, so that the stream stops instead of continuing from an
+   * invalid state.
    *
-   * @throws IllegalStateException unless {@code holds}
+   * @throws IllegalStateException if {@code holds} is false
    */
   public static void check(boolean holds, Supplier<String> what) {
     if (!holds) {

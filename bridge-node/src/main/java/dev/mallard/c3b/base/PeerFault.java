@@ -1,29 +1,38 @@
 package dev.mallard.c3b.base;
 
-/** Why something a peer sent was turned down ([RECV-1]); counted against the peer, never fatal. */
+/**
+ * The reason why a peer's message was rejected ([RECV-1]). A fault is counted against the peer, and
+ * is never fatal to this node.
+ */
 public enum PeerFault {
-  /** The stream is not one of this node's. */
+  /** The message belongs to a stream that this node does not serve. */
   UNKNOWN_STREAM,
-  /** No stake table of that epoch is known. */
+  /** No validator set is known for the bundle's epoch. */
   UNKNOWN_EPOCH,
-  /** Beyond the receive window ([G-4]). */
+  /** The bundle is beyond the receive window ([G-4]). */
   OUTSIDE_WINDOW,
-  /** The entries do not lead from the accumulator before to the one after. */
+  /** The bundle's entries do not hash from its initial accumulator to its final accumulator. */
   BROKEN_HASH_CHAIN,
-  /** It contradicts a neighbouring bundle that is held and certified. */
+  /** The bundle contradicts an adjacent certified bundle that this replica holds. */
   BROKEN_CONTINUITY,
-  /** The certificate's signers do not reach the threshold, or a signature is wrong ([CERT-2]). */
+  /**
+   * The certificate's signers do not reach the stake threshold, or a signature is invalid
+   * ([CERT-2]).
+   */
   BAD_CERTIFICATE,
-  /** An acknowledgement, attestation or handshake with a wrong signature. */
+  /** An acknowledgement, attestation or handshake has an invalid signature. */
   BAD_SIGNATURE,
-  /** It cannot be decoded or is larger than the limits. */
+  /** The frame cannot be decoded or exceeds the size limits. */
   BAD_FRAME,
-  /** More than a correct peer would ever send. */
+  /** The peer sent more than a correct peer ever would. */
   FLOOD,
-  /** Two statements that contradict each other ([CERT-3]). */
+  /** The peer signed two statements that contradict each other ([CERT-3]). */
   EQUIVOCATION;
 
-  /** Whether no correct peer ever does it, whatever is late, lost or started again. */
+  /**
+   * Returns whether this fault proves misbehaviour, because no delay, message loss or restart can
+   * make a correct peer cause it.
+   */
   public boolean isLie() {
     return switch (this) {
       case UNKNOWN_STREAM, UNKNOWN_EPOCH, OUTSIDE_WINDOW, BROKEN_CONTINUITY, FLOOD -> false;

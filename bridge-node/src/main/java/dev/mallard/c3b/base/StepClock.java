@@ -1,15 +1,16 @@
 package dev.mallard.c3b.base;
 
 /**
- * Time as one state machine sees it, in milliseconds from an arbitrary start that is far above
- * zero.
+ * The clock of one state machine, in milliseconds from an arbitrary origin far above zero.
  *
- * <p>Two readings: {@link #now} follows the clock; {@link #active} leaves out the time in which
- * this machine was not given a turn. Loss is measured on the second, so that a node that was itself
- * paused does not take its own silence for that of others ([LOSS-1]).
+ * <p>It has two readings. {@link #now} follows the caller's clock, while {@link #active} excludes
+ * periods in which the state machine was not run. Loss detection uses the active time, so that a
+ * node that was itself paused does not conclude that its peers were silent ([LOSS-1]).
  */
 public final class StepClock {
-  /** The date of what never happened: longer ago than any timeout. */
+  /**
+   * The timestamp for an event that has never happened. It is further in the past than any timeout.
+   */
   public static final long LONG_AGO = 0;
 
   private static final long START = 1L << 40;
@@ -21,13 +22,18 @@ public final class StepClock {
   private long active = START;
 
   /**
-   * @param pauseMillisMax the longest time between two steps that counts in full as active
+   * Creates a clock.
+   *
+   * @param pauseMillisMax the longest gap between two steps that counts in full as active time
    */
   public StepClock(long pauseMillisMax) {
     this.pauseMillisMax = pauseMillisMax;
   }
 
-  /** Takes the time of a step. */
+  /**
+   * Advances the clock to the time of the current step, which must not precede that of the last
+   * step.
+   */
   public void advance(long nowMillis) {
     if (isStarted) {
       long passed = nowMillis - lastReading;
@@ -39,12 +45,15 @@ public final class StepClock {
     lastReading = nowMillis;
   }
 
-  /** Milliseconds that have passed. */
+  /** Returns the current time in milliseconds, including pauses. */
   public long now() {
     return now;
   }
 
-  /** Milliseconds in which this machine could have heard something. */
+  /**
+   * Returns the current time in milliseconds, excluding pauses in which the state machine could not
+   * process input.
+   */
   public long active() {
     return active;
   }

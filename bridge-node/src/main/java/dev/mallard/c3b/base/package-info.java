@@ -1,4 +1,7 @@
-/** What every part of the core uses: parameters, the step clock, invariants and peer faults. */
+/**
+ * Types shared by all parts of the protocol core: parameters, the step clock, invariant checks and
+ * peer faults.
+ */
 @NullMarked
 package dev.mallard.c3b.base;
 

@@ -19,16 +19,23 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Judges which bundles are lost ([LOSS-1]). The witnesses are the replicas of the destination: an
- * ack says what its sender holds, what it misses, and what came to it last.
+ * Detects lost bundles from the acks of the destination's replicas ([LOSS-1]).
  *
- * <p>A single late ack proves little: it may have waited in a queue. So a complaint takes two acks,
- * apart in time: one that arrived when the bundle was overdue already, and a later one that still
- * shows it missing. When a bundle is overdue follows from how long others took, by witness ({@link
- * LossTimer}) and by pair of replicas ({@link SlowPairs}).
+ * <p>An ack reports which bundles a replica holds, which it lacks, and which it last received
+ * directly from the source. A missing bundle may merely be slow, so the detector learns from
+ * earlier bundles how long delivery takes, for each receiver ({@link LossTimer}) and for each
+ * sender-receiver pair ({@link SlowPairs}). Delays run from certification to ack on the local
+ * clock, so no clocks are compared. A single late ack proves little, because it may have waited in
+ * a queue. A complaint therefore takes two acks some time apart: one that arrives when the bundle
+ * is already overdue, and a later one that still shows it missing. A bundle is lost once replicas
+ * with at least {@code r_r + 1} stake complain. At least one of them is correct, so Byzantine
+ * replicas alone cannot cause a resend.
  */
 public final class LossJudge {
-  /** A window that is filled beyond this part holds a backlog. */
+  /**
+   * The window counts as holding a backlog when it is filled beyond its capacity divided by this
+   * number.
+   */
   private static final int BACKLOG_PART = 4;
 
   private final StakeTable source;
@@ -42,38 +49,47 @@ public final class LossJudge {
   private final Witness[] witnesses;
   private final StakeTable destination;
 
-  /** See {@link #timeoutMillis}; 0 after a new sample. */
+  /** The cached result of {@link #timeoutMillis}, or 0 if it must be recomputed. */
   private long quorumTimeoutMillis;
 
-  /** When the bundles from {@code first} to {@code last} were certified, quacked ones included. */
+  /**
+   * A ring buffer with the certification times of the bundles from {@code first} to {@code last},
+   * including quacked ones.
+   */
   private final long[] certifiedAt;
 
   private final BitSet heldUp = new BitSet();
   private long first = 1;
   private long last;
 
-  /** The bytes in flight from which on delays are mostly those of queues. */
+  /** The number of bytes in flight above which delays are mostly caused by queueing. */
   private final long backlogBytes;
 
   private final int backlogBundles;
   private boolean hasHadBacklog;
 
-  /** What one replica of the destination has said so far. */
+  /** The state derived from the acks of one destination replica. */
   private static final class Witness {
     private final LossTimer delays;
     private final InOrderFlow flow = new InOrderFlow();
     private LastCrossing crossing = LastCrossing.NONE;
 
-    /** When an ack of it was judged last: the earlier one of the next two. */
+    /**
+     * The time at which an ack from this replica was last checked for missing bundles. That ack is
+     * the earlier of the two that the next complaint needs.
+     */
     private long judgedAt = StepClock.LONG_AGO;
 
-    /** The youngest bundle that it holds was certified then. */
+    /** The certification time of the newest bundle that this replica holds. */
     private long heldCertifiedAt = StepClock.LONG_AGO;
 
-    /** Whether its present ack has told how long a bundle took. */
+    /** Whether {@code onHeld} must take no further delay sample from the ack being processed. */
     private boolean isMeasured;
 
-    /** The last bundle that it has told this collector to measure. */
+    /**
+     * The last bundle that this replica named as a delay sample and that the local replica
+     * measured.
+     */
     private long sampled;
 
     Witness(LossTimer delays) {
@@ -81,8 +97,9 @@ public final class LossJudge {
     }
 
     /**
-     * How long it may take in the bundle's present round. Backing off is for silence: with a
-     * replica that got what was certified a time-out later, waiting longer is pointless.
+     * Returns how long this replica may take to acknowledge the bundle in its current round.
+     * Back-off applies only while the replica is silent: if it holds a bundle that was certified a
+     * full timeout after the round began, waiting longer is pointless.
      */
     private long patienceMillis(OutboundBundle bundle) {
       long base = delays.timeoutMillis();
@@ -92,7 +109,7 @@ public final class LossJudge {
   }
 
   /**
-   * A judge who knows nothing yet.
+   * Creates a detector without any delay samples.
    *
    * @param window the bundles in flight
    */
@@ -123,9 +140,12 @@ public final class LossJudge {
             .toArray(Witness[]::new);
   }
 
-  // --- how long bundles take ---
+  // --- delay measurement ---
 
-  /** A bundle was certified now, in this life of the process. */
+  /**
+   * Records the current time as a bundle's certification time. Not called for bundles restored
+   * after a restart.
+   */
   public void onCertified(long sequence) {
     if (sequence != last + 1) {
       first = sequence;
@@ -141,7 +161,10 @@ public final class LossJudge {
     }
   }
 
-  /** The queues are empty again, so the delays that they caused predict nothing. */
+  /**
+   * Discards the delay estimates that a backlog has inflated, because they predict nothing once the
+   * queues have drained.
+   */
   private void forgetBacklog() {
     hasHadBacklog = false;
     quorumTimeoutMillis = 0;
@@ -151,8 +174,9 @@ public final class LossJudge {
   }
 
   /**
-   * Somebody missed it, or was seen to go down who carried it: from now on its delays may be those
-   * of a resend (Karn), perhaps of one by another sender that got to know before this one.
+   * Excludes a bundle from delay sampling, because a replica reported it missing or a replica of
+   * its pair went offline. From now on an ack for the bundle may result from a resend (Karn's
+   * algorithm), possibly by another sender that detected the loss first.
    */
   public void onHeldUp(long sequence) {
     if (isKnown(sequence)) {
@@ -161,9 +185,10 @@ public final class LossJudge {
   }
 
   /**
-   * An ack begins: it names what came to its sender straight from the source, which is looked at
-   * once. What the walk has come round to again may be a resend, but then the delay is only too
-   * long. What others carried in the place of who is down is left out.
+   * Begins processing an ack, and measures the pair delay of the bundle that the receiver last got
+   * directly from the source. Only the bundle's first pair is measured, not a substitute for an
+   * offline replica. If the resend rounds have wrapped around to that pair, the sample may stem
+   * from a resend, which merely overestimates the delay.
    */
   public void onAck(int receiver, LastCrossing crossing) {
     Witness witness = witnesses[receiver];
@@ -179,10 +204,10 @@ public final class LossJudge {
   }
 
   /**
-   * After {@link #onAck}, from a replica that acks to everybody, and so often enough to show a
-   * flow.
+   * Updates backlog detection. Called after {@link #onAck} for a replica that acks to all source
+   * replicas, and whose acks are therefore frequent enough to reveal an in-order flow.
    *
-   * @param before what its earlier acks covered
+   * @param before the cumulative ack number of the replica's earlier acks
    */
   public void onSweptAck(int receiver, long before, long cumulative) {
     if (cumulative > before
@@ -193,9 +218,10 @@ public final class LossJudge {
   }
 
   /**
-   * After {@link #onAck}, from a replica that acks to collectors. What it says on request comes
-   * late, so only a collector measures, and only what came by the first pair. The first such bundle
-   * is told to all ([ACK-3]).
+   * Takes a delay sample. Called after {@link #onAck} for a replica that acks to collectors. Acks
+   * sent on request arrive late, so only a bundle's collectors measure it, and only if it arrived
+   * through its first pair. The exception is the receiver's first such bundle, which it reports to
+   * all source replicas ([ACK-3]).
    */
   public void onCollectedAck(int receiver, LastCrossing crossing, int self) {
     Witness witness = witnesses[receiver];
@@ -218,7 +244,10 @@ public final class LossJudge {
     }
   }
 
-  /** How long after its certification enough stake can begin to complain about a bundle. */
+  /**
+   * Returns the time after a bundle's certification at which replicas with enough stake to declare
+   * it lost can begin to complain.
+   */
   public long timeoutMillis() {
     if (quorumTimeoutMillis == 0) {
       Quorum quorum = new Quorum(destination);
@@ -238,9 +267,9 @@ public final class LossJudge {
   }
 
   /**
-   * The ack shows that its sender holds a bundle, which is news. Only the oldest such bundle is
-   * measured: it has waited longest for the ack. If it was slow because of its pair, that says
-   * nothing of who acknowledged it.
+   * Records that an ack shows, for the first time, that the receiver holds a bundle. Only the
+   * oldest such bundle of an ack is sampled, because it has waited longest. A delay that a slow
+   * pair explains is not attributed to the receiver.
    */
   public void onHeld(int receiver, OutboundBundle bundle) {
     Witness witness = witnesses[receiver];
@@ -251,15 +280,16 @@ public final class LossJudge {
     }
   }
 
-  // --- what is lost ---
+  // --- loss detection ---
 
   /**
-   * Judges what an ack shows as missing; in a stream without losses it looks at one bundle and
-   * stops.
+   * Counts a complaint for each overdue bundle that an ack shows as missing. On a stream without
+   * losses this examines at most one bundle.
    *
-   * @param cumulative everything up to it is held
-   * @param phi speaks of what follows
-   * @param lost takes each bundle about which enough stake complains, and opens its next round
+   * @param cumulative the ack's cumulative number; the receiver holds every bundle up to it
+   * @param phi the ack's phi-list, which covers the bundles after {@code cumulative}
+   * @param lost called for each bundle about which enough stake complains, to open its next resend
+   *     round
    */
   public void onMissing(int receiver, long cumulative, PhiList phi, Consumer<OutboundBundle> lost) {
     Witness witness = witnesses[receiver];
@@ -270,12 +300,14 @@ public final class LossJudge {
     for (long k = Math.max(cumulative, window.quacked()) + 1; k <= cumulative + phi.length(); k++) {
       OutboundBundle bundle = window.get(k);
       if (bundle == null || bundle.certifiedAt() > now - delayMillisMin) {
-        break; // certified in order: all that follow are younger
+        break; // Bundles are certified in order, so all later ones are newer.
       }
       if (!bundle.holders().contains(receiver) && isOverdue(bundle, witness)) {
         onHeldUp(k);
         if (bundle.onComplaint(receiver)) {
-          if (bundle.onLost()) { // in later rounds it may not have had its time
+          if (bundle.onLost()) {
+            // Only the first loss counts against a pair, because a later round may not have given
+            // the pair its full time.
             slowPairs.onLost(bundle.pair());
           }
           lost.accept(bundle);
@@ -286,9 +318,10 @@ public final class LossJudge {
   }
 
   /**
-   * Whether the witness had missed the bundle for too long when its last ack was judged. Slow pairs
-   * are waited for from the certification on, in whatever round: liars that make theirs slow, each
-   * as much as may be, would add up from round to round.
+   * Returns whether the bundle was already overdue when the receiver's previous ack was checked.
+   * The allowance for a slow pair runs from certification in every round. Otherwise Byzantine
+   * replicas could each make their pair as slow as is tolerated, and the waits would add up across
+   * rounds.
    */
   private boolean isOverdue(OutboundBundle bundle, Witness witness) {
     return witness.judgedAt >= bundle.openedAt() + witness.patienceMillis(bundle)
@@ -296,19 +329,25 @@ public final class LossJudge {
         && witness.judgedAt >= bundle.certifiedAt() + slowPairs.patienceMillis(bundle.pair());
   }
 
-  // --- when bundles were certified ---
+  // --- certification times ---
 
-  /** Whether it is remembered, and was certified in this life. */
+  /**
+   * Returns whether the bundle's certification time was recorded by this detector and is still in
+   * the ring buffer.
+   */
   private boolean isKnown(long sequence) {
     return sequence >= first && sequence <= last;
   }
 
-  /** Whether its delay tells of the network, and not of a resend or of our own restart. */
+  /**
+   * Returns whether the bundle's delay reflects the network, and not a resend or a restart of this
+   * node.
+   */
   private boolean isTelling(long sequence) {
     return isKnown(sequence) && !heldUp.get(slot(sequence));
   }
 
-  /** Since the certification of a known bundle. */
+  /** Returns the time since a known bundle was certified, capped at the maximum loss timeout. */
   private long delayMillis(long sequence) {
     return Math.min(clock.active() - certifiedAt[slot(sequence)], delayMillisMax);
   }

@@ -1,15 +1,15 @@
 package dev.mallard.c3b.loss;
 
 /**
- * How long a replica of the destination may take to acknowledge a bundle before its silence means
- * something: smoothed delay plus four times its variation, as TCP's retransmission timer has it
- * (RFC 6298), doubled with every second resend round ([LOSS-1]): the first pairs of a walk often
- * name replicas that are down, and each of them costs a round.
+ * Estimates how long a destination replica may take to acknowledge a bundle before the bundle
+ * counts as overdue ([LOSS-1]). As in TCP's retransmission timer (RFC 6298), the timeout is the
+ * smoothed delay plus four times its variation. It doubles only every second resend round, because
+ * a bundle's first pairs often include offline replicas, and each such pair costs a round.
  *
- * <p>Losses that others mended look like slow bundles, so what is measured may lengthen the
- * time-out only so far: to twice what it was before anything was measured, or to eight times what
- * {@link QuickDelays quick bundles} take. The first keeps a network that becomes slow, or in which
- * one replica is, from being taken for a lossy one before the quick ones are forgotten.
+ * <p>A loss that another sender repaired looks like a slow bundle, so samples can raise the timeout
+ * only to the larger of two caps: twice the initial timeout, or eight times the delay of {@link
+ * QuickDelays fast bundles}. The first cap keeps a network or a single replica that has just become
+ * slow from being treated as lossy while the older, fast samples still count.
  */
 final class LossTimer {
   private static final int VARIATION_FACTOR = 4;
@@ -27,7 +27,9 @@ final class LossTimer {
   private QuickDelays quick = new QuickDelays();
 
   /**
-   * @param initialMillis before the first sample
+   * Creates a timer whose timeout stays between {@code minMillis} and {@code maxMillis}.
+   *
+   * @param initialMillis the timeout before the first sample
    */
   public LossTimer(long initialMillis, long minMillis, long maxMillis) {
     this.initialMillis = initialMillis;
@@ -36,9 +38,10 @@ final class LossTimer {
   }
 
   /**
-   * A bundle that was never resent (Karn) has been acknowledged.
+   * Adds a delay sample, which must come from a bundle that was never resent (Karn's algorithm).
    *
-   * @param delayMillis from its certification here to the first ack that covers it
+   * @param delayMillis the time from the bundle's local certification to the first ack that covers
+   *     it
    */
   public void onSample(long delayMillis) {
     quick.onSample(delayMillis);
@@ -53,7 +56,7 @@ final class LossTimer {
     smoothedEighths += delayMillis - smoothedEighths / 8;
   }
 
-  /** Returns to the initial timeout, if the samples have led to a longer one. */
+  /** Resets the timer to the initial timeout if the samples have led to a longer one. */
   void forgetIfSlow() {
     if (timeoutMillis() > initialMillis) {
       isMeasured = false;
@@ -61,15 +64,15 @@ final class LossTimer {
     }
   }
 
-  /** The timeout of the first round. */
+  /** Returns the timeout for a bundle's first transmission. */
   public long timeoutMillis() {
     return timeoutMillis(0);
   }
 
   /**
-   * The timeout of a round, between the limits.
+   * Returns the timeout for a resend round, including back-off and clamped to the limits.
    *
-   * @param round 0 for the first crossing
+   * @param round the resend round, or 0 for the first transmission
    */
   public long timeoutMillis(int round) {
     long measured =

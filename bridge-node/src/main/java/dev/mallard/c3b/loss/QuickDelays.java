@@ -1,9 +1,9 @@
 package dev.mallard.c3b.loss;
 
 /**
- * What the quicker ones of a replica's recent delays were. Of the bundles that crossed in the first
- * round at least a quarter found both ends up, whatever u of the two sides is down; so the third
- * smallest of sixteen is hardly ever the delay of a loss that somebody else mended.
+ * Tracks a low percentile of a replica's recent ack delays. While at most u stake is offline on
+ * each side, at least a quarter of all first transmissions find both replicas online. The third
+ * smallest of sixteen samples is therefore rarely the delay of a loss that another sender repaired.
  */
 final class QuickDelays {
   private static final int RECENT = 16;
@@ -13,14 +13,16 @@ final class QuickDelays {
   private int count;
   private int quick;
 
-  /** A delay was measured. */
   void onSample(long delayMillis) {
     recent[count % RECENT] = Math.clamp(delayMillis, 0, Integer.MAX_VALUE);
     count = count == 2 * RECENT - 1 ? RECENT : count + 1;
     quick = ranked();
   }
 
-  /** The third smallest of the last sixteen, or of those there are. */
+  /**
+   * Returns the third smallest of the last sixteen samples, or the smallest if there are fewer than
+   * three.
+   */
   int millis() {
     return quick;
   }

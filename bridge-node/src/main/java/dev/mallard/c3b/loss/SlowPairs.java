@@ -4,20 +4,25 @@ import dev.mallard.c3b.schedule.SendPair;
 import java.util.LinkedHashMap;
 
 /**
- * Pairs of replicas that are slower than others. What they carry is overtaken by what others carry,
- * so it shows as missing long before it is late, and by {@link LossTimer} alone would be sent again
- * each time ([LOSS-1]). A pair becomes known as slow by what crosses between the two although
- * somebody had missed it. One between which nothing crosses any more is down, and is not waited
- * for.
+ * Tracks sender-receiver pairs that are slower than the others ([LOSS-1]). Their bundles are
+ * overtaken by those of other pairs and show as missing long before they are late, so {@link
+ * LossTimer} alone would resend every one. A pair is marked as slow when it delivers a bundle that
+ * had been reported missing. A pair that stops delivering counts as offline and gets no extra time.
  *
- * <p>Whoever withholds bundles could claim to be slow; so nobody is waited for longer than twice
- * the initial time-out, and what takes longer than that shows nothing but that waiting is in vain.
+ * <p>A replica that withholds bundles could pretend to be slow. No pair is therefore allowed more
+ * than twice the initial timeout, and longer delays are ignored.
  */
 final class SlowPairs {
-  /** Pairs remembered; the longest known are forgotten and learnt anew. */
+  /**
+   * The maximum number of slow pairs that are tracked. The oldest is evicted first, and must then
+   * be detected again.
+   */
   static final int PAIRS_MAX = 4096;
 
-  /** Losses in a row, without a crossing, after which a pair is down. */
+  /**
+   * The number of consecutive losses, with no delivery in between, after which a pair counts as
+   * offline.
+   */
   static final int LOSSES_MAX = 4;
 
   private static final int PATIENCE_FACTOR = 2;
@@ -37,9 +42,11 @@ final class SlowPairs {
   private final LinkedHashMap<SendPair, SlowPair> slow = new LinkedHashMap<>();
 
   /**
-   * @param initialMillis the time-out before anything is measured
-   * @param minMillis the least
-   * @param maxMillis the longest
+   * Creates a tracker that knows no slow pairs.
+   *
+   * @param initialMillis the loss timeout before any delay has been measured
+   * @param minMillis the minimum loss timeout
+   * @param maxMillis the maximum loss timeout
    */
   public SlowPairs(long initialMillis, long minMillis, long maxMillis) {
     this.initialMillis = initialMillis;
@@ -47,14 +54,18 @@ final class SlowPairs {
     this.patienceMillisMax = Math.min(PATIENCE_FACTOR * initialMillis, maxMillis);
   }
 
-  /** Silence about a bundle that this pair carries means nothing before; 0 if the pair is quick. */
+  /**
+   * Returns the time that a slow pair is allowed before its bundles can be overdue, or 0 if the
+   * pair is not known to be slow.
+   */
   public long patienceMillis(SendPair pair) {
     SlowPair known = slow.get(pair);
     return known == null ? 0 : known.delays.timeoutMillis();
   }
 
   /**
-   * Whether a bundle took so long because of its pair, which says nothing of who acknowledged it.
+   * Returns whether the pair is known to be slow enough to explain the delay, in which case the
+   * delay says nothing about the acknowledging replica.
    */
   public boolean isExplaining(SendPair pair, long delayMillis) {
     SlowPair known = slow.get(pair);
@@ -62,10 +73,10 @@ final class SlowPairs {
   }
 
   /**
-   * The pair's receiver says that a bundle came from the pair's sender.
+   * Records the receiver's report that a bundle arrived from the pair's sender.
    *
-   * @param delayMillis from its certification here to that word
-   * @param isInTime whether nobody missed it
+   * @param delayMillis the time from the bundle's local certification to that report
+   * @param isInTime whether no replica had reported the bundle missing
    */
   public void onCrossing(SendPair pair, long delayMillis, boolean isInTime) {
     SlowPair known = slow.get(pair);
@@ -86,7 +97,7 @@ final class SlowPairs {
     }
   }
 
-  /** What the pair was to carry counts as lost. */
+  /** Records that a bundle assigned to the pair was declared lost. */
   public void onLost(SendPair pair) {
     SlowPair known = slow.get(pair);
     if (known != null && ++known.losses >= LOSSES_MAX) {

@@ -1,4 +1,7 @@
-/** Which bundles are lost, by what acknowledgements show as missing, and when ([LOSS-1]). */
+/**
+ * Loss detection: decides from the content and timing of acknowledgements which bundles are lost
+ * ([LOSS-1]).
+ */
 @NullMarked
 package dev.mallard.c3b.loss;
 

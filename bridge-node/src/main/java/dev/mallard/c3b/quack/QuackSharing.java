@@ -3,13 +3,16 @@ package dev.mallard.c3b.quack;
 import dev.mallard.c3b.base.StepClock;
 
 /**
- * When a source replica shares a quack that it has gathered from acks ([QUACK-3]): as the bundle's
- * first collector at once, otherwise only if no peer has done so after a while.
+ * Decides when a source replica shares a quack that it has gathered with its local peers
+ * ([QUACK-3]). The bundle's first collector shares it as soon as the rate limit allows. Any other
+ * replica waits, and shares it only if no peer has done so.
  */
 public final class QuackSharing {
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** Replicas that are no collectors wait for one of so many different times. */
+  /**
+   * The number of distinct waiting times over which non-collectors are spread, by replica index.
+   */
   private static final int SPREAD = 4;
 
   private final long intervalMillis;
@@ -20,9 +23,9 @@ public final class QuackSharing {
   private long dueAt = NEVER;
 
   /**
-   * Nothing is to be shared yet.
+   * Creates a schedule with no quack waiting to be shared.
    *
-   * @param intervalMillis the least time between two shared quacks
+   * @param intervalMillis the minimum time between two shared quacks
    */
   public QuackSharing(long intervalMillis, int self) {
     this.intervalMillis = intervalMillis;
@@ -30,9 +33,10 @@ public final class QuackSharing {
   }
 
   /**
-   * Acks have moved the frontier.
+   * Schedules the sharing of a quack, after acks have advanced the quack frontier.
    *
-   * @param rank this replica's place among that bundle's collectors, or -1
+   * @param rank this replica's position among the collectors of bundle {@code quacked}, or -1 if it
+   *     is not a collector
    */
   public void onGathered(long quacked, int rank, long now) {
     long at =
@@ -45,7 +49,10 @@ public final class QuackSharing {
     }
   }
 
-  /** A peer has shared a frontier that this replica has reached too. */
+  /**
+   * Records that a quack frontier, which this replica has also reached, has been shared. Cancels
+   * any scheduled sharing that the frontier covers.
+   */
   public void onShared(long quacked, long now) {
     if (quacked > shared) {
       shared = quacked;
@@ -56,7 +63,7 @@ public final class QuackSharing {
     }
   }
 
-  /** Whether the frontier is to be shared now; then it is. */
+  /** Returns whether the quack frontier is due to be shared now, and if so records it as shared. */
   public boolean take(long quacked, long now) {
     if (now < dueAt) {
       return false;
@@ -65,7 +72,7 @@ public final class QuackSharing {
     return true;
   }
 
-  /** Whether nothing waits to be shared. */
+  /** Returns whether no quack is waiting to be shared. */
   public boolean isSettled() {
     return dueAt == NEVER;
   }

@@ -9,9 +9,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cumulative quacks: the highest p that destination replicas with at least u_r + 1 stake have
- * acknowledged ([QUACK-1]), and the signed acks that show it to others ([QUACK-2]). A liar may
- * claim any p; the quorum bounds what that is worth.
+ * Tracks the quack frontier: the highest bundle that destination replicas with at least {@code u_r
+ * + 1} stake have cumulatively acknowledged ([QUACK-1]).
+ *
+ * <p>At most {@code u_r} of the destination's stake may fail, so such a quorum includes a correct
+ * replica, and a correct replica acknowledges only bundles that are on its disk or finally
+ * executed. The source can therefore stop sending every bundle up to the frontier, although the
+ * destination chain may not have executed them yet. A Byzantine replica can claim any number, but
+ * cannot advance the frontier beyond a correct replica's ack. The tracker keeps each replica's
+ * highest signed ack, because these acks prove the quack to third parties ([QUACK-2]).
  */
 public final class QuackTracker {
   private final StakeTable destination;
@@ -19,7 +25,9 @@ public final class QuackTracker {
   private final @Nullable SignedAck[] proofs;
 
   /**
-   * @param quackedDurable the frontier that the disk remembers
+   * Creates a tracker that has seen no acks.
+   *
+   * @param quackedDurable the quack frontier to start from, as persisted on disk
    */
   public QuackTracker(StakeTable destination, long quackedDurable) {
     this.destination = destination;
@@ -28,10 +36,10 @@ public final class QuackTracker {
   }
 
   /**
-   * Takes a replica's ack; one lower than its last changes nothing, for p is durable at the
-   * acknowledger ([G-3]).
+   * Records a replica's ack. An ack lower than the replica's previous one is ignored, because
+   * acknowledged bundles are durable at that replica ([G-3]).
    *
-   * @return whether the cumulative quack moved
+   * @return whether the quack frontier advanced
    */
   public boolean onAck(int replica, long cumulative, SignedAck proof) {
     if (cumulative >= frontier.valueOf(replica)) {
@@ -40,24 +48,27 @@ public final class QuackTracker {
     return frontier.raise(replica, cumulative);
   }
 
-  /** Everything up to here is quacked. */
+  /** Returns the quack frontier: every bundle up to this number is quacked. */
   public long quacked() {
     return frontier.frontier();
   }
 
-  /** The highest p a replica acknowledged. */
+  /** Returns the highest cumulative ack number received from a replica. */
   public long cumulativeOf(int replica) {
     return frontier.valueOf(replica);
   }
 
-  /** Who has acknowledged {@code sequence}, a bundle beyond the frontier, cumulatively. */
+  /**
+   * Returns the replicas whose cumulative acks cover {@code sequence}, which must be beyond the
+   * quack frontier.
+   */
   public int[] holdersOf(long sequence) {
     return frontier.replicasAt(sequence);
   }
 
   /**
-   * The newest signed acks of all that have reached the frontier, by replica: the quack certificate
-   * ([QUACK-2]).
+   * Returns the highest signed ack of each replica that has reached the quack frontier. Together
+   * they form the quack certificate ([QUACK-2]).
    */
   public Map<ReplicaId, SignedAck> proofs() {
     Map<ReplicaId, SignedAck> behind = new TreeMap<>();

@@ -6,12 +6,12 @@ import dev.mallard.stake.StakeTally;
 import java.util.TreeSet;
 
 /**
- * The highest number that replicas with a threshold of stake have each reached. Replicas report
- * rising numbers; one report costs the logarithm of the table's size, whether the frontier moves or
- * not.
+ * Tracks the highest number that replicas holding a threshold of stake have all reached. Each
+ * replica reports increasing numbers. A report takes time logarithmic in the size of the validator
+ * set, whether or not the frontier advances.
  */
 public final class StakeFrontier {
-  /** A replica whose number lies beyond the frontier. */
+  /** The number reported by a replica that is beyond the frontier. */
   private record Mark(long value, int replica) implements Comparable<Mark> {
     @Override
     public int compareTo(Mark that) {
@@ -27,8 +27,11 @@ public final class StakeFrontier {
   private long frontier;
 
   /**
-   * @param threshold one of {@code Quorum}'s, above zero
-   * @param start where the frontier is known to be
+   * Creates a frontier without any reports.
+   *
+   * @param threshold the required stake: one of the thresholds of {@code Quorum}, and greater than
+   *     zero
+   * @param start the initial value of the frontier
    */
   public StakeFrontier(StakeTable table, Stake threshold, long start) {
     this.threshold = threshold;
@@ -38,9 +41,10 @@ public final class StakeFrontier {
   }
 
   /**
-   * A replica reports; a number lower than its last one changes nothing.
+   * Records a replica's report. A number that does not exceed the replica's previous one is
+   * ignored.
    *
-   * @return whether the frontier moved
+   * @return whether the frontier advanced
    */
   public boolean raise(int replica, long value) {
     long before = values[replica];
@@ -71,17 +75,20 @@ public final class StakeFrontier {
     return isMoved;
   }
 
-  /** The highest number that enough stake has reached. */
+  /** Returns the highest number that replicas holding the threshold of stake have reached. */
   public long frontier() {
     return frontier;
   }
 
-  /** What a replica reported last, 0 before its first report. */
+  /** Returns the highest number that a replica has reported, or 0 before its first report. */
   public long valueOf(int replica) {
     return values[replica];
   }
 
-  /** Replicas at or beyond a number that is itself beyond the frontier, lowest number first. */
+  /**
+   * Returns the replicas that have reached {@code value}, ordered by their reported number. {@code
+   * value} must be beyond the frontier.
+   */
   public int[] replicasAt(long value) {
     return marks.tailSet(new Mark(value, 0), true).stream().mapToInt(Mark::replica).toArray();
   }

@@ -1,4 +1,4 @@
-/** What acknowledgements add up to ([QUACK-1]). */
+/** Aggregates acknowledgements into quacks (quorum acknowledgements, [QUACK-1]). */
 @NullMarked
 package dev.mallard.c3b.quack;
 

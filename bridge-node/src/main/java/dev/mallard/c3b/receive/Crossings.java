@@ -3,18 +3,20 @@ package dev.mallard.c3b.receive;
 import java.util.Arrays;
 
 /**
- * What each replica of the source has brought straight to this one. Some of it was not for this one
- * to receive: resends are, and what stands in for a peer that is down ([DLV-5]). But whoever sends
- * every bundle to everybody would have everybody tell everybody ([RECV-2]), so that each sender may
- * cause a few such broadcasts only.
+ * Tracks the bundles that each source replica sends directly to this replica, and limits the
+ * off-schedule broadcasts that each sender can cause ([RECV-2]). Some off-schedule bundles are
+ * legitimate: resends, and bundles redirected from an offline peer ([DLV-5]). Without a limit,
+ * however, one Byzantine sender could send every bundle to every receiver, and each receiver would
+ * broadcast it.
  */
 public final class Crossings {
-  /** Broadcasts out of turn that a sender may cause at once. */
+  /** The maximum burst of off-schedule broadcasts that one sender can cause. */
   public static final int OUT_OF_TURN_MAX = 64;
 
   /**
-   * One more for every sender after so many bundles in turn. With a third of each side down, a
-   * sender with a third of the stake needs one after six.
+   * The number of scheduled bundles after which every sender earns one more off-schedule broadcast.
+   * With a third of each side offline, a sender with a third of the stake needs one for every six
+   * scheduled bundles.
    */
   private static final int TURNS = 3;
 
@@ -23,7 +25,9 @@ public final class Crossings {
   private int turns;
 
   /**
-   * @param senders replicas of the source
+   * Creates a full budget for each sender.
+   *
+   * @param senders the number of senders to track
    */
   public Crossings(int senders) {
     this.outOfTurn = new int[senders];
@@ -32,8 +36,8 @@ public final class Crossings {
   }
 
   /**
-   * A sender brings a bundle; true if it is further than all that it brought before. Whoever
-   * repeats old ones has nothing to tell of.
+   * Records a bundle from a sender, and returns whether its sequence number exceeds all earlier
+   * ones from that sender. Repeats of older bundles are not worth reporting in an ack.
    */
   public boolean isNew(int sender, long sequence) {
     boolean isNew = sequence > last[sender];
@@ -42,9 +46,11 @@ public final class Crossings {
   }
 
   /**
-   * Whether a bundle that a sender brought is to be broadcast.
+   * Returns whether a bundle from the sender should be broadcast to local peers, and charges an
+   * off-schedule bundle to the sender's budget.
    *
-   * @param isInTurn whether the schedule names this replica as its first receiver ([SCHED-2])
+   * @param isInTurn whether the schedule names this replica as the bundle's first receiver
+   *     ([SCHED-2])
    */
   public boolean takeBroadcast(int sender, boolean isInTurn) {
     if (isInTurn) {

@@ -12,15 +12,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which local peer to ask for which missing bundles ([GC-2]): a few requests at a time, each to
- * another peer, the next peers' turn when one does not answer. Those who validated before are asked
- * last: they may be all that is left of those who hold a bundle ([EPOCH-4]).
+ * Decides which peer to ask for which missing bundles ([GC-2]). A few requests are in flight at a
+ * time, each to a different peer, and a request that times out moves to the next peer. Current
+ * local validators are asked first. Former validators and the source's replicas are the fallback,
+ * because they may be the only remaining holders of a bundle ([EPOCH-4]).
  */
 public final class FetchPlan {
-  /** Requests under way at once. */
+  /** The maximum number of requests in flight. */
   public static final int REQUESTS_MAX = 4;
 
-  /** A request: bundles {@code from .. from+count-1}. */
+  /** A request to one peer for the bundles {@code from} to {@code from + count - 1}. */
   public record Request(ReplicaId peer, long from, int count, long expiresAt) {}
 
   private final ReplicaId self;
@@ -29,21 +30,24 @@ public final class FetchPlan {
   private final long patienceMillisMax;
   private final List<Request> requests = new ArrayList<>();
 
-  /** Who did not answer when asked last: others are asked first. */
+  /** The peers that did not respond to their last request. Other peers are asked first. */
   private final Set<ReplicaId> silent = new HashSet<>();
 
-  /** Those who validate now. */
+  /** The current validators of the local chain, excluding this replica. */
   private Group present = new Group(List.of());
 
-  /** Those who did: each may hold alone what was quacked when it left. */
+  /**
+   * The former validators of the local chain. Each may be the only holder of a bundle that was
+   * quacked before it left.
+   */
   private Group former = present;
 
-  /** The source, which keeps for a while what was quacked. */
+  /** The source's validators, which retain quacked bundles for some time. */
   private Group origin = present;
 
   private int turn;
 
-  /** Peers that are asked in turn. */
+  /** A group of peers that are asked in round-robin order. */
   private static final class Group {
     private final List<ReplicaId> peers;
     private int last = -1;
@@ -56,9 +60,9 @@ public final class FetchPlan {
   private long patienceMillis;
 
   /**
-   * Nobody can be asked yet.
+   * Creates a plan without any peers; {@code onPeers} supplies them.
    *
-   * @param batchBundles bundles one request asks for at most
+   * @param batchBundles the maximum number of bundles in one request
    */
   public FetchPlan(
       ReplicaId self, int batchBundles, long patienceMillisMin, long patienceMillisMax) {
@@ -70,15 +74,16 @@ public final class FetchPlan {
   }
 
   /**
-   * Who can be asked from now on.
+   * Replaces the peers that can be asked, and drops requests to any others.
    *
-   * @param left who validated this RSM before and does not now, the last to leave first
-   * @param source who validates the source
+   * @param now the current validator set of the local chain
+   * @param left the former validators of the local chain, the most recently departed first
+   * @param source the validators of the source
    */
   public void onPeers(StakeTable now, List<ReplicaId> left, List<ReplicaId> source) {
     List<ReplicaId> others = new ArrayList<>(now.replicas());
     int own = others.indexOf(self);
-    if (own >= 0) { // each replica begins with those behind it
+    if (own >= 0) { // Each replica starts with the peers that follow it in the set.
       Collections.rotate(others, -own);
       others.removeFirst();
     }
@@ -94,22 +99,23 @@ public final class FetchPlan {
     return Stream.of(present, former, origin).anyMatch(group -> group.peers.contains(replica));
   }
 
-  /** Bundles arrive: peers are given the usual time again. */
+  /** Resets the request timeout to its minimum, because bundles are arriving. */
   public void onProgress() {
     patienceMillis = patienceMillisMin;
   }
 
-  /** Requests under way. */
+  /** Returns the number of requests in flight. */
   public int size() {
     return requests.size();
   }
 
   /**
-   * Finds the next request to make, and remembers it.
+   * Returns the next request to send and records it as in flight, or returns null if none can be
+   * sent now.
    *
-   * @param from first bundle that may be missing
-   * @param to last bundle to fetch
-   * @param isMissing whether a bundle is neither held nor on its way to the disk
+   * @param from the first bundle that may be missing
+   * @param to the last bundle to fetch
+   * @param isMissing tests whether a bundle is neither held nor being verified or written
    */
   public @Nullable Request next(long now, long from, long to, LongPredicate isMissing) {
     retire(now, isMissing);
@@ -145,10 +151,10 @@ public final class FetchPlan {
   }
 
   /**
-   * The next one to ask; null if there is nobody now. Where none who validates now is known to
-   * answer, the groups take turns: the nodes of many who left may have been stopped long ago. Those
-   * who did not answer are asked one at a time: of two requests each would go to the same peer
-   * again and again, for the other one is busy.
+   * Returns the next peer to ask, or null if none is available now. If no responsive current
+   * validator is free, the three groups take turns, because many former validators may have stopped
+   * their nodes long ago. Unresponsive peers are asked only one at a time: with two concurrent
+   * requests, each would keep going to the same peer, because the other peer is busy.
    */
   private @Nullable ReplicaId nextPeer() {
     List<Group> groups = List.of(present, former, origin);
@@ -166,7 +172,10 @@ public final class FetchPlan {
     return next;
   }
 
-  /** The next one of a group who is asked for nothing now, and answered when asked last. */
+  /**
+   * Returns the group's next peer that has no request in flight, or null if there is none.
+   * Unresponsive peers are skipped unless {@code mayBeSilent} is set.
+   */
   private @Nullable ReplicaId nextPeer(Group group, boolean mayBeSilent) {
     for (int i = 1; i <= group.peers.size(); i++) {
       int place = Math.floorMod(group.last + i, group.peers.size());
@@ -180,7 +189,10 @@ public final class FetchPlan {
     return null;
   }
 
-  /** Forgets requests that are answered, and those that have waited long enough. */
+  /**
+   * Removes fulfilled and expired requests, updates which peers count as unresponsive, and doubles
+   * the timeout if a request expired.
+   */
   private void retire(long now, LongPredicate isMissing) {
     for (Request request : requests) {
       if (isAnswered(request, isMissing)) {

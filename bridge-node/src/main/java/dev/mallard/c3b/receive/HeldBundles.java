@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is durable here, or executed by the local chain: everything up to p, and single bundles
- * beyond. Headers are kept only beyond p; of what lies before, its end is enough to check
- * continuity.
+ * Tracks the bundles that are durable at this replica or executed by the local chain: all bundles
+ * up to the cumulative ack number p, and individual bundles beyond it. Headers are kept only beyond
+ * p. For the bundles up to p, the last entry index and the accumulator suffice to check continuity.
  */
 public final class HeldBundles {
   private final TreeMap<Long, BundleHeader> beyond = new TreeMap<>();
@@ -22,9 +22,11 @@ public final class HeldBundles {
   private @Nullable Hash32 accumulator;
 
   /**
-   * @param executed last bundle that the local Inbox executed at a finalized block
-   * @param count entries up to it
-   * @param held headers of all bundles on disk beyond
+   * Restores the state from the store.
+   *
+   * @param executed the last bundle that the local Inbox executed in a finalized block
+   * @param count the number of entries up to and including that bundle
+   * @param held the headers of all later bundles on disk
    */
   public HeldBundles(long executed, long count, List<BundleHeader> held) {
     this.executed = executed;
@@ -33,34 +35,36 @@ public final class HeldBundles {
     held.forEach(this::hold);
   }
 
-  /** p: everything up to it is held. */
+  /** Returns the cumulative ack number p: every bundle up to p is held. */
   public long cumulative() {
     return cumulative;
   }
 
-  /** Everything up to it is executed at a finalized block. */
+  /** Returns the last bundle that the local chain has executed in a finalized block. */
   public long executed() {
     return executed;
   }
 
-  /** The highest bundle held. */
+  /** Returns the highest bundle held, which may be beyond a gap. */
   public long highest() {
     return beyond.isEmpty() ? cumulative : beyond.lastKey();
   }
 
-  /** Whether a bundle is durable here, or executed by the local chain. */
+  /** Returns whether a bundle is durable at this replica or executed by the local chain. */
   public boolean isHeld(long sequence) {
     return sequence <= cumulative || beyond.containsKey(sequence);
   }
 
-  /** Headers of bundles held beyond p, in order. */
+  /**
+   * Returns the headers of the bundles held beyond the cumulative ack number, by sequence number.
+   */
   public SortedMap<Long, BundleHeader> beyond() {
     return beyond;
   }
 
   /**
-   * Whether a header fits those of its neighbours that are held; they are certified, so it is false
-   * if it does not.
+   * Returns whether a header is consistent with the adjacent bundles that are held. Those are
+   * certified, so an inconsistent header is invalid.
    */
   public boolean isContinuous(BundleHeader header) {
     return isAfterHeld(header) && isBeforeHeld(header);
@@ -85,7 +89,7 @@ public final class HeldBundles {
         && second.accBefore().equals(first.accAfter());
   }
 
-  /** A bundle is durable. */
+  /** Records that a bundle has become durable. */
   public void hold(BundleHeader header) {
     if (!isHeld(header.sequence())) {
       beyond.put(header.sequence(), header);
@@ -94,9 +98,10 @@ public final class HeldBundles {
   }
 
   /**
-   * The local chain has executed up to a bundle: it need not be held ([GC-3]).
+   * Records that the local chain has executed all bundles up to {@code sequence}, so that this
+   * replica no longer needs to receive them ([GC-3]).
    *
-   * @return whether that was news
+   * @return whether the last executed bundle advanced
    */
   public boolean execute(long sequence, long count) {
     if (sequence <= executed) {
@@ -137,10 +142,10 @@ public final class HeldBundles {
   }
 
   /**
-   * What is missing between p and a number.
+   * Returns the sequence numbers of the missing bundles, in ascending order.
    *
-   * @param to the last one of interest
-   * @param max list no more than so many
+   * @param to the last bundle to consider
+   * @param max the maximum number of results
    */
   public List<Long> missing(long to, int max) {
     List<Long> missing = new ArrayList<>();
@@ -152,7 +157,10 @@ public final class HeldBundles {
     return missing;
   }
 
-  /** Nothing is held at or below p, and p never lies behind what is executed. */
+  /**
+   * Checks that the cumulative ack number covers all executed bundles, and that a gap separates it
+   * from all individually held bundles.
+   */
   public void checkInvariants() {
     Invariant.check(
         executed <= cumulative, () -> "executed " + executed + " beyond held " + cumulative);

@@ -9,7 +9,10 @@ import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.StreamId;
 import java.util.OptionalInt;
 
-/** The checks of [RECV-1] that need no hashing and no signature, in their order, cheapest first. */
+/**
+ * Runs the checks of [RECV-1] on an offered bundle that need neither hashing nor signature
+ * verification, cheapest first.
+ */
 public final class OfferCheck {
   private final StreamId stream;
   private final StakeTables sources;
@@ -19,9 +22,9 @@ public final class OfferCheck {
   private final SourceProgress progress;
 
   /**
-   * A check of one stream.
+   * Creates the checks for one stream.
    *
-   * @param newest of the source's tables, which {@code progress} is of
+   * @param newest the source's newest validator set, by which {@code progress} indexes replicas
    */
   public OfferCheck(
       StreamId stream,
@@ -39,8 +42,8 @@ public final class OfferCheck {
   }
 
   /**
-   * The last bundle that is taken: within the window, and not too far ahead of the local chain
-   * ([G-4]).
+   * Returns the highest bundle that this replica accepts now. It is within the window and not too
+   * far ahead of the local chain's execution ([G-4]).
    */
   public long last() {
     return Math.min(
@@ -48,12 +51,16 @@ public final class OfferCheck {
         Math.max(held.cumulative(), held.executed() + parameters.heldAheadBundles()));
   }
 
-  /** The checks of [RECV-1] that need no hashing, in their order. */
+  /**
+   * Checks an offered header's stream and epoch, then the window, duplicates and continuity, in the
+   * order of [RECV-1].
+   */
   public OfferVerdict check(ReplicaId from, BundleHeader header) {
     if (!header.stream().equals(stream)) {
       return new OfferVerdict.False(PeerFault.UNKNOWN_STREAM);
     }
-    // Where those who certified it are believed no more, whoever is says what it is ([EPOCH-8]).
+    // A bundle of an epoch that is no longer trusted skips this check, because the trusted
+    // validators can re-sign it ([EPOCH-8]).
     if (sources.isBelieved(header.epoch())
         && sources.of(header.epoch(), header.sequence()).isEmpty()) {
       boolean isAhead = header.epoch().compareTo(newest.epoch()) > 0;
@@ -73,8 +80,9 @@ public final class OfferCheck {
   }
 
   /**
-   * A replica of the source never sends beyond its own quack frontier and the window. A local peer
-   * may be ahead of this replica by more than this replica can know.
+   * Returns whether a source replica sent a bundle more than one window beyond its own quack
+   * frontier, which a correct one never does. Always false for a local peer, which may be
+   * arbitrarily far ahead of this replica.
    */
   private boolean isBeyondAnyWindow(ReplicaId from, long sequence) {
     long frontier = Math.max(held.cumulative(), progress.quacked());

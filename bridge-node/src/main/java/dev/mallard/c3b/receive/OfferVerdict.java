@@ -2,20 +2,20 @@ package dev.mallard.c3b.receive;
 
 import dev.mallard.c3b.base.PeerFault;
 
-/** What to do with an offered bundle, as far as its header tells ([RECV-1]). */
+/** The result of checking an offered bundle's header ([RECV-1]). */
 public sealed interface OfferVerdict {
-  /** Verify it. */
+  /** The bundle is needed, and should be verified next. */
   record Wanted() implements OfferVerdict {}
 
-  /** It is held already. */
+  /** The bundle is already held. */
   record Held() implements OfferVerdict {}
 
   /**
-   * Nothing is wrong with it, but there is no place for it: this replica lags, or its own chain
-   * does.
+   * The bundle cannot be accepted yet, because this replica or its chain lags behind. The sender is
+   * not at fault.
    */
   record Useless() implements OfferVerdict {}
 
-  /** No correct peer would have sent it. */
+  /** The bundle is invalid: no correct peer would have sent it. */
   record False(PeerFault fault) implements OfferVerdict {}
 }

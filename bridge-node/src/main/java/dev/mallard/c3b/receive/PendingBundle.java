@@ -7,24 +7,27 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bundle on its way from offer to disk, with a few copies of other peers in case the first one is
- * false ([RECV-1]).
+ * An offered bundle that is being verified or written to disk. It keeps a few copies from other
+ * peers in case the first copy is invalid ([RECV-1]).
  */
 public final class PendingBundle {
-  /** Where it is on that way. */
+  /** The processing stage of a pending bundle. */
   public enum Stage {
-    /** With the verifier. */
+    /** The bundle is being verified. */
     VERIFYING,
-    /** With the verifier although it is held: only to be broadcast ([RECV-2]). */
+    /**
+     * The bundle is already held, and this copy is being verified only so that it can be broadcast
+     * again ([RECV-2]).
+     */
     VERIFYING_TO_RELAY,
-    /** Verified; the disk has it and has not answered yet ([RECV-3]). */
+    /** The bundle is verified, and its write to disk has not completed yet ([RECV-3]). */
     JOURNALING
   }
 
-  /** Copies of other peers that wait for the verdict on the first. */
+  /** The maximum number of copies from other peers that wait while one copy is verified. */
   public static final int ALTERNATES_MAX = 3;
 
-  /** An unbelieved copy. */
+  /** An unverified copy of a bundle, and the peer that sent it. */
   public record Offer(ReplicaId from, OfferedBundle bundle) {
     int sizeBytes() {
       return bundle.body().sizeBytes();
@@ -42,34 +45,36 @@ public final class PendingBundle {
     this.stage = stage;
   }
 
-  /** How far its verification or writing is. */
   public Stage stage() {
     return stage;
   }
 
-  /** Who brought the copy that is being dealt with. */
+  /** Returns the peer that sent the copy being processed. */
   public ReplicaId from() {
     return from;
   }
 
-  /** Whether the verifier's answer about a peer's copy is the one that is waited for. */
+  /** Returns whether the copy being verified is the one from the given peer. */
   public boolean isVerifying(ReplicaId other) {
     return stage != Stage.JOURNALING && from.equals(other);
   }
 
-  /** Bytes of all the unbelieved copies. */
+  /** Returns the total size of the unverified copies, in bytes. */
   public long offeredBytes() {
     Offer present = offer;
     return (present == null ? 0 : present.sizeBytes())
         + alternates.stream().mapToLong(Offer::sizeBytes).sum();
   }
 
-  /** Unbelieved copies. */
+  /** Returns the number of unverified copies. */
   int offers() {
     return (offer == null ? 0 : 1) + alternates.size();
   }
 
-  /** Keeps a copy for later, unless that peer already gave one or there are enough. */
+  /**
+   * Keeps a copy as a fallback and returns true, unless the bundle is already verified, that peer
+   * has already sent a copy, or the limit is reached.
+   */
   public boolean addAlternate(Offer other) {
     boolean isKept =
         stage != Stage.JOURNALING
@@ -82,7 +87,10 @@ public final class PendingBundle {
     return isKept;
   }
 
-  /** The first copy was false: the next one's turn, if there is one. */
+  /**
+   * Discards the current copy after it failed verification, and returns the next copy to verify, or
+   * null if there is none.
+   */
   public @Nullable Offer nextAlternate() {
     Offer next = alternates.poll();
     offer = next;
@@ -92,7 +100,7 @@ public final class PendingBundle {
     return next;
   }
 
-  /** Verified: no other copy is needed. */
+  /** Moves the bundle to the journaling stage and discards all unverified copies. */
   public void onVerified() {
     stage = Stage.JOURNALING;
     offer = null;

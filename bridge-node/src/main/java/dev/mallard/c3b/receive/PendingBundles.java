@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All bundles on their way from offer to disk. Unbelieved bytes are bounded; what does not fit is
- * dropped and comes again as a resend or an answer to a fetch.
+ * Tracks all offered bundles that are being verified or written to disk. The total size of
+ * unverified copies is bounded. A copy that does not fit is dropped, and is later recovered by a
+ * resend or a fetch.
  */
 public final class PendingBundles {
   private final TreeMap<Long, PendingBundle> pending = new TreeMap<>();
@@ -25,36 +26,39 @@ public final class PendingBundles {
     this.offeredBytesMax = offeredBytesMax;
   }
 
-  /** Bundles being verified or written. */
+  /** Returns the number of bundles being verified or written. */
   public int size() {
     return pending.size();
   }
 
-  /** Copies that nobody has verified yet. */
+  /** Returns the number of unverified copies. */
   public int offers() {
     return offers;
   }
 
-  /** Their bytes: within the limit, or those of a single larger one. */
+  /**
+   * Returns the total size of the unverified copies, in bytes. It exceeds the limit only if a
+   * single copy does.
+   */
   public long offeredBytes() {
     return offeredBytes;
   }
 
-  /** Whether a bundle is being verified or written. */
+  /** Returns whether a bundle is being verified or written. */
   public boolean isPending(long sequence) {
     return pending.containsKey(sequence);
   }
 
-  /** The pending bundle of a number, null if there is none. */
+  /** Returns the pending bundle with the given sequence number, or null if there is none. */
   public @Nullable PendingBundle get(long sequence) {
     return pending.get(sequence);
   }
 
   /**
-   * Takes an offer.
+   * Adds an offered copy of a bundle.
    *
-   * @return whether it is to be verified now; otherwise another copy is ahead of it or there is no
-   *     room
+   * @return whether to verify the copy now; false if another copy is already pending or the byte
+   *     limit is reached
    */
   public boolean offer(ReplicaId from, OfferedBundle bundle, Stage stage) {
     long sequence = bundle.header().sequence();
@@ -69,7 +73,7 @@ public final class PendingBundles {
       offers++;
       return true;
     }
-    // Who once gave a false copy may not fill a place that an honest one needs.
+    // A peer that has sent an invalid copy must not occupy a slot that a correct peer needs.
     if (!isRefused(sequence, from) && ahead.addAlternate(offer)) {
       offeredBytes += offer.sizeBytes();
       offers++;
@@ -82,7 +86,10 @@ public final class PendingBundles {
     return peers != null && peers.contains(from);
   }
 
-  /** The verifier passed a bundle; only the disk is waited for now. */
+  /**
+   * Records that a bundle passed verification, which releases its unverified copies. The bundle
+   * stays pending until it is durable.
+   */
   public void onVerified(PendingBundle bundle) {
     offeredBytes -= bundle.offeredBytes();
     offers -= bundle.offers();
@@ -90,10 +97,10 @@ public final class PendingBundles {
   }
 
   /**
-   * The verifier turned a copy down.
+   * Records that the current copy of a bundle failed verification.
    *
-   * @param isFault whether who gave it is to blame
-   * @return the next copy to verify, if one is at hand
+   * @param isFault whether the peer that sent the copy is at fault
+   * @return the next copy to verify, or null if there is none
    */
   public @Nullable Offer onRefused(long sequence, PendingBundle bundle, boolean isFault) {
     if (isFault && bundle.stage() == Stage.VERIFYING) {
@@ -109,7 +116,7 @@ public final class PendingBundles {
     return next;
   }
 
-  /** A bundle is done with: durable, relayed, or found needless. */
+  /** Removes a bundle that has become durable, has been relayed, or is no longer needed. */
   public void remove(long sequence) {
     PendingBundle bundle = pending.remove(sequence);
     if (bundle != null) {
@@ -119,7 +126,7 @@ public final class PendingBundles {
     refused.remove(sequence);
   }
 
-  /** Nothing up to here is needed any more. */
+  /** Removes all bundles up to and including {@code sequence}. */
   public void removeUpTo(long sequence) {
     refused.headMap(sequence, true).clear();
     while (!pending.isEmpty() && pending.firstKey() <= sequence) {
@@ -127,7 +134,10 @@ public final class PendingBundles {
     }
   }
 
-  /** Every pending bundle lies within the window. */
+  /**
+   * Checks that at most {@code bundlesMax} bundles are pending, and that the byte count is
+   * consistent.
+   */
   public void checkInvariants(int bundlesMax) {
     Invariant.check(
         pending.size() <= bundlesMax, () -> pending.size() + " bundles pending of " + bundlesMax);

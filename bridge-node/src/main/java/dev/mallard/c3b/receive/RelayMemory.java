@@ -4,10 +4,10 @@ import dev.mallard.c3b.base.StepClock;
 import java.util.TreeMap;
 
 /**
- * When held bundles were last broadcast. A resend that brings a held bundle says that others miss
- * it, so it is broadcast again ([RECV-2]): the first broadcast may have been lost, or the bundle
- * came from a local peer that showed it to nobody else. Not more often than resend rounds can
- * follow each other.
+ * Limits how often a held bundle is broadcast again. A resend of a held bundle shows that other
+ * replicas lack it, so the receiver repeats the broadcast ([RECV-2]): the first broadcast may have
+ * been lost, or the bundle may have come from a local peer that sent it to no other replica.
+ * Broadcasts of one bundle are at least as far apart as its resend rounds can be.
  */
 public final class RelayMemory {
   private final long intervalMillis;
@@ -15,20 +15,26 @@ public final class RelayMemory {
   private final TreeMap<Long, Long> broadcastAt = new TreeMap<>();
 
   /**
-   * @param intervalMillis between two broadcasts of one bundle
-   * @param entriesMax bundles remembered; the oldest are forgotten
+   * Creates a throttle with no recorded broadcasts.
+   *
+   * @param intervalMillis the minimum time between two broadcasts of one bundle
+   * @param entriesMax the maximum number of bundles tracked; the lowest sequence numbers are
+   *     evicted first
    */
   public RelayMemory(long intervalMillis, int entriesMax) {
     this.intervalMillis = intervalMillis;
     this.entriesMax = entriesMax;
   }
 
-  /** Whether a bundle is to be broadcast once it is durable ([RECV-2]). */
+  /**
+   * Returns whether enough time has passed since a bundle's last broadcast to broadcast it again
+   * ([RECV-2]).
+   */
   public boolean isDue(long sequence, long now) {
     return now - broadcastAt.getOrDefault(sequence, StepClock.LONG_AGO) >= intervalMillis;
   }
 
-  /** It was broadcast: once is enough. */
+  /** Records the time at which a bundle was broadcast. */
   public void onBroadcast(long sequence, long now) {
     broadcastAt.put(sequence, now);
     if (broadcastAt.size() > entriesMax) {
@@ -36,12 +42,12 @@ public final class RelayMemory {
     }
   }
 
-  /** Bundles remembered. */
+  /** Returns the number of bundles tracked. */
   public int size() {
     return broadcastAt.size();
   }
 
-  /** Forgets what the local chain has executed. */
+  /** Stops tracking the bundles up to {@code sequence}, which the local chain has executed. */
   public void removeUpTo(long sequence) {
     broadcastAt.headMap(sequence, true).clear();
   }

@@ -3,15 +3,19 @@ package dev.mallard.c3b.receive;
 import java.util.Arrays;
 
 /**
- * What a local peer may be served ([GC-2], [G-4]). A correct one asks again only when an answer
- * came or its patience ended, which a bucket of a few requests always allows. And it lacks each
- * bundle once: whoever asks for the same ones again and again is served slowly in the end.
+ * Limits the fetch requests and the bundles that each local peer is served ([GC-2], [G-4]). A
+ * correct peer sends a new request only after a response or a timeout, which a small token bucket
+ * always allows. It also needs each bundle only once, so a peer that keeps requesting the same
+ * bundles is eventually throttled.
  */
 public final class ServeBudget {
-  /** Requests a peer may make in a burst. */
+  /** The maximum number of requests that a peer may make in a burst. */
   public static final int BURST_REQUESTS = 8;
 
-  /** Bundles that a peer may ask for, for each one that comes to be held here: some get lost. */
+  /**
+   * The number of bundles added to each peer's budget for every bundle that this replica stores. It
+   * exceeds one because responses can be lost.
+   */
   private static final int TIMES = 2;
 
   private final long refillMillis;
@@ -19,13 +23,14 @@ public final class ServeBudget {
   private final int[] tokens;
   private final long[] refilledAt;
 
-  /** Bundles that each peer may still be served. */
+  /** The remaining budget of each peer, in bundles. */
   private final long[] bundles;
 
   /**
-   * @param refillMillis one more request each so often, and one more bundle for who has had them
-   *     all
-   * @param bundlesMax that a peer may lack at the most
+   * Creates a full budget for each peer.
+   *
+   * @param refillMillis the interval at which a peer earns one more request and one more bundle
+   * @param bundlesMax the cap on a peer's bundle budget: the most bundles that a peer can lack
    */
   public ServeBudget(int peers, long refillMillis, long bundlesMax) {
     this.refillMillis = refillMillis;
@@ -37,19 +42,22 @@ public final class ServeBudget {
     Arrays.fill(bundles, bundlesMax);
   }
 
-  /** More bundles are held here that peers may lack. */
+  /**
+   * Increases each peer's budget after this replica has stored {@code more} bundles that the peers
+   * may lack.
+   */
   public void onHeld(long more) {
     Arrays.setAll(bundles, i -> Math.min(bundlesMax, bundles[i] + TIMES * more));
   }
 
-  /** So many of the bundles that a peer asks for it gets. */
+  /** Deducts up to {@code asked} bundles from a peer's budget, and returns the number granted. */
   public int takeBundles(int peer, int asked) {
     int granted = (int) Math.min(asked, bundles[peer]);
     bundles[peer] -= granted;
     return granted;
   }
 
-  /** Takes one request's worth, if the peer has it. */
+  /** Consumes one of the peer's request tokens, and returns whether one was available. */
   public boolean take(int peer, long now) {
     long earned = (now - refilledAt[peer]) / refillMillis;
     if (earned > 0) {

@@ -5,8 +5,9 @@ import dev.mallard.stake.Quorum;
 import dev.mallard.stake.StakeTable;
 
 /**
- * How far the source says it is ([SEND-3]). Single replicas may lie; what r_s + 1 stake says is
- * believed ([GC-2]). What a single one says decides nothing but what this replica says it misses.
+ * Tracks the highest certified and quacked bundles that the source's replicas announce ([SEND-3]).
+ * Individual replicas may be Byzantine, so a number is trusted only once {@code r_s + 1} stake has
+ * announced it ([GC-2]). A single replica's claim affects only the acks that this replica sends.
  */
 public final class SourceProgress {
   private final StakeFrontier quacked;
@@ -15,7 +16,9 @@ public final class SourceProgress {
   private long quackedClaimed;
 
   /**
-   * @param start a bundle that is known to be quacked: executed by the local chain
+   * Creates a tracker that has seen no announcements.
+   *
+   * @param start a bundle known to be quacked, such as the last one that the local chain executed
    */
   public SourceProgress(StakeTable source, long start) {
     Quorum quorum = new Quorum(source);
@@ -25,9 +28,9 @@ public final class SourceProgress {
   }
 
   /**
-   * A replica told how far it is.
+   * Records the highest certified and quacked bundles that a source replica announced.
    *
-   * @return whether more is believed than before
+   * @return whether either of the trusted numbers advanced
    */
   public boolean onAnnounced(int replica, long newTop, long newQuacked) {
     topClaimed = Math.max(topClaimed, newTop);
@@ -36,32 +39,35 @@ public final class SourceProgress {
     return quacked.raise(replica, newQuacked) || isNews;
   }
 
-  /** A correct local replica holds everything up to here ([GC-2]). */
+  /**
+   * Returns the source's quack frontier as confirmed by a quorum. Every bundle up to it is held by
+   * a correct local replica ([GC-2]).
+   */
   public long quacked() {
     return quacked.frontier();
   }
 
-  /** The highest certified bundle that is believed to exist. */
+  /** Returns the highest certified bundle whose existence a quorum has confirmed. */
   public long top() {
     return top.frontier();
   }
 
-  /** The highest that anybody claims. */
+  /** Returns the highest certified bundle that any single source replica has claimed. */
   public long topClaimed() {
     return topClaimed;
   }
 
-  /** The highest that anybody claims to be quacked. */
+  /** Returns the highest quacked bundle that any single source replica has claimed. */
   public long quackedClaimed() {
     return quackedClaimed;
   }
 
-  /** The highest certified bundle that a source replica told of. */
+  /** Returns the highest certified bundle that the given source replica has announced. */
   public long topOf(int replica) {
     return top.valueOf(replica);
   }
 
-  /** The highest quacked bundle that a source replica told of. */
+  /** Returns the highest quacked bundle that the given source replica has announced. */
   public long quackedOf(int replica) {
     return quacked.valueOf(replica);
   }

@@ -7,8 +7,9 @@ import java.util.Objects;
 import java.util.RandomAccess;
 
 /**
- * The pairs of one bundle in four bytes each: a window of bundles that are resent keeps as many
- * lists, and in a large validator set each of them has hundreds of pairs ([G-4]).
+ * A compact list of one bundle's sender-receiver pairs, at four bytes per pair. Size matters
+ * because every bundle in the window may need such a list for resends, and in a large validator set
+ * each list has hundreds of pairs ([G-4]).
  */
 final class PairList extends AbstractList<SendPair> implements RandomAccess {
   private static final int SIDE_BITS = 16;
@@ -17,7 +18,9 @@ final class PairList extends AbstractList<SendPair> implements RandomAccess {
   private int size;
 
   /**
-   * @param sizeMax pairs at most; indices are below {@link StakeTable#VALIDATORS_MAX}
+   * Creates an empty list. Replica indices must be below {@link StakeTable#VALIDATORS_MAX}.
+   *
+   * @param sizeMax the maximum number of pairs
    */
   PairList(int sizeMax) {
     this.packed = new int[sizeMax];
@@ -27,7 +30,7 @@ final class PairList extends AbstractList<SendPair> implements RandomAccess {
     packed[size++] = sender << SIDE_BITS | receiver;
   }
 
-  /** Takes no more room than its pairs need; nothing is appended any more. */
+  /** Releases unused capacity and returns this list. No pairs can be appended afterwards. */
   PairList trimmed() {
     packed = Arrays.copyOf(packed, size);
     return this;

@@ -7,12 +7,13 @@ import java.math.BigInteger;
 import java.util.List;
 
 /**
- * The pairs that carry a bundle until one of them must have joined two correct replicas
- * ([SCHED-3]).
+ * Computes a bundle's resend order: a list of sender-receiver pairs of which at least one must join
+ * two correct replicas ([SCHED-3]).
  *
- * <p>Each pair carries as much scaled stake as both its ends still have; faulty replicas can spoil
- * at most u_s + u_r of it, and the walk goes on until more than that was carried. It takes at most
- * as many pairs as both sides have replicas.
+ * <p>Both sides' stakes are scaled to a common total. Each pair consumes the smaller of its two
+ * replicas' remaining stakes. Pairs with a faulty replica account for at most {@code u_s + u_r} of
+ * the consumed stake, so the list ends once more than that has been consumed. It has at most as
+ * many pairs as both sides together have replicas.
  */
 public final class RetransmissionPairs {
   private final BigInteger[] senderStakes;
@@ -28,10 +29,10 @@ public final class RetransmissionPairs {
   }
 
   /**
-   * Walks on from the first pair.
+   * Returns the pairs in resend order, starting with the pair of the first transmission.
    *
-   * @param senders all replicas of the source with stake, the first sender first
-   * @param receivers all replicas of the destination with stake, the first receiver first
+   * @param senders all source replicas with stake, starting with the first sender
+   * @param receivers all destination replicas with stake, starting with the first receiver
    */
   public List<SendPair> pairs(int[] senders, int[] receivers) {
     PairList pairs = new PairList(senders.length + receivers.length);

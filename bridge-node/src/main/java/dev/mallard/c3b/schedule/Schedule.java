@@ -2,21 +2,27 @@ package dev.mallard.c3b.schedule;
 
 import java.util.List;
 
-/** Who sends which bundle to whom; the same at all replicas of both RSMs ([SCHED-5]). */
+/**
+ * Assigns each bundle to senders and receivers. All replicas of both RSMs compute the same schedule
+ * ([SCHED-5]).
+ */
 public interface Schedule {
-  /** Collectors of a bundle's acks, at most. */
+  /** The maximum number of ack collectors per bundle. */
   int COLLECTORS = 2;
 
-  /** Who sends bundle k first, and to whom ([SCHED-2]). */
+  /** Returns the sender and receiver of a bundle's first transmission ([SCHED-2]). */
   SendPair firstPair(long sequence);
 
   /**
-   * All pairs of bundle k: the i-th is used in resend round i, the 0-th is {@link #firstPair}
-   * ([SCHED-3]).
+   * Returns a bundle's pairs in resend order. Element i is used in resend round i, and element 0 is
+   * {@link #firstPair} ([SCHED-3]).
    */
   List<SendPair> pairs(long sequence);
 
-  /** Who collects the acks of bundle k: its first sender, then the next one ([ACK-3]). */
+  /**
+   * Returns the source replicas that collect a bundle's acks: its first sender, then the next
+   * distinct sender ([ACK-3]).
+   */
   default List<Integer> collectors(long sequence) {
     return pairs(sequence).stream().map(SendPair::sender).distinct().limit(COLLECTORS).toList();
   }

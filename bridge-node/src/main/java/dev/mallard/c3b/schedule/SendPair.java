@@ -1,9 +1,9 @@
 package dev.mallard.c3b.schedule;
 
 /**
- * Who sends a bundle to whom.
+ * The sender and receiver of one transmission of a bundle.
  *
- * @param sender index in the source's stake table
- * @param receiver index in the destination's stake table
+ * @param sender the sender's index in the source's validator set
+ * @param receiver the receiver's index in the destination's validator set
  */
 public record SendPair(int sender, int receiver) {}

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * One RSM's slots in a fixed order: apportioned by stake with Hamilton's method and interleaved by
- * smooth weighted round robin, so that a large validator's turns are spread out instead of coming
- * in a run ([SCHED-1]).
+ * The slots of one RSM's schedule, in a fixed cyclic order. Slots are apportioned by stake with
+ * Hamilton's method, and interleaved by smooth weighted round robin so that a large validator's
+ * slots are spread out instead of consecutive ([SCHED-1]).
  */
 public final class SlotRing {
   private final StakeTable table;
@@ -16,7 +16,9 @@ public final class SlotRing {
   private final int distinctOwners;
 
   /**
-   * @param quantum q: how many slots
+   * Apportions the slots among a validator set.
+   *
+   * @param quantum q, the number of slots
    */
   public SlotRing(StakeTable table, int quantum) {
     this.table = table;
@@ -25,8 +27,9 @@ public final class SlotRing {
   }
 
   /**
-   * Each turn everybody earns what it has slots; the richest, at ties the lowest index, takes the
-   * slot and pays a round.
+   * Orders the slots by smooth weighted round robin. In each turn, every replica gains credit equal
+   * to its slot count. The replica with the most credit (the lowest index in a tie) takes the slot,
+   * and loses {@code quantum} credit.
    */
   private static int[] interleaved(int[] slots, int quantum) {
     int[] active = IntStream.range(0, slots.length).filter(i -> slots[i] > 0).toArray();
@@ -46,24 +49,24 @@ public final class SlotRing {
     return order;
   }
 
-  /** How many slots. */
+  /** Returns the number of slots. */
   public int size() {
     return owners.length;
   }
 
-  /** How many replicas have one. */
+  /** Returns the number of replicas that own at least one slot. */
   public int owners() {
     return distinctOwners;
   }
 
-  /** Index of the replica that has a slot. */
+  /** Returns the index of the replica that owns a slot. */
   public int owner(int slot) {
     return owners[slot];
   }
 
   /**
-   * Every replica with stake once: in the order of their slots from {@code slot} on, then by index
-   * those with too little stake for a slot ([SCHED-4]).
+   * Returns every replica with stake exactly once: first the slot owners, in ring order from {@code
+   * slot}, then the replicas with too little stake for a slot, by index ([SCHED-4]).
    */
   public int[] replicasFrom(int slot) {
     int[] replicas = new int[table.size()];

@@ -6,19 +6,32 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Which replica of the source sends a bundle to which replica of the destination: a pure function
- * of the two stake tables and the quantum, so that nobody needs to ask ([SCHED-5]).
+ * The stake-weighted schedule that assigns each bundle to a sender at the source and a receiver at
+ * the destination.
+ *
+ * <p>The schedule is a pure function of the two validator sets and the quantum q, so all replicas
+ * agree on it without exchanging messages, and a bundle normally crosses between the chains only
+ * once ([SCHED-5]). Each side has a ring of q slots, apportioned by stake ({@code SlotRing}). A
+ * bundle's sequence number selects its sender slot. The receiver slot shifts by one every q
+ * bundles, so every sender slot eventually meets every receiver slot, and no sender stays paired
+ * with a faulty receiver. Resends move along both rings from the first pair, far enough that some
+ * pair must join two correct replicas ({@code RetransmissionPairs}).
  */
 public final class TransmissionSchedule implements Schedule {
   private final SlotRing senders;
   private final SlotRing receivers;
   private final RetransmissionPairs retransmission;
 
-  /** The least common multiple of how many replicas have slots on both sides. */
+  /**
+   * The least common multiple of the two sides' numbers of slot owners. Without extra rotation,
+   * pairs would repeat with this period.
+   */
   private final int pairsInTurn;
 
   /**
-   * @param quantum slots a side, the same at all replicas
+   * Creates the schedule between two validator sets.
+   *
+   * @param quantum the number of slots on each side, which must be the same at all replicas
    */
   public TransmissionSchedule(StakeTable source, StakeTable destination, int quantum) {
     this.senders = new SlotRing(source, quantum);
@@ -31,7 +44,7 @@ public final class TransmissionSchedule implements Schedule {
             * receivers.owners();
   }
 
-  /** {@inheritDoc} Few bundles use most ways between the replicas. */
+  /** {@inheritDoc} Even a short run of bundles uses most of the links between the replicas. */
   @Override
   public SendPair firstPair(long sequence) {
     return new SendPair(
@@ -54,16 +67,16 @@ public final class TransmissionSchedule implements Schedule {
         .toList();
   }
 
-  /** k mod q_s. */
+  /** Returns the sender slot of bundle k: {@code k mod q_s}. */
   int senderSlot(long sequence) {
     return (int) (sequence % senders.size());
   }
 
   /**
-   * (turned(k mod q_s) + ⌊k / q_s⌋) mod q_r. Without turning, the same pairs would come back after
-   * as many bundles as are a multiple of both numbers of replicas. So from there on receivers are
-   * turned by one place more each time, within runs that have each of them once. What is left at
-   * the end of a quantum stays.
+   * Returns the receiver slot of bundle k: {@code (t(k mod q_s) + ⌊k / q_s⌋) mod q_r}. Without the
+   * rotation t, the same pairs would repeat every {@code pairsInTurn} bundles. So after each such
+   * period, t rotates the receivers by one more place, within runs of slots that contain each
+   * receiver once. An incomplete run at the end of a quantum is not rotated.
    */
   int receiverSlot(long sequence) {
     int slot = senderSlot(sequence);

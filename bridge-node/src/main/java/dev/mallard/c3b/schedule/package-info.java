@@ -1,4 +1,7 @@
-/** Who sends which bundle to whom, computed alike by everybody ([SCHED-1] to [SCHED-5]). */
+/**
+ * The schedule that assigns each bundle to senders and receivers. Every replica computes it
+ * independently, with the same result ([SCHED-1] to [SCHED-5]).
+ */
 @NullMarked
 package dev.mallard.c3b.schedule;
 

@@ -6,12 +6,16 @@ import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 /**
- * When to tell destination replicas how far the source is without a bundle to carry it ([SEND-3]).
- * A replica that was never told of the newest bundle cannot complain about it, so a sender that
- * waits in silence goes round all that lag; ever more rarely while nothing changes.
+ * Decides when to announce the source's progress to destination replicas if no bundle carries that
+ * information ([SEND-3]). A replica cannot complain about a bundle that it has never heard of, so a
+ * sender that sees no progress sweeps over all lagging replicas. Sweeps back off exponentially
+ * while nothing changes.
  */
 public final class Announcer {
-  /** A sweep takes at most this many ticks, however many replicas the destination has. */
+  /**
+   * The maximum number of ticks that a sweep takes, regardless of the number of destination
+   * replicas.
+   */
   private static final int SWEEP_STEPS_MAX = 16;
 
   private final int receivers;
@@ -26,9 +30,12 @@ public final class Announcer {
   private long silentSince = StepClock.LONG_AGO;
 
   /**
-   * @param self this replica's index; senders start their rounds at different replicas
-   * @param gapMillisMin silence before the first sweep
-   * @param gapMillisMax silence between sweeps when nothing changes for long
+   * Creates an announcer whose first tick starts a sweep.
+   *
+   * @param self this replica's index, so that different senders start their sweeps at different
+   *     receivers
+   * @param gapMillisMin the time without progress after which a sweep starts
+   * @param gapMillisMax the maximum interval between sweeps, after back-off
    */
   public Announcer(int receivers, int self, long gapMillisMin, long gapMillisMax) {
     this.receivers = receivers;
@@ -43,22 +50,27 @@ public final class Announcer {
     Arrays.fill(answerGapMillis, gapMillisMin);
   }
 
-  /** Something was acknowledged or certified: no reason to speak for a while. */
+  /**
+   * Postpones the next sweep and resets its back-off, because a bundle was acknowledged or
+   * certified.
+   */
   public void onNews(long now) {
     silentSince = now;
     sweepGapMillis = gapMillisMin;
   }
 
-  /** The frontier moved: those who lag may be told of it afresh. */
+  /**
+   * Resets the back-off of responses to lagging replicas, because the quack frontier has advanced.
+   */
   public void onQuacked() {
     Arrays.fill(answerGapMillis, gapMillisMin);
   }
 
   /**
-   * A tick: begins a sweep when it is time, and goes one step on with one that has begun.
+   * Handles a tick: starts a sweep if one is due, and sends the next step of the current sweep.
    *
-   * @param isOutstanding whether a bundle waits for its quack
-   * @param isBehind whether a replica has yet to acknowledge something
+   * @param isOutstanding whether any bundle is waiting for its quack
+   * @param isBehind tests whether a replica has yet to acknowledge some bundle
    */
   public void sendDue(
       long now, boolean isOutstanding, IntPredicate isBehind, IntConsumer announce) {
@@ -78,8 +90,8 @@ public final class Announcer {
   }
 
   /**
-   * A replica's ack showed that it lags behind what has long been quacked: it is told so, at a
-   * falling rate ([GC-2]).
+   * Sends an announcement, with exponential back-off, to a replica whose ack lags behind bundles
+   * that were quacked some time ago ([GC-2]).
    */
   public void answer(int replica, long now, IntConsumer announce) {
     if (now - answeredAt[replica] >= answerGapMillis[replica]) {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A bundle in flight: who is known to hold it, who complains, and which resend round it is in. */
+/**
+ * The state of a bundle in flight: the destination replicas that hold it, those that complain about
+ * it, and its current resend round.
+ */
 public final class OutboundBundle {
   private final CertifiedBundle bundle;
   private final Quorum quorum;
@@ -25,9 +28,12 @@ public final class OutboundBundle {
   private int polledInRound = -1;
 
   /**
-   * @param quorum the destination's
-   * @param firstPair who sends it first, to whom
-   * @param now when it came into flight, which starts its first round
+   * Creates the state of a bundle that is entering the send window.
+   *
+   * @param quorum the destination's stake thresholds
+   * @param firstPair the sender and receiver of the first transmission
+   * @param now the active-clock time at which the bundle enters the window, which starts its first
+   *     round
    */
   public OutboundBundle(CertifiedBundle bundle, Quorum quorum, SendPair firstPair, long now) {
     this.bundle = bundle;
@@ -38,45 +44,43 @@ public final class OutboundBundle {
     this.openedAt = now;
   }
 
-  /** What is sent. */
   public CertifiedBundle bundle() {
     return bundle;
   }
 
-  /** Its number. */
   public long sequence() {
     return bundle.sequence();
   }
 
-  /** Its payload in bytes, as the byte window counts it ([SEND-2]). */
+  /** Returns the payload size in bytes, as counted against the byte window ([SEND-2]). */
   public int sizeBytes() {
     return bundle.body().sizeBytes();
   }
 
-  /** A time of the active clock. */
+  /** Returns the active-clock time at which the certified bundle entered the send window. */
   public long certifiedAt() {
     return certifiedAt;
   }
 
-  /** When the present round began. */
+  /** Returns the active-clock time at which the current round began. */
   public long openedAt() {
     return openedAt;
   }
 
-  /** 0 for the first crossing. */
+  /** Returns the current resend round, or 0 for the first transmission. */
   public int round() {
     return round;
   }
 
-  /** Destination replicas that acknowledged it. */
+  /** Returns the destination replicas that have acknowledged the bundle. */
   public StakeTally holders() {
     return holders;
   }
 
   /**
-   * A replica is known to hold it.
+   * Records that a replica holds the bundle, and withdraws any complaint by that replica.
    *
-   * @return whether that was news
+   * @return whether the replica was not yet known to hold the bundle
    */
   public boolean onHolder(int replica) {
     if (complaints != null) {
@@ -85,12 +89,18 @@ public final class OutboundBundle {
     return holders.add(replica);
   }
 
-  /** Whether somebody correct is known to hold it ([QUACK-1]). */
+  /**
+   * Returns whether the bundle has been marked as quacked, so that a correct replica is known to
+   * hold it ([QUACK-1]).
+   */
   public boolean isQuacked() {
     return isQuacked;
   }
 
-  /** Whether it has a quack of its own now and had none before ([QUACK-1]). */
+  /**
+   * Marks the bundle as quacked if its holders have reached the quack threshold, and returns
+   * whether this call did so ([QUACK-1]).
+   */
   public boolean isNewlyQuacked() {
     if (isQuacked || !holders.reaches(quorum.quack())) {
       return false;
@@ -100,9 +110,9 @@ public final class OutboundBundle {
   }
 
   /**
-   * A replica complains, once a round at most.
+   * Records a replica's complaint. Each replica counts at most once per round.
    *
-   * @return whether enough stake complains that it counts as lost ([LOSS-1])
+   * @return whether enough stake has complained for the bundle to count as lost ([LOSS-1])
    */
   public boolean onComplaint(int replica) {
     if (complaints == null) {
@@ -113,10 +123,10 @@ public final class OutboundBundle {
   }
 
   /**
-   * Begins the next resend round; complaints start anew ([LOSS-2]).
+   * Starts the next resend round with the next pair, and clears the complaints ([LOSS-2]).
    *
-   * @param allPairs of this bundle; after the last the walk starts over
-   * @return whose turn it is
+   * @param allPairs the bundle's pairs in resend order; after the last pair the order starts over
+   * @return the pair of the new round
    */
   public SendPair openRound(List<SendPair> allPairs, long now) {
     pairs = allPairs;
@@ -124,7 +134,10 @@ public final class OutboundBundle {
     return pair;
   }
 
-  /** The same with a pair whose time has come ([LOSS-3]). */
+  /**
+   * Starts the next resend round with a pair that has come due by time, and clears the complaints
+   * ([LOSS-3]).
+   */
   public void openRound(SendPair next, long now) {
     round++;
     openedAt = now;
@@ -132,14 +145,17 @@ public final class OutboundBundle {
     pair = next;
   }
 
-  /** It counts as lost; true the first time. */
+  /** Marks the bundle as lost, and returns whether this is its first loss. */
   public boolean onLost() {
     boolean isFirst = !wasLost;
     wasLost = true;
     return isFirst;
   }
 
-  /** This sender's turn to resend it, made on first use ([LOSS-3]). */
+  /**
+   * Returns this sender's resend schedule for the bundle, which {@code first} creates on first use
+   * ([LOSS-3]).
+   */
   public ResendTurn turn(Supplier<ResendTurn> first) {
     if (turn == null) {
       turn = first.get();
@@ -147,24 +163,32 @@ public final class OutboundBundle {
     return turn;
   }
 
-  /** Acks for it are wanted; true the first time in each round. */
+  /**
+   * Records that this sender wants to poll for the bundle's acks, and returns whether this is the
+   * first time in the current round.
+   */
   public boolean onPolled() {
     boolean isFirst = polledInRound < round;
     polledInRound = round;
     return isFirst;
   }
 
-  /** Others carry it in the first round: one of those who were to is down ([DLV-5]). */
+  /**
+   * Assigns the first transmission to a substitute pair, because a replica of the scheduled pair is
+   * offline ([DLV-5]).
+   */
   public void onStandIn(SendPair other) {
     pair = other;
   }
 
-  /** Who is to carry it in the present round. */
+  /** Returns the sender and receiver of the current round. */
   public SendPair pair() {
     return pair;
   }
 
-  /** Its retransmission pairs, once a round was opened. */
+  /**
+   * Returns the bundle's pairs in resend order, or null if no round has been opened with them yet.
+   */
   public @Nullable List<SendPair> pairs() {
     return pairs;
   }

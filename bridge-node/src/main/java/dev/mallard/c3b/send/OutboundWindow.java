@@ -11,9 +11,10 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Certified bundles beyond the quack frontier ([SEND-2]): those in flight, at most W and B bytes,
- * and behind them those that it has no room for. All in flight are of one epoch: who receives the
- * first one of the next must know whose signatures to expect ([EPOCH-6]).
+ * The send window: the certified bundles beyond the quack frontier ([SEND-2]). At most W bundles
+ * and B bytes are in flight, and later bundles wait in a queue. All bundles in flight belong to one
+ * epoch, because a receiver must know the next validator set before it gets a bundle signed by that
+ * set ([EPOCH-6]).
  */
 public final class OutboundWindow {
   private final int bundlesMax;
@@ -35,7 +36,8 @@ public final class OutboundWindow {
   }
 
   /**
-   * Takes the next bundle; it is not in flight yet. Whoever reads the chain bounds how many wait.
+   * Queues the next bundle without putting it in flight. The queue has no limit of its own; the
+   * chain reader must bound it.
    */
   public void enqueue(CertifiedBundle bundle) {
     waiting.add(bundle);
@@ -43,8 +45,9 @@ public final class OutboundWindow {
   }
 
   /**
-   * The bundle that may enter flight now, if there is room for it. A bundle larger than B flies
-   * alone.
+   * Removes and returns the next queued bundle if it may be put in flight now, or returns null. A
+   * bundle larger than the byte window, or of a new epoch, is admitted only when no other bundle is
+   * in flight.
    */
   public @Nullable CertifiedBundle takeAdmissible() {
     CertifiedBundle first = waiting.peek();
@@ -61,7 +64,7 @@ public final class OutboundWindow {
     return first;
   }
 
-  /** Puts the admitted bundle in flight. */
+  /** Puts in flight the bundle that {@code takeAdmissible} returned. */
   public void add(OutboundBundle bundle) {
     Invariant.check(
         bundle.sequence() == last + 1, () -> "bundle " + bundle.sequence() + " after " + last);
@@ -71,7 +74,8 @@ public final class OutboundWindow {
   }
 
   /**
-   * Drops everything up to the new frontier, which may lie beyond all that is known here ([GC-1]).
+   * Drops all bundles up to the new quack frontier, which may be beyond the last bundle that this
+   * replica knows ([GC-1]).
    */
   public void onQuacked(long frontier) {
     for (long k = quacked + 1; k <= Math.min(frontier, last); k++) {
@@ -86,12 +90,12 @@ public final class OutboundWindow {
     }
   }
 
-  /** The bundle in flight with this number. */
+  /** Returns the bundle in flight with the given sequence number, or null if there is none. */
   public @Nullable OutboundBundle get(long sequence) {
     return sequence > quacked && sequence <= last ? flight[slot(sequence)] : null;
   }
 
-  /** What is in flight, in order. */
+  /** Returns the bundles in flight, in sequence order. */
   public List<CertifiedBundle> flight() {
     return LongStream.rangeClosed(quacked + 1, last)
         .mapToObj(this::get)
@@ -100,37 +104,39 @@ public final class OutboundWindow {
         .toList();
   }
 
-  /** What the window has no room for, in order. */
+  /** Returns the queued bundles that have not been admitted yet, in sequence order. */
   public List<CertifiedBundle> waiting() {
     return List.copyOf(waiting);
   }
 
-  /** The highest number in flight, or the frontier. */
+  /**
+   * Returns the highest sequence number in flight, or the quack frontier if no bundle is in flight.
+   */
   public long last() {
     return last;
   }
 
-  /** The cumulative quack frontier. */
+  /** Returns the quack frontier. */
   public long quacked() {
     return quacked;
   }
 
-  /** Bundles in flight ([SEND-2]). */
+  /** Returns the number of bundles in flight ([SEND-2]). */
   public int inFlight() {
     return (int) (last - quacked);
   }
 
-  /** Payload bytes in flight ([SEND-2]). */
+  /** Returns the number of payload bytes in flight ([SEND-2]). */
   public long flightBytes() {
     return flightBytes;
   }
 
-  /** Whether more would fit. */
+  /** Returns whether the window has capacity for more bundles, counting the queued ones. */
   public boolean isOpen() {
     return inFlight() + waiting.size() < bundlesMax && flightBytes + waitingBytes < bytesMax;
   }
 
-  /** Both windows hold, and bytes are counted right. */
+  /** Checks that the bundle and byte limits hold, and that the byte count is consistent. */
   public void checkInvariants() {
     Invariant.check(
         inFlight() >= 0 && inFlight() <= bundlesMax,

@@ -5,15 +5,18 @@ import dev.mallard.c3b.base.StepClock;
 import java.util.function.Function;
 
 /**
- * When a sender asks the destination for acks that would otherwise go to collectors only
- * ([LOSS-3]): once its turn to resend a bundle has come, and whenever the frontier has stood still
- * for long. So progress never depends on a collector.
+ * Decides when a sender polls the destination for acks that would otherwise go only to collectors
+ * ([LOSS-3]). A sender polls when its turn to resend a bundle is due, and when the quack frontier
+ * has stalled for a long time, so progress never depends on a collector.
  */
 public final class Polls {
-  /** After so many timeouts every sender asks about the oldest bundle. */
+  /** The number of loss timeouts after which every sender polls for the oldest bundle. */
   private static final int TIMEOUTS_UNTIL_ALL = 5;
 
-  /** A complaint takes two acks, so the pause grows only after so many polls. */
+  /**
+   * The number of polls after which back-off starts. It does not start earlier, because a complaint
+   * takes two acks.
+   */
   private static final int QUICK_POLLS = 3;
 
   private final OutboundWindow window;
@@ -23,7 +26,7 @@ public final class Polls {
   private long gapMillis;
   private int polls;
 
-  /** About the bundles in flight in this window. */
+  /** Creates a poll schedule for the bundles in flight in {@code window}. */
   public Polls(OutboundWindow window, C3bParameters parameters) {
     this.window = window;
     this.gapMillisMin = parameters.announceMillis();
@@ -32,9 +35,9 @@ public final class Polls {
   }
 
   /**
-   * The newest bundle to ask about now, or 0.
+   * Returns the newest bundle to poll for and records the poll, or returns 0 if no poll is due.
    *
-   * @param now of the active clock
+   * @param now the current time of the active clock
    */
   public long take(long now, long timeoutMillis, Function<OutboundBundle, ResendTurn> turns) {
     long wanted = 0;

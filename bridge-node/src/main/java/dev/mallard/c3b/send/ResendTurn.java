@@ -5,9 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * When one sender may resend one bundle where acks go to collectors ([LOSS-3]). No sender then sees
- * every round, so places of the walk come due by time: 1, 2, 4 and 8 of them a third of the timeout
- * apart, then 8 for each timeout. After the walk's end they come one by one, ever more slowly.
+ * Decides when one sender may resend one bundle if acks go to collectors ([LOSS-3]). No sender then
+ * observes every round, so the positions in the bundle's resend order come due by time: groups of
+ * 1, 2, 4 and 8 positions a third of the timeout apart, then 8 per timeout. After the last position
+ * the order repeats one position at a time, with exponential back-off.
  */
 public final class ResendTurn {
   private static final int STEPS_A_TIMEOUT = 3;
@@ -23,18 +24,19 @@ public final class ResendTurn {
   private final long timeoutMillis;
   private final long timeoutMillisMax;
 
-  /** When place 1 is due. */
+  /** The time at which position 1 of the resend order, the first resend, is due. */
   private long startAt;
 
-  /** This sender's next one; places beyond the walk's end repeat it. */
+  /** This sender's next position in the resend order. Positions beyond the end wrap around. */
   private long place;
 
   private boolean isPostponed;
 
   /**
-   * For a bundle that is overdue.
+   * Creates the resend schedule of an overdue bundle.
    *
-   * @param overdueAt when its first timeout ended
+   * @param walk the bundle's pairs in resend order
+   * @param overdueAt the time at which the bundle's first timeout expired
    */
   public ResendTurn(
       List<SendPair> walk, int self, long overdueAt, long timeoutMillis, long timeoutMillisMax) {
@@ -47,21 +49,26 @@ public final class ResendTurn {
   }
 
   /**
-   * What a timeout must allow for bytes that are queued or broadcast, at 2 MiB/s. Each resend is
-   * broadcast too, so on a slow link several early ones would delay everything further.
+   * Returns the time that a timeout must allow for transferring queued or broadcast bytes at 2
+   * MiB/s. Each resend is also broadcast, so on a slow link premature resends would add to the
+   * delay.
    */
   public static long transferMillis(long bytes) {
     return bytes / QUEUE_UNIT_BYTES * QUEUE_UNIT_MILLIS;
   }
 
-  /** Whether a place of this sender has come due, so that it needs fresh acks. */
+  /**
+   * Returns whether one of this sender's positions has come due, so that the sender needs fresh
+   * acks.
+   */
   public boolean isDue(long now) {
     return place != NO_PLACE && now >= dueAt();
   }
 
   /**
-   * Enough stake complains: the pairs to send by now. A turn that is long past, as after a
-   * partition, is first postponed. Otherwise all senders would resend everything at once.
+   * Returns the pairs by which this sender should resend now, and advances past them. Called when
+   * enough stake complains. A turn that was missed by a long time, as after a partition, is
+   * rescheduled first; otherwise all senders would resend all bundles at once.
    */
   public List<SendPair> take(long now) {
     if (isDue(now) && !isPostponed && now - dueAt() > STEPS_A_TIMEOUT * timeoutMillis) {
@@ -85,7 +92,10 @@ public final class ResendTurn {
             : lapStartMillis(lap) + (place % walk.size() + 1) * paceMillis(lap));
   }
 
-  /** How long after place 1 a place of the first lap is due. */
+  /**
+   * Returns how long after position 1 the given position is due, in the first pass through the
+   * resend order.
+   */
   private static long delayMillis(long place, long timeoutMillis) {
     if (place <= QUICK_PLACES) {
       int step = Long.SIZE - 1 - Long.numberOfLeadingZeros(Math.max(place, 1));

@@ -5,18 +5,21 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 
 /**
- * A replica's statement that the source transmitted a bundle ([CERT-1]). Beyond count and
- * accumulator it binds the bundle's number and header: without them a liar could cut or number
- * certified entries anew, against [G-1].
+ * A source replica's statement that its chain sent a bundle ([CERT-1]). Besides the entry count and
+ * the accumulator, it covers the bundle's sequence number and header. Without these, a Byzantine
+ * replica could renumber certified entries or cut them into different bundles, violating [G-1].
  *
- * @param sequence the bundle's number
- * @param count entries of the stream up to and including the bundle
- * @param acc the accumulator after them
- * @param header keccak256 over the bundle header, see BundleHeaderHash
+ * @param sequence the bundle's sequence number
+ * @param count the number of entries in the stream up to and including this bundle
+ * @param acc the accumulator after those entries
+ * @param header the keccak256 hash of the bundle header; see {@code BundleHeaderHash}
  */
 public record Attestation(
     StreamId stream, Epoch epoch, long sequence, long count, Hash32 acc, Hash32 header) {
-  /** The same by the validators of another epoch ([EPOCH-8]). */
+  /**
+   * Returns a copy of this attestation for another epoch, whose validators can then re-sign the
+   * bundle ([EPOCH-8]).
+   */
   public Attestation in(Epoch other) {
     return new Attestation(stream, other, sequence, count, acc, header);
   }

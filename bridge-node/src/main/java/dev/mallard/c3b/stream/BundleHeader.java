@@ -5,16 +5,17 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 
 /**
- * Everything of a bundle but its entries ([OUT-3]). The certificate signs {@code lastIndex}, {@code
- * accAfter} and the hash of this whole header, so no field can be changed by whoever carries it.
+ * All fields of a bundle except its entries ([OUT-3]). The certificate covers {@code lastIndex},
+ * {@code accAfter} and the hash of the whole header, so a relaying peer cannot alter any field.
  *
- * @param sequence the bundle's C3B sequence number: 1, 2, 3 …
- * @param epoch of the source's stake table that certifies it
- * @param blockNumber the finalized source block that holds the entries
- * @param firstIndex index of its first entry
- * @param lastIndex index of its last entry, the stream's count after it
- * @param accBefore the accumulator before its first entry
- * @param accAfter the accumulator after its last entry
+ * @param sequence the bundle's C3B sequence number, starting at 1
+ * @param epoch the epoch of the source validator set that certifies the bundle
+ * @param blockNumber the finalized source block that contains the entries
+ * @param firstIndex the index of the first entry
+ * @param lastIndex the index of the last entry, which is also the stream's entry count after this
+ *     bundle
+ * @param accBefore the accumulator before the first entry
+ * @param accAfter the accumulator after the last entry
  */
 public record BundleHeader(
     StreamId stream,
@@ -39,7 +40,7 @@ public record BundleHeader(
     }
   }
 
-  /** How many entries it holds, at least 1. */
+  /** Returns the number of entries in the bundle, which is at least 1. */
   public long entryCount() {
     return lastIndex - firstIndex + 1;
   }

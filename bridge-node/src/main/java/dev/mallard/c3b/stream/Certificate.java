@@ -4,11 +4,11 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Signatures of source replicas under one attestation ([CERT-2]). Holding one proves nothing:
- * {@code CertificateVerifier} does.
+ * The signatures of source replicas over one attestation ([CERT-2]). An instance is not necessarily
+ * valid; {@code CertificateVerifier} checks it.
  *
- * @param signers indices in the source's stake table of the attestation's epoch
- * @param signatures one for each signer, ascending by index
+ * @param signers the signers' indices in the source's validator set of the attestation's epoch
+ * @param signatures one signature per signer, in ascending order of index
  */
 public record Certificate(Attestation attestation, BitSet signers, List<Signature> signatures) {
   public Certificate {

@@ -1,7 +1,7 @@
 package dev.mallard.c3b.stream;
 
 /**
- * A bundle as a peer sent it: nothing of it is believed before the verifier of [RECV-1] has passed
- * it.
+ * A bundle as received from a peer. None of its content is trusted until it has passed verification
+ * ([RECV-1]).
  */
 public record OfferedBundle(BundleHeader header, EncodedEntries body, Certificate proof) {}

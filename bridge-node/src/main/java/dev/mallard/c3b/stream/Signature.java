@@ -3,11 +3,11 @@ package dev.mallard.c3b.stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A secp256k1 signature, 64 bytes: r, then s with the y parity in its top bit (EIP-2098). s is in
- * the lower half.
+ * A secp256k1 signature in the 64-byte compact form of EIP-2098: r, then s with the y parity in its
+ * top bit. A valid s is in the lower half of the group order.
  */
 public record Signature(Bytes compact) {
-  /** Length in bytes. */
+  /** The length of a signature in bytes. */
   public static final int BYTES = 64;
 
   public Signature {
@@ -17,7 +17,10 @@ public record Signature(Bytes compact) {
     }
   }
 
-  /** Of half of r and of s: they differ wherever signatures do, and tables are looked up often. */
+  /**
+   * Hashes only the last eight bytes of r and of s. These suffice to distinguish signatures, and
+   * keep frequent hash table lookups cheap.
+   */
   @Override
   public int hashCode() {
     return Long.hashCode(

@@ -1,4 +1,7 @@
-/** What C3B transmits and how it is numbered. Values only. */
+/**
+ * The value types that C3B transmits: bundles, their headers, attestations, certificates and
+ * signatures.
+ */
 @NullMarked
 package dev.mallard.c3b.stream;
 

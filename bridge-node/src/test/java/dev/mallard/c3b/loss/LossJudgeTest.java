@@ -18,7 +18,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Nobody lies here, so one complaint is enough. Before anything is measured patience is 3 s. */
+/**
+ * Uses the crash fault model, in which one complaint declares a loss. The initial loss timeout is 3
+ * s.
+ */
 @Tag("LOSS-1")
 final class LossJudgeTest {
   private static final C3bParameters PARAMETERS =
@@ -52,7 +55,10 @@ final class LossJudgeTest {
     return bundle;
   }
 
-  /** An ack that holds all before a bundle and speaks of no other. */
+  /**
+   * Delivers an ack that covers all bundles before {@code sequence} and shows only that bundle as
+   * missing.
+   */
   private void miss(long sequence, long atMillis) {
     clock.advance(atMillis);
     judge.onMissing(
@@ -94,7 +100,7 @@ final class LossJudgeTest {
     assertEquals(List.of(1L), lost);
   }
 
-  /** Bundle 1 takes 100 ms, and bundle 2 is missed for 1.5 s. */
+  /** Acknowledges bundle 1 after 100 ms, then reports bundle 2 missing at 1.5 s and 2 s. */
   private void missAfterAQuickOne() {
     fly(2);
     clock.advance(100);
@@ -111,7 +117,7 @@ final class LossJudgeTest {
     assertEquals(List.of(2L), lost);
   }
 
-  /** Somebody else may have resent it before this sender heard enough complaints. */
+  /** Another sender may have resent the bundle before this sender received enough complaints. */
   @Test
   void whatWasHeldUpIsNotMeasured() {
     fly(1);

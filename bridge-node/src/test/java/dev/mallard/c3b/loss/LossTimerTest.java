@@ -23,7 +23,10 @@ final class LossTimerTest {
     assertEquals(30_000, timer.timeoutMillis(40));
   }
 
-  /** Found by the scale run: with a third of the stake down time-outs went up to their maximum. */
+  /**
+   * With a third of the stake offline, losses that other senders repaired must not drive the
+   * timeout to its maximum.
+   */
   @Test
   void lossesThatOthersMendedDoNotStretchTheTimeout() {
     LossTimer timer = new LossTimer(3_000, 1_000, 30_000);
@@ -41,7 +44,7 @@ final class LossTimerTest {
     assertEquals(8 * 1_000, timer.timeoutMillis(), "eight times what a quick ack takes");
   }
 
-  /** The quick delays of yesterday must not make today's look like losses. */
+  /** Earlier fast samples must not make the current, slower deliveries look like losses. */
   @Test
   void theTimeoutFollowsAtOnceWhenAQuickNetworkBecomesSlow() {
     LossTimer timer = new LossTimer(3_000, 1_000, 30_000);

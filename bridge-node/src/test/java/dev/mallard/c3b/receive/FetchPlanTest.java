@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Replica 0 of four catches up. */
+/** Tests the fetch requests of replica 0 of four while it catches up. */
 final class FetchPlanTest {
   private static final int BATCH = 64;
   private static final int PATIENCE = 1_000;
@@ -43,7 +43,7 @@ final class FetchPlanTest {
     held.set((int) request.from(), (int) request.from() + request.count());
   }
 
-  /** It would hold up everything that follows once more. */
+  /** Asking the unresponsive peer again would delay all later bundles by another timeout. */
   @Test
   @Tag("GC-2")
   void whoDidNotAnswerIsNotAskedAgainWhileAnotherPeerIsFree() {
@@ -58,7 +58,7 @@ final class FetchPlanTest {
     assertEquals(alsoAnswered.peer(), again.peer());
   }
 
-  /** Whoever left may be the only one who holds a bundle. */
+  /** A former validator may be the only holder of a bundle. */
   @Test
   @Tag("EPOCH-4")
   void whoValidatedBeforeIsAskedOnceNobodyElseAnswers() {
@@ -74,7 +74,9 @@ final class FetchPlanTest {
     assertEquals(former, List.copyOf(asked).getLast());
   }
 
-  /** Hundreds may have left and stopped their nodes since; each of them costs a wait. */
+  /**
+   * Hundreds of former validators may have stopped their nodes, and each of them costs a timeout.
+   */
   @Test
   @Tag("EPOCH-4")
   void whoValidatesIsNotForgottenForThoseWhoLeft() {
@@ -97,7 +99,7 @@ final class FetchPlanTest {
     assertTrue(again.stream().filter(former::contains).count() > 5, asked::toString);
   }
 
-  /** What follows the oldest bundle may be worth nothing without it: there an epoch may end. */
+  /** Later bundles may be unverifiable without the oldest one, because it may end an epoch. */
   @Test
   @Tag("GC-2")
   void whoHoldsTheOldestBundleIsAskedForItThoughItWasSilentAboutOthers() {
@@ -115,7 +117,10 @@ final class FetchPlanTest {
     assertEquals(Set.of(three.replica(1), three.replica(2)), asked);
   }
 
-  /** What was quacked may be lost here all the same; the source has it for a while. */
+  /**
+   * The destination may lose a bundle even after it was quacked. The source retains it for some
+   * time.
+   */
   @Test
   @Tag("EPOCH-4")
   void theSourceIsAskedOnceNobodyElseAnswers() {
