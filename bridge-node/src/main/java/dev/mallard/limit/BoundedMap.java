@@ -3,7 +3,7 @@ package dev.mallard.limit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A map that evicts its eldest entry when it exceeds a size. Not thread-safe. */
+/** A map that evicts its eldest entry when it exceeds a maximum size. Not thread-safe. */
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
   private static final long serialVersionUID = 1L;
 
@@ -14,12 +14,12 @@ public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
     this.sizeMax = sizeMax;
   }
 
-  /** Evicts the key that was inserted first. */
+  /** Returns a map that evicts the key that was inserted first. */
   public static <K, V> Map<K, V> fifo(int sizeMax) {
     return new BoundedMap<>(sizeMax, /* isAccessOrdered= */ false);
   }
 
-  /** Evicts the least recently used key. */
+  /** Returns a map that evicts the least recently used key. */
   public static <K, V> Map<K, V> lru(int sizeMax) {
     return new BoundedMap<>(sizeMax, /* isAccessOrdered= */ true);
   }

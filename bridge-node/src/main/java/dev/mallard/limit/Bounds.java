@@ -1,6 +1,9 @@
 package dev.mallard.limit;
 
-/** Checks the components of a record of limits; each throws IllegalArgumentException. */
+/**
+ * Validates the components of records that hold limits. Each method throws an {@code
+ * IllegalArgumentException} for an invalid value.
+ */
 public final class Bounds {
   private Bounds() {}
 

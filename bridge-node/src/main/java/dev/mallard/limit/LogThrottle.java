@@ -3,19 +3,22 @@ package dev.mallard.limit;
 import java.util.Map;
 
 /**
- * Keeps what others cause from filling the log: each subject has a line at once, the next after a
- * minute, and while it goes on each further one after twice as long, up to an hour. A line can say
- * how often it happened since the last. Any thread.
+ * Limits how often events that other parties trigger are logged. The first event of a subject is
+ * logged at once, and the next after a minute. While the events continue, the interval doubles up
+ * to an hour. Suppressed events are counted, so that the next log line can report them.
+ * Thread-safe.
  *
- * @param <S> what lines are about, for example a peer's kind of fault
+ * @param <S> the key by which events are grouped, for example the kind of a peer's fault
  */
 public final class LogThrottle<S> {
-  /** Between the first two lines on one subject. */
+  /** The interval between the first two log lines of a subject. */
   public static final long PAUSE_MILLIS = 60_000;
 
   private static final long PAUSE_MILLIS_MAX = 60 * PAUSE_MILLIS;
 
-  /** Further subjects push out the one that was first met longest ago. */
+  /**
+   * The maximum number of tracked subjects. A further subject evicts the one that was added first.
+   */
   private static final int SUBJECTS_MAX = 1024;
 
   private static final class Line {
@@ -27,9 +30,10 @@ public final class LogThrottle<S> {
   private final Map<S, Line> lines = BoundedMap.fifo(SUBJECTS_MAX);
 
   /**
-   * Counts one more event.
+   * Counts an event and decides whether it should be logged.
    *
-   * @return how many there were since the last line, this one included; 0 while no line is due
+   * @return the number of events since the last log line, including this one, or 0 if this event
+   *     should not be logged
    */
   public synchronized long due(S subject, long nowMillis) {
     Line line = lines.get(subject);

@@ -2,7 +2,9 @@ package dev.mallard.limit;
 
 import java.util.concurrent.TimeUnit;
 
-/** A bucket that fills with time: lets a burst pass and bounds the rate. Not thread-safe. */
+/**
+ * A token bucket rate limiter, which allows a burst and bounds the sustained rate. Not thread-safe.
+ */
 public final class TokenBucket {
   private static final long NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -12,7 +14,10 @@ public final class TokenBucket {
   private long left;
   private long filledNanos;
 
-  /** Starts full. */
+  /**
+   * Creates a full bucket that holds {@code burst} tokens and gains {@code perSecond} tokens each
+   * second.
+   */
   public TokenBucket(int perSecond, int burst, long nowNanos) {
     this.perSecond = perSecond;
     this.burst = burst;
@@ -21,7 +26,7 @@ public final class TokenBucket {
     this.filledNanos = nowNanos;
   }
 
-  /** Whether so many more are within the rate; they are counted if so. */
+  /** Takes the tokens if the bucket holds enough, and returns whether it did. */
   public boolean isWithin(int tokens, long nowNanos) {
     fill(nowNanos);
     if (tokens > left) {
@@ -31,7 +36,10 @@ public final class TokenBucket {
     return true;
   }
 
-  /** Counts so many in any case; returns for how long no more should come, 0 if they may. */
+  /**
+   * Takes the tokens even if the bucket goes into debt. Returns how long the caller should wait for
+   * the debt to be repaid, or 0 if there is no debt.
+   */
   public long takeNanos(int tokens, long nowNanos) {
     fill(nowNanos);
     left -= tokens;

@@ -10,7 +10,10 @@ public final class TokenBuckets<K> {
   private final LongSupplier nanoClock;
   private final Map<K, TokenBucket> buckets;
 
-  /** Beyond {@code keysMax} keys, the least recently seen one is forgotten. */
+  /**
+   * Creates a limiter that keeps at most {@code keysMax} buckets, and evicts the least recently
+   * used bucket beyond that.
+   */
   public TokenBuckets(int perSecond, int burst, int keysMax, LongSupplier nanoClock) {
     this.perSecond = perSecond;
     this.burst = burst;
@@ -18,7 +21,7 @@ public final class TokenBuckets<K> {
     this.buckets = BoundedMap.lru(keysMax);
   }
 
-  /** Takes one token from the key's bucket; false if it is empty. */
+  /** Takes one token from the key's bucket. Returns false if the bucket is empty. */
   public boolean isWithin(K key) {
     long now = nanoClock.getAsLong();
     return buckets
@@ -26,7 +29,7 @@ public final class TokenBuckets<K> {
         .isWithin(1, now);
   }
 
-  /** Keys that have a bucket now. */
+  /** Returns the number of keys that currently have a bucket. */
   public int size() {
     return buckets.size();
   }

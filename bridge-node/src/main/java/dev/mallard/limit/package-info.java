@@ -1,4 +1,7 @@
-/** Bounds on rates, log lines and caches. The caller supplies the time ([G-4]). */
+/**
+ * Limits on rates, log output and cache sizes ([G-4]). These classes have no clock: the caller
+ * supplies the time.
+ */
 @NullMarked
 package dev.mallard.limit;
 

@@ -7,22 +7,29 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 
 /**
- * Accepts no further connections while so many are open ([G-4]). Another thread accepts them than
- * closes those that may not stay, and where that one has no time, a flood would use up the process'
- * file descriptors. What is not accepted waits in the system's bounded queue.
+ * Stops accepting connections while the maximum number of inbound sockets is open ([G-4]). One
+ * thread accepts sockets and another closes the rejected ones, so a flood could exhaust the
+ * process's file descriptors when the second thread is starved. Further connections wait in the
+ * operating system's bounded backlog.
  */
 final class AcceptLimit extends ChannelInboundHandlerAdapter {
   private final IntSupplier socketsMax;
   private final AtomicBoolean isInstalled = new AtomicBoolean();
 
-  /** On the event loop of the listening socket only. */
+  /**
+   * The number of accepted sockets that are still open. Accessed only on the listening socket's
+   * event loop.
+   */
   private int open;
 
   AcceptLimit(IntSupplier socketsMax) {
     this.socketsMax = socketsMax;
   }
 
-  /** Once, with the first socket that was accepted: Vert.x shows the listening one nowhere else. */
+  /**
+   * Installs this handler on the listening socket; later calls do nothing. Vert.x exposes the
+   * listening socket only as the parent of an accepted socket.
+   */
   void install(Channel accepted) {
     if (!isInstalled.getAndSet(true)) {
       accepted.parent().pipeline().addFirst(this);

@@ -13,23 +13,29 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides who may shake hands: connections that have not yet said who they are cost memory and CPU.
- * They share a number of places. Where none is free, the oldest visitor makes room, of those from
- * the address that most come from: nobody blocks a door by standing in it. All strangers count as
- * one address. Any thread.
+ * Admission control for inbound connections, which cost memory and CPU before they are
+ * authenticated. New connections are rate limited, and share a fixed number of handshake slots.
+ * When all slots are taken, the gate closes the oldest connection from the address that holds the
+ * most slots, so idle connections cannot lock peers out. For that purpose all addresses without a
+ * known peer count as one address. Thread-safe.
  */
 final class AdmissionGate {
-  /** Strangers' addresses whose pace is remembered. */
+  /** The maximum number of unknown addresses that have their own rate limiter. */
   private static final int STRANGERS_MAX = 4096;
 
-  /** Of the pace of all strangers, one address may have this part. */
+  /** One unknown address may use the rate of all unknown addresses divided by this number. */
   private static final int STRANGERS_SHARES = 10;
 
-  /** An address where a peer lives, or all others together. */
+  /**
+   * A source of connections: either one address of a known peer, or all unknown addresses together.
+   */
   private static final class Origin {
     private int visitors;
 
-    /** From then on one may come, however many come from elsewhere. */
+    /**
+     * The time from which one connection from this address is admitted even if the shared rate is
+     * used up.
+     */
     private long turnNanos;
 
     Origin(long turnNanos) {
@@ -39,10 +45,13 @@ final class AdmissionGate {
 
   private final NetLimits.Admission limits;
 
-  /** Those who are being greeted, by the runnable that ends their connection; oldest first. */
+  /**
+   * The connections that are still in their handshake, oldest first. Each is identified by the
+   * callback that closes it.
+   */
   private final Map<Runnable, Origin> visitors = new LinkedHashMap<>();
 
-  /** Where each peer called from last, and which addresses each of their hosts has. */
+  /** The address from which each peer last connected. */
   private final Map<ReplicaId, String> met = new HashMap<>();
 
   private final Map<String, List<String>> hosts = new HashMap<>();
@@ -61,21 +70,23 @@ final class AdmissionGate {
     this.strangersPace = pace(limits.perSecond(), nowNanos);
   }
 
-  /** A peer was greeted that called from this address; where it called from before is forgotten. */
+  /**
+   * Records the address from which an authenticated peer connected, replacing its previous address.
+   */
   synchronized void onPeerMet(ReplicaId peer, String address, long nowNanos) {
     if (!address.equals(met.put(peer, address))) {
       updateHomes(nowNanos);
     }
   }
 
-  /** One is no peer any more. */
+  /** Forgets the address of a replica that is no longer a peer. */
   synchronized void onPeerForgotten(ReplicaId peer, long nowNanos) {
     if (met.remove(peer) != null) {
       updateHomes(nowNanos);
     }
   }
 
-  /** A host where a peer says it is has these addresses, and no others any more; perhaps none. */
+  /** Replaces the addresses of a host that a peer advertises. An empty list removes the host. */
   synchronized void onHostFound(String host, List<String> addresses, long nowNanos) {
     List<String> before = addresses.isEmpty() ? hosts.remove(host) : hosts.put(host, addresses);
     if (!addresses.equals(before)) {
@@ -91,9 +102,10 @@ final class AdmissionGate {
   }
 
   /**
-   * Whether one more may come in; then it must leave again.
+   * Returns whether a new connection is admitted. The caller must call {@link #leave} for every
+   * admitted connection.
    *
-   * @param end ends its connection, if it has to make room for others; must return at once
+   * @param end closes the connection if it is evicted; must not block
    */
   synchronized boolean tryEnter(String address, Runnable end, long nowNanos) {
     Origin home = homes.get(address);
@@ -115,7 +127,11 @@ final class AdmissionGate {
         && strangersPace.isWithin(1, nowNanos);
   }
 
-  /** Who comes first is let in first; but each home has its turn, all of them within the pace. */
+  /**
+   * Returns whether a connection from a known peer's address is admitted. These addresses share one
+   * rate, first come, first served. Each is also guaranteed one connection per round, and a round
+   * lasts as long as the rate needs to serve every address once.
+   */
   private boolean mayCome(Origin home, long nowNanos) {
     if (nowNanos - home.turnNanos >= 0) {
       var _ = homesPace.takeNanos(1, nowNanos);
@@ -139,7 +155,7 @@ final class AdmissionGate {
     oldest.run();
   }
 
-  /** It has said who it is, or is gone. */
+  /** Frees the slot of a connection that has authenticated or closed. */
   synchronized void leave(Runnable visitor) {
     Origin origin = visitors.remove(visitor);
     if (origin != null) {

@@ -3,8 +3,8 @@ package dev.mallard.net;
 import java.util.random.RandomGenerator;
 
 /**
- * Delays that double up to a maximum, each shortened by a random part so that peers don't act in
- * step. Not thread-safe.
+ * Exponential back-off with jitter. Delays double up to a maximum, and each is shortened by a
+ * random amount so that peers do not retry in step. Not thread-safe.
  */
 final class Backoff {
   private final int millisMin;
@@ -19,7 +19,10 @@ final class Backoff {
     this.millis = millisMin;
   }
 
-  /** The next delay: half of the current one at least. */
+  /**
+   * Returns a random delay between half of the current delay and all of it, then doubles the
+   * current delay up to the maximum.
+   */
   int nextMillis() {
     int full = millis;
     millis = (int) Math.min(millisMax, 2L * millis);

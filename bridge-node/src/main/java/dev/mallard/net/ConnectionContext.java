@@ -2,7 +2,7 @@ package dev.mallard.net;
 
 import java.util.function.Consumer;
 
-/** What all links and connections of a node share. */
+/** The services, limits and memory budgets that all peers and connections of a node share. */
 record ConnectionContext(
     Greeting greeting,
     PeerTable peers,

@@ -23,14 +23,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Where validators are, in their own words ([EPOCH-6]). What one of them has signed the others pass
- * on: nobody can change it, and who keeps it back is only silent. Any thread that may block, for it
- * checks signatures.
+ * Holds the newest signed contact (network address) of each validator ([EPOCH-6]). A validator
+ * signs its own contact and other nodes gossip it, so a Byzantine node can withhold a contact but
+ * cannot alter it. Thread-safe. Methods that verify or create signatures must run on a thread that
+ * may block.
  */
 final class ContactBook {
   /**
-   * News of one validator are passed on, and followed, no more often: else a liar that moves all
-   * the time would have everybody call wherever it says.
+   * The minimum interval at which one validator's updates are gossiped and dialed. Without it, a
+   * Byzantine validator that keeps changing its address could make every node dial arbitrary hosts.
    */
   private static final long NEWS_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
 
@@ -43,9 +44,9 @@ final class ContactBook {
   private final Set<ReplicaId> news = ConcurrentHashMap.newKeySet();
 
   /**
-   * An empty book.
+   * Creates an empty address book.
    *
-   * @param isPeer of whom it takes contacts
+   * @param isPeer selects the replicas whose contacts are accepted
    */
   ContactBook(
       ReplicaId self, BridgeSigner key, SignatureScheme scheme, Predicate<ReplicaId> isPeer) {
@@ -55,14 +56,16 @@ final class ContactBook {
     this.isPeer = isPeer;
   }
 
-  /** Takes up what an earlier run has written down. */
+  /** Restores the contacts that an earlier run saved, skipping any with an invalid signature. */
   void remember(List<SignedContact> kept) {
     kept.stream()
         .filter(signed -> ContactDigest.isGenuine(signed, scheme))
         .forEach(signed -> contacts.put(signed.contact().replica(), signed));
   }
 
-  /** Writes this node's own contact, unless the one that is known says the same. */
+  /**
+   * Signs a new contact for this node, unless its current contact already has the given endpoint.
+   */
   void writeOwn(Endpoint endpoint) {
     Optional<Contact> known = find(self);
     if (known.isEmpty() || !known.get().endpoint().equals(endpoint)) {
@@ -76,21 +79,22 @@ final class ContactBook {
     news.add(self);
   }
 
-  /** It is no peer any more. */
+  /** Removes the contact of a replica that is no longer a peer. */
   void forget(ReplicaId replica) {
     contacts.remove(replica);
     news.remove(replica);
     toldNanos.remove(replica);
   }
 
-  /** Where a replica is by its own word. */
+  /** Returns the newest known contact that the replica has signed. */
   Optional<Contact> find(ReplicaId replica) {
     return Optional.ofNullable(contacts.get(replica)).map(SignedContact::contact);
   }
 
   /**
-   * What of this is news, for {@link #take}: of each validator one contact at most, so that nobody
-   * makes much work. Looks at no signature; never blocks.
+   * Selects the received contacts that are worth passing to {@link #take}: those newer than the
+   * known ones, and at most one per validator, which bounds the signature checks that a peer can
+   * cause. Verifies no signature and never blocks.
    */
   List<SignedContact> newest(List<SignedContact> said) {
     Map<ReplicaId, SignedContact> newest = new HashMap<>();
@@ -107,8 +111,8 @@ final class ContactBook {
   }
 
   /**
-   * Believes what is signed by whom it is about. False if something is not: the rest isn't looked
-   * at then.
+   * Verifies and stores the contacts that are newer than the known ones. Returns false at the first
+   * invalid signature, and ignores the remaining contacts.
    */
   synchronized boolean take(List<SignedContact> said) {
     for (SignedContact signed : said) {
@@ -127,13 +131,14 @@ final class ContactBook {
     Optional<Contact> known = find(replica);
     return known.isPresent()
         ? told.writtenMillis() > known.get().writtenMillis()
-        : isPeer.test(replica); // a node without an endpoint has none to tell
+        : isPeer.test(replica); // A node without an endpoint has no contact of its own.
   }
 
   private void onNews(SignedContact signed) {
     Contact contact = signed.contact();
     if (contact.replica().equals(self)) {
-      // Of an earlier run, when this machine's clock was ahead: the present one must outdo it.
+      // An earlier run signed this contact while the clock was ahead. Sign a newer contact to
+      // supersede it.
       find(self).ifPresent(own -> writeOwn(own.endpoint(), contact.writtenMillis() + 1));
     } else {
       contacts.put(contact.replica(), signed);
@@ -141,12 +146,18 @@ final class ContactBook {
     }
   }
 
-  /** All that is known, for who has just come; one message at least. */
+  /**
+   * Returns messages with all known contacts, for a peer that has just connected. The list always
+   * has at least one message.
+   */
   List<PeerMessage> all() {
     return messages(contacts.keySet());
   }
 
-  /** Of whom there are news that are due now; each is named once. */
+  /**
+   * Returns the replicas whose updated contacts are due to be gossiped. Each update is returned
+   * only once.
+   */
   List<ReplicaId> takeNews(long nowNanos) {
     List<ReplicaId> due =
         news.stream()
@@ -162,12 +173,12 @@ final class ContactBook {
     return due;
   }
 
-  /** For the next start. */
+  /** Returns the contacts to save for the next start. */
   List<SignedContact> toKeep() {
     return List.copyOf(contacts.values());
   }
 
-  /** Where these are, for peers. */
+  /** Packs the known contacts of the given replicas into one or more messages for peers. */
   List<PeerMessage> messages(Collection<ReplicaId> of) {
     List<SignedContact> told =
         of.stream()

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Where peers were last, for the next start: a line each, to be read by people too. It is a memory
- * and no promise: what is missing or garbled is heard again from others.
+ * Saves the peers' last known contacts for the next start, in a text file with one contact per
+ * line. The file is only a cache: missing or malformed contacts are learned again from peers.
  */
 final class ContactFile {
   private static final int FIELDS = 5;
@@ -31,7 +31,10 @@ final class ContactFile {
     this.file = file;
   }
 
-  /** What can be read of it; nothing of it is verified yet. */
+  /**
+   * Returns the contacts on all well-formed lines, or none if the file does not exist. Signatures
+   * are not verified.
+   */
   List<SignedContact> read() throws IOException {
     try {
       return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()

@@ -13,12 +13,16 @@ import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides which peers are told contacts ([EPOCH-6]). Telling every peer everything would cost a
- * starting network n³ contacts. So news go to a few random peers, and the whole book to a limited
- * number of new connections; the other peers get the book later, one at a time. Any thread.
+ * Decides which peers receive which contacts ([EPOCH-6]). Sending every contact to every peer would
+ * cost a starting network n³ contacts. Updates therefore go to a few random peers, and the whole
+ * address book goes to a limited number of new connections. The remaining peers receive the address
+ * book later, one at a time. Thread-safe.
  */
 final class ContactGossip {
-  /** Peers that hear news at once, and new connections that get the book at once. */
+  /**
+   * The number of peers that receive an update immediately. It also limits the burst of new
+   * connections that receive the whole address book.
+   */
   static final int FAN_OUT = 8;
 
   static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -30,7 +34,7 @@ final class ContactGossip {
   private final RandomGenerator random;
   private final TokenBucket books;
 
-  /** Connected peers that were not told everything. */
+  /** The connected peers that have not been sent every contact. */
   private final Set<ReplicaId> behind = new HashSet<>();
 
   private long caughtUpNanos;
@@ -49,7 +53,10 @@ final class ContactGossip {
     this.caughtUpNanos = nowNanos;
   }
 
-  /** A peer always learns where this node is. */
+  /**
+   * Sends a newly connected peer the whole address book if the rate limit allows, and otherwise
+   * only this node's contact.
+   */
   synchronized void onConnected(ReplicaId peer, long nowNanos) {
     if (books.isWithin(1, nowNanos)) {
       behind.remove(peer);
@@ -60,7 +67,10 @@ final class ContactGossip {
     }
   }
 
-  /** Passes on the contacts of validators that moved; this node's own goes to all peers. */
+  /**
+   * Gossips the contacts of validators whose address changed; this node's own contact goes to all
+   * peers. At intervals, also sends the whole address book to one peer that is behind.
+   */
   synchronized void onSweep(List<ReplicaId> moved, List<ReplicaId> connected, long nowNanos) {
     if (!moved.isEmpty()) {
       List<PeerMessage> news = book.messages(moved);

@@ -7,20 +7,24 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Starts dials one by one, as fast as this machine keeps up. Started together on a busy machine,
- * handshakes time out, and their retries keep it busy. The signal is how late a local timer fires,
- * so unreachable or slow peers delay no other dial. Any thread.
+ * Starts outbound connections one at a time, at a rate that the machine can sustain. If a busy
+ * machine starts many handshakes together, they time out, and their retries keep it busy. Load is
+ * measured by how late a local timer fires, so unreachable or slow peers delay no other dial.
+ * Thread-safe.
  */
 final class DialPacer {
   static final long PAUSE_MILLIS_MAX = 2_000;
 
-  /** Timers of an idle machine are no later. */
+  /** The timer delay that is normal on an idle machine, and is not counted as load. */
   private static final long PUNCTUAL_MILLIS = 2;
 
-  /** With so many peers, the pause equals the timer's delay. */
+  /**
+   * The number of peers at which the pause between dials equals the timer's excess delay. The pause
+   * is proportional to the number of peers.
+   */
   private static final int PEERS_PER_DELAY = 10;
 
-  /** Runs a task after some milliseconds. */
+  /** Schedules a task to run after a delay in milliseconds. */
   interface Timer {
     void after(long millis, Runnable task);
   }
@@ -29,7 +33,7 @@ final class DialPacer {
   private final LongSupplier nanoClock;
   private final IntSupplier peers;
 
-  /** Each peer and each address to visit has at most one. */
+  /** The queued dials: at most one for each peer and one for each discovery address. */
   private final Queue<Runnable> waiting = new ArrayDeque<>();
 
   private boolean isPausing;
@@ -40,7 +44,7 @@ final class DialPacer {
     this.peers = peers;
   }
 
-  /** Runs a dial in its turn; it must return at once. */
+  /** Runs the dial now, or queues it until its turn. The dial must not block. */
   synchronized void submit(Runnable dial) {
     waiting.add(dial);
     if (!isPausing) {
@@ -61,7 +65,7 @@ final class DialPacer {
     }
   }
 
-  /** Drops the dials that wait. */
+  /** Drops all queued dials. */
   synchronized void clear() {
     waiting.clear();
   }

@@ -7,13 +7,13 @@ import java.util.ArrayDeque;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Cuts what a socket delivers into frames, and stops when told to. Runs on the connection's event
- * loop only.
+ * Splits the bytes from a socket into frames, and can be paused for backpressure. Confined to the
+ * connection's event loop.
  */
 final class FrameIntake {
-  /** Takes frames. */
+  /** Receives the frames that are read from a socket. */
   interface Sink {
-    /** Largest frame that may come now. */
+    /** Returns the size limit of the next frame. */
     int frameBytesMax();
 
     void onFrame(Bytes content);
@@ -33,13 +33,13 @@ final class FrameIntake {
     this.sink = sink;
   }
 
-  /** Takes the buffer over. */
+  /** Processes bytes from the socket, and takes ownership of the buffer. */
   void onBytes(ByteBuf in, long nowNanos) {
     backlog.add(in);
     work(nowNanos);
   }
 
-  /** No frames until {@link #resume}; what has arrived is kept. */
+  /** Stops delivering frames until {@link #resume}. Bytes that have already arrived are kept. */
   void pause() {
     paused = true;
   }
@@ -63,12 +63,15 @@ final class FrameIntake {
     }
   }
 
-  /** How long a frame has been under way; 0 if none is, or nobody reads. */
+  /**
+   * Returns how long the current frame has been incomplete, or 0 if there is no partial frame or
+   * reading is paused.
+   */
   long partialNanos(long nowNanos) {
     return midFrame && !paused ? nowNanos - midFrameSinceNanos : 0;
   }
 
-  /** What the frame under way takes. */
+  /** Returns the memory that the current partial frame occupies. */
   int unfinishedBytes() {
     return assembler.heldBytes();
   }

@@ -13,12 +13,14 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills frames from a peer's queue and writes them ([SEND-1]). Everything queued by the time the
- * event loop gets to it shares frames; what the socket does not take waits in the queue, where it
- * is bounded.
+ * Batches the messages of a peer's queue into frames and writes them to the socket ([SEND-1]).
+ * Messages that are queued before the event loop runs the write share frames. While the socket is
+ * full, messages stay in the bounded queue.
  */
 final class FrameOutlet {
-  /** Then other connections of the event loop have their turn. */
+  /**
+   * The maximum number of writes before the writer yields to the event loop's other connections.
+   */
   private static final int FRAMES_PER_TURN_MAX = 16;
 
   private final NetSocket socket;
@@ -29,14 +31,19 @@ final class FrameOutlet {
   private final IntSupplier inFlightShare;
   private int inFlightBytes;
 
-  /** What is left of the frame being written. */
+  /** The unwritten remainder of the current frame. */
   private ByteBuf rest = Unpooled.EMPTY_BUFFER;
 
   private @Nullable OutboundQueue queue;
   private boolean closed;
   private long wroteNanos = System.nanoTime();
 
-  /** {@code inFlightShare} may change with the number of peers. */
+  /**
+   * Creates a writer for a socket.
+   *
+   * @param inFlightShare supplies the size limit of the socket's write queue in bytes, which
+   *     changes with the number of peers
+   */
   FrameOutlet(
       NetSocket socket, FrameCodec codec, NetLimits.Outbound limits, IntSupplier inFlightShare) {
     this.socket = socket;
@@ -44,24 +51,27 @@ final class FrameOutlet {
     this.codec = codec;
     this.limits = limits;
     this.inFlightShare = inFlightShare;
-    // Not at once: what is written while the socket reports itself drained isn't flushed, and so
-    // never fills it.
+    // Defer the write: Vert.x does not flush writes made inside the drain handler, so they would
+    // never fill the write queue.
     socket.drainHandler(ignored -> sendSoon());
   }
 
-  /** Something was queued. Any thread. */
+  /** Schedules a write of the queued messages. May be called on any thread. */
   void sendSoon() {
     if (scheduled.compareAndSet(false, true)) {
       loop.execute(this::drain);
     }
   }
 
-  /** From now on what is queued there is sent. */
+  /** Attaches the queue from which messages are sent. */
   void open(OutboundQueue opened) {
     queue = opened;
   }
 
-  /** Past the queue, in one frame: what is said before messages flow. */
+  /**
+   * Writes the messages as one frame, bypassing the queue. Used for the messages that precede
+   * regular traffic.
+   */
   void sendFirst(List<PeerMessage> messages) {
     write(encode(messages));
   }
@@ -75,7 +85,10 @@ final class FrameOutlet {
     return nowNanos - wroteNanos;
   }
 
-  /** In slices: TLS copies all that it is given, and a broadcast is given to every socket. */
+  /**
+   * Writes queued messages until the queue is empty or the socket is full. Frames are written in
+   * slices, because TLS copies all of its input and a broadcast goes to every socket.
+   */
   private void drain() {
     scheduled.set(false);
     int share = inFlightShare.getAsInt();
@@ -115,7 +128,7 @@ final class FrameOutlet {
   }
 
   private void write(ByteBuf bytes) {
-    // A failure shows as the end of the connection.
+    // A failed write surfaces as a closed connection.
     VertxInternals.write(socket, bytes);
     wroteNanos = System.nanoTime();
   }

@@ -5,16 +5,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
- * Bounds what all peers say together to what a few of them may: one operator may have registered
- * many times. Beyond it each peer is heard at an equal part of the pace. Any thread.
+ * Limits the combined inbound rate of a group of peers to that of a few individual peers, because
+ * one operator may have registered many validators. Above that limit, each peer gets an equal share
+ * of the rate. Thread-safe.
  */
 final class GlobalRateLimit {
-  /** So many validators are heard at their full pace at once. */
+  /** The number of current validators that may send at their full rate simultaneously. */
   static final int PEERS_AT_ONCE = 5;
 
   /**
-   * And so many of those who left. Their stake may be free, and one bond can leave a key behind in
-   * every epoch.
+   * The number of former validators that may send at their full rate simultaneously. It is lower
+   * because their stake may be unbonded, and one bond can leave a former key behind in every epoch.
    */
   static final int FORMER_AT_ONCE = 1;
 
@@ -23,11 +24,11 @@ final class GlobalRateLimit {
   private final IntSupplier peers;
 
   /**
-   * For some of a node's peers.
+   * Creates the limit for one group of peers.
    *
-   * @param limits of one peer
-   * @param atOnce how many are heard at their full pace
-   * @param peers how many there are now
+   * @param limits the limits of a single peer
+   * @param atOnce the number of peers that may send at their full rate simultaneously
+   * @param peers supplies the current size of the group
    */
   GlobalRateLimit(NetLimits.Inbound limits, int atOnce, IntSupplier peers, long nowNanos) {
     this.perSecond = atOnce * limits.perSecond();
@@ -35,7 +36,10 @@ final class GlobalRateLimit {
     this.rate = new TokenBucket(perSecond, atOnce * limits.burst(), nowNanos);
   }
 
-  /** Counts what a peer has said; for how long it should say no more. */
+  /**
+   * Charges the work that a peer's messages cause. Returns how long reading from that peer should
+   * pause, or 0 if the group is within its limit.
+   */
   synchronized long takeNanos(int work, long nowNanos) {
     return rate.takeNanos(work, nowNanos) == 0
         ? 0

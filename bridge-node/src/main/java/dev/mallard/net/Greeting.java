@@ -15,10 +15,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What this node says first, and what it wants to hear first.
+ * Creates this node's Hello and checks the Hello of a peer. A Hello is signed with the bridge key
+ * and covers the sender's TLS key, which binds the connection to a validator.
  *
- * @param tlsKey of this node
- * @param signsFor see {@link Introduction}
+ * @param tlsKey the hash of this node's TLS public key
+ * @param signsFor the signing domains of this node; see {@link Introduction}
  */
 record Greeting(
     ReplicaId self,
@@ -27,16 +28,19 @@ record Greeting(
     List<SigningDomain> signsFor,
     SignatureScheme scheme) {
 
-  /** For one peer, or for {@link Introduction#anybody}. Signs, which may take long. */
+  /**
+   * Returns a signed Hello addressed to one peer, or to {@link Introduction#anybody}. Signing may
+   * be slow.
+   */
   Hello hello(ReplicaId called) {
     Introduction said = new Introduction(self.rsm(), called, signsFor);
     return new Hello(said, key.sign(IntroductionDigest.text(said, tlsKey)));
   }
 
   /**
-   * Who speaks, by its signature.
+   * Recovers the sender of a Hello from its signature. Returns empty if no key can be recovered.
    *
-   * @param spokenWith the TLS key of the connection
+   * @param spokenWith the hash of the TLS key that the sender uses on this connection
    */
   Optional<ReplicaId> speaker(Hello hello, Hash32 spokenWith) {
     return scheme
@@ -44,7 +48,10 @@ record Greeting(
         .map(signer -> new ReplicaId(hello.said().rsm(), signer));
   }
 
-  /** Chains for which both sign for the same Inbox: only of these they speak. */
+  /**
+   * Returns the chains for which the peer and this node sign for the same Inbox. They exchange
+   * messages about these chains only.
+   */
   Set<RsmId> agreed(Introduction said) {
     return signsFor.stream()
         .filter(said.signsFor()::contains)
@@ -52,7 +59,10 @@ record Greeting(
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Why a peer can't be spoken with, in words for an operator; empty if it can. */
+  /**
+   * Returns why the peer's introduction is incompatible with this node, as text for an operator, or
+   * empty if it is compatible.
+   */
   Optional<String> problem(Introduction said, ReplicaId peer) {
     if (!said.called().equals(self)) {
       return Optional.of(

@@ -1,8 +1,8 @@
 package dev.mallard.net;
 
 /**
- * Whether a count recently exceeded all its earlier values. A peer that keeps reconnecting sets no
- * new maximum. Not thread-safe.
+ * Detects whether a count has recently reached a new maximum. Discovery applies it to the number of
+ * connected peers, where a peer that keeps reconnecting sets no new maximum. Not thread-safe.
  */
 final class Growth {
   private final long recentNanos;

@@ -11,12 +11,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * Finds the addresses of the hosts where peers are. Names are looked up without blocking a thread,
- * again and again, for their addresses change, and forgotten when no peer is there any more. Any
- * thread.
+ * Resolves the host names of peers to IP addresses without blocking. Addresses change, so each name
+ * is resolved again periodically until no peer uses it. Thread-safe.
  */
 final class HostFinder {
-  /** Addresses of one name that count. */
+  /** The maximum number of addresses reported for one name. */
   private static final int ADDRESSES_MAX = 4;
 
   private static final int RETRY_MILLIS_MIN = 1_000;
@@ -29,11 +28,11 @@ final class HostFinder {
   private volatile boolean closed;
 
   /**
-   * For a network.
+   * Creates a resolver.
    *
-   * @param isWanted whether a peer is at a host
-   * @param onFound told a host and its addresses, each time that it was found; none once it is not
-   *     wanted any more
+   * @param isWanted tests whether any peer still uses a host
+   * @param onFound receives a host and its addresses after each successful lookup, and an empty
+   *     list once no peer uses the host
    */
   HostFinder(Vertx vertx, Predicate<String> isWanted, BiConsumer<String, List<String>> onFound) {
     this.vertx = vertx;
@@ -41,14 +40,17 @@ final class HostFinder {
     this.onFound = onFound;
   }
 
-  /** Finds a host, and goes on finding it as long as it is wanted. */
+  /** Starts resolving a host, and repeats the lookup for as long as a peer uses the host. */
   void find(String host) {
     if (sought.add(host)) {
       look(host, new Backoff(RETRY_MILLIS_MIN, LOOK_MILLIS, new SplittableRandom()));
     }
   }
 
-  /** What was found before stays, should a name not be found any more. */
+  /**
+   * Resolves a host and schedules the next lookup. If the lookup fails, the previous addresses stay
+   * in effect.
+   */
   private void look(String host, Backoff backoff) {
     if (!isWanted.test(host)) {
       sought.remove(host);

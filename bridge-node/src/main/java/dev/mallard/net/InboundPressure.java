@@ -3,9 +3,15 @@ package dev.mallard.net;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bytes of one connection that were handed over and not yet worked off. Any thread. */
+/**
+ * Tracks the bytes that one connection has received and the node has not yet processed, to decide
+ * when reading must pause. Thread-safe.
+ */
 final class InboundPressure {
-  /** What a message costs beyond its bytes while it waits: objects, a place in queues. */
+  /**
+   * The memory charged for each waiting message in addition to its encoded size, for its objects
+   * and queue entries.
+   */
   static final int MESSAGE_BYTES = 2048;
 
   private final long bytesMax;
@@ -14,9 +20,10 @@ final class InboundPressure {
   private final AtomicLong outstanding = new AtomicLong();
 
   /**
-   * Starts at none.
+   * Creates a tracker with no outstanding bytes.
    *
-   * @param onRelieved called, perhaps in vain, when the pressure has sunk to half the limit
+   * @param onRelieved called when reading may be able to resume: the outstanding bytes have fallen
+   *     to half the limit, or the shared budget has freed memory. Calls may be spurious
    */
   InboundPressure(long bytesMax, ReceiveBudget budget, Runnable onRelieved) {
     this.budget = budget;
@@ -24,7 +31,10 @@ final class InboundPressure {
     this.onRelieved = onRelieved;
   }
 
-  /** Counts a frame; the answer takes it off again, once, however often it is run. */
+  /**
+   * Counts a frame as outstanding. Returns an idempotent callback that releases the frame once it
+   * is processed.
+   */
   Runnable add(int frameBytes, int messages) {
     long bytes = frameBytes + (long) messages * MESSAGE_BYTES;
     outstanding.addAndGet(bytes);
@@ -41,7 +51,7 @@ final class InboundPressure {
     };
   }
 
-  /** Whether reading must pause, with so many bytes of a partial frame. */
+  /** Returns whether reading must pause, given the size of the connection's partial frame. */
   boolean isHigh(int partialBytes) {
     return outstanding.get() > bytesMax || !isAdmitted(partialBytes);
   }
@@ -50,7 +60,10 @@ final class InboundPressure {
     return outstanding.get() <= bytesMax / 2 && isAdmitted(partialBytes);
   }
 
-  /** Under the budget's monitor, or a release between the two looks would wake nobody. */
+  /**
+   * Returns whether the shared budget lets this connection read. Holds the budget's monitor, so
+   * that a release between reading the count and registering the callback cannot lose the wake-up.
+   */
   private boolean isAdmitted(int partialBytes) {
     synchronized (budget) {
       return budget.admits(outstanding.get() + partialBytes, onRelieved);

@@ -4,20 +4,32 @@ import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;
 
-/** What a frame costs its receiver, in signature checks: the unit of a peer's rate limit. */
+/**
+ * Estimates the cost of processing a frame. The unit is one signature check, which is also the unit
+ * of a peer's rate limit.
+ */
 final class InboundWork {
-  /** To read and decrypt so many bytes costs about as much as a signature. */
+  /** The number of bytes that cost about as much to read and decrypt as one signature check. */
   private static final int BYTES_LIKE_A_MESSAGE = 16 << 10;
 
-  /** A connector's bytes are neither hashed with keccak nor signed: 262 MB/s by default. */
+  /**
+   * The number of connector message bytes per unit of work. They are cheaper because they are
+   * neither hashed with keccak nor signed. The default rate limit allows 262 MB/s.
+   */
   private static final int CONNECTOR_BYTES_LIKE_A_MESSAGE = 128 << 10;
 
-  /** To decode known contacts; a new one has a signature to check, which its taker counts. */
+  /**
+   * The number of contacts that are decoded for one unit of work. The caller charges separately for
+   * the signature check of each new contact.
+   */
   private static final int CONTACTS_LIKE_A_MESSAGE = 16;
 
   private InboundWork() {}
 
-  /** Most messages have one signature to check; certificates and large ones cost more. */
+  /**
+   * Returns the cost of a frame: one unit per message, since most carry one signature, plus units
+   * for further signatures, for contacts and for the frame's size.
+   */
   static int of(List<PeerMessage> messages, int sizeBytes) {
     int work = messages.size();
     int connectorBytes = 0;

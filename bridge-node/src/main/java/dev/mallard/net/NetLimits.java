@@ -5,7 +5,7 @@ import static dev.mallard.limit.Bounds.checkPositive;
 
 import dev.mallard.wire.WireLimits;
 
-/** Every limit of the network, in groups. */
+/** The size limits, rate limits and timeouts of the peer network. */
 public record NetLimits(
     WireLimits wire,
     Deadlines deadlines,
@@ -14,12 +14,14 @@ public record NetLimits(
     Inbound inbound,
     Retry retry) {
 
-  /** A TLS record. */
+  /** The maximum payload of a TLS record. */
   private static final int RECORD_BYTES = 16 << 10;
 
   private static final int UNSIGNED_RATE_FACTOR = 8;
 
-  /** Good for hundreds of peers, and for as many nodes on one machine. */
+  /**
+   * Returns the default limits, which suit hundreds of peers, even if all nodes run on one machine.
+   */
   public static NetLimits defaults() {
     return new NetLimits(
         WireLimits.defaults(),
@@ -39,36 +41,43 @@ public record NetLimits(
   }
 
   /**
-   * Bytes that may wait for one of so many peers: its share of the total, and a whole frame at
-   * least.
+   * Returns the capacity of one peer's send queue: an equal share of the total, capped at the
+   * per-peer limit, and at least one maximum frame.
    */
   int outboundBytes(int peers) {
     return share(outbound.peerBytesMax, outbound.totalBytesMax, peers);
   }
 
   /**
-   * Accepted sockets that may be open, with so many peers: one for each, those who are greeted, and
-   * those whose end is under way.
+   * Returns the maximum number of open inbound sockets: one per peer, plus those in their
+   * handshake, plus as many again that are closing.
    */
   int socketsMax(int peers) {
     return peers + 2 * admission.placesMax;
   }
 
-  /** Bytes that may be worked on for one of so many peers before its socket is paused. */
+  /**
+   * Returns how many unprocessed bytes one peer may have before reading from its socket pauses,
+   * given the number of peers.
+   */
   int inboundBytes(int peers) {
     return share(inbound.peerBytesMax, inbound.totalBytesMax, peers);
   }
 
   /**
-   * Encrypted bytes that may wait in one of so many sockets: whole records, in all about a quarter
-   * of the send queues' total.
+   * Returns how many encrypted bytes may wait in one socket, given the number of peers. The result
+   * is in whole TLS records, and all sockets together hold about a quarter of the send queues'
+   * total.
    */
   int inFlightBytes(int peers) {
     long records = Math.max(1, outbound.totalBytesMax / 4 / Math.max(1, peers) / RECORD_BYTES);
     return (int) Math.min(outbound.inFlightBytes, records * RECORD_BYTES);
   }
 
-  /** With at most so many bytes for all send queues, and as many for unprocessed messages. */
+  /**
+   * Returns a copy in which all send queues together, and all unprocessed messages together, are
+   * each limited to at most the given number of bytes.
+   */
   public NetLimits within(long bytes) {
     return new NetLimits(
         wire,
@@ -88,7 +97,10 @@ public record NetLimits(
         retry);
   }
 
-  /** For peers that sign nothing: their messages are cheap, so they may send 8 times as many. */
+  /**
+   * Returns a copy for peers that sign nothing. Their messages are cheap to process, so they may
+   * send 8 times as many.
+   */
   public NetLimits forUnsigned() {
     Inbound faster =
         new Inbound(
@@ -104,15 +116,15 @@ public record NetLimits(
   }
 
   /**
-   * How long things may take.
+   * The timeouts of a connection.
    *
-   * @param connectMillis until TCP has connected
-   * @param handshakeMillis until TLS is up
-   * @param helloMillis from there until the peer has said hello
-   * @param partialFrameMillis from a frame's first byte to its last
-   * @param pingMillis without anything sent, then a ping is
-   * @param silenceMillis without anything received, then the peer counts as gone
-   * @param sweepMillis between looks at the above: one timer for all connections
+   * @param connectMillis the timeout for establishing the TCP connection
+   * @param handshakeMillis the timeout for the TLS handshake
+   * @param helloMillis the timeout for the peer's Hello, from the end of the TLS handshake
+   * @param partialFrameMillis the longest time from a frame's first byte to its last
+   * @param pingMillis the time without sending after which this node sends a ping
+   * @param silenceMillis the time without receiving after which this node closes the connection
+   * @param sweepMillis the period of the single timer that checks the deadlines of all connections
    */
   public record Deadlines(
       int connectMillis,
@@ -133,11 +145,13 @@ public record NetLimits(
   }
 
   /**
-   * Connections that have not said who they are.
+   * The limits on inbound connections that have not yet authenticated.
    *
-   * @param placesMax all of them; then one ends, of those from the address that most come from
-   * @param perSecond from all addresses together where a peer lives, and as many from all others;
-   *     further ones are closed at once. Each address of a peer has its equal part
+   * @param placesMax the maximum number of these connections. A further connection evicts one from
+   *     the address that has the most
+   * @param perSecond the rate of new connections from all addresses of known peers together, of
+   *     which each address is guaranteed an equal share. All other addresses together get the same
+   *     rate. Connections above the rate are closed immediately
    */
   public record Admission(int placesMax, int perSecond) {
     public Admission {
@@ -147,14 +161,15 @@ public record NetLimits(
   }
 
   /**
-   * What waits to be sent.
+   * The limits on messages that wait to be sent.
    *
-   * @param peerBytesMax for one peer; further messages are dropped
-   * @param totalBytesMax for all peers: see {@link SendBudget}
-   * @param peerMessagesMax for one peer
-   * @param frameBytes frames are filled up to this; a larger message has its own
-   * @param inFlightBytes handed to one socket and not yet taken by the kernel; then filling frames
-   *     pauses
+   * @param peerBytesMax the byte limit of one peer's queue; further messages are dropped
+   * @param totalBytesMax the byte limit of all queues together; see {@link SendBudget}
+   * @param peerMessagesMax the maximum number of messages in one peer's queue
+   * @param frameBytes the size up to which messages are batched into a frame; a larger message gets
+   *     its own frame
+   * @param inFlightBytes the bytes that may be written to one socket and not yet accepted by the
+   *     kernel before writing pauses
    */
   public record Outbound(
       int peerBytesMax,
@@ -170,13 +185,15 @@ public record NetLimits(
   }
 
   /**
-   * What was received and not yet worked off.
+   * The limits on received messages.
    *
-   * @param peerBytesMax of one peer; then its socket is paused
-   * @param totalBytesMax of all peers: see {@link ReceiveBudget}
-   * @param perSecond messages of one peer, each signature of a certificate for one; reading pauses
-   *     for as long as there are more
-   * @param burst so many at once are read without a pause
+   * @param peerBytesMax the unprocessed bytes of one peer above which reading from its socket
+   *     pauses
+   * @param totalBytesMax the limit on the unprocessed bytes of all peers together; see {@link
+   *     ReceiveBudget}
+   * @param perSecond the sustained message rate of one peer, where each signature of a certificate
+   *     counts as a message. Reading pauses while the peer exceeds it
+   * @param burst the number of messages that are read in one burst without a pause
    */
   public record Inbound(int peerBytesMax, long totalBytesMax, int perSecond, int burst) {
     public Inbound {
@@ -186,14 +203,14 @@ public record NetLimits(
   }
 
   /**
-   * When to try again.
+   * The delays for reconnecting to a peer and for banning it.
    *
-   * @param millisMin after the first failure; doubles from there
-   * @param millisMax back-off ends here
-   * @param stableMillis a connection that lasted so long starts back-off anew
-   * @param penaltyMillisMin a peer that broke the rules is left alone so long; doubles with each
-   *     time
-   * @param penaltyMillisMax penalties end here
+   * @param millisMin the delay after the first failure, which doubles with each further failure
+   * @param millisMax the longest delay between attempts
+   * @param stableMillis how long a connection must last to reset the back-off
+   * @param penaltyMillisMin the length of a peer's first ban for protocol violations, which doubles
+   *     with each further ban
+   * @param penaltyMillisMax the longest ban
    */
   public record Retry(
       int millisMin, int millisMax, int stableMillis, int penaltyMillisMin, int penaltyMillisMax) {

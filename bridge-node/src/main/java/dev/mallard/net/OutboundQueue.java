@@ -9,15 +9,15 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that wait for one peer, bounded in number and bytes, and with all other queues by a
- * {@link SendBudget}. Takes none while closed. Any thread.
+ * The send queue of one peer. It is bounded in messages and bytes, and shares a {@link SendBudget}
+ * with all other queues. It rejects messages while closed. Thread-safe.
  */
 final class OutboundQueue {
   private record Waiting(PeerMessage message, int sizeBytes) {}
 
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  /** Of the frame that is being written; they still take memory. */
+  /** The messages of the frame that is being written, which still count against the budget. */
   private final List<Waiting> writing = new ArrayList<>();
 
   private final int messagesMax;
@@ -27,17 +27,24 @@ final class OutboundQueue {
   private long writingSinceNanos;
   private long evicted;
 
-  /** Null while closed. */
+  /** The callback that closes a stalled connection, or null while the queue is closed. */
   private @Nullable Runnable onStalled;
 
-  /** {@code bytesMax} may change with the number of peers. */
+  /**
+   * Creates a closed queue.
+   *
+   * @param bytesMax supplies the queue's capacity, which changes with the number of peers
+   */
   OutboundQueue(int messagesMax, IntSupplier bytesMax, SendBudget budget) {
     this.messagesMax = messagesMax;
     this.bytesMax = bytesMax;
     this.budget = budget;
   }
 
-  /** False if there is no room or nobody to send to. */
+  /**
+   * Queues a message. Returns false if the queue is closed or full, or if the shared budget is
+   * exhausted.
+   */
   boolean offer(PeerMessage message, int sizeBytes) {
     synchronized (budget) {
       if (onStalled == null
@@ -53,8 +60,8 @@ final class OutboundQueue {
   }
 
   /**
-   * The next messages that fit a frame together, at least one if any waits. The previous frame has
-   * been written.
+   * Removes and returns the next messages that fit into one frame, and at least one if the queue is
+   * not empty. Also releases the previous frame's memory, so that frame must have been written.
    */
   List<PeerMessage> takeFrame(int frameBytes, int frameMessagesMax) {
     synchronized (budget) {
@@ -81,7 +88,10 @@ final class OutboundQueue {
     messages.clear();
   }
 
-  /** Makes room for another queue; under the budget's monitor. */
+  /**
+   * Drops the newest message to free memory for another queue. The caller must hold the budget's
+   * monitor.
+   */
   void dropNewest() {
     Waiting newest = waiting.removeLast();
     queuedBytes -= newest.sizeBytes;
@@ -89,7 +99,10 @@ final class OutboundQueue {
     budget.release(newest.message, newest.sizeBytes);
   }
 
-  /** Ends the connection if its frame began by then; under the budget's monitor. */
+  /**
+   * Closes the connection if it has been writing its current frame since the given time or longer.
+   * The caller must hold the budget's monitor.
+   */
   void giveWayIfStalled(long sinceNanos) {
     if (onStalled != null && !writing.isEmpty() && writingSinceNanos - sinceNanos <= 0) {
       writingSinceNanos = System.nanoTime();
@@ -97,7 +110,12 @@ final class OutboundQueue {
     }
   }
 
-  /** Takes messages from now on; {@code endConnection} must return at once. */
+  /**
+   * Starts accepting messages.
+   *
+   * @param endConnection closes the connection if it stalls while the budget is exhausted; must not
+   *     block
+   */
   void open(Runnable endConnection) {
     synchronized (budget) {
       onStalled = endConnection;
@@ -105,7 +123,10 @@ final class OutboundQueue {
     }
   }
 
-  /** Forgets what waits; returns how many messages that were. */
+  /**
+   * Closes the queue and discards its messages. Returns the number of messages that were still
+   * waiting.
+   */
   int close() {
     synchronized (budget) {
       int forgotten = waiting.size();
@@ -124,7 +145,7 @@ final class OutboundQueue {
     }
   }
 
-  /** Messages that it lost to other queues. */
+  /** Returns the number of messages that were dropped to free memory for other queues. */
   long evicted() {
     synchronized (budget) {
       return evicted;

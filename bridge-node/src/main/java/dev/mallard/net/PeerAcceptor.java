@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes connections that peers have opened, as far as they may. */
+/**
+ * Handles inbound sockets: applies the admission limits, runs the TLS handshake and starts a
+ * connection.
+ */
 final class PeerAcceptor {
   private static final Logger LOG = LoggerFactory.getLogger(PeerAcceptor.class);
 
@@ -27,12 +30,15 @@ final class PeerAcceptor {
     this.limit = limit;
   }
 
-  /** A socket was accepted; on its event loop, before anything was read. */
+  /**
+   * Admits or refuses an accepted socket. Called on the socket's event loop before anything is
+   * read.
+   */
   void onSocket(NetSocket socket) {
 
     limit.install(VertxInternals.netty(socket).channel());
     if (!VertxInternals.netty(socket).channel().isActive()) {
-      // Too late for a close handler to be called, which would leave the gate.
+      // The socket is already closed, so no close handler would run to free its admission slot.
       return;
     }
     Visit visit = new Visit(socket);
@@ -46,12 +52,18 @@ final class PeerAcceptor {
     tls.secure(socket, /* isAccepted= */ true, visit::onSecured, visit::onError);
   }
 
-  /** Connections turned away: strangers, and floods of connections. */
+  /**
+   * Returns the number of inbound connections that were refused or that ended without
+   * authenticating.
+   */
   long refused() {
     return refused.get();
   }
 
-  /** Those of them that an admission limit turned away; the others failed or timed out. */
+  /**
+   * Returns how many of the refused connections an admission limit turned away. The others failed
+   * or timed out.
+   */
   long overLimit() {
     return overLimit.get();
   }
@@ -62,7 +74,9 @@ final class PeerAcceptor {
     var _ = socket.close();
   }
 
-  /** One accepted socket; run, it ends. */
+  /**
+   * The handler of one accepted socket. The admission gate calls {@code run} to evict the socket.
+   */
   private final class Visit implements Runnable {
     private final NetSocket socket;
     private final String source;

@@ -11,7 +11,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Calls addresses: TCP, TLS, and a Hello to whoever is there. */
+/**
+ * Opens a single outbound connection to an endpoint on request: connects over TCP, runs the TLS
+ * handshake and sends a Hello. Retries are left to the caller.
+ */
 final class PeerCaller {
   private final NetClient client;
   private final TlsSockets tls;
@@ -26,31 +29,32 @@ final class PeerCaller {
   }
 
   /**
-   * Whom to call.
+   * A request to connect to an endpoint.
    *
-   * @param peer who should be there; empty for whoever is
+   * @param peer the peer that is expected at the endpoint, or empty if any known validator may
+   *     answer
    */
   record Call(Endpoint endpoint, Optional<PeerLink> peer, PeerMessage.Hello hello) {}
 
-  /** Hears, once, how a call ended. */
+  /** A callback that is invoked once, when a dial has failed or its connection has closed. */
   interface Ended {
     /**
-     * It is over, or never came about.
+     * Reports the outcome of a dial.
      *
-     * @param error why, in words for an operator; empty if it came about
-     * @param ageNanos how long the two were connected
-     * @param isSomebodyElse whether another one was there
+     * @param error why no connection was established, as text for an operator; empty if one was
+     * @param ageNanos how long the connection lasted
+     * @param isSomebodyElse whether a node other than the expected peer answered
      */
     void onEnded(String error, long ageNanos, boolean isSomebodyElse);
   }
 
-  /** On an event loop, on which the end is told too. */
+  /** Queues a dial. Must be called on an event loop, which later also runs the callback. */
   void call(Call call, Ended ended) {
     Context context = Objects.requireNonNull(Vertx.currentContext());
     pacer.submit(() -> context.runOnContext(ignored -> connect(call, ended)));
   }
 
-  /** Drops the calls that wait for their turn. */
+  /** Drops the dials that have not yet started. */
   void close() {
     pacer.clear();
   }
@@ -65,7 +69,7 @@ final class PeerCaller {
   private void onConnected(NetSocket socket, Call call, Ended ended) {
 
     if (!VertxInternals.netty(socket).channel().isActive()) {
-      // Too late for a close handler to be called.
+      // The socket is already closed, so a close handler would never run.
       ended.onEnded("closed by the peer at once", 0, false);
       return;
     }
@@ -75,7 +79,7 @@ final class PeerCaller {
     tls.secure(socket, /* isAccepted= */ false, attempt::onSecured, attempt::onError);
   }
 
-  /** One connected socket, from its TLS handshake to its end. */
+  /** The handler of one connected socket, from its TLS handshake until it closes. */
   private final class Attempt {
     private final NetSocket socket;
     private final Call call;

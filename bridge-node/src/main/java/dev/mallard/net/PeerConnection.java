@@ -30,28 +30,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection, from the first Hello to the end. TLS keeps it secret and whole; who is there the
- * Hello shows, which a bridge key has signed together with the TLS key. Runs on its socket's event
- * loop but for {@link #sendSoon} and {@link #closeSoon}.
+ * One connection with a peer, from the exchange of Hellos until the socket closes. TLS provides
+ * confidentiality and integrity. The Hello authenticates the peer, because its bridge key signs the
+ * TLS key. Confined to the socket's event loop, except for the methods that allow any thread, such
+ * as {@link #sendSoon} and {@link #closeSoon}.
  */
 final class PeerConnection implements FrameIntake.Sink {
   private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
-  /** A closed connection is given this long until the peer has read what was on its way. */
+  /** How long a closing connection waits for the peer to read the remaining data. */
   private static final int FLUSH_SECONDS_MAX = 3;
 
-  /** So many TLS records cost as much as a signature; correct peers fill theirs. */
+  /**
+   * The number of TLS records that cost as much as one signature check. Correct peers send full
+   * records, so this charge only slows peers that send tiny records.
+   */
   static final int RECORDS_LIKE_A_MESSAGE = 64;
 
-  /** Where a connection stands; only ever forward. */
+  /** The phases of a connection. A connection never returns to an earlier phase. */
   private enum State {
-    /** The peer's Hello is awaited; who called says it first. */
+    /** The connection waits for the peer's Hello. The dialing side sends its Hello first. */
     GREETING,
-    /** Both tell where others are, and part again. */
+    /** The connection is a discovery visit: both sides exchange contacts and then disconnect. */
     VISIT,
-    /** Messages flow. */
+    /** The connection carries protocol messages. */
     UP,
-    /** Over; whatever still arrives is ignored. */
+    /** The connection is closed, and ignores any data that still arrives. */
     CLOSED
   }
 
@@ -68,35 +72,38 @@ final class PeerConnection implements FrameIntake.Sink {
   private final Consumer<ReplicaId> onGreeted;
   private State state = State.GREETING;
 
-  /** Who was called, and then who is there; null while neither is known. */
+  /** The peer that was dialed or that the Hello identified, or null while the peer is unknown. */
   private @Nullable PeerLink peer;
 
   private boolean hasSaidHello;
 
-  /** Whether this node came to hear where others are, whoever is there. */
+  /** Whether this node dialed only to exchange contacts, without expecting a particular peer. */
   private boolean isVisiting;
 
   private boolean isSomebodyElse;
   private long readNanos = startNanos;
 
-  /** Of the frame under way, as told to {@link UnfinishedFrames}. */
+  /** The size of the current partial frame, as last reported to {@link UnfinishedFrames}. */
   private int unfinishedBytes;
 
-  /** Read and not yet counted as work. */
+  /** The number of TLS records that were read and not yet charged to the peer's rate limit. */
   private int records;
 
-  /** Nothing more is read before, for the peer said too much at once. */
+  /** The time until which reading pauses because the peer exceeded its rate limit. */
   private long quietUntilNanos = startNanos;
 
-  /** No deadline can end before: reading and sending only put them off. */
+  /**
+   * The earliest time at which a deadline can expire. Reading and sending only postpone deadlines,
+   * so no check is needed before then.
+   */
   private volatile long nextLookNanos = startNanos;
 
   /**
-   * Takes a socket over, TLS on it done.
+   * Takes over a socket whose TLS handshake is complete.
    *
-   * @param tlsKey of the other side
-   * @param called who should be there, if this node called somebody
-   * @param onGreeted told who the peer is, once it has said a fitting Hello
+   * @param tlsKey the hash of the other side's TLS key
+   * @param called the expected peer, if this node dialed a particular peer
+   * @param onGreeted receives the peer's id once its Hello is accepted and the connection is up
    */
   PeerConnection(
       NetSocket socket,
@@ -130,49 +137,58 @@ final class PeerConnection implements FrameIntake.Sink {
     outlet.sendFirst(List.of(hello));
   }
 
-  /** Once the peer is known. */
+  /** Returns the peer. Must not be called before the peer is known. */
   private PeerLink link() {
     return Objects.requireNonNull(peer);
   }
 
-  /** Something was queued for the peer. Any thread. */
+  /** Schedules a write of the messages queued for the peer. May be called on any thread. */
   void sendSoon() {
     outlet.sendSoon();
   }
 
-  /** Ends the connection. Any thread. */
+  /** Closes the connection asynchronously. May be called on any thread. */
   void closeSoon(String reason) {
     loop.execute(() -> close(reason));
   }
 
-  /** How long it has been there. */
+  /** Returns the time since this connection was created. */
   long ageNanos() {
     return System.nanoTime() - startNanos;
   }
 
-  /** Whether nobody was there that this node knows. On the event loop. */
+  /**
+   * Returns whether the other side has not been identified as a known peer. Must be called on the
+   * event loop.
+   */
   boolean isStranger() {
     return peer == null;
   }
 
-  /** Whether another one than was called answered. On the event loop. */
+  /**
+   * Returns whether the Hello came from an unknown node, or from a peer other than the dialed peer.
+   * Must be called on the event loop.
+   */
   boolean isSomebodyElse() {
     return isSomebodyElse;
   }
 
-  /** Looks at the deadlines, if one may have ended. Any thread. */
+  /** Schedules a check of the deadlines if one may have expired. May be called on any thread. */
   void onSweep() {
     if (System.nanoTime() - nextLookNanos >= 0) {
       loop.execute(() -> checkDeadlines(System.nanoTime()));
     }
   }
 
-  /** TLS or TCP failed; before the Hello that is how a peer says no. */
+  /**
+   * Closes the connection after a TLS or TCP error. Before the Hello, such an error can mean that
+   * the peer refused the connection.
+   */
   void onSocketError(Throwable error) {
     close(TlsFailure.reason(error));
   }
 
-  /** The socket is closed, by whomever. */
+  /** Cleans up after either side has closed the socket. */
   void onSocketClosed() {
     close(
         state == State.UP || state == State.VISIT
@@ -200,7 +216,10 @@ final class PeerConnection implements FrameIntake.Sink {
     nextLookNanos = nowNanos + untilNextNanos(nowNanos);
   }
 
-  /** The time that the nearest deadline leaves; a frame may begin to arrive at any moment. */
+  /**
+   * Returns the time until the nearest deadline. The partial frame timeout always counts, because a
+   * frame may begin to arrive at any moment.
+   */
   private long untilNextNanos(long nowNanos) {
     NetLimits.Deadlines deadlines = setting.limits().deadlines();
     long greeting =
@@ -260,7 +279,7 @@ final class PeerConnection implements FrameIntake.Sink {
 
   @Override
   public void onFrame(Bytes content) {
-    codec = codec.forSigners(setting.peers().largestChain()); // validators may have joined
+    codec = codec.forSigners(setting.peers().largestChain()); // Validators may have joined.
     switch (codec.decode(content)) {
       case DecodedFrame.Malformed(String reason) -> fault(PeerFault.BAD_FRAME, reason);
       case DecodedFrame.Decoded(List<PeerMessage> messages) -> {
@@ -278,7 +297,7 @@ final class PeerConnection implements FrameIntake.Sink {
     switch (messages.getFirst()) {
       case PeerMessage.Hello hello when messages.size() == 1 -> onHello(hello);
       case PeerMessage.ForeignHello(int protocol) -> {
-        if (!hasSaidHello) { // all that every version understands
+        if (!hasSaidHello) { // Every wire version understands this message.
           outlet.sendFirst(List.of(new PeerMessage.ForeignHello(WireFormat.VERSION_MIN)));
         }
         close(
@@ -292,7 +311,10 @@ final class PeerConnection implements FrameIntake.Sink {
     }
   }
 
-  /** Nothing of an earlier connection is touched before the Hello is found to be in order. */
+  /**
+   * Authenticates the peer, then starts either a discovery visit or regular traffic. An existing
+   * connection with the peer is not affected until the Hello has passed all checks.
+   */
   private void onHello(PeerMessage.Hello hello) {
     Greeting greeting = setting.greeting();
     Introduction said = hello.said();
@@ -311,12 +333,14 @@ final class PeerConnection implements FrameIntake.Sink {
     boolean isVisit = isVisit(said);
     Optional<String> problem = isVisit ? Optional.empty() : greeting.problem(said, link().id());
     if (!hasSaidHello) {
-      // Only calls for this node count: others follow from what anybody has told of a peer.
+      // Only connections meant for this node count against the peer's limit. The peer may have
+      // dialed here because another validator advertised this address.
       if (problem.isEmpty() && !link().mayConnect()) {
         close("it connects too often, or broke the rules a moment ago");
         return;
       }
-      sayHello(link().hello()); // also to one that called somebody else, so that both logs say why
+      // Also answer an incompatible Hello, so that both sides log the reason.
+      sayHello(link().hello());
     }
     if (problem.isPresent()) {
       close(problem.get());
@@ -330,7 +354,11 @@ final class PeerConnection implements FrameIntake.Sink {
     }
   }
 
-  /** Who has the larger id waits to be called, and so only visits; both sides know that. */
+  /**
+   * Returns whether this connection only exchanges contacts. That is so if either side asked for a
+   * visit, or if the node with the larger id dialed: only the node with the smaller id opens the
+   * lasting connection. Both sides reach the same result.
+   */
   private boolean isVisit(Introduction said) {
     boolean isCaller = hasSaidHello;
     ReplicaId self = setting.greeting().self();
@@ -462,7 +490,8 @@ final class PeerConnection implements FrameIntake.Sink {
   }
 
   private void fault(PeerFault fault, String reason) {
-    if (peer != null && state != State.GREETING) { // before, anybody may have said it
+    if (peer != null && state != State.GREETING) {
+      // Before the Hello, the sender is not authenticated.
       peer.onFault(fault, reason);
     }
     close(reason);
@@ -484,7 +513,7 @@ final class PeerConnection implements FrameIntake.Sink {
       }
     }
     LOG.debug("connection ({}) closed: {}", peer == null ? "unauthenticated" : peer.name(), reason);
-    var _ = socket.close(); // waits for the peer to read
+    var _ = socket.close(); // This close waits for the peer to read the remaining data.
     ChannelHandlerContext channel = VertxInternals.netty(socket);
     if (channel.channel().isActive()) {
       Runnable close =

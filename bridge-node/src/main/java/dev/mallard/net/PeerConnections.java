@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** The connections of a node on which TLS is up. Any thread. */
+/**
+ * Creates and tracks all of a node's connections that have completed the TLS handshake.
+ * Thread-safe.
+ */
 final class PeerConnections {
   private final ConnectionContext setting;
   private final Set<PeerConnection> open = ConcurrentHashMap.newKeySet();
@@ -19,19 +22,20 @@ final class PeerConnections {
   }
 
   /**
-   * Waits for the Hello of somebody who called; on the socket's event loop.
+   * Starts an inbound connection, which waits for the other side's Hello. Must be called on the
+   * socket's event loop.
    *
-   * @param tlsKey that he called with
-   * @param onGreeted told who it is, once he has shown it
+   * @param tlsKey the hash of the other side's TLS key
+   * @param onGreeted receives the peer's id once the peer is authenticated
    */
   PeerConnection accepted(NetSocket socket, Hash32 tlsKey, Consumer<ReplicaId> onGreeted) {
     return start(new PeerConnection(socket, tlsKey, setting, Optional.empty(), onGreeted));
   }
 
   /**
-   * Says hello to whoever was called; on the socket's event loop.
+   * Starts an outbound connection and sends the Hello. Must be called on the socket's event loop.
    *
-   * @param called who should be there; empty for a visit to somebody not known
+   * @param called the expected peer, or empty for a discovery visit to any validator
    */
   PeerConnection dialed(
       NetSocket socket, Hash32 tlsKey, Optional<PeerLink> called, PeerMessage.Hello hello) {
@@ -52,7 +56,7 @@ final class PeerConnections {
     connection.onSocketClosed();
   }
 
-  /** Looks at all deadlines. */
+  /** Checks the deadlines of all connections. */
   void onSweep() {
     open.forEach(PeerConnection::onSweep);
   }

@@ -7,18 +7,20 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Connects to one peer, for ever: whenever there is no connection it tries again, with back-off,
- * and at once when the peer has moved or come by. Runs on one event loop.
+ * Keeps one peer connected by redialing it whenever the connection is down. Attempts use back-off,
+ * but a dial starts immediately when the peer changes its address or pays a discovery visit.
+ * Confined to one event loop.
  */
 final class PeerDialer {
   /**
-   * After another validator has answered: what was told of the peer is wrong, and rarely changes.
+   * The delay after the wrong node answered. The peer's advertised address is then wrong, and
+   * rarely changes.
    */
   private static final long SOMEBODY_ELSE_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
   /**
-   * Between two calls of one who left and does not answer: its node may have been stopped
-   * permanently. A validator that returns visits this node, and is called at once.
+   * The delay between dials of an unreachable former validator, whose node may have been stopped
+   * permanently. A validator that returns visits this node, and is then dialed immediately.
    */
   private static final long FORMER_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
@@ -42,7 +44,8 @@ final class PeerDialer {
   }
 
   /**
-   * Calls once, without waiting for the next time, unless the peer serves a penalty. Any thread.
+   * Dials without waiting for the back-off, unless a dial is in progress or the peer is banned. May
+   * be called on any thread.
    */
   void callNow() {
     context.runOnContext(ignored -> {
@@ -57,7 +60,10 @@ final class PeerDialer {
     context.runOnContext(ignored -> closed = true);
   }
 
-  /** Who has told no endpoint yet is called once it has. */
+  /**
+   * Dials the peer if its endpoint is known. Otherwise {@link #callNow} starts the dial once the
+   * endpoint arrives.
+   */
   private void dial() {
     Optional<Endpoint> endpoint = link.endpoint();
     if (!closed && endpoint.isPresent()) {

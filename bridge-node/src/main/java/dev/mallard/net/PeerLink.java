@@ -22,11 +22,15 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One peer over all its connections: its queue, its counters, the connection in use, the penalty it
- * serves. Any thread; the listener hears of connections in order because it is told under the lock.
+ * The state of one peer that outlives its individual connections: the send queue, counters, rate
+ * limits, current connection and ban. Thread-safe. The listener is notified under this object's
+ * lock, so it sees connects and disconnects in order.
  */
 final class PeerLink {
-  /** Connections of one peer in the long run, and at once: each makes this node resend much. */
+  /**
+   * The sustained rate at which one peer may open connections. It is low because each new
+   * connection makes this node resend much data.
+   */
   private static final int CONNECTIONS_PER_SECOND = 1;
 
   private static final int CONNECTIONS_MAX = 20;
@@ -43,10 +47,10 @@ final class PeerLink {
   private volatile @Nullable PeerConnection connection;
   private volatile Optional<Endpoint> endpoint = Optional.empty();
 
-  /** Chains for which the peer and this node sign for the same Inbox. */
+  /** The chains for which the peer and this node sign for the same Inbox. */
   private volatile Set<RsmId> agreed = Set.of();
 
-  /** Of the connection in use ([WIRE-1]). */
+  /** The wire version agreed on the current connection ([WIRE-1]). */
   private volatile int wireVersion = WireFormat.VERSION_MIN;
 
   private String release = "";
@@ -56,7 +60,9 @@ final class PeerLink {
   private List<SigningDomain> signsFor = List.of();
   private String lastError = "its address is not known yet";
 
-  /** A peer that was not met yet. Signs its Hello, which may take long. */
+  /**
+   * Creates a peer that has not connected yet. Signs the Hello for that peer, which may be slow.
+   */
   PeerLink(ReplicaId id, ConnectionContext shared) {
     NetLimits limits = shared.limits();
     long nowNanos = System.nanoTime();
@@ -79,13 +85,15 @@ final class PeerLink {
     return hello;
   }
 
-  /** How logs and messages name it: {@code 31338/2 (10.0.0.7:7001)}. */
+  /**
+   * Returns the peer's name for logs and error messages, such as {@code 31338/2 (10.0.0.7:7001)}.
+   */
   String name() {
     String address = endpoint.map(Endpoint::toString).orElse("no endpoint");
     return shared.peers().nameOf(id) + " (" + address + ")";
   }
 
-  /** Where it is, if that is known. */
+  /** Returns the peer's network address, if known. */
   Optional<Endpoint> endpoint() {
     return endpoint;
   }
@@ -98,7 +106,7 @@ final class PeerLink {
     return queue;
   }
 
-  /** Whether it validates its chain now. */
+  /** Returns whether the peer is in its chain's current validator set. */
   boolean isPresent() {
     return shared.peers().isPresent(id);
   }
@@ -111,20 +119,21 @@ final class PeerLink {
     return isConnected() && !penalty.isSuspect(System.nanoTime());
   }
 
-  /** The agreed wire version; the lowest one without a connection. */
+  /** Returns the agreed wire version, or the lowest version while the peer is disconnected. */
   int wireVersion() {
     return isConnected() ? wireVersion : WireFormat.VERSION_MIN;
   }
 
-  /** How long it has had no connection. */
+  /** Returns how long the peer has been disconnected, or 0 if it is connected. */
   long awayNanos(long nowNanos) {
     return isConnected() ? 0 : nowNanos - goneNanos;
   }
 
   /**
-   * Queues a message; false when it was dropped. What is about a chain that the peer does not
-   * serve, or for which it signs for another Inbox, is not sent: it could only take that for
-   * misbehaviour. Nor is a message of a later wire version than the one agreed.
+   * Queues a message, and returns false if it was dropped. A message is dropped if the peer is
+   * disconnected, if the queue is full, or if it needs a later wire version than the agreed
+   * version. It is also dropped if it concerns a chain that the peer does not serve or for which
+   * the peer signs for another Inbox, because the peer would count it as misbehaviour.
    */
   boolean send(PeerMessage message) {
     int sizeBytes = MessageSize.bytes(message);
@@ -153,9 +162,10 @@ final class PeerLink {
   }
 
   /**
-   * A connection is up; it replaces one that was: the peer knows best which of the two still works.
+   * Makes an authenticated connection the current connection. It replaces any earlier connection,
+   * because the peer knows best which of the two still works.
    *
-   * @param both chains for which both sign for the same Inbox
+   * @param both the chains for which both nodes sign for the same Inbox
    */
   synchronized void onUp(PeerConnection up, Set<RsmId> both) {
     PeerConnection before = connection;
@@ -173,7 +183,10 @@ final class PeerLink {
     shared.listener().onConnected(id());
   }
 
-  /** Adopts the highest common wire version; if there is none, says so for an operator. */
+  /**
+   * Adopts the highest wire version that both nodes support. Returns an error text for the operator
+   * if there is no such version.
+   */
   synchronized Optional<String> onOffer(PeerConnection from, PeerMessage.VersionOffer offer) {
     PeerMessage.VersionOffer own = PeerMessage.VersionOffer.own();
     OptionalInt common = own.highestInCommon(offer);
@@ -193,7 +206,10 @@ final class PeerLink {
                 + ": upgrade the older one");
   }
 
-  /** A connection is gone that was up, unless it was replaced before. */
+  /**
+   * Marks the peer as disconnected and discards its queue, unless the closed connection is not the
+   * current connection.
+   */
   synchronized void onDown(PeerConnection down) {
     if (connection == down) {
       connection = null;
@@ -208,7 +224,10 @@ final class PeerLink {
     shared.listener().onMessages(id(), messages, processed);
   }
 
-  /** Counts what the peer has said, over all connections; for how long it should say no more. */
+  /**
+   * Charges work to the peer's rate limit, which persists across connections, and to the global
+   * limit. Returns how long reading from the peer should pause.
+   */
   synchronized long takeNanos(int work, long nowNanos) {
     GlobalRateLimit global = isPresent() ? shared.presentRate() : shared.formerRate();
     long nanos = Math.max(pace.takeNanos(work, nowNanos), global.takeNanos(work, nowNanos));
@@ -218,7 +237,7 @@ final class PeerLink {
     return nanos;
   }
 
-  /** The peer said what it signs for; its signature is genuine. */
+  /** Records the signing domains from the peer's Hello, whose signature has been verified. */
   synchronized void onIntroduced(Introduction said) {
     signsFor = said.signsFor();
   }
@@ -227,7 +246,10 @@ final class PeerLink {
     lastSeenMillis = System.currentTimeMillis();
   }
 
-  /** The peer was caught at something. Repeated faults cause a ban, for longer each time. */
+  /**
+   * Records a protocol violation by the peer. Repeated violations cause a ban, which grows longer
+   * each time.
+   */
   void onFault(PeerFault fault, String reason) {
     PeerConnection cutOff = null;
     synchronized (this) {
@@ -243,25 +265,28 @@ final class PeerLink {
     }
   }
 
-  /** Whether the peer may open one more connection now. */
+  /**
+   * Returns whether the peer may open another connection now, and if so charges it to the peer's
+   * connection rate.
+   */
   synchronized boolean mayConnect() {
     long nowNanos = System.nanoTime();
     return penalty.leftNanos(nowNanos) == 0 && connections.isWithin(1, nowNanos);
   }
 
-  /** Milliseconds until its ban ends. */
+  /** Returns the milliseconds until the peer's ban ends, or 0 if it is not banned. */
   synchronized long penaltyMillis() {
     return TimeUnit.NANOSECONDS.toMillis(penalty.leftNanos(System.nanoTime()));
   }
 
-  /** Why there is no connection. */
+  /** Records why the peer is disconnected. Does nothing while it is connected. */
   synchronized void onError(String error) {
     if (connection == null) {
       lastError = error;
     }
   }
 
-  /** It is no longer a peer. */
+  /** Closes the connection of a replica that is no longer a peer. */
   void close() {
     PeerConnection current = connection;
     if (current != null) {
@@ -269,12 +294,12 @@ final class PeerLink {
     }
   }
 
-  /** From now on the peer may be connected. */
+  /** Starts timing the peer's absence, once this node listens and the peer can connect. */
   synchronized void onStart() {
     log.onDown(nowMillis());
   }
 
-  /** Now and then: an absence that lasts is worth a line. */
+  /** Logs the peer's absence if it has lasted long enough. Called periodically. */
   synchronized void onSweep() {
     if (connection == null) {
       log.onAway(lastError, nowMillis());

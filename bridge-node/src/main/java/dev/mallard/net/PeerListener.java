@@ -4,19 +4,25 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;
 
-/** Takes what arrives from peers. Called on the connection's event loop: must return at once. */
+/**
+ * Receives messages and connection events from peers. Methods are called on the connection's event
+ * loop and must not block.
+ */
 public interface PeerListener {
   /**
-   * Decoded messages of an authenticated peer, in order.
+   * Receives decoded messages from an authenticated peer, in order.
    *
-   * @param processed run it once the messages have been worked off: until then at most a bounded
-   *     number of bytes more is read from this peer (back-pressure)
+   * @param processed the callback to run once the messages are processed. Until then, only a
+   *     bounded number of further bytes is read from this peer (backpressure)
    */
   void onMessages(ReplicaId from, List<PeerMessage> messages, Runnable processed);
 
-  /** A peer's connection is up in both directions. */
+  /**
+   * Called when a connection with the peer is established and can carry messages in both
+   * directions.
+   */
   void onConnected(ReplicaId peer);
 
-  /** A peer's connection is gone; reconnecting goes on by itself. */
+  /** Called when the connection with the peer is lost. The network reconnects automatically. */
   void onDisconnected(ReplicaId peer);
 }

@@ -9,18 +9,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the log says of one peer. That it is away is one line, that it is back is another; a moment
- * is no news. Not a warning: others do its part, and health warns when too many are away. Any
- * thread.
+ * Logs the connectivity and faults of one peer without flooding the log. An outage is logged when
+ * it has lasted a while and when it ends; short outages are not logged. Outages are not warnings,
+ * because other replicas take over and a health check fails if too many peers are offline.
+ * Thread-safe.
  */
 final class PeerLog {
-  /** Longer than a restart takes. */
+  /**
+   * How long a peer must be disconnected before that is logged. It is longer than a restart takes.
+   */
   static final long AWAY_MILLIS = 10_000;
 
-  /** Of one absence, so many reasons have a line. */
+  /** The maximum number of distinct reasons logged for one outage. */
   private static final int REASONS_MAX = 3;
 
-  /** So many lines in an hour may begin an absence. */
+  /** The maximum number of lines per hour that report the peer as unreachable. */
   private static final int LINES_MAX = 6;
 
   private static final long HOUR_MILLIS = 3_600_000;
@@ -30,7 +33,7 @@ final class PeerLog {
   private final Supplier<String> name;
   private final LogThrottle<PeerFault> faults = new LogThrottle<>();
 
-  /** Why it is away, as far as the log has said so; empty once it is back. */
+  /** The reasons already logged for the current outage; empty while the peer is connected. */
   private final Set<String> reasonsTold = new HashSet<>();
 
   private boolean wasThere;
@@ -57,7 +60,10 @@ final class PeerLog {
     goneAtMillis = nowMillis;
   }
 
-  /** The peer is still away. */
+  /**
+   * Logs that the peer is still unreachable, if the outage is long enough, the reason is new and
+   * the limits allow another line.
+   */
   synchronized void onAway(String reason, long nowMillis) {
     if (nowMillis - goneAtMillis >= AWAY_MILLIS
         && reasonsTold.size() < REASONS_MAX
@@ -77,7 +83,7 @@ final class PeerLog {
     return lines <= LINES_MAX;
   }
 
-  /** The peer was caught at something. */
+  /** Logs a protocol violation by the peer, throttled for each kind of fault. */
   void onFault(PeerFault fault, String reason, long nowMillis) {
     long times = faults.due(fault, nowMillis);
     if (times > 0) {

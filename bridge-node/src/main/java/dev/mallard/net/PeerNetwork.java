@@ -37,9 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection with each peer: TCP, TLS 1.3, and bridge keys that show who is there
- * (docs/ARCHITECTURE.md). The replica with the smaller id dials, for ever; the other one listens.
- * So either may be down at any time, and there are never two connections racing.
+ * Maintains one connection with each peer, over TCP and TLS 1.3, authenticated by bridge keys (see
+ * docs/ARCHITECTURE.md). In each pair, the replica with the smaller id dials and retries
+ * indefinitely, and the other replica listens. So either may be offline at any time, and two
+ * connections never race.
  */
 public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
@@ -71,12 +72,13 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private volatile long sweepTimer = -1;
 
   /**
-   * Ready to be started; knows the validators of its own chain.
+   * Creates a network that is not yet started, with the local chain's validators as its peers.
    *
-   * @param vertx whose event loops carry the connections; not closed by this
-   * @param listener hears from peers
-   * @param onSocket hears of every connection, called or calling, before anything is said on it; a
-   *     test network cuts them there
+   * @param vertx provides the event loops of the connections; the caller remains responsible for
+   *     closing it
+   * @param listener receives messages and connection events
+   * @param onSocket receives every inbound and outbound socket before any message is sent on it;
+   *     test networks use it to simulate partitions
    */
   public PeerNetwork(
       Vertx vertx, PeerNetworkOptions options, PeerListener listener, Consumer<Channel> onSocket) {
@@ -170,7 +172,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
         .setTcpNoDelay(true);
   }
 
-  // --- who the peers are, and where ---
+  // --- Peers and their addresses ---
 
   @Override
   public synchronized void expect(StakeTable validators) {
@@ -184,7 +186,10 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     peers.removeForgotten().forEach(this::forget);
   }
 
-  /** Else a validator that leaves and returns with new keys would fill the memory. */
+  /**
+   * Releases all state of a former peer. Otherwise a validator that keeps rejoining with new keys
+   * would exhaust the memory.
+   */
   private void forget(PeerLink link) {
     PeerDialer dialer = dialers.remove(link.id());
     if (dialer != null) {
@@ -207,7 +212,10 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     contacts.find(link.id()).ifPresent(known -> onMoved(link));
   }
 
-  /** Where a registry says that validators are; what they say themselves goes first. */
+  /**
+   * Adopts the endpoints listed in a stake registry. A validator's own signed contact takes
+   * precedence.
+   */
   public void suggest(Registry registry) {
     for (RegistryEntry entry : registry.entries()) {
       ReplicaId id = new ReplicaId(registry.table().rsm(), entry.validator().key());
@@ -218,14 +226,17 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     }
   }
 
-  /** Some validators of a chain may be at these addresses: they are asked where all of them are. */
+  /**
+   * Sets the bootstrap addresses of a chain. The nodes at these addresses are asked for the
+   * contacts of all its validators.
+   */
   public void seek(RsmId rsm, List<Endpoint> endpoints) {
     visits.begin(rsm, endpoints, greeting.hello(Introduction.anybody(rsm)));
   }
 
   /**
-   * Whether nobody of a chain is connected, or it is not known of all its validators where they
-   * are.
+   * Returns whether discovery is still needed for a chain: none of its peers is connected, or the
+   * address of some peer is unknown.
    */
   public boolean isSought(RsmId rsm) {
     return peers.isSought(rsm);
@@ -249,7 +260,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
         .anyMatch(endpoint -> endpoint.host().equals(host));
   }
 
-  /** If it is this node that calls. */
+  /** Dials the peer immediately, if this node is the dialing side of the pair and has started. */
   private void callNow(PeerLink link) {
     PeerDialer dialer = dialers.get(link.id());
     if (dialer != null && isListening) {
@@ -257,13 +268,13 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     }
   }
 
-  // --- from start to end ---
+  // --- Lifecycle ---
 
   /**
-   * Listens, then dials.
+   * Loads the saved contacts, starts listening, and then dials the peers.
    *
-   * @return fails with an {@link IOException} that names the address and what to do, if it cannot
-   *     listen
+   * @return a future that fails with an {@link IOException}, naming the address and a remedy, if
+   *     the node cannot listen
    */
   public Future<Void> start() {
     try {
@@ -335,17 +346,20 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     return new IOException("cannot listen for peers: address " + address + " " + remedy, error);
   }
 
-  /** The port it listens on, once started. */
+  /** Returns the listening port. Valid only after the network has started. */
   public int port() {
     return server.actualPort();
   }
 
-  /** Connections turned away since the start, most of them unauthenticated. */
+  /**
+   * Returns the number of inbound connections refused since the start, most of them for failing to
+   * authenticate.
+   */
   public long refusedConnections() {
     return acceptor.refused();
   }
 
-  /** Counters since the start. */
+  /** Returns the traffic counters since the start. */
   public PeerTraffic traffic() {
     return traffic.snapshot(acceptor.overLimit());
   }
@@ -387,12 +401,15 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
         : peers.find(replica).map(PeerLink::name).orElseGet(replica::toString);
   }
 
-  /** All peers, in the order of their ids: chain by chain, by key. */
+  /** Returns the status of every peer, ordered by chain and then by key. */
   public List<PeerStatus> statuses() {
     return peers.all().stream().map(PeerLink::status).toList();
   }
 
-  /** Closes all connections and stops to listen; waits for that unless on an event loop. */
+  /**
+   * Closes all connections and stops listening. Waits for completion unless called on an event
+   * loop.
+   */
   @Override
   public void close() {
     isListening = false;

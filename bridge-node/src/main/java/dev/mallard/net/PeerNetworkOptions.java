@@ -11,16 +11,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node's network needs to know.
+ * The configuration of a node's peer network.
  *
- * @param key of this node, by which peers know it
- * @param validators of its own chain; who joins later is not among them yet
- * @param signsFor the Inboxes of its own chain and of all that it serves
- * @param endpoint where others reach it, if it is to tell them
- * @param listenHost address to listen on
- * @param port to listen on; 0 for any free one
- * @param contactsFile where it writes down where peers are; may not exist yet
- * @param protection of the connections; peers must have the same
+ * @param key the bridge key that identifies this node to its peers
+ * @param validators the local chain's validator set, which does not yet include this node if it
+ *     joins later
+ * @param signsFor the Inboxes of the local chain and of every chain that this node serves
+ * @param endpoint the address to advertise to peers, or empty to advertise none
+ * @param listenHost the address to listen on
+ * @param port the port to listen on, or 0 for any free port
+ * @param contactsFile the file in which peers' addresses are saved; it need not exist yet
+ * @param protection the protection level of the connections, which must be the same at all peers
  */
 public record PeerNetworkOptions(
     BridgeSigner key,
@@ -40,7 +41,7 @@ public record PeerNetworkOptions(
     }
   }
 
-  /** This node. */
+  /** Returns this node's replica id. */
   ReplicaId self() {
     return new ReplicaId(validators.rsm(), key.address());
   }

@@ -26,8 +26,8 @@ import javax.net.ssl.SSLSocket;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Asks who is at an address, as a visitor does: for checks beside a node, whose own connections
- * stay as they are. Blocks.
+ * A blocking client that identifies the bridge node at an address, for diagnostics. It connects as
+ * a discovery visit, so it does not disturb the connections of a running node with the same key.
  */
 public final class PeerProbe {
   private static final int TIMEOUT_MILLIS = 4_000;
@@ -37,10 +37,10 @@ public final class PeerProbe {
   private final Greeting greeting;
 
   /**
-   * In the name of a node.
+   * Creates a probe that introduces itself as the given node.
    *
-   * @param key with which it signs; it must be a validator's, or nobody answers
-   * @param signsFor what the node is configured to sign for
+   * @param key the key that signs the Hello; nodes answer only the key of a known validator
+   * @param signsFor the signing domains that the node is configured with
    */
   public PeerProbe(BridgeSigner key, RsmId rsm, List<SigningDomain> signsFor) {
     this.greeting =
@@ -53,18 +53,18 @@ public final class PeerProbe {
   }
 
   /**
-   * Who is there.
+   * The identity of the node that answered a probe.
    *
-   * @param isUnderstood whether it signs for the same Inboxes as this node, of its own chain and of
-   *     this node's
+   * @param isUnderstood whether that node signs for the same Inboxes as this node, on both its own
+   *     chain and this node's chain
    */
   public record Answer(ReplicaId replica, List<SigningDomain> signsFor, boolean isUnderstood) {}
 
   /**
-   * Asks.
+   * Connects to the endpoint, exchanges Hellos and returns the identity of the node that answers.
    *
-   * @param rsm whose validators are expected there
-   * @throws IOException if nobody answers, or not as a bridge node does
+   * @param rsm the chain whose validator is expected at the endpoint
+   * @throws IOException if the endpoint does not answer, or does not answer as a bridge node
    */
   public Answer ask(Endpoint endpoint, RsmId rsm) throws IOException {
     try (Socket plain = new Socket()) {

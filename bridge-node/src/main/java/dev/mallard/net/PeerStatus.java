@@ -7,19 +7,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One peer as status pages show it.
+ * A snapshot of one peer's state, for status output and metrics.
  *
- * @param lastSeenMillis wall clock of the last frame, 0 for never
- * @param queuedBytes waiting to be sent
- * @param dropped messages dropped because the peer was away or its queue full
- * @param signsFor what the peer signs for, as it said when it was last greeted, refused or not;
- *     empty if it never was. A peer with another list than this node's is refused. If most of the
- *     stake names another Inbox than this node's {@code chain.inbox} or {@code remote.inbox}, this
- *     node's file is wrong; if few do, theirs are
- * @param lastError why the last attempt to connect failed, empty if it did not
- * @param release the version of its program, as it claimed on its last connection; empty if it
- *     named none
- * @param wireVersion agreed for the connection; 0 without one
+ * @param lastSeenMillis the wall-clock time of the last frame from the peer, or 0 if there was none
+ * @param queuedBytes the bytes that wait to be sent to the peer
+ * @param dropped the number of messages dropped because the peer was unreachable or its queue was
+ *     full
+ * @param signsFor the signing domains in the peer's last Hello, even if that Hello was refused;
+ *     empty if it sent none. A peer is refused if it names another Inbox for its own chain or for
+ *     this node's chain. If most of the stake names another Inbox than this node's {@code
+ *     chain.inbox} or {@code remote.inbox}, this node is misconfigured; if only a few peers do,
+ *     they are
+ * @param lastError why the last connection failed or closed; empty while the peer is connected
+ * @param release the software version that the peer reported on its last connection; empty if it
+ *     reported none
+ * @param wireVersion the wire version agreed on the current connection, or 0 while the peer is
+ *     disconnected
  */
 public record PeerStatus(
     ReplicaId id,

@@ -16,22 +16,29 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may connect: the validators of this node's chain and of those that it serves, and who was one
- * in an epoch that the streams may still know ([EPOCH-4]). Any thread.
+ * The peers that may connect: the validators of the local chain and of the chains that this node
+ * serves, including former validators of epochs that the streams may still need ([EPOCH-4]).
+ * Thread-safe.
  */
 final class PeerTable {
   private final Map<ReplicaId, PeerLink> links = new ConcurrentSkipListMap<>();
 
-  /** The same; every message and every tick looks peers up. */
+  /**
+   * A hash index over the same peers as {@code links}, because every message and every tick looks
+   * peers up.
+   */
   private final Map<ReplicaId, PeerLink> index = new ConcurrentHashMap<>();
 
-  /** Of each chain the last ones; never empty. */
+  /** The most recent validator sets of each chain, by epoch. No inner map is empty. */
   private final Map<RsmId, ConcurrentSkipListMap<Epoch, StakeTable>> tables =
       new ConcurrentHashMap<>();
 
   private final AtomicInteger largest = new AtomicInteger(1);
 
-  /** Who validates a chain, or did. */
+  /**
+   * Records a current or past validator set, and evicts the chain's oldest set if too many are
+   * kept.
+   */
   void onTable(StakeTable table) {
     largest.accumulateAndGet(table.size(), Math::max);
     tables.compute(
@@ -51,13 +58,13 @@ final class PeerTable {
     return known == null ? null : known.lastEntry().getValue();
   }
 
-  /** Whether a peer validates its chain now. */
+  /** Returns whether the peer is in the newest validator set of its chain. */
   boolean isPresent(ReplicaId peer) {
     StakeTable table = newest(peer.rsm());
     return table != null && table.indexOf(peer).isPresent();
   }
 
-  /** Takes out who was a validator too long ago to be waited for. */
+  /** Removes and returns the peers that are in none of the retained validator sets. */
   List<PeerLink> removeForgotten() {
     List<PeerLink> forgotten =
         links.values().stream().filter(link -> !isRemembered(link.id())).toList();
@@ -72,7 +79,10 @@ final class PeerTable {
         && known.values().stream().anyMatch(table -> table.indexOf(peer).isPresent());
   }
 
-  /** How people name a peer: {@code 31338/2}, or by its key if it does not validate now. */
+  /**
+   * Returns the peer's display name, such as {@code 31338/2}, or its id with the key if it is not a
+   * current validator.
+   */
   String nameOf(ReplicaId peer) {
     StakeTable table = newest(peer.rsm());
     OptionalInt place = table == null ? OptionalInt.empty() : table.indexOf(peer);
@@ -88,36 +98,39 @@ final class PeerTable {
     return Optional.ofNullable(index.get(id));
   }
 
-  /** In the order of their ids. */
+  /** Returns all peers, ordered by id. */
   Collection<PeerLink> all() {
     return links.values();
   }
 
-  /** Whether nobody of a chain is connected, or it is not known of all where they are. */
+  /**
+   * Returns whether discovery is still needed for a chain: none of its peers is connected, or the
+   * address of some peer is unknown.
+   */
   boolean isSought(RsmId rsm) {
     List<PeerLink> there = links.values().stream().filter(l -> l.id().rsm().equals(rsm)).toList();
     return there.stream().noneMatch(PeerLink::isConnected)
         || there.stream().anyMatch(link -> link.endpoint().isEmpty());
   }
 
-  /** How many there are, and one at least: shares are computed by it. */
+  /** Returns the number of peers, but at least 1, because callers divide budgets by it. */
   int size() {
     return Math.max(1, links.size());
   }
 
-  /** How many of them validate now, this node with them. */
+  /** Returns the number of current validators of all chains, including this node. */
   int presentSize() {
     return tables.values().stream().mapToInt(known -> known.lastEntry().getValue().size()).sum();
   }
 
-  /** How many did before, one at least. */
+  /** Returns the approximate number of peers that are former validators, and at least 1. */
   int formerSize() {
     return Math.max(1, links.size() - presentSize());
   }
 
   /**
-   * Validators of the largest chain in any epoch: no certificate has more signatures, and those of
-   * former epochs still come.
+   * Returns the size of the largest validator set seen in any epoch. This bounds the signatures of
+   * a certificate, including those of past epochs, which may still arrive.
    */
   int largestChain() {
     return largest.get();

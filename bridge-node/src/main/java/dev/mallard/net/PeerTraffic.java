@@ -15,14 +15,14 @@ import java.util.TreeMap;
  */
 public record PeerTraffic(
     Map<String, Long> received, long handshakes, long refused, long throttled, long bans) {
-  /** Before any connection. */
+  /** The traffic of a node that has had no connection. */
   public static final PeerTraffic NONE = new PeerTraffic(Map.of(), 0, 0, 0, 0);
 
   public PeerTraffic {
     received = Collections.unmodifiableMap(new TreeMap<>(received));
   }
 
-  /** The sum, as for two nodes. */
+  /** Returns the sum of both sets of counters, for example to total the traffic of two nodes. */
   public PeerTraffic plus(PeerTraffic other) {
     Map<String, Long> sum = new TreeMap<>(received);
     other.received.forEach((kind, count) -> sum.merge(kind, count, Long::sum));

@@ -8,29 +8,34 @@ import dev.mallard.wire.WireFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Sends to peers; the way the runtime sees the network. Any thread. */
+/**
+ * The interface through which the runtime sends messages to peers and queries their state.
+ * Implementations are thread-safe.
+ */
 public interface PeerTransport {
-  /** Of a long list, so many are named. */
+  /** The maximum number of replicas that {@link #names} lists by name. */
   int NAMED_MAX = 4;
 
   /**
-   * Queues a message for a peer. Messages to one peer keep their order; several go out in one
+   * Queues a message for a peer. Messages to one peer keep their order, and several may share a
    * frame.
    *
-   * @return false when it was dropped: the peer is not connected or its queue is full. The protocol
-   *     recovers from that
+   * @return false if the message was dropped, for example because the peer is disconnected or its
+   *     queue is full. The protocol recovers from dropped messages
    */
   boolean send(ReplicaId to, PeerMessage message);
 
   /**
-   * How logs and messages name a replica: by its place in the stake table and its endpoint, where
-   * there are real connections.
+   * Returns a replica's name for logs and error messages. A transport with real connections uses
+   * its index in the validator set and its endpoint.
    */
   default String name(ReplicaId replica) {
     return replica.toString();
   }
 
-  /** Several of them, the first few by name. */
+  /**
+   * Returns the names of the first few replicas, followed by the number of the remaining replicas.
+   */
   default String names(List<ReplicaId> replicas) {
     String named =
         replicas.stream().limit(NAMED_MAX).map(this::name).collect(Collectors.joining(", "));
@@ -38,32 +43,41 @@ public interface PeerTransport {
     return others > 0 ? named + " and " + others + " more" : named;
   }
 
-  /** These validators are peers from now on. Signs what each is told first, which may take long. */
+  /** Adds the given validators as peers. Signs a Hello for each new peer, which may be slow. */
   default void expect(StakeTable validators) {}
 
-  /** Whether a connection to the peer is up; false for who is no peer yet. */
+  /**
+   * Returns whether a connection to the peer is up. Returns false for a replica that is not yet a
+   * peer.
+   */
   boolean isConnected(ReplicaId peer);
 
-  /** Whether it is connected and has not been caught lying lately: a hint ([DLV-5]). */
+  /**
+   * Returns whether the peer is connected and has not recently been caught misbehaving. The result
+   * is only a hint for failure detection ([DLV-5]).
+   */
   default boolean isDependable(ReplicaId peer) {
     return isConnected(peer);
   }
 
   /**
-   * The wire version agreed with a peer ([WIRE-1]). It is the lowest one without a connection and
-   * until the peer's offer arrives, so it may fall as well as rise.
+   * Returns the wire version agreed with a peer ([WIRE-1]). It is the lowest version while the peer
+   * is disconnected and until its offer arrives, so it may fall as well as rise.
    */
   default int wireVersion(ReplicaId peer) {
     return WireFormat.VERSION_MIN;
   }
 
   /**
-   * What a peer said was found to be false, or more than it may say. A transport that has real
-   * connections counts it, and cuts off who keeps at it.
+   * Reports that a peer sent invalid data or exceeded a limit. A transport with real connections
+   * counts the fault, and bans a peer that repeats faults.
    */
   default void onFault(ReplicaId peer, PeerFault fault) {}
 
-  /** False while a peer is cut off: what it said before is not worth a look any more. */
+  /**
+   * Returns whether the peer's messages should be processed. Returns false while the peer is
+   * banned, so that messages it sent earlier are discarded unverified.
+   */
   default boolean isHeard(ReplicaId peer) {
     return true;
   }

@@ -14,15 +14,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Goes to where peers may be, to hear and tell where all are ([EPOCH-6]): to the addresses that a
- * node begins with, as long as it has not found the validators of a chain; and to those who should
- * call this node and don't, for they may not know where it is now. Runs on one event loop.
+ * Discovers peers through visits: short connections on which two nodes exchange their contacts
+ * ([EPOCH-6]). It visits a chain's bootstrap addresses until that chain's validators are found. It
+ * also visits peers that should dial this node and do not, because they may not know its current
+ * address. Confined to one event loop.
  */
 final class PeerVisits {
   private static final int PAUSE_MILLIS_MIN = 500;
   private static final int PAUSE_MILLIS_MAX = 60_000;
 
-  /** A peer that was only restarted calls by itself within this time. */
+  /**
+   * How long a peer must be disconnected before it is visited. A peer that merely restarted dials
+   * by itself within this time.
+   */
   private static final long AWAY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final ReplicaId self;
@@ -30,7 +34,7 @@ final class PeerVisits {
   private final PeerCaller caller;
   private final Context context;
 
-  /** Where a chain's validators may be, and what is said to whoever is there. */
+  /** The bootstrap addresses of each chain, with the Hello to send to them. */
   private final Map<RsmId, Begin> begins = new ConcurrentHashMap<>();
 
   private final Map<Endpoint, Pause> pauses = new HashMap<>();
@@ -39,7 +43,7 @@ final class PeerVisits {
 
   private record Begin(List<Endpoint> endpoints, PeerMessage.Hello hello) {}
 
-  /** Between two visits of one address. */
+  /** The back-off between visits to one address. */
   private static final class Pause {
     private final Backoff backoff =
         new Backoff(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX, new SplittableRandom());
@@ -54,12 +58,12 @@ final class PeerVisits {
     this.context = context;
   }
 
-  /** Some of a chain's validators may be there. Any thread. */
+  /** Sets the bootstrap addresses of a chain. May be called on any thread. */
   void begin(RsmId rsm, List<Endpoint> endpoints, PeerMessage.Hello hello) {
     begins.put(rsm, new Begin(List.copyOf(endpoints), hello));
   }
 
-  /** Looks who should be visited now. Any thread. */
+  /** Starts the visits that are due. May be called on any thread. */
   void onSweep() {
     context.runOnContext(ignored -> look());
   }
@@ -72,12 +76,14 @@ final class PeerVisits {
       }
     });
     long now = System.nanoTime();
-    // While more and more peers connect, the network knows where this node is.
+    // While the number of connected peers keeps growing, the network evidently knows this node's
+    // address.
     boolean isFound =
         connected.isGrowing(peers.all().stream().filter(PeerLink::isConnected).count(), now);
     for (PeerLink link : peers.all()) {
       if (!isFound && link.id().compareTo(self) < 0 && link.awayNanos(now) > AWAY_NANOS) {
-        // Whoever is at an address of the above is asked, though somebody else may claim it.
+        // A bootstrap address keeps its Hello to any validator, even if this peer claims the same
+        // address.
         link.endpoint().ifPresent(endpoint -> due.putIfAbsent(endpoint, link.hello()));
       }
     }

@@ -5,20 +5,27 @@ import dev.mallard.limit.TokenBucket;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a peer that keeps breaking the rules is left alone: doubles with each time, and is
- * forgotten after as long again. Some faults are forgiven, because honest races cause them. Not
- * thread-safe.
+ * Decides when a peer that keeps violating the protocol is banned, and for how long. Each ban is
+ * twice as long as the previous ban, up to a maximum. The length resets once the peer has gone
+ * unbanned for that maximum. A number of faults is tolerated, because races between correct nodes
+ * cause some. Not thread-safe.
  */
 final class Penalty {
-  /** Faults forgiven at once, and each second. */
+  /** The number of ordinary faults that are tolerated in one burst. */
   static final int FAULTS_MAX = 3_000;
 
   static final int FAULTS_PER_SECOND = 100;
 
-  /** A lie weighs as much as so many other faults: 30 of them at once, and one a second. */
+  /**
+   * The number of ordinary faults that one Byzantine fault counts as. A peer may thus commit 30 in
+   * a burst, and one per second.
+   */
   static final int LIE_WEIGHT = 100;
 
-  /** So long after a lie, nobody waits for the peer ([DLV-5]). */
+  /**
+   * How long a peer stays suspected after a Byzantine fault. Failure detection does not wait for a
+   * suspected peer ([DLV-5]).
+   */
   static final long SUSPECT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final long nanosMin;
@@ -35,7 +42,10 @@ final class Penalty {
     this.suspectUntilNanos = nowNanos;
   }
 
-  /** Whether the peer is to be left alone from now on; false while it already is. */
+  /**
+   * Records a fault, and returns whether it starts a ban. A malformed frame starts a ban
+   * immediately. Returns false while the peer is already banned.
+   */
   boolean onFault(PeerFault fault, long nowNanos) {
     if (fault.isLie()) {
       suspectUntilNanos = nowNanos + SUSPECT_NANOS;
@@ -50,7 +60,9 @@ final class Penalty {
     return true;
   }
 
-  /** Any thread. */
+  /**
+   * Returns whether the peer has recently committed a Byzantine fault. May be called on any thread.
+   */
   boolean isSuspect(long nowNanos) {
     return suspectUntilNanos - nowNanos > 0;
   }

@@ -6,8 +6,10 @@ import java.util.Set;
 import java.util.function.IntSupplier;
 
 /**
- * The memory of unprocessed messages from all peers ([G-4]). Half of it is split equally; once the
- * other half is used up, connections beyond their share pause, and resume in turn. Any thread.
+ * Bounds the memory of unprocessed messages from all peers ([G-4]). Half of the budget is split
+ * equally among the peers, and the other half is shared. Once the shared half is used up,
+ * connections above their share pause, and later resume in the order in which they paused.
+ * Thread-safe.
  */
 final class ReceiveBudget {
   private final long halfBytes;
@@ -21,9 +23,10 @@ final class ReceiveBudget {
   }
 
   /**
-   * Whether a connection that holds so much may read on.
+   * Returns whether a connection that holds the given number of bytes may continue reading.
    *
-   * @param resume if not, it is run when that may have changed; must return at once
+   * @param resume if reading must pause, this callback is run when the answer may have changed;
+   *     must not block
    */
   synchronized boolean admits(long heldBytes, Runnable resume) {
     if (bytes <= halfBytes || heldBytes <= halfBytes / peers.getAsInt()) {
@@ -38,7 +41,10 @@ final class ReceiveBudget {
     bytes += more;
   }
 
-  /** Messages of the connection that {@code resume} belongs to were processed. */
+  /**
+   * Releases processed bytes of the connection that {@code resume} identifies, and wakes paused
+   * connections that may now be able to read.
+   */
   synchronized void release(long processed, Runnable resume) {
     boolean wasUsedUp = bytes > halfBytes;
     bytes -= processed;
@@ -49,7 +55,7 @@ final class ReceiveBudget {
     }
   }
 
-  /** The connection is closed. */
+  /** Unregisters the callback of a closed connection. */
   synchronized void forget(Runnable resume) {
     paused.remove(resume);
   }

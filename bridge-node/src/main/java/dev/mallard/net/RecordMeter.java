@@ -5,11 +5,12 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * Counts the TLS records of a socket, by the bytes that each adds to its content: what comes out of
- * TLS no longer shows them. Stands before TLS, on the event loop.
+ * Counts the TLS records that arrive on a socket. Decrypted data no longer shows record boundaries,
+ * so the count is derived from the fixed overhead of each record. Installed before the TLS handler,
+ * and confined to the event loop.
  */
 final class RecordMeter extends ChannelInboundHandlerAdapter {
-  /** Header, content type and tag of a record in TLS 1.3. */
+  /** The overhead of a TLS 1.3 record: header, content type and authentication tag. */
   private static final int RECORD_BYTES = 5 + 1 + 16;
 
   private long addedBytes;
@@ -24,8 +25,9 @@ final class RecordMeter extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Takes content that came out of TLS; returns how many records arrived since the last time. One
-   * that is not complete yet may count early as many, and then less of what follows does.
+   * Accounts for decrypted bytes, and returns the number of records that arrived since the last
+   * call. An incomplete record may be counted early as many records; later calls then return
+   * correspondingly fewer.
    */
   int recordsWith(int contentBytes) {
     addedBytes -= contentBytes;

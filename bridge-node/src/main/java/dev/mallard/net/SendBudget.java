@@ -8,12 +8,15 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
- * The memory of all send queues ([G-4]). A message in several queues, such as a broadcast, counts
- * once. When the memory is used up the longest queue loses its newest messages, so peers that do
- * not read cannot block those that do. Its monitor guards all queues.
+ * Bounds the memory of all send queues ([G-4]). A message in several queues, such as a broadcast,
+ * counts once. When the budget is exhausted, the longest queue drops its newest messages, so peers
+ * that do not read cannot block peers that do. This object's monitor guards all queues.
  */
 final class SendBudget {
-  /** A queue may always hold so much: acks pass while bundles use up the memory. */
+  /**
+   * The bytes that a queue may hold even when the budget is exhausted, so that acks still pass
+   * while bundles fill the memory.
+   */
   static final int RESERVE_BYTES = 16 << 10;
 
   private final long bytesMax;
@@ -23,9 +26,10 @@ final class SendBudget {
   private long bytes;
 
   /**
-   * An unused one.
+   * Creates an unused budget.
    *
-   * @param stallNanos a frame may be half written so long before its connection gives way
+   * @param stallNanos how long a frame may stay partly written before its connection can be closed
+   *     to free memory
    */
   SendBudget(long bytesMax, long stallNanos) {
     this.bytesMax = bytesMax;
@@ -40,7 +44,10 @@ final class SendBudget {
     queues.remove(queue);
   }
 
-  /** Counts a message for a queue, if there is room or room can be made. */
+  /**
+   * Charges a message to the budget, evicting messages from longer queues if necessary. Returns
+   * false if the message does not fit.
+   */
   synchronized boolean take(OutboundQueue taker, PeerMessage message, int sizeBytes) {
     if (!references.containsKey(message)) {
       if (taker.queuedBytes() + sizeBytes > RESERVE_BYTES && !makeRoom(taker, sizeBytes)) {

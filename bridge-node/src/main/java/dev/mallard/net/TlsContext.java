@@ -9,13 +9,16 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import javax.net.ssl.SSLException;
 
 /**
- * Makes the TLS layers of connections: version 1.3, a certificate from both sides. Any key will do:
- * whose it is, its owner's Hello shows.
+ * Creates the TLS 1.3 handlers of connections. Both sides must present a certificate, but any key
+ * is accepted: the Hello later proves which validator owns it.
  */
 final class TlsContext {
   private static final String TLS_1_3 = "TLSv1.3";
 
-  /** The key only passes through it; PKCS12, the default, would spend 40,000 rounds of PBKDF2. */
+  /**
+   * The type of the temporary in-memory key store. The default, PKCS12, would spend 40,000 rounds
+   * of PBKDF2 on a key that is never written.
+   */
   private static final String IN_MEMORY_STORE = "JKS";
 
   private final SslContext server;

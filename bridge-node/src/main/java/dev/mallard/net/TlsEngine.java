@@ -3,11 +3,13 @@ package dev.mallard.net;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslProvider;
 
-/** What does the cryptography of TLS. */
+/** The TLS implementation that peer connections use. */
 public enum TlsEngine {
-  /** BoringSSL through netty-tcnative: several times faster for large frames. */
+  /**
+   * BoringSSL through netty-tcnative, which is several times faster than the JDK for large frames.
+   */
   BORINGSSL(SslProvider.OPENSSL),
-  /** Java's own: everywhere. */
+  /** The JDK's implementation, which is available on every platform. */
   JDK(SslProvider.JDK);
 
   private final SslProvider provider;
@@ -16,7 +18,7 @@ public enum TlsEngine {
     this.provider = provider;
   }
 
-  /** The fastest that loads on this machine. */
+  /** Returns the fastest engine that is available on this machine. */
   public static TlsEngine best() {
     return OpenSsl.isAvailable() && SslProvider.isTlsv13Supported(SslProvider.OPENSSL)
         ? BORINGSSL

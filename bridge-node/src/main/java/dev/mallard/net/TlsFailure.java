@@ -7,7 +7,7 @@ import java.security.cert.CertificateException;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
 
-/** What an operator should read when a connection fails. */
+/** Turns TCP and TLS exceptions into short explanations for operators. */
 final class TlsFailure {
   private static final int DEPTH_MAX = 10;
   private static final int LENGTH_MAX = 300;

@@ -29,11 +29,11 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * A node's TLS key and the self-signed certificate that carries it. A node makes a new one each
- * time it starts: peers look at nothing but the key, which its Hello vouches for.
+ * A node's TLS key and its self-signed certificate. A node generates a new identity at each start.
+ * Peers use only the public key, which the node's Hello signs with the bridge key.
  */
 public final class TlsIdentity {
-  /** Nobody asks for it; a certificate must have an end. */
+  /** The certificate's validity period. X.509 requires one, but peers do not check it. */
   private static final Duration VALIDITY = Duration.ofDays(100 * 365L);
 
   private static final String CURVE = "secp256r1";
@@ -41,7 +41,7 @@ public final class TlsIdentity {
   private static final int SERIAL_BITS = 127;
   private static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
-  /** Java wants a password even for keystores that are never written. */
+  /** A placeholder password, which Java requires even for a key store that is never written. */
   private static final char[] IN_MEMORY_ONLY = {'-'};
 
   private final X509Certificate certificate;
@@ -52,7 +52,7 @@ public final class TlsIdentity {
     this.privateKey = privateKey;
   }
 
-  /** A new P-256 key. */
+  /** Generates an identity with a new P-256 key. */
   public static TlsIdentity generate(SecureRandom random) {
     Instant from = Instant.now().minus(CLOCK_SKEW);
     Instant until = from.plus(VALIDITY);
@@ -82,7 +82,10 @@ public final class TlsIdentity {
     return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
   }
 
-  /** SHA-256 over a certificate's SubjectPublicKeyInfo: what the owner's Hello is signed with. */
+  /**
+   * Returns the SHA-256 hash of a certificate's SubjectPublicKeyInfo. The signature of the owner's
+   * Hello covers this hash.
+   */
   public static Hash32 publicKeyHash(X509Certificate certificate) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -92,14 +95,14 @@ public final class TlsIdentity {
     }
   }
 
-  /** As above, of this key. */
+  /** Returns the SHA-256 hash of this identity's SubjectPublicKeyInfo. */
   public Hash32 publicKeyHash() {
     return publicKeyHash(certificate);
   }
 
   /**
-   * TLS with this key for Java's own sockets, that talks to anybody: whoever uses it must see by
-   * itself who is there.
+   * Returns a context for JDK sockets that presents this key and trusts every certificate. The
+   * caller must authenticate the other side itself.
    */
   public SSLContext context() {
     try {
@@ -127,7 +130,10 @@ public final class TlsIdentity {
     return privateKey;
   }
 
-  /** Names its hash; the key stays out of logs. */
+  /**
+   * Returns a description with the public key's hash only, so that the private key stays out of
+   * logs.
+   */
   @Override
   public String toString() {
     return "TLS key " + publicKeyHash();

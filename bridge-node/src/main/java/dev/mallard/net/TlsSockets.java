@@ -12,13 +12,13 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
- * Puts TLS under plain sockets. Not left to Vert.x, which shows a server's connection only once its
- * handshake is done: those before that must be counted too.
+ * Adds TLS to plain sockets. Vert.x's own TLS support is not used, because it exposes an inbound
+ * connection only after its handshake, and the admission limits must count connections before that.
  */
 final class TlsSockets {
   private static final String HANDLER = "tls";
 
-  /** What the other side has proven where nothing is encrypted. */
+  /** The placeholder for the other side's TLS key on unencrypted connections. */
   private static final Hash32 NO_KEY = Hash32.ZERO;
 
   private final Optional<TlsContext> tls;
@@ -29,7 +29,10 @@ final class TlsSockets {
     this.onSocket = onSocket;
   }
 
-  /** For a socket that was just accepted or connected, before anything was read from it. */
+  /**
+   * Runs the TLS handshake on a socket that was just accepted or connected, before anything is read
+   * from it. Succeeds immediately if encryption is off.
+   */
   void secure(
       NetSocket socket,
       boolean isAccepted,
@@ -55,7 +58,7 @@ final class TlsSockets {
     onSocket.accept(VertxInternals.netty(socket).channel());
   }
 
-  /** Tells the key that the other side has proven to have. */
+  /** Passes the hash of the other side's TLS public key to {@code onSecured}. */
   private void identify(
       SslHandler handler, Consumer<Hash32> onSecured, Consumer<Throwable> onFailed) {
     try {

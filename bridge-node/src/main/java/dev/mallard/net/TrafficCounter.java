@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts for {@link PeerTraffic}. Any thread. */
+/** Maintains the counters that {@link PeerTraffic} reports. Thread-safe. */
 final class TrafficCounter {
   private final Map<Class<?>, LongAdder> received = new ConcurrentHashMap<>();
   private final LongAdder handshakes = new LongAdder();
@@ -39,7 +39,10 @@ final class TrafficCounter {
     return new PeerTraffic(byKind, handshakes.sum(), refused, throttled.sum(), bans.sum());
   }
 
-  /** {@code AckMessage} is {@code ack}, {@code VersionOffer} is {@code version_offer}. */
+  /**
+   * Returns the metric label of a message class: {@code ack} for {@code AckMessage}, {@code
+   * version_offer} for {@code VersionOffer}.
+   */
   private static String kind(Class<?> type) {
     return type.getSimpleName()
         .replaceFirst("Message$", "")

@@ -4,8 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What frames take that have begun and are not complete, over all connections. Where that is too
- * much, the one that began first gives way: correct peers end theirs soon. Any thread.
+ * Bounds the memory of partly received frames across all connections. When the limit is exceeded,
+ * the connection with the oldest partial frame is closed, because correct peers finish their frames
+ * quickly. Thread-safe.
  */
 final class UnfinishedFrames {
   private final long bytesMax;
@@ -16,7 +17,9 @@ final class UnfinishedFrames {
     this.bytesMax = bytesMax;
   }
 
-  /** A connection's frame takes so much now; 0 if none is under way. */
+  /**
+   * Records the size of a connection's partial frame, or 0 if it has none, and enforces the limit.
+   */
   synchronized void onSize(PeerConnection connection, int sizeBytes) {
     Integer before = sizeBytes == 0 ? sizes.remove(connection) : sizes.put(connection, sizeBytes);
     bytes += sizeBytes - (before == null ? 0 : before);

@@ -14,21 +14,27 @@ import io.vertx.core.net.NetSocket;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** The only user of {@code io.vertx.core.internal}, which any Vert.x release may change. */
+/**
+ * Confines all use of {@code io.vertx.core.internal}, which any Vert.x release may change, to one
+ * class.
+ */
 public final class VertxInternals {
   private VertxInternals() {}
 
-  /** The socket's place in its Netty pipeline. */
+  /** Returns the socket's handler context in its Netty pipeline. */
   static ChannelHandlerContext netty(NetSocket socket) {
     return ((NetSocketInternal) socket).channelHandlerContext();
   }
 
-  /** The same for a connection of an HTTP server. */
+  /** Returns the Netty handler context of an HTTP server connection. */
   public static ChannelHandlerContext netty(HttpConnection connection) {
     return ((HttpServerConnection) connection).channelHandlerContext();
   }
 
-  /** Receives Netty's buffers without a copy; the handler releases them. */
+  /**
+   * Sets a handler that receives the socket's Netty buffers without a copy. The handler must
+   * release them.
+   */
   static void onMessage(NetSocket socket, Handler<Object> handler) {
     ((NetSocketInternal) socket).messageHandler(handler);
   }
@@ -38,12 +44,12 @@ public final class VertxInternals {
     var _ = ((NetSocketInternal) socket).writeMessage(buffer);
   }
 
-  /** A context on the next event loop, whichever thread calls. */
+  /** Creates a context on the next event loop, regardless of the calling thread. */
   static Context newEventLoopContext(Vertx vertx) {
     return ((VertxInternal) vertx).createEventLoopContext();
   }
 
-  /** A timer that fires on the given context; returns its id. */
+  /** Sets a timer that fires on the given context, and returns its id. */
   static long setTimer(Context context, long millis, Handler<Long> handler) {
     return ((ContextInternal) context).setTimer(millis, handler);
   }

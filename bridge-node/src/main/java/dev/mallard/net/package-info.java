@@ -1,6 +1,6 @@
 /**
- * Connections between bridge nodes: TLS 1.3 with pinned keys both ways, bounded queues, batched
- * frames.
+ * The peer-to-peer transport between bridge nodes: mutually authenticated TLS 1.3 connections, peer
+ * discovery, bounded queues and batched frames.
  */
 @NullMarked
 package dev.mallard.net;

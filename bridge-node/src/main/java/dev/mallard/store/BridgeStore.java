@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A replica's memory on disk ([G-3]): the journal and the message index in one RocksDB. What a
- * future of {@link #commit} has completed is there after any crash. A folder that is not this
- * replica's, or damaged, is refused and left as it is.
+ * A replica's durable state ([G-3]): the journal and the message index in one RocksDB database.
+ * Once the future of a {@link #commit} has completed successfully, its writes survive any crash. A
+ * folder that is damaged or belongs to another replica is refused and left unchanged.
  */
 public final class BridgeStore extends StoredJournal implements AutoCloseable {
   /** All column families of the database. */
@@ -84,8 +84,9 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
    * Opens a replica's store, or creates it in an absent or empty folder. Migrates an older store.
    * Blocks.
    *
-   * @throws StoreException if the folder is another replica's or chain's, another program's, of a
-   *     newer version, damaged, in use by another process or not writable; nothing is changed then
+   * @throws StoreException if the folder belongs to another replica, chain or program, or is of a
+   *     newer version, damaged, in use by another process or not writable; the folder is then left
+   *     unchanged
    */
   public static BridgeStore open(Path folder, StoreIdentity identity, StoreLimits limits)
       throws StoreException {
@@ -93,13 +94,14 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
   }
 
   /**
-   * As above, with another disk before the journal.
+   * Opens or creates a replica's store, with a wrapper around the journal's disk and the contract
+   * addresses that the store needs.
    *
-   * @param journalDisk makes what the journal writes to of what the folder holds: for disks that
-   *     are slower or less faithful than the one at hand
-   * @param tokenBridges the chains' TokenBridges, so far as they are known: transfers of tokens are
-   *     found by account
-   * @param inboxes the remote chains' Inboxes, which are the signing domains of attestations: a
+   * @param journalDisk wraps the database to which the journal writes, to emulate slower or less
+   *     reliable disks
+   * @param tokenBridges the known TokenBridge of each chain, so that token transfers can be found
+   *     by account
+   * @param inboxes the remote chains' Inboxes, which are the signing domains of attestations; a
    *     migration of stored evidence needs them
    */
   public static BridgeStore open(
@@ -126,12 +128,13 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
   /**
    * {@inheritDoc}
    *
-   * <p>Fails without making the disk sick: with {@link ConflictingWriteException} or {@link
-   * IllegalArgumentException} what must not be kept ({@link StoreWrite.HighWater} against [CERT-1],
-   * a stream that is not the store's, more than {@link StoreLimits#commitBytesMax}), and with
-   * IllegalStateException what exceeds {@link CommitQueue#COMMITS_MAX}. Frontiers behind the
-   * durable ones, and bundles behind a frontier, are accepted and change nothing. Stages that
-   * depend on the future run on the journal's thread and must be short.
+   * <p>Some commits are refused without marking the store as failed. The future then fails with
+   * {@link ConflictingWriteException} or {@link IllegalArgumentException} for writes that must not
+   * be stored (a {@link StoreWrite.HighWater} that violates [CERT-1], a stream that is not the
+   * store's, more than {@link StoreLimits#commitBytesMax}), and with {@code IllegalStateException}
+   * for a commit beyond {@link CommitQueue#COMMITS_MAX}. Frontiers behind the durable ones, and
+   * bundles behind a frontier, are accepted and change nothing. Stages that depend on the future
+   * run on the journal's thread and must be short.
    */
   @Override
   public CompletableFuture<Void> commit(List<StoreWrite> writes) {
@@ -145,12 +148,15 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
     return commit;
   }
 
-  /** The last commit that was refused with a {@link ConflictingWriteException}, in words. */
+  /**
+   * Returns the message of the last {@link ConflictingWriteException} with which a commit was
+   * refused.
+   */
   public Optional<String> contradiction() {
     return contradiction;
   }
 
-  /** From now on treats payloads as confidential: see {@link #eraser}. Call it once. */
+  /** Starts treating payloads as confidential: see {@link #eraser}. Call only once. */
   public void startErasing() {
     startErasing(PayloadEraser.PURGE_INTERVAL);
   }
@@ -167,7 +173,10 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
     }
   }
 
-  /** Deletes bundle bodies early, after {@link #startErasing()}; closed with this store. */
+  /**
+   * Returns the eraser that deletes bundle bodies early, or empty before {@link #startErasing()}.
+   * It is closed with this store.
+   */
   public Optional<PayloadEraser> eraser() {
     return eraser;
   }
@@ -182,35 +191,44 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
     return database;
   }
 
-  /** The life of each message, kept beside the journal; closed with this store. */
+  /**
+   * Returns the index of each message's progress, which is kept beside the journal and closed with
+   * this store.
+   */
   public MessageIndex messages() {
     return messages;
   }
 
-  /** Finalized contract state as it was last read. */
+  /** Returns the stored copy of the finalized contract state that was last read. */
   public FinalizedState finalizedState() {
     return new FinalizedState(database);
   }
 
-  /** Counters for the metrics page. */
+  /** Returns the store's counters, for metrics. */
   public StoreMetrics metrics() {
     return metrics;
   }
 
   /**
-   * Why the disk is sick, if it is: for health. Only a restart, after the cause was removed, makes
-   * it well.
+   * Returns the disk error that has put the store into the failed state, if any, for health checks.
+   * Only a restart, after the cause is removed, clears it.
    */
   public Optional<StoreException> failure() {
     return database.failure();
   }
 
-  /** Why messages are shown no more, if they are not; all else goes on. */
+  /**
+   * Returns the error that has disabled the message index, if any. The rest of the node keeps
+   * working.
+   */
   public Optional<StoreException> indexFailure() {
     return messages.failure();
   }
 
-  /** Commits what still waits, then closes. Blocks; not from a stage that depends on a commit. */
+  /**
+   * Commits the queued writes, then closes the store. Blocks, so it must not be called from a stage
+   * that depends on a commit.
+   */
   @Override
   public void close() {
     eraser.ifPresent(PayloadEraser::close);

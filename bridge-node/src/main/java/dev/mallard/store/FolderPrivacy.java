@@ -11,7 +11,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a data folder to its owner (mode 0700): it holds the payloads of messages. */
+/** Restricts a data folder to its owner (mode 0700), because it holds message payloads. */
 public final class FolderPrivacy {
   private static final Logger LOG = LoggerFactory.getLogger(FolderPrivacy.class);
   private static final Set<PosixFilePermission> OWNER_ONLY =
@@ -19,7 +19,7 @@ public final class FolderPrivacy {
 
   private FolderPrivacy() {}
 
-  /** A warning with its remedy, if the folder exists and other users have access to it. */
+  /** Returns a warning with its remedy if the folder exists and other users have access to it. */
   public static Optional<String> warning(Path folder) {
     return openMode(folder)
         .map(mode ->
@@ -33,8 +33,8 @@ public final class FolderPrivacy {
   }
 
   /**
-   * Restricts a data folder, and the databases in it, which stay private if they are moved out.
-   * Where the folder itself cannot be restricted, logs one warning.
+   * Restricts a data folder and also the databases in it, so that they stay private if they are
+   * moved out. Logs one warning if the folder itself cannot be restricted.
    */
   static void restrict(Path folder) {
     for (String name : List.of(StoreFolder.DATABASE, StoreMigration.ORIGINAL)) {
@@ -49,7 +49,7 @@ public final class FolderPrivacy {
                 reason));
   }
 
-  /** Why the folder is still open to others, if it is. */
+  /** Restricts a folder, and returns the reason if it remains accessible to other users. */
   private static Optional<String> tryRestrict(Path folder) {
     if (openMode(folder).isEmpty()) {
       return Optional.empty();
@@ -62,7 +62,10 @@ public final class FolderPrivacy {
     return openMode(folder).map(mode -> "its file system keeps the mode " + mode);
   }
 
-  /** Empty if it is private or absent, or has no POSIX permissions. */
+  /**
+   * Returns the folder's mode if other users have access; empty if the folder is private, is absent
+   * or has no POSIX permissions.
+   */
   private static Optional<String> openMode(Path folder) {
     try {
       Set<PosixFilePermission> mode = Files.getPosixFilePermissions(folder);

@@ -53,14 +53,20 @@ final class JournalOne {
   private final SignatureScheme scheme = SignatureSchemes.fastest();
   private final RecordWriter out = new RecordWriter(RECORD_BYTES_MAX);
 
-  /** {@code inboxes}: by remote chain, the Inbox that attestations were signed for. */
+  /**
+   * Creates a converter; {@code inboxes} maps each remote chain to the Inbox for which attestations
+   * were signed.
+   */
   JournalOne(StoreDatabase original, StoreIdentity owner, Map<RsmId, BridgeAddress> inboxes) {
     this.original = original;
     this.owner = owner;
     this.inboxes = Map.copyOf(inboxes);
   }
 
-  /** Adds a row's successors to a batch; none for transactions, which messages list again. */
+  /**
+   * Adds the converted form of one row to a batch. Rows of the transaction index are skipped,
+   * because converting the messages recreates them.
+   */
   void convert(Family family, byte[] key, byte[] record, RecordBatch batch) throws StoreException {
     RecordReader in = original.reader(family, key, record);
     if (family == JournalColumns.FRONTIER) {
@@ -81,7 +87,10 @@ final class JournalOne {
     }
   }
 
-  /** The layout is the same in both journals. */
+  /**
+   * Returns a record with its version raised, for records whose layout is the same in both
+   * journals.
+   */
   private static byte[] renumbered(byte[] record, RecordReader in) throws StoreException {
     byte[] next = in.head(VERSION, r -> record.clone());
     next[0] = NEXT_VERSION;
@@ -108,7 +117,10 @@ final class JournalOne {
     return new StoreWrite.QuackFrontier(stream, quacked, acks);
   }
 
-  /** Under a wrong signing domain the two signatures recover to different keys. */
+  /**
+   * Reads evidence and recovers its signer. Under a wrong signing domain the two signatures recover
+   * to different keys, and the migration is refused.
+   */
   private StoreWrite.Evidence evidence(StreamId stream, RecordReader in) throws StoreException {
     SignedAttestation one = JournalColumns.signedAttestation(stream, in);
     SignedAttestation other = JournalColumns.signedAttestation(stream, in);
@@ -134,7 +146,10 @@ final class JournalOne {
         .flatMap(digest -> scheme.recover(digest, signed.signature()));
   }
 
-  /** A chain had a single epoch, which certified its streams from the first bundle. */
+  /**
+   * Converts a validator set. In journal 1 a chain had a single epoch, which certified its streams
+   * from the first bundle.
+   */
   private void convertStakes(ByteBuffer key, RecordReader in, RecordBatch batch)
       throws StoreException {
     StakeTable table =

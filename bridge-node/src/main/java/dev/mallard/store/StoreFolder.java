@@ -35,16 +35,18 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
- * A store's folder: {@code db} is RocksDB, {@code native} holds RocksDB's library while the node
- * runs (unpacked there and not in the system's temporary folder, where kill -9 would leave one
- * behind each time). Creates it, or checks that it is this replica's; never repairs, never
- * recreates.
+ * Opens a store's folder: creates the store, or checks that the existing one belongs to this
+ * replica. It never repairs or recreates a store.
+ *
+ * <p>{@code db} is the RocksDB database. {@code native} holds RocksDB's native library while the
+ * node runs; in the system's temporary folder, each kill -9 would leave a copy behind.
  */
 final class StoreFolder {
   /**
-   * Version of keys, families and records together. Raise it with any change that an older program
-   * cannot read: it is checked before the store is opened for writing. Journals 1 and 2 both have
-   * format 1, and differ in their families and in the version of the identity record.
+   * The combined format version of keys, column families and records. Raise it with any change that
+   * an older program cannot read; it is checked before the store is opened for writing. Journals 1
+   * and 2 both have format 1, and differ in their families and in the version of the identity
+   * record.
    */
   static final int FORMAT = 1;
 
@@ -52,7 +54,9 @@ final class StoreFolder {
   private static final String UNFINISHED = "db.creating";
   private static final String NATIVE = "native";
 
-  /** What a fresh file system has in its root. */
+  /**
+   * The directory that a fresh file system has in its root, which does not make a folder non-empty.
+   */
   private static final String LOST_AND_FOUND = "lost+found";
 
   private static final String RUN_ITS_VERSION = "Run the version that wrote it";
@@ -72,7 +76,9 @@ final class StoreFolder {
   }
 
   /**
-   * @param inboxes see {@link JournalOne}
+   * Opens the database for writing, after creating or migrating it if necessary.
+   *
+   * @param inboxes the remote chains' Inboxes, which {@link JournalOne} needs for a migration
    * @param onStep called after each step of a migration
    */
   StoreDatabase open(Map<RsmId, BridgeAddress> inboxes, Consumer<String> onStep)
@@ -103,7 +109,7 @@ final class StoreFolder {
             folder, folder.resolve(DATABASE), limits, BridgeStore.FAMILIES, Mode.WRITE);
     try {
       checkIdentity(database);
-      FolderPrivacy.restrict(folder); // only now: a refused folder is left as it is
+      FolderPrivacy.restrict(folder); // This comes last, so that a refused folder stays unchanged.
       return database;
     } catch (StoreException | RuntimeException e) {
       database.close();
@@ -142,7 +148,10 @@ final class StoreFolder {
     NativeLibraryLoader.getInstance().loadLibrary(unpacked.toString());
   }
 
-  /** Under another name first: a crash half-way leaves nothing that looks like a store. */
+  /**
+   * Creates the database under a temporary name and then renames it, so that a crash leaves nothing
+   * that looks like a store.
+   */
   private void create() throws IOException {
     Path unfinished = folder.resolve(UNFINISHED);
     deleteUnfinished(unfinished);
@@ -175,7 +184,10 @@ final class StoreFolder {
     Files.delete(unfinished);
   }
 
-  /** Before opening for writing: another program's or version's database is left as it is. */
+  /**
+   * Lists the column families without opening the database for writing, so that another program's
+   * or version's database stays unchanged.
+   */
   private Set<String> families() throws StoreException {
     TreeSet<String> found = new TreeSet<>();
     try (Options options = new Options()) {
@@ -221,7 +233,10 @@ final class StoreFolder {
     }
   }
 
-  /** Opening for writing rewrites files, which must not happen to a store that is refused. */
+  /**
+   * Checks the store's owner in read-only mode. Opening for writing rewrites files, which must not
+   * happen to a store that is refused.
+   */
   private void checkReadOnly() throws StoreException {
     StoreDatabase meta;
     try {
@@ -233,8 +248,8 @@ final class StoreFolder {
               List.of(Family.DEFAULT, JournalColumns.META),
               Mode.READ);
     } catch (StoreException unreadable) {
-      // Without the lock, a running node's compaction looks like damage. The locking open tells
-      // which.
+      // Without the lock, a running node's compaction looks like damage. The later open takes the
+      // lock and can tell them apart.
       return;
     }
     try (meta) {
@@ -248,7 +263,10 @@ final class StoreFolder {
     }
   }
 
-  /** Returns the stored identity, if the store has this journal version and is this replica's. */
+  /**
+   * Returns the stored identity after checking that the store has the given journal version and
+   * belongs to this replica.
+   */
   private StoreIdentity checkOwner(StoreDatabase database, int journal) throws StoreException {
     byte[] format =
         database.get(JournalColumns.META, FORMAT_KEY).orElseThrow(() -> missing("format version"));

@@ -22,12 +22,13 @@ import org.slf4j.LoggerFactory;
  * Replaces a database of journal 1 with a converted copy. The original is only read, and is kept.
  *
  * <ol>
- *   <li>Convert {@code db} into {@code db.migrating}. After a crash this restarts.
+ *   <li>Convert {@code db} into {@code db.migrating}. After a crash this step restarts.
  *   <li>Rename {@code db} to {@code db.journal-1}. This commits the migration.
- *   <li>Rename {@code db.migrating} to {@code db}. After a crash {@link #resume} does it.
+ *   <li>Rename {@code db.migrating} to {@code db}. After a crash {@link #resume} completes this
+ *       step.
  * </ol>
  *
- * <p>Between the renames no release mistakes the folder for an empty one, because each refuses a
+ * <p>Between the renames no release treats the folder as empty, because every release refuses a
  * folder with unknown files and no {@code db} ([CERT-1]).
  */
 final class StoreMigration {
@@ -60,7 +61,7 @@ final class StoreMigration {
 
   void run(Source source) throws StoreException {
     Path database = folder.resolve(StoreFolder.DATABASE);
-    // RocksDB's own lock file, so that a running node of any release is noticed.
+    // Taking RocksDB's own lock file detects a running node of any release.
     try (FileChannel file =
             FileChannel.open(
                 database.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

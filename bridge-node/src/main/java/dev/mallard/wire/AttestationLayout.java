@@ -6,8 +6,8 @@ import dev.mallard.stake.Hash32;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * An attestation ([CERT-1]): {@code source, destination, epoch, sequence, count: i64; acc, header:
- * 32 bytes}.
+ * The wire layout of an attestation ([CERT-1]): {@code source, destination, epoch, sequence, count:
+ * i64; acc, header: 32 bytes}.
  */
 final class AttestationLayout {
   static final int BYTES = 5 * Long.BYTES + 2 * Hash32.HASH_BYTES;

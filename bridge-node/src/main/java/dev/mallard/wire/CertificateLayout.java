@@ -10,8 +10,9 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A certificate ([CERT-2]): the attestation, {@code u16} length of the signers' bitmap, the bitmap
- * with bit i of byte b for index 8b + i and no zero byte at its end, then 64 bytes for each signer.
+ * The wire layout of a certificate ([CERT-2]): the attestation, the {@code u16} length of the
+ * signer bitmap, the bitmap, and a 64-byte signature for each signer. Bit i of bitmap byte b stands
+ * for validator 8b + i, and the last byte must not be zero.
  */
 final class CertificateLayout {
   static final int BITMAP_PREFIX_BYTES = 2;
@@ -53,7 +54,7 @@ final class CertificateLayout {
     return new Certificate(attestation, signers, readSignatures(signers.cardinality(), in));
   }
 
-  /** All signatures share one copied array. */
+  /** Reads {@code count} signatures as views of a single copied array. */
   private static List<Signature> readSignatures(int count, WireReader in)
       throws MalformedException {
     byte[] all = in.copy(count * Signature.BYTES);

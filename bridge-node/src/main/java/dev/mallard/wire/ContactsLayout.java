@@ -5,7 +5,10 @@ import dev.mallard.stake.registry.Endpoint;
 import java.nio.charset.StandardCharsets;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Endpoints as they cross the wire: text, one spelling each. */
+/**
+ * The wire encoding of a contact's endpoint: ASCII text, of which only the canonical form is
+ * accepted.
+ */
 final class ContactsLayout {
   private ContactsLayout() {}
 

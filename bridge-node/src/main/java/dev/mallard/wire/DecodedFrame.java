@@ -2,9 +2,9 @@ package dev.mallard.wire;
 
 import java.util.List;
 
-/** What became of a frame's bytes. */
+/** The result of decoding a frame. */
 public sealed interface DecodedFrame {
-  /** Well-formed; nothing of it is believed yet. */
+  /** A well-formed frame. The contents of its messages have not been verified yet. */
   record Decoded(List<PeerMessage> messages) implements DecodedFrame {
     public Decoded {
       messages = List.copyOf(messages);
@@ -12,9 +12,9 @@ public sealed interface DecodedFrame {
   }
 
   /**
-   * Not a frame of this protocol; none of its messages counts.
+   * A frame that violates the wire format. All its messages are discarded.
    *
-   * @param reason for the log, bounded in length
+   * @param reason a description of bounded length, for the log
    */
   record Malformed(String reason) implements DecodedFrame {}
 }

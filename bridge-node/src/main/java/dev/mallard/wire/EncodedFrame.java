@@ -3,11 +3,11 @@ package dev.mallard.wire;
 import java.util.List;
 
 /**
- * A frame ready to be sent, length prefix included.
+ * A frame that is ready to be sent, including its length prefix.
  *
- * @param parts its bytes in order; large payloads are the very arrays they came in, so none may be
- *     written to
- * @param sizeBytes of all parts
+ * @param parts the frame's bytes, in order. Large payloads are the original arrays and not copies,
+ *     so no part may be modified
+ * @param sizeBytes the total size of all parts
  */
 public record EncodedFrame(List<byte[]> parts, int sizeBytes) {
   public EncodedFrame {

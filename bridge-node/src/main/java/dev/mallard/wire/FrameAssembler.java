@@ -5,26 +5,27 @@ import java.util.Arrays;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Cuts a connection's bytes into frames. Holds at most one frame that is not yet complete, in an
- * array that grows with what has arrived, not with what was promised. Not thread-safe.
+ * Splits a connection's byte stream into frames. It buffers at most one incomplete frame, in an
+ * array that grows with the bytes received and not with the length that the peer declared. Not
+ * thread-safe.
  */
 public final class FrameAssembler {
   private static final int CONTENT_BYTES_FIRST = 16 << 10;
   private static final byte[] NONE = {};
 
-  /** What a call to {@link #read} came to. */
+  /** The result of a call to {@link #read}. */
   public sealed interface Step {
-    /** All bytes were taken and the frame is not complete. */
+    /** All input was consumed, and the frame is still incomplete. */
     record NeedsMore() implements Step {}
 
     /**
-     * A frame is complete; bytes after it were left.
+     * A frame is complete. Any bytes after it remain in the input buffer.
      *
-     * @param content without the length prefix; the caller's own
+     * @param content the frame without its length prefix; the caller owns these bytes
      */
     record Complete(Bytes content) implements Step {}
 
-    /** The promised length is impossible; the connection cannot be read on. */
+    /** The declared frame length is out of range, so the connection cannot be read any further. */
     record BadLength(int lengthBytes) implements Step {}
   }
 
@@ -35,20 +36,23 @@ public final class FrameAssembler {
   private int expected;
   private int arrived;
 
-  /** Whether a frame has begun that is not complete: a peer that stops here is slow or worse. */
+  /**
+   * Returns whether an incomplete frame has begun. A peer that stalls in this state is slow or
+   * malicious.
+   */
   public boolean isMidFrame() {
     return prefix.position() > 0;
   }
 
-  /** Memory taken by the frame under way. */
+  /** Returns the size of the buffer for the incomplete frame. */
   public int heldBytes() {
     return content.length;
   }
 
   /**
-   * Takes bytes up to the end of the frame at hand.
+   * Consumes input up to the end of the current frame.
    *
-   * @param frameBytesMax what a frame's content may have at most
+   * @param frameBytesMax the maximum size of a frame's content
    */
   public Step read(ByteBuffer in, int frameBytesMax) {
     while (prefix.hasRemaining()) {

@@ -4,31 +4,37 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Frames from messages and messages from frames ([SEND-1]). Immutable; any thread. */
+/**
+ * Encodes messages into frames, and decodes frames into messages ([SEND-1]). Immutable and
+ * thread-safe.
+ */
 public final class FrameCodec {
   private final WireLimits limits;
   private final MessageDecoder decoder;
 
-  /** A codec that turns down whatever exceeds the limits. */
+  /** Creates a codec that rejects frames which exceed the given limits. */
   public FrameCodec(WireLimits limits) {
     this.limits = limits;
     this.decoder = new MessageDecoder(limits);
   }
 
-  /** The limits it decodes by. */
   public WireLimits limits() {
     return limits;
   }
 
-  /** One that takes certificates of larger stake tables too; this one if it does. */
+  /**
+   * Returns a codec that accepts certificates from a set of {@code signers} validators, or this
+   * codec if it already does.
+   */
   public FrameCodec forSigners(int signers) {
     return signers <= limits.signersMax() ? this : new FrameCodec(limits.withSigners(signers));
   }
 
   /**
-   * One frame of all the messages, at least one. Payloads are not copied.
+   * Encodes one or more messages as a single frame. Large payloads are not copied.
    *
-   * @throws IllegalArgumentException if they exceed the limits: peers would close the connection
+   * @throws IllegalArgumentException if there is no message, or the frame exceeds the limits, which
+   *     would make peers close the connection
    */
   public EncodedFrame encode(List<PeerMessage> messages) {
     if (messages.isEmpty() || messages.size() > limits.frameMessagesMax()) {
@@ -51,10 +57,11 @@ public final class FrameCodec {
   }
 
   /**
-   * The messages of one frame; all or none. Never throws, whatever the bytes.
+   * Decodes the messages of one frame, either all or none of them. Never throws, whatever the
+   * input.
    *
-   * @param content the frame without its length prefix; payloads may stay slices of it, so it must
-   *     not be written to again
+   * @param content the frame without its length prefix; the decoded messages hold copies of its
+   *     bytes
    */
   public DecodedFrame decode(Bytes content) {
     if (content.size() > limits.frameBytesMax()) {

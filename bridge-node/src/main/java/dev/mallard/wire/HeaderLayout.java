@@ -7,8 +7,9 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 
 /**
- * A bundle header ([OUT-3]): {@code source, destination, sequence, epoch, blockNumber: i64;
- * blockHash: 32 bytes; firstIndex, lastIndex: i64; accBefore, accAfter: 32 bytes}.
+ * The wire layout of a bundle header ([OUT-3]): {@code source, destination, sequence, epoch,
+ * blockNumber: i64; blockHash: 32 bytes; firstIndex, lastIndex: i64; accBefore, accAfter: 32
+ * bytes}.
  */
 final class HeaderLayout {
   static final int BYTES = 7 * Long.BYTES + 3 * Hash32.HASH_BYTES;
@@ -31,7 +32,7 @@ final class HeaderLayout {
     long firstIndex = in.atLeast("first index", 1);
     long lastIndex = in.atLeast("last index", firstIndex);
     if (lastIndex - firstIndex >= BundleLimits.V1.entriesMax()) {
-      // Nobody builds such a bundle, and to find that out by its hashes takes long.
+      // No correct replica builds such a bundle, and rejecting it by its hashes would be expensive.
       throw new MalformedException("a bundle of " + (lastIndex - firstIndex + 1) + " entries");
     }
     return new BundleHeader(

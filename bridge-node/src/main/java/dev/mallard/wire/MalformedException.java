@@ -3,8 +3,8 @@ package dev.mallard.wire;
 import java.io.Serial;
 
 /**
- * Leaves a decoder at the first byte that is wrong; {@link FrameCodec} turns it into a result. Has
- * no stack trace: a peer decides how often it is made.
+ * Aborts decoding at the first invalid byte; {@link FrameCodec} converts it into a result. It has
+ * no stack trace, because a peer controls how often it is thrown.
  */
 final class MalformedException extends Exception {
   @Serial private static final long serialVersionUID = 1;

@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Reads messages; one encoding each, nothing left over. The other half of {@link MessageEncoder}.
+ * Decodes the messages that {@link MessageEncoder} writes. It accepts exactly one encoding of each
+ * message, and rejects trailing bytes.
  */
 final class MessageDecoder {
   private final WireLimits limits;
@@ -181,7 +182,7 @@ final class MessageDecoder {
                 in.atLeast("id of a delay", 0), state.get(), in.atLeast("end of a delay", 0)));
   }
 
-  /** 0 stands for none. */
+  /** Decodes an optional enum value from its code; 0 means absent. */
   private static <T> Optional<T> ofCode(int code, IntFunction<T> value) throws MalformedException {
     try {
       return code == 0 ? Optional.empty() : Optional.of(value.apply(code));

@@ -10,10 +10,7 @@ import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.Outcome;
 import org.apache.tuweni.bytes.Bytes;
 
-/**
- * Writes messages, each with its type and length before it; the other half of {@link
- * MessageDecoder}.
- */
+/** Encodes messages, each prefixed with its type and length. {@link MessageDecoder} reads them. */
 final class MessageEncoder {
   private MessageEncoder() {}
 

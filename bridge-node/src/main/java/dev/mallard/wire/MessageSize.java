@@ -6,29 +6,31 @@ import dev.mallard.chain.EntryFact;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 
-/** How many bytes a message takes in a frame, its prefix included; known without encoding it. */
+/**
+ * Computes a message's size in a frame, including its type and length prefix, without encoding it.
+ */
 public final class MessageSize {
-  /** Magic and version: all that every Hello has. */
+  /** The size of the part that a Hello of any version has: prefix, magic number and version. */
   private static final int FOREIGN_HELLO_BYTES =
       WireFormat.MESSAGE_PREFIX_BYTES + Integer.BYTES + 1;
 
-  /** A chain's id with an address. */
+  /** The size of a chain id followed by an address. */
   private static final int PLACE_BYTES = Long.BYTES + BridgeAddress.ADDRESS_BYTES;
 
-  /** A Hello but for the Inboxes that it names. */
+  /** The size of a Hello without its signing domains. */
   private static final int HELLO_FIXED_BYTES =
       FOREIGN_HELLO_BYTES + Long.BYTES + PLACE_BYTES + 1 + Signature.BYTES;
 
   static final int HELLO_BYTES_MAX = HELLO_FIXED_BYTES + Introduction.DOMAINS_MAX * PLACE_BYTES;
 
-  /** A contact but for its endpoint. */
+  /** The size of a contact without its endpoint. */
   private static final int CONTACT_FIXED_BYTES = PLACE_BYTES + 2 + Long.BYTES + Signature.BYTES;
 
-  /** A bundle but for its certificate and its entries. */
+  /** The size of a bundle message without its certificate and entries. */
   static final int BUNDLE_FIXED_BYTES =
       WireFormat.MESSAGE_PREFIX_BYTES + HeaderLayout.BYTES + 2 * Long.BYTES + Integer.BYTES;
 
-  /** An ack but for its phi-list. */
+  /** The size of an ack message without its phi-list. */
   static final int ACK_FIXED_BYTES =
       WireFormat.MESSAGE_PREFIX_BYTES
           + 4 * Long.BYTES
@@ -36,12 +38,12 @@ public final class MessageSize {
           + BridgeAddress.ADDRESS_BYTES
           + Long.BYTES;
 
-  /** A fact but for its reason and its delay. */
+  /** The size of a fact without its revert data and delay fields. */
   private static final int FACT_FIXED_BYTES = Hash32.HASH_BYTES + Long.BYTES + 1 + 2 + 1;
 
   private MessageSize() {}
 
-  /** Exact. */
+  /** Returns the exact encoded size of a message. */
   public static int bytes(PeerMessage message) {
     return switch (message) {
       case PeerMessage.Hello hello ->

@@ -22,21 +22,23 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.tuweni.bytes.Bytes;
 
-/** What one bridge node says to another. Decoded means well-formed, not believed. */
+/**
+ * A message between two bridge nodes. A decoded message is well-formed, but its contents have not
+ * been verified.
+ */
 public sealed interface PeerMessage {
-  /** The stream that it is about; empty if it is about none. */
+  /** Returns the stream that the message concerns, if any. */
   default Optional<StreamId> subject() {
     return Optional.empty();
   }
 
-  /** The lowest version of the format in which it may be sent ([WIRE-1]). */
+  /** Returns the lowest wire version in which the message may be sent ([WIRE-1]). */
   default int wireVersion() {
     return WireFormat.VERSION_MIN;
   }
 
-  /** A message that names its stream directly. */
+  /** A message that has its stream as a field. */
   sealed interface StreamMessage extends PeerMessage {
-    /** The stream that it is about. */
     StreamId stream();
 
     @Override
@@ -46,19 +48,19 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * The first message in both directions of a connection.
+   * The handshake message, which each side of a connection sends first.
    *
-   * @param signature of {@code IntroductionDigest}, by the speaker's bridge key
+   * @param signature the sender's bridge key's signature over the {@code IntroductionDigest}
    */
   record Hello(Introduction said, Signature signature) implements PeerMessage {}
 
-  /** A Hello of another version of this format: more than the version can't be read. */
+  /** A Hello of an unsupported wire version, of which only the version number can be read. */
   record ForeignHello(int protocol) implements PeerMessage {}
 
   /**
-   * The message after the Hello: the versions of the format that the sender speaks ([WIRE-1]).
+   * Announces the wire versions that the sender supports. It directly follows the Hello ([WIRE-1]).
    *
-   * @param release the version of the sender's program
+   * @param release the sender's software version
    */
   record VersionOffer(int lowest, int highest, String release) implements PeerMessage {
     public VersionOffer {
@@ -67,7 +69,7 @@ public sealed interface PeerMessage {
       }
     }
 
-    /** This program's offer. */
+    /** Returns the offer that this node sends. */
     public static VersionOffer own() {
       return new VersionOffer(WireFormat.VERSION_MIN, WireFormat.VERSION_MAX, Release.version());
     }
@@ -79,7 +81,7 @@ public sealed interface PeerMessage {
           && Release.VERSION.matcher(release).matches();
     }
 
-    /** The highest version in both offers, if there is one. */
+    /** Returns the highest version that both offers contain, if any. */
     public OptionalInt highestInCommon(VersionOffer other) {
       int common = Math.min(highest, other.highest);
       return common >= Math.max(lowest, other.lowest)
@@ -88,7 +90,10 @@ public sealed interface PeerMessage {
     }
   }
 
-  /** To local peers of the source ([CERT-1]), or to who asked for it at the destination. */
+  /**
+   * Carries a signed attestation to the source's local peers ([CERT-1]), or to a destination
+   * replica that requested it.
+   */
   record AttestationMessage(SignedAttestation signed) implements PeerMessage {
     @Override
     public Optional<StreamId> subject() {
@@ -97,10 +102,10 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * Between local peers of the source: another validator's statements ([CERT-5]).
+   * Relays another validator's conflicting attestations between the source's replicas ([CERT-5]).
    *
-   * @param statements one that differs from the speaker's bundle, or two that contradict each
-   *     other; of one stream
+   * @param statements one attestation that differs from the sender's own bundle, or two of the same
+   *     stream that contradict each other
    */
   record ConflictMessage(BridgeAddress signer, List<SignedAttestation> statements)
       implements PeerMessage {
@@ -128,7 +133,10 @@ public sealed interface PeerMessage {
     }
   }
 
-  /** To a local peer of the source: from a collector ([CERT-4]), or because it still attests. */
+  /**
+   * Carries a certificate between the source's replicas: from a collector ([CERT-4]), or in
+   * response to a peer that is still attesting to the bundle.
+   */
   record CertificateMessage(Certificate certificate) implements PeerMessage {
     @Override
     public Optional<StreamId> subject() {
@@ -137,10 +145,12 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * A bundle: across ([SEND-1]), as a local broadcast ([RECV-2]), or answering a fetch ([GC-2]).
+   * Carries a bundle: from the source to the destination ([SEND-1]), as a local broadcast
+   * ([RECV-2]), or in response to a fetch ([GC-2]).
    *
-   * @param top the highest bundle the speaker knows to be certified, 0 from the destination's side
-   * @param quacked the highest it knows to be quacked ([SEND-3])
+   * @param top the highest bundle that the sender knows to be certified; 0 if the sender is a
+   *     destination replica
+   * @param quacked the highest bundle that the sender knows to be quacked ([SEND-3])
    */
   record BundleMessage(OfferedBundle bundle, long top, long quacked) implements PeerMessage {
     @Override
@@ -149,13 +159,17 @@ public sealed interface PeerMessage {
     }
   }
 
-  /** How far a source replica is, when no bundle carries it ([SEND-3]). */
+  /**
+   * Announces a source replica's highest certified and highest quacked bundle, when no bundle
+   * message carries them ([SEND-3]).
+   */
   record AnnounceMessage(StreamId stream, long top, long quacked) implements StreamMessage {}
 
   /**
-   * From the destination to the source ([ACK-1]).
+   * Carries an ack from the destination to the source ([ACK-1]).
    *
-   * @param crossing how quick pairs are, unsigned ([LOSS-1])
+   * @param crossing the last bundle received directly from the source, and its sender. It is
+   *     unsigned, and serves to detect slow pairs ([LOSS-1])
    */
   record AckMessage(SignedAck ack, PhiList phi, LastCrossing crossing) implements PeerMessage {
     @Override
@@ -164,7 +178,10 @@ public sealed interface PeerMessage {
     }
   }
 
-  /** Between local peers of the source: acks of one epoch that prove a quack ([QUACK-3]). */
+  /**
+   * Shares a quack between the source's replicas, as the acks of one epoch that prove it
+   * ([QUACK-3]).
+   */
   record QuackMessage(Epoch epoch, QuackCertificate proof) implements PeerMessage {
     public QuackMessage {
       for (Map.Entry<ReplicaId, SignedAck> signed : proof.acks().entrySet()) {
@@ -188,22 +205,23 @@ public sealed interface PeerMessage {
     }
   }
 
-  /** Between local peers of the destination: what the speaker misses ([GC-2]). */
+  /** Requests missing bundles from a local peer at the destination ([GC-2]). */
   record FetchMessage(StreamId stream, long from, int count) implements StreamMessage {}
 
   /**
-   * From the destination to the source: sign a bundle once more, in an epoch whose validators the
-   * Inbox believes ([EPOCH-8]). An {@link AttestationMessage} answers.
+   * Asks a source replica to re-sign a bundle in an epoch whose validator set the destination's
+   * Inbox trusts ([EPOCH-8]). The response is an {@link AttestationMessage}.
    */
   record RenewMessage(StreamId stream, Epoch epoch, long sequence) implements StreamMessage {}
 
   /**
-   * To the other RSM, because somebody wants to know: what its chain says of an entry. A {@link
-   * FactMessage} answers once that is final. Index 2^62 + k requests bundle k as a checkpoint, and
-   * a {@link BundleMessage} answers ([CATCH-2]).
+   * Requests the facts about an entry from a node of the remote chain, on behalf of a client. The
+   * response is a {@link FactMessage}, which is sent only once the facts are finalized. Index 2^62
+   * + k instead requests bundle k as a checkpoint, and the response is a {@link BundleMessage}
+   * ([CATCH-2]).
    */
   record AskMessage(StreamId stream, long index) implements StreamMessage {
-    /** No entry has an index above this. */
+    /** The offset that marks an index as a checkpoint request. No entry has a higher index. */
     public static final long CHECKPOINT_BASE = 1L << 62;
 
     @Override
@@ -213,13 +231,13 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * What the speaker's chain says of an entry.
+   * Reports the finalized facts about an entry on the sender's chain.
    *
-   * @param facts of the destination what became of it; of the source that it was sent, and then
-   *     that its receipt has come
+   * @param facts from the destination, the entry's execution; from the source, its sending and then
+   *     the arrival of its receipt
    */
   record FactMessage(StreamId stream, long index, List<EntryFact> facts) implements StreamMessage {
-    /** See {@link #facts}. */
+    /** The maximum number of facts in one message. */
     public static final int FACTS_MAX = 2;
 
     public FactMessage {
@@ -227,9 +245,11 @@ public sealed interface PeerMessage {
     }
   }
 
-  /** Where validators are reached, so far as the speaker knows ([EPOCH-6]). */
+  /** Gossips the signed node addresses of the validators that the sender knows ([EPOCH-6]). */
   record ContactsMessage(List<SignedContact> contacts) implements PeerMessage {
-    /** Who knows more says several. */
+    /**
+     * The maximum number of contacts in one message. A node that knows more sends several messages.
+     */
     public static final int CONTACTS_MAX = 1024;
 
     public ContactsMessage {
@@ -237,7 +257,7 @@ public sealed interface PeerMessage {
     }
   }
 
-  /** Between local peers: from one's connector to the other's, see {@link PeerChannel}. */
+  /** Carries data between the chain connectors of two local peers; see {@link PeerChannel}. */
   record ConnectorMessage(Bytes content) implements PeerMessage {
     public ConnectorMessage {
       if (content.size() > PeerChannel.MESSAGE_BYTES_MAX) {
@@ -250,13 +270,13 @@ public sealed interface PeerMessage {
       return WireFormat.VERSION_CONNECTORS;
     }
 
-    /** Without the content, which may be confidential. */
+    /** Returns a description that omits the content, which may be confidential. */
     @Override
     public String toString() {
       return "ConnectorMessage[" + content.size() + " bytes]";
     }
   }
 
-  /** Keeps an idle connection known to be alive. */
+  /** A keep-alive message for an idle connection. */
   record Ping() implements PeerMessage {}
 }

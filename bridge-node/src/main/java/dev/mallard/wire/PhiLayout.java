@@ -3,8 +3,8 @@ package dev.mallard.wire;
 import dev.mallard.c3b.ack.PhiList;
 
 /**
- * A phi-list ([ACK-1]): {@code u16} bits spoken of, then the words of the bitmap, no bit set
- * beyond.
+ * The wire layout of a phi-list ([ACK-1]): its length in bits as a {@code u16}, then the 64-bit
+ * words of the bitmap. No bit beyond the length may be set.
  */
 final class PhiLayout {
   private PhiLayout() {}

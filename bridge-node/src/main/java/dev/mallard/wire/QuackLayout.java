@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A shared quack ([QUACK-3]): stream, epoch, frontier and the number of acks, then for each ack, in
- * ascending order of keys, the key, its number p and the signature.
+ * The wire layout of a shared quack ([QUACK-3]): stream, epoch, frontier and the number of acks,
+ * then each ack's key, cumulative number and signature, in ascending order of keys.
  */
 final class QuackLayout {
   private static final int FIXED_BYTES = 4 * Long.BYTES + Integer.BYTES;

@@ -5,12 +5,15 @@ import java.util.regex.Pattern;
 
 /** The version of this program, as peers and operators see it. */
 public final class Release {
-  /** Peers choose this text, and it reaches logs and pages. */
+  /**
+   * The allowed form of a version string. It is strict because peers choose the text, which appears
+   * in logs and the web UI.
+   */
   static final Pattern VERSION = Pattern.compile("[0-9A-Za-z.+_-]{1,64}");
 
   private Release() {}
 
-  /** From the jar's manifest; "dev" where classes run without one. */
+  /** Returns the version from the jar's manifest, or "dev" if there is no valid one. */
   public static String version() {
     return Optional.ofNullable(Release.class.getPackage().getImplementationVersion())
         .filter(VERSION.asMatchPredicate())

@@ -16,9 +16,10 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A version offer travels as the contact of the zero key ([WIRE-1]). A node of version 9 bans a
- * peer for any unknown message, but skips the contact of a key that is no validator's. The
- * contact's time holds {@code u8 lowest, u8 highest}, and its signature the zero-padded release.
+ * The wire layout of a version offer, which is encoded as a contact of the zero key ([WIRE-1]). A
+ * node of version 9 bans a peer for any unknown message, but ignores a contact whose key belongs to
+ * no validator. The contact's time field holds {@code u8 lowest, u8 highest}, and its signature
+ * field holds the zero-padded release string.
  */
 final class VersionOfferLayout {
   private static final ReplicaId NO_VALIDATOR = new ReplicaId(new RsmId(1), BridgeAddress.ZERO);
@@ -36,7 +37,7 @@ final class VersionOfferLayout {
                 new Signature(Bytes.wrap(Arrays.copyOf(release, Signature.BYTES))))));
   }
 
-  /** The offer that these contacts encode; empty if they are anything else. */
+  /** Returns the offer that a contacts message encodes, or empty if it encodes none. */
   static Optional<VersionOffer> read(ContactsMessage message) {
     if (message.contacts().size() != 1
         || !message.contacts().getFirst().contact().replica().equals(NO_VALIDATOR)) {

@@ -1,14 +1,16 @@
 package dev.mallard.wire;
 
 /**
- * The numbers of the wire format. All integers are big-endian and of fixed width.
+ * The constants of the wire format. All integers are big-endian and of fixed width.
  *
- * <p>A frame is {@code u32 length} and then messages; a message is {@code u8 type, u32 length} and
- * its content. A Hello always begins with {@link #MAGIC} and {@code u8 version}. Later versions
- * keep the Hello of {@link #VERSION_MIN}, and only add messages ([WIRE-1]).
+ * <p>A frame is a {@code u32 length} followed by messages; a message is {@code u8 type, u32 length}
+ * followed by its content. A Hello always begins with {@link #MAGIC} and {@code u8 version}. Later
+ * versions keep the Hello of {@link #VERSION_MIN}, and only add messages ([WIRE-1]).
  */
 public final class WireFormat {
-  /** The version that every Hello names, and that holds until the peer offers a higher one. */
+  /**
+   * The version that every Hello names. A connection uses it until the peer offers a higher one.
+   */
   public static final int VERSION_MIN = 9;
 
   /** The first version with checkpoint requests ([CATCH-2]). */
@@ -20,16 +22,19 @@ public final class WireFormat {
   /** The first version with messages between the connectors of one chain's nodes. */
   static final int VERSION_CONNECTORS = 12;
 
-  /** The highest version that this program speaks. */
+  /** The highest version that this program supports. */
   public static final int VERSION_MAX = VERSION_CONNECTORS;
 
-  /** {@code u32 length} before each frame. */
+  /** The size of the {@code u32 length} before each frame. */
   public static final int FRAME_PREFIX_BYTES = Integer.BYTES;
 
-  /** {@code u8 type, u32 length} before each message. */
+  /** The size of the {@code u8 type, u32 length} before each message. */
   static final int MESSAGE_PREFIX_BYTES = 1 + Integer.BYTES;
 
-  /** First bytes of a Hello: tells a bridge node from anything else that speaks TLS. "MLRD". */
+  /**
+   * The first bytes of a Hello, "MLRD" in ASCII. They distinguish a bridge node from other TLS
+   * peers.
+   */
   static final int MAGIC = 0x4d4c5244;
 
   static final int HELLO = 1;

@@ -7,17 +7,18 @@ import dev.mallard.c3b.stream.Signature;
 import dev.mallard.stake.StakeTable;
 
 /**
- * What a frame may hold at most; what exceeds it is malformed. Both ends must agree on these, so
- * they are no matter of configuration; tests lower them.
+ * The limits on a frame's contents; a frame that exceeds them is malformed. Both ends must agree on
+ * them, so they are not configurable, but tests lower them.
  *
- * @param frameBytesMax content of one frame, without its length prefix
- * @param helloFrameBytesMax content of the first frame of a connection, before the peer has said
- *     who it is
- * @param bundleBytesMax a bundle's encoded entries
- * @param frameMessagesMax messages in one frame
- * @param phiBitsMax bits of a phi-list ([ACK-1])
- * @param fetchBundlesMax bundles that one fetch may ask for ([GC-2])
- * @param signersMax signatures of a certificate: the validators of the larger stake table
+ * @param frameBytesMax the maximum size of a frame, without its length prefix
+ * @param helloFrameBytesMax the maximum size of a connection's first frame, which arrives before
+ *     the peer is authenticated
+ * @param bundleBytesMax the maximum size of a bundle's encoded entries
+ * @param frameMessagesMax the maximum number of messages in a frame
+ * @param phiBitsMax the maximum length of a phi-list ([ACK-1])
+ * @param fetchBundlesMax the maximum number of bundles that one fetch requests ([GC-2])
+ * @param signersMax the maximum number of signatures in a certificate or quack: the size of the
+ *     larger validator set
  */
 public record WireLimits(
     int frameBytesMax,
@@ -28,19 +29,21 @@ public record WireLimits(
     int fetchBundlesMax,
     int signersMax) {
 
-  /** Bytes of a certificate by every validator there can be. */
+  /**
+   * The size of a certificate that every member of the largest possible validator set has signed.
+   */
   static final int CERTIFICATE_BYTES_MAX =
       AttestationLayout.BYTES
           + CertificateLayout.BITMAP_PREFIX_BYTES
           + CertificateLayout.BITMAP_BYTES_MAX
           + StakeTable.VALIDATORS_MAX * Signature.BYTES;
 
-  /** The limits of every supported version of the format. */
+  /** Returns the limits that apply in every supported wire version. */
   public static WireLimits defaults() {
     return new WireLimits(4 << 20, 1 << 10, 2 << 20, 4096, 16_384, 4096, StakeTable.VALIDATORS_MAX);
   }
 
-  /** The same for smaller stake tables. */
+  /** Returns a copy with the given maximum number of signers. */
   public WireLimits withSigners(int signers) {
     return new WireLimits(
         frameBytesMax,

@@ -11,7 +11,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Reads values off a part of a byte array; each read checks first that its bytes are there. */
+/** Reads values from a range of a byte array. Each read first checks that enough bytes remain. */
 final class WireReader {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -32,7 +32,7 @@ final class WireReader {
     this.end = end;
   }
 
-  /** A reader of the next bytes, which this one leaves behind. */
+  /** Returns a reader of the next {@code length} bytes, and advances this reader past them. */
   WireReader part(int length) throws MalformedException {
     int from = take(length);
     return new WireReader(bytes, from, from + length);
@@ -59,7 +59,7 @@ final class WireReader {
     return (long) LONGS.get(bytes, take(Long.BYTES));
   }
 
-  /** A length or a count: from {@code min} to {@code max}. */
+  /** Reads a 32-bit length or count, which must be from {@code min} to {@code max}. */
   int size(String what, int min, int max) throws MalformedException {
     int value = i32();
     if (value < min || value > max) {
@@ -68,7 +68,7 @@ final class WireReader {
     return value;
   }
 
-  /** A number that counts something. */
+  /** Reads a 64-bit number, which must be at least {@code min}. */
   long atLeast(String what, long min) throws MalformedException {
     long value = i64();
     if (value < min) {
@@ -102,18 +102,23 @@ final class WireReader {
     return BridgeAddress.of(bytes, take(BridgeAddress.ADDRESS_BYTES));
   }
 
-  /** Leaves what only another version understands. */
+  /** Skips the remaining bytes, for content that only another wire version can decode. */
   void skipRest() {
     at = end;
   }
 
-  /** The next bytes, copied: what is kept of a frame must not keep the frame. */
+  /**
+   * Reads the next bytes as a copy, so that a retained value does not keep the whole frame in
+   * memory.
+   */
   byte[] copy(int length) throws MalformedException {
     int from = take(length);
     return Arrays.copyOfRange(bytes, from, from + length);
   }
 
-  /** The next bytes, moved once: as an array of their own nobody after this has to copy them. */
+  /**
+   * Copies the next bytes into an array of their own, so that later stages need no further copy.
+   */
   Bytes payload(int length) throws MalformedException {
     return Bytes.wrap(copy(length));
   }

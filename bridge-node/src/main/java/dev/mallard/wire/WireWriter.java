@@ -14,11 +14,13 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Collects what was written as a list of arrays: small values share one, large payloads are taken
- * in as they are.
+ * Collects written values in a list of arrays. Small values share an array, and large payloads are
+ * added without a copy.
  */
 final class WireWriter {
-  /** Payloads from here on are wrapped; smaller ones are cheaper to copy. */
+  /**
+   * The minimum size of a payload that is added by reference. Smaller payloads are cheaper to copy.
+   */
   private static final int WRAPPED_BYTES_MIN = 4096;
 
   private static final int CHUNK_BYTES_FIRST = 512;
@@ -32,7 +34,7 @@ final class WireWriter {
   private byte[] chunk = new byte[CHUNK_BYTES_FIRST];
   private int used;
 
-  /** Begins a message: its type, and the length of its content. */
+  /** Begins a message by writing its type and the length of its content. */
   WireWriter begin(int type, int length) {
     return u8(type).i32(length);
   }
@@ -98,7 +100,7 @@ final class WireWriter {
     return this;
   }
 
-  /** Everything written so far, in order; nothing may be written after. */
+  /** Returns all written bytes, in order. Nothing may be written afterwards. */
   List<byte[]> parts() {
     endChunk();
     return parts;
@@ -112,7 +114,10 @@ final class WireWriter {
     }
   }
 
-  /** Where {@code length} more bytes may be put. */
+  /**
+   * Reserves {@code length} bytes in the current chunk, growing it if necessary, and returns their
+   * offset.
+   */
   private int room(int length) {
     if (chunk.length - used < length) {
       chunk = Arrays.copyOf(chunk, Math.max(chunk.length * 2, used + length));

@@ -1,6 +1,6 @@
 /**
- * What peers say to each other, and its bytes: length-prefixed frames with hard limits. No sockets
- * here.
+ * The messages that peers exchange, and their encoding as length-prefixed frames with hard limits.
+ * This package does no network I/O.
  */
 @NullMarked
 package dev.mallard.wire;

@@ -22,7 +22,7 @@ class AcceptLimitTest {
   private static final UnixOperatingSystemMXBean SYSTEM =
       (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
-  /** Sockets that are accepted at once. */
+  /** The number of sockets that Netty accepts in one batch. */
   private static final int BATCH = 16;
 
   @Test
@@ -40,7 +40,10 @@ class AcceptLimitTest {
     assertEquals(3, listening.inboundMessages().size(), "what was accepted is passed on");
   }
 
-  /** Keeps the thread busy that looks at new connections, as a starved machine does. */
+  /**
+   * A listener that blocks the event loop which handles new connections, to simulate a starved
+   * machine.
+   */
   private static final class Busy implements PeerListener {
     private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch over = new CountDownLatch(1);
@@ -62,7 +65,7 @@ class AcceptLimitTest {
 
     @Override
     public void onDisconnected(ReplicaId peer) {
-      // as it comes
+      // The test ignores disconnects.
     }
   }
 

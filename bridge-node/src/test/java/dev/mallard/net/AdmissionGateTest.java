@@ -51,7 +51,7 @@ class AdmissionGateTest {
     assertTrue(gate.tryEnter("b", visitor("b"), 0));
   }
 
-  /** A validator's registry entries name 250 hosts, and all of these call without a pause. */
+  /** A Byzantine validator registers 250 hosts, and all of them connect continuously. */
   @Test
   @Tag("G-4")
   void manyHomesShareOnePaceOfWhichEachHasItsPart() {
@@ -95,7 +95,7 @@ class AdmissionGateTest {
   }
 
   private Runnable visitor(String name) {
-    return new Runnable() { // each its own, unlike lambdas
+    return new Runnable() { // Unlike a lambda, this is always a distinct instance.
       @Override
       public void run() {
         ended.add(name);

@@ -48,7 +48,7 @@ class ContactBookTest {
     }
   }
 
-  /** What {@code signer} says of where {@code of} is. */
+  /** Returns a contact for replica {@code of}, signed with the key of replica {@code signer}. */
   static SignedContact contact(int signer, int of, String host, int port, long writtenMillis) {
     Contact contact = new Contact(id(of), new Endpoint(host, port), writtenMillis);
     return new SignedContact(contact, NetworkFixture.key(signer).sign(ContactDigest.text(contact)));

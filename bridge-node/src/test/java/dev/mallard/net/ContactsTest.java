@@ -19,7 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Nodes tell each other where all are: one address is enough to begin with. */
+/**
+ * Tests peer discovery: nodes gossip their addresses, so one bootstrap address is enough to find
+ * all peers.
+ */
 @Tag("EPOCH-6")
 @Tag("system")
 class ContactsTest {
@@ -38,7 +41,9 @@ class ContactsTest {
     return networks;
   }
 
-  /** One node of each chain is told one address of the other one; nobody else is told any. */
+  /**
+   * Three nodes each get one bootstrap address on the other chain, and the fourth node gets none.
+   */
   @Test
   void fromOneAddressAllFindEachOther() {
     List<PeerNetwork> networks = lonelyOnes();
@@ -66,7 +71,7 @@ class ContactsTest {
     PeerNetworkTest.awaitAllConnected(List.of(again));
   }
 
-  /** The one that nobody calls by itself moves: it has the largest id. */
+  /** The node that moves has the largest id, so it dials no peer and depends on being dialed. */
   @Test
   void whoMovesTellsTheOthersWhereItIsNow() {
     List<PeerNetwork> networks = new ArrayList<>();
@@ -79,7 +84,7 @@ class ContactsTest {
     moving.close();
     fixture.setEndpoint(3, new Endpoint(NetworkFixture.HOST, TestPorts.free()));
     PeerNetwork moved = fixture.lonely(3, new FakeListener());
-    for (int i = 0; i < 3; i++) { // what an earlier run would have written down
+    for (int i = 0; i < 3; i++) { // These addresses stand in for saved contacts.
       moved.seek(
           i < 2 ? NetworkFixture.RSM : NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(i)));
     }
@@ -107,7 +112,10 @@ class ContactsTest {
     Eventually.holds(() -> network.statuses().toString(), () -> network.isConnected(id(3)));
   }
 
-  /** As happens when the clock of its machine was ahead, and is right again. */
+  /**
+   * A contact with a future timestamp exists if the node's clock was ahead and has since been
+   * corrected.
+   */
   @Test
   void aNodeOutdoesWhatAnEarlierRunHasSaidOfItself() throws IOException {
     Contact old = new Contact(id(3), new Endpoint("127.0.0.1", 1), Long.MAX_VALUE / 2);
@@ -132,7 +140,7 @@ class ContactsTest {
     assertTrue(NetworkFixture.faults(network).isEmpty());
   }
 
-  /** Replica 0 says that it is where 3 is, and stays away from 1. */
+  /** Replica 0 claims the address of replica 3, and never connects to replica 1. */
   @Test
   void whoClaimsTheAddressOfAnotherCutsNobodyOff() throws IOException {
     FakeListener listener = new FakeListener();

@@ -17,7 +17,10 @@ class DialPacerTest {
   private final Queue<Runnable> timers = new ArrayDeque<>();
   private long nowMillis;
 
-  /** Milliseconds until all peers are dialled, where every timer is so late. */
+  /**
+   * Dials the given number of peers while every timer fires {@code lateMillis} late. Returns the
+   * time of the last dial in milliseconds.
+   */
   private long dialAll(int peers, long lateMillis) {
     DialPacer pacer =
         new DialPacer(

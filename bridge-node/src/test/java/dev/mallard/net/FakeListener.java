@@ -5,7 +5,10 @@ import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Remembers what it was told; works messages off at once, or not before it is told to. */
+/**
+ * A listener that records messages and connection events. It marks messages as processed
+ * immediately, unless {@link #hold} was called.
+ */
 final class FakeListener implements PeerListener {
   record Arrived(ReplicaId from, PeerMessage message) {}
 
@@ -35,12 +38,12 @@ final class FakeListener implements PeerListener {
     events.add("down " + peer);
   }
 
-  /** From now on messages are not worked off. */
+  /** Stops marking messages as processed, which causes backpressure. */
   synchronized void hold() {
     holding = true;
   }
 
-  /** Works off what is held, and from now on at once. */
+  /** Marks the held messages as processed, and stops holding further messages. */
   void release() {
     List<Runnable> all;
     synchronized (this) {

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Who owns a key shows it by a signature; what others say of where they are harms nobody but them.
+ * Tests the Hello handshake: a peer proves its identity with a signature, and a validator that
+ * advertises a false address harms only itself.
  */
 @Tag("EPOCH-6")
 class GreetingTest {
@@ -33,7 +34,10 @@ class GreetingTest {
     fixture.close();
   }
 
-  /** Replica 3 names the endpoint of replica 1 as its own, replica 4 that of replica 0. */
+  /**
+   * Replica 3 registers the endpoint of replica 1 as its own, and replica 4 registers the endpoint
+   * of replica 0.
+   */
   @Test
   void aCopiedRegistryEntryDisturbsNobody() {
     fixture.setEndpoint(3, fixture.endpoint(1));
@@ -72,7 +76,10 @@ class GreetingTest {
     assertFalse(network.isConnected(id(2)));
   }
 
-  /** As happens when a third validator names this node's endpoint as its own. */
+  /**
+   * A peer sends a Hello for another node if a third validator advertises this node's endpoint as
+   * its own.
+   */
   @Test
   void whoLooksForAnotherLeavesAnExistingConnectionAlone() throws IOException {
     PeerNetwork network = fixture.start(1, listener);
@@ -89,7 +96,10 @@ class GreetingTest {
     assertTrue(error(network, 0).isEmpty() || !error(network, 0).contains("looks for"));
   }
 
-  /** More than one peer may open at once: a registry entry can send any number of them here. */
+  /**
+   * The test opens more connections than one peer's burst allows, because a false registry entry
+   * can direct any number of dials to this node.
+   */
   @Test
   void callsForAnotherDoNotUseUpThePeersOwn() throws IOException {
     fixture.start(1, listener);
@@ -106,7 +116,7 @@ class GreetingTest {
     }
   }
 
-  /** Replica 3 names the endpoint of replica 1, which then goes away. */
+  /** Replica 3 registers the endpoint of replica 1, which then shuts down. */
   @Test
   void whereAnotherAnsweredNobodyCallsAgainSoon() throws IOException {
     fixture.setEndpoint(3, fixture.endpoint(1));
@@ -161,7 +171,10 @@ class GreetingTest {
     assertEquals(Map.of(), NetworkFixture.faults(network));
   }
 
-  /** So each of the two tells the other one what it lacks of the chains that both serve. */
+  /**
+   * Two nodes that serve different sets of chains still exchange messages about the chains that
+   * both serve.
+   */
   @Test
   void ofAChainForWhichAPeerSignsElsewhereItIsToldNothing() {
     List<SigningDomain> more = new ArrayList<>(NetworkFixture.SIGNS_FOR);

@@ -7,12 +7,12 @@ import ch.qos.logback.core.read.ListAppender;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/** What a class writes into the log, for operators to read: from INFO up. */
+/** Captures the lines that a class logs at level INFO and above. */
 public final class LogLines implements AutoCloseable {
   private final Logger logger;
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
 
-  /** Listens until it is closed; nothing of it reaches the console. */
+  /** Starts capturing the given class's log, and keeps it off the console until {@link #close}. */
   public LogLines(Class<?> writer) {
     logger = (Logger) LoggerFactory.getLogger(writer);
     lines.start();
@@ -21,7 +21,7 @@ public final class LogLines implements AutoCloseable {
     logger.addAppender(lines);
   }
 
-  /** So far, each with its level. */
+  /** Returns the lines captured so far, each prefixed with its level. */
   public List<String> written() {
     return List.copyOf(lines.list).stream()
         .map(line -> line.getLevel() + " " + line.getFormattedMessage())

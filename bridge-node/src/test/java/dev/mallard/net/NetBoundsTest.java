@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The bounds one by one, without sockets. */
+/** Tests each of the network's limits in isolation, without sockets. */
 @Tag("G-4")
 class NetBoundsTest {
   private static final PeerMessage PING = new PeerMessage.Ping();
@@ -124,7 +124,10 @@ class NetBoundsTest {
     assertEquals(0, rate.takeNanos(0, SECOND / 2));
   }
 
-  /** As if somebody had registered 200 times: alone, each might say 2000 a second. */
+  /**
+   * Simulates one operator with 200 validators, each of which could send 2000 messages per second
+   * on its own.
+   */
   @Test
   @Tag("G-4")
   void manyPeersTogetherAreHeardNoFasterThanAFew() {

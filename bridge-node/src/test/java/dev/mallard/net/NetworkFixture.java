@@ -40,8 +40,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Replicas that know each other, on loopback: 0 and 1 of RSM 7, then those of RSM 8 from number 2
- * on. A smaller number dials a larger one.
+ * A set of replicas on the loopback interface. Replicas 0 and 1 belong to RSM 7, and all higher
+ * numbers to RSM 8. A replica dials the replicas with higher numbers.
  */
 final class NetworkFixture implements AutoCloseable {
   static final RsmId RSM = new RsmId(7);
@@ -51,7 +51,10 @@ final class NetworkFixture implements AutoCloseable {
 
   private static final int REPLICAS_MAX = 12;
 
-  /** By number; within an RSM they ascend, as in every stake table. */
+  /**
+   * The bridge keys by replica number. Within an RSM they are sorted by address, as in every
+   * validator set.
+   */
   private static final List<BridgeKey> KEYS =
       Stream.concat(keys(0, 2), keys(2, REPLICAS_MAX)).toList();
 
@@ -61,7 +64,7 @@ final class NetworkFixture implements AutoCloseable {
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final List<PeerNetwork> started = new ArrayList<>();
 
-  /** Both ends of all connections, in the order in which they came about. */
+  /** Both ends of every connection, in the order of their creation. */
   private final List<Channel> sockets = Collections.synchronizedList(new ArrayList<>());
 
   NetworkFixture(int replicas) {
@@ -82,7 +85,10 @@ final class NetworkFixture implements AutoCloseable {
         .sorted(Comparator.comparing(BridgeKey::address));
   }
 
-  /** What the registries say of where a replica is from now on: its validator writes it itself. */
+  /**
+   * Sets the endpoint that the registries list for a replica. A validator can register any
+   * endpoint.
+   */
   void setEndpoint(int number, Endpoint endpoint) {
     endpoints.set(number, endpoint);
   }
@@ -91,7 +97,9 @@ final class NetworkFixture implements AutoCloseable {
     return endpoints.get(number);
   }
 
-  /** Both chains' Inboxes, that of RSM 8 as a test says. */
+  /**
+   * Returns the signing domains of both chains. The argument selects the Inbox address of RSM 8.
+   */
   static List<SigningDomain> signsFor(int inbox) {
     return List.of(
         new SigningDomain(RSM, Validators.key(100).address()),
@@ -106,12 +114,15 @@ final class NetworkFixture implements AutoCloseable {
     return KEYS.get(number);
   }
 
-  /** Messages of the stream between the two, which have certificates of one signature at most. */
+  /**
+   * Returns a generator of messages for the stream from RSM 7 to RSM 8. Its certificates have at
+   * most one signature.
+   */
   static PeerMessages messages(long seed) {
     return new PeerMessages(seed, 1, Optional.of(new StreamId(RSM, OTHER_RSM)));
   }
 
-  /** Impatient ones; wire limits as in the field. */
+  /** Returns limits with short timeouts and the production wire limits. */
   static NetLimits limits() {
     return new NetLimits(
         WireLimits.defaults(),
@@ -151,7 +162,7 @@ final class NetworkFixture implements AutoCloseable {
             .toList());
   }
 
-  /** What one replica says first to another. */
+  /** Returns the Hello that replica {@code from} sends to replica {@code to}. */
   PeerMessage.Hello hello(int from, int to) {
     return hello(from, id(to));
   }
@@ -166,7 +177,7 @@ final class NetworkFixture implements AutoCloseable {
         .hello(called);
   }
 
-  /** Replica {@code from} made of a raw socket, connected with a network. */
+  /** Connects a raw socket to replica {@code to}, and exchanges Hellos as replica {@code from}. */
   RawPeer greeted(int from, int to) throws IOException {
     return RawPeer.greeted(port(to), identity(from), hello(from, to));
   }
@@ -189,7 +200,10 @@ final class NetworkFixture implements AutoCloseable {
         Protection.SIGNED);
   }
 
-  /** One that nobody has told where others are; it tells where it is itself. */
+  /**
+   * Creates a network that knows both validator sets but is given no peer's address. It advertises
+   * its own address.
+   */
   PeerNetwork lonely(int number, PeerListener listener) {
     PeerNetworkOptions options = options(number, limits(), SIGNS_FOR);
     PeerNetwork network =
@@ -229,12 +243,15 @@ final class NetworkFixture implements AutoCloseable {
     return network(options(number, limits, SIGNS_FOR), listener, engine);
   }
 
-  /** So many validate the first chain in a later epoch. */
+  /** Returns a validator set of the given size for RSM 7 in the given epoch. */
   static StakeTable later(int epoch, int size) {
     return later(epoch, IntStream.rangeClosed(1, size));
   }
 
-  /** These do, by the numbers of their keys. */
+  /**
+   * Returns a validator set for RSM 7 in the given epoch, whose members have the test keys with the
+   * given numbers.
+   */
   static StakeTable later(int epoch, IntStream keys) {
     List<Validator> validators = new ArrayList<>();
     keys.forEach(key ->
@@ -244,7 +261,7 @@ final class NetworkFixture implements AutoCloseable {
         RSM, new Epoch(epoch), validators, FaultModel.bft(Stake.of(validators.size())));
   }
 
-  /** One that knows of no other validator of its chain yet. */
+  /** Starts a network whose initial local validator set contains only the replica itself. */
   PeerNetwork startAlone(int number, PeerListener listener) {
     ReplicaId self = id(number);
     StakeTable alone =
@@ -277,7 +294,7 @@ final class NetworkFixture implements AutoCloseable {
     }
   }
 
-  /** All that peers of a network were caught at. */
+  /** Returns the fault counts of all of a network's peers, summed by kind. */
   static Map<PeerFault, Long> faults(PeerNetwork network) {
     Map<PeerFault, Long> all = new EnumMap<>(PeerFault.class);
     network.statuses().forEach(peer -> peer.faults().forEach((f, n) -> all.merge(f, n, Long::sum)));

@@ -21,7 +21,9 @@ class PeerLogTest {
     lines.close();
   }
 
-  /** Away from now on, for different reasons in turn, and then there again. */
+  /**
+   * Simulates an outage of the given length, cycling through the reasons, followed by a reconnect.
+   */
   private void away(int seconds, String... reasons) {
     log.onDown(now);
     for (int i = 0; i < seconds; i++) {
@@ -64,7 +66,7 @@ class PeerLogTest {
     for (int i = 0; i < DAY_SECONDS / 12; i++) {
       away(12, "closed");
     }
-    int absencesTold = 25 * 6; // six an hour
+    int absencesTold = 25 * 6; // The limit is six per hour.
     assertTrue(lines.written().size() <= 1 + 2 * absencesTold, lines.written()::toString);
   }
 }

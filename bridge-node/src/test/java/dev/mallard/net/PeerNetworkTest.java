@@ -153,7 +153,10 @@ class PeerNetworkTest {
         () -> knows.isConnected(id(newcomer)) && joins.isConnected(id(member)));
   }
 
-  /** Such certificates were malformed until the peers met anew. */
+  /**
+   * An existing connection must raise its limit on a certificate's signers when the validator set
+   * grows, without a reconnect.
+   */
   @Test
   @Tag("EPOCH-6")
   void whatLaterValidatorsSignIsUnderstoodOnAnOldConnection() {
@@ -166,7 +169,10 @@ class PeerNetworkTest {
     assertHears(listener, says);
   }
 
-  /** They were malformed again once there were fewer, and who passed them on was left alone. */
+  /**
+   * The limit on a certificate's signers must not fall when the validator set shrinks. Otherwise a
+   * peer that relays an older certificate would be banned.
+   */
   @Test
   @Tag("EPOCH-4")
   void whatFormerValidatorsSignedIsUnderstoodOnANewConnection() {
@@ -181,7 +187,8 @@ class PeerNetworkTest {
   }
 
   /**
-   * Whoever left may have named somebody else's address, and all nodes would call there for ever.
+   * A former validator may have advertised a third party's address, which all nodes would otherwise
+   * keep dialing at the full rate.
    */
   @Test
   @Tag("EPOCH-4")
@@ -205,7 +212,7 @@ class PeerNetworkTest {
     }
   }
 
-  /** Answers calls by hanging up. */
+  /** A server that counts connections and closes each immediately. */
   private static final class CountingDoor implements AutoCloseable {
     private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final AtomicInteger calls = new AtomicInteger();
@@ -221,7 +228,7 @@ class PeerNetworkTest {
           calls.incrementAndGet();
         }
       } catch (IOException closed) {
-        // the test is over
+        // The test has closed the socket.
       }
     }
 
@@ -239,7 +246,7 @@ class PeerNetworkTest {
     }
   }
 
-  /** One bond can leave a key behind in every epoch. */
+  /** Peers must expire, because one bond can leave a former key behind in every epoch. */
   @Test
   @Tag("G-4")
   void whoValidatedLongAgoIsNoPeerAnyMore() {
@@ -252,7 +259,10 @@ class PeerNetworkTest {
     assertEquals(EpochTables.KEPT_MAX, more);
   }
 
-  /** A certificate of the last of forty validators. */
+  /**
+   * Sends a certificate signed by the last of 40 validators, and asserts that the listener receives
+   * it.
+   */
   private static void assertHears(FakeListener listener, PeerNetwork says) {
     BitSet last = new BitSet();
     last.set(39);
@@ -296,7 +306,7 @@ class PeerNetworkTest {
     Eventually.holds("connected", () -> first.isConnected(id(1)));
     long up = first.statuses().getFirst().lastSeenMillis();
 
-    // Twice the silence that would end the connection, with nothing but pings.
+    // Wait for twice the silence timeout, during which only pings are sent.
     Eventually.holds(
         "seen long after", () -> first.statuses().getFirst().lastSeenMillis() > up + 600);
     assertEquals(List.of("up " + id(1)), listener.events());

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 final class PeerTableTest {
   private final PeerTable peers = new PeerTable();
 
-  /** Those who left share what one validator may say. */
+  /**
+   * The distinction matters because all former validators together share the rate limit of one
+   * validator.
+   */
   @Test
   @Tag("G-4")
   void whoLeftIsNotAmongThePresent() {
@@ -23,7 +26,7 @@ final class PeerTableTest {
     assertTrue(peers.isPresent(leaver));
 
     peers.onTable(NetworkFixture.later(3, IntStream.of(1, 2)));
-    peers.onTable(before); // as a node does that starts again
+    peers.onTable(before); // A restarting node adds old sets again.
     assertFalse(peers.isPresent(leaver));
     assertTrue(peers.isPresent(before.replica(0)));
     assertEquals(2, peers.presentSize());

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** A peer made of nothing but a blocking socket, for what no correct peer does. */
+/** A minimal peer on a blocking socket, with which tests can violate the protocol. */
 final class RawPeer implements AutoCloseable {
   private static final int READ_MILLIS_MAX = 20_000;
   private static final FrameCodec CODEC = new FrameCodec(WireLimits.defaults());
@@ -33,18 +33,18 @@ final class RawPeer implements AutoCloseable {
     in = new DataInputStream(socket.getInputStream());
   }
 
-  /** TCP only. */
+  /** Opens a TCP connection without TLS. */
   static RawPeer plain(int port) throws IOException {
     return new RawPeer(new Socket(InetAddress.getLoopbackAddress(), port));
   }
 
-  /** TCP only, from one of this machine's loopback addresses. */
+  /** Opens a TCP connection without TLS from the given loopback address. */
   static RawPeer from(String address, int port) throws IOException {
     InetAddress here = InetAddress.getLoopbackAddress();
     return new RawPeer(new Socket(here, port, InetAddress.ofLiteral(address), 0));
   }
 
-  /** TCP and a TLS handshake, by a client that trusts anybody. */
+  /** Opens a connection and runs the TLS handshake, trusting any server certificate. */
   static RawPeer tls(int port, @Nullable TlsIdentity identity) throws IOException {
     SSLContext context = identity == null ? withoutKey() : identity.context();
     SSLSocket socket =
@@ -64,7 +64,7 @@ final class RawPeer implements AutoCloseable {
     }
   }
 
-  /** TLS and a Hello in both directions. */
+  /** Opens a TLS connection, sends the Hello and reads the reply. */
   static RawPeer greeted(int port, TlsIdentity identity, PeerMessage hello) throws IOException {
     RawPeer peer = tls(port, identity);
     peer.send(List.of(hello));
@@ -80,7 +80,7 @@ final class RawPeer implements AutoCloseable {
     out.flush();
   }
 
-  /** Every byte in a TLS record of its own. */
+  /** Sends the messages with each byte in its own TLS record. */
   void sendInCrumbs(List<PeerMessage> messages) throws IOException {
     for (byte[] part : CODEC.encode(messages).parts()) {
       for (byte crumb : part) {
@@ -100,14 +100,14 @@ final class RawPeer implements AutoCloseable {
     return content;
   }
 
-  /** Reads on until the other side has ended the connection; fails if it does not. */
+  /** Discards input until the other side closes the connection, and fails if it stays open. */
   void awaitClosed() {
     try {
       in.transferTo(OutputStream.nullOutputStream());
     } catch (SocketTimeoutException e) {
       throw new AssertionError("the node keeps the connection", e);
     } catch (IOException expected) {
-      // An alert or a reset: closed all the same.
+      // A TLS alert or a reset also means that the connection is closed.
     }
   }
 

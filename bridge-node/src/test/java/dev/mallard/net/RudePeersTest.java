@@ -25,7 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Replica 0 has the right key and behaves badly towards replica 1. */
+/**
+ * Tests how a node handles authenticated peers that misbehave. In most tests, replica 0 misbehaves
+ * towards replica 1.
+ */
 @Tag("system")
 class RudePeersTest {
   private final NetworkFixture fixture = new NetworkFixture(3);
@@ -110,7 +113,8 @@ class RudePeersTest {
   @Test
   @Tag("G-4")
   void whoReadsNothingIsNotWaitedForOnceReplaced() throws IOException {
-    // To close the older one may take six seconds, in which the newer one says nothing either.
+    // Closing the older connection may take six seconds, during which the newer connection is
+    // silent too.
     PeerNetwork network = fixture.start(1, silentFor(60_000), listener);
     PeerMessage large = NetworkFixture.messages(1).bundle(1, 1 << 20);
 
@@ -130,7 +134,7 @@ class RudePeersTest {
     }
   }
 
-  /** Whoever says nothing for so long counts as gone. */
+  /** Returns limits with the given silence timeout. */
   private static NetLimits silentFor(int millis) {
     NetLimits limits = NetworkFixture.limits();
     return new NetLimits(
@@ -179,7 +183,7 @@ class RudePeersTest {
     assertEquals(0, listener.count());
   }
 
-  /** Nine validators that are one liar's. */
+  /** One Byzantine operator controls nine validators, and each sends an incomplete frame. */
   @Test
   @Tag("G-4")
   void framesThatNobodyFinishesTakeABoundedPartOfTheMemory() throws IOException {
@@ -210,7 +214,7 @@ class RudePeersTest {
     return network.statuses().stream().filter(PeerStatus::connected).count();
   }
 
-  /** By five validators: one alone may not connect so often. */
+  /** Five validators send the frames, because a single validator may not reconnect so often. */
   @Test
   @Tag("RECV-1")
   void tenThousandRandomFramesHarmNobody() throws IOException {
@@ -231,7 +235,7 @@ class RudePeersTest {
           rude.sendBytes(Arrays.copyOf(frames.array(), frames.position()));
           rude.awaitClosed();
         } catch (SocketException closedWhileWriting) {
-          // It need not read to the end what began badly.
+          // The node may close the connection after the first bad frame.
         }
       }
 
@@ -291,7 +295,9 @@ class RudePeersTest {
     assertEquals(Map.of(), NetworkFixture.faults(network));
   }
 
-  /** Each byte has a TLS record of its own, which costs more than its content. */
+  /**
+   * The peer sends each byte in its own TLS record, which costs more to process than its content.
+   */
   @Test
   @Tag("G-4")
   void aFrameInCrumbsIsReadNoFasterThanItMay() throws IOException {
@@ -401,7 +407,7 @@ class RudePeersTest {
       accepted++;
     }
     Eventually.holds("the limit is reached", () -> listener.count() * sizeBytes > inboundMax);
-    // Room was made by what the receiver has read; now the sender's own queue fills up again.
+    // The receiver's reads have freed capacity, so fill the sender's queue again.
     while (sender.send(id(1), bundle)) {
       accepted++;
     }
@@ -422,8 +428,8 @@ class RudePeersTest {
     Eventually.holds("connected", () -> sender.isConnected(id(1)));
     PeerMessage bundle = NetworkFixture.messages(6).bundle(1, 50_000);
     int all = 4000;
-    // The queue, what is in flight, and what the kernel buffers on both sides: well below all there
-    // is.
+    // The bound covers the queue, the data in flight and both kernel buffers, and is well below the
+    // total sent.
     int aheadMax = (32 << 20) / MessageSize.bytes(bundle);
 
     for (int sent = 0; sent < all; sent++) {
@@ -439,7 +445,7 @@ class RudePeersTest {
     return fixture.greeted(0, 1);
   }
 
-  /** Tries until the last penalty is over. */
+  /** Retries the handshake until the peer's ban has ended. */
   private static RawPeer awaitGreeted(NetworkFixture fixture, int from, int to) {
     RawPeer[] peer = new RawPeer[1];
     Eventually.holds(
@@ -470,7 +476,7 @@ class RudePeersTest {
     return within(new NetLimits.Deadlines(2_000, 300, 300, 300, 2_000, 6_000, 20));
   }
 
-  /** No deadline ends while a test runs. */
+  /** Returns limits whose timeouts are too long to expire during a test. */
   private static NetLimits patient() {
     return within(new NetLimits.Deadlines(60_000, 60_000, 60_000, 60_000, 20_000, 60_000, 50));
   }

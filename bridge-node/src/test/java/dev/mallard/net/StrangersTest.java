@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whoever cannot show that he is a peer learns nothing and costs little. */
+/**
+ * Checks that a client that cannot authenticate as a peer learns nothing and uses few resources.
+ */
 @Tag("system")
 class StrangersTest {
   private final NetworkFixture fixture = new NetworkFixture(3);
@@ -50,7 +52,7 @@ class StrangersTest {
     try (RawPeer nobody = RawPeer.tls(fixture.port(1), null)) {
       nobody.awaitClosed();
     } catch (IOException refusedDuringHandshake) {
-      // just as well
+      // A refusal during the handshake is equally correct.
     }
 
     assertTurnedAway(network);
@@ -84,7 +86,10 @@ class StrangersTest {
     assertEquals(Map.of(), NetworkFixture.faults(network));
   }
 
-  /** Strangers at 127.0.0.2 to 127.0.0.5; peers are at 127.0.0.1, as the registry says. */
+  /**
+   * The unauthenticated clients connect from 127.0.0.2 to 127.0.0.5. The registry lists the peers
+   * at 127.0.0.1.
+   */
   @Test
   @Tag("G-4")
   void connectionsThatSayNothingKeepNoPeerOut() throws IOException {

@@ -6,9 +6,12 @@ import java.net.ServerSocket;
 import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Ports for servers that a test starts later, or never. */
+/** Allocates ports for servers that a test starts later, or never starts. */
 public final class TestPorts {
-  /** Below the ephemeral ports, which any other socket may take before the server listens. */
+  /**
+   * The start of the port range. The range is below the ephemeral ports, which another socket could
+   * take before the server listens.
+   */
   private static final int FIRST = 10_000;
 
   private static final int COUNT = 10_000;

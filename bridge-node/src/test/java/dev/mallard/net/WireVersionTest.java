@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Peers agree on the highest wire version that both speak. */
+/** Checks that peers agree on the highest wire version that both support. */
 @Tag("WIRE-1")
 class WireVersionTest {
   private static final StreamId STREAM = new StreamId(NetworkFixture.RSM, NetworkFixture.OTHER_RSM);

@@ -241,7 +241,7 @@ class BridgeStoreTest {
         store.loadSource(OUT).outbound().stream().map(own -> own.header().sequence()).toList());
   }
 
-  /** A destination that has lost them may ask for a while. */
+  /** A destination that has lost quacked bundles may still request them for a while. */
   @Test
   @Tag("EPOCH-4")
   void quackedBundlesCanBeReadForAWhile() throws Exception {

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A disk whose first write waits until it is let go.
+ * A record store whose writes block until the test releases them.
  *
- * @param begun falls when a write is asked for
- * @param goOn lets writes go
+ * @param begun counted down when a write is requested
+ * @param goOn releases the writes when the test counts it down
  */
 record HeldDisk(RecordStore real, CountDownLatch begun, CountDownLatch goOn)
     implements RecordStore {

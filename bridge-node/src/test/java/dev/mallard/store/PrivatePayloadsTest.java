@@ -38,7 +38,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Confidential bodies leave the store's files, and the folder is private. */
+/**
+ * Tests that confidential bundle bodies are erased from the store's files, and that the data folder
+ * is private.
+ */
 @Tag("GC-1")
 class PrivatePayloadsTest {
   @TempDir Path parent;
@@ -56,7 +59,7 @@ class PrivatePayloadsTest {
     store.close();
   }
 
-  /** Opening moves the write-ahead log's values into table files. */
+  /** Reopens the store, which moves the write-ahead log's values into table files. */
   private void reopen() throws Exception {
     store.close();
     open();
@@ -67,7 +70,7 @@ class PrivatePayloadsTest {
     return store.eraser().orElseThrow();
   }
 
-  /** Random, so that compression cannot hide it from {@link #isOnDisk}. */
+  /** Returns a body of random bytes, so that compression cannot hide it from {@link #isOnDisk}. */
   private static EncodedEntries secret(long sequence) {
     return new EncodedEntries(Bytes.random(64, new Random(sequence)));
   }

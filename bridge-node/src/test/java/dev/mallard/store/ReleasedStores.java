@@ -60,7 +60,7 @@ final class ReleasedStores {
         folder, identity(), StoreLimits.defaults(), UnaryOperator.identity(), Map.of(), INBOXES);
   }
 
-  /** The hash of each file, by name. */
+  /** Returns the hash of each file in a database folder, by file name. */
   static Map<String, Hash32> files(Path database) throws IOException {
     Map<String, Hash32> hashes = new TreeMap<>();
     try (Stream<Path> files = Files.list(database)) {
@@ -72,7 +72,10 @@ final class ReleasedStores {
     return hashes;
   }
 
-  /** The store has all of the sample, and refuses to sign anything that conflicts with it. */
+  /**
+   * Asserts that the store holds the complete sample, and refuses attestations that conflict with
+   * it.
+   */
   static void assertWhole(Path release, Path folder) throws Exception {
     try (BridgeStore store = open(folder)) {
       assertEquals(

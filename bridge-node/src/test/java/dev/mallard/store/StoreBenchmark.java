@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
 /**
- * How fast bundles become durable, and what that takes of memory and disk. Run by hand: {@code
- * FOLDER BUNDLES BODY_BYTES IN_FLIGHT}.
+ * Measures the store's commit throughput, resident memory and disk usage. Run it by hand with the
+ * arguments {@code FOLDER BUNDLES BODY_BYTES IN_FLIGHT}.
  */
 final class StoreBenchmark {
   private static final int RETAINED = 1_024;

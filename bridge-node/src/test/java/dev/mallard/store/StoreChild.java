@@ -29,9 +29,9 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * A process of its own that commits a script, step after step, and prints the number of each step
- * once it is durable; then the store is its parent's to read. The script's steps follow from their
- * numbers alone.
+ * A child process that commits a scripted sequence of steps to a store, and prints each step's
+ * number once it is durable. After the child has ended, the parent test opens the store and checks
+ * it. Each step's writes are derived from its number alone.
  */
 final class StoreChild implements AutoCloseable {
   static final int IN_FLIGHT_MAX = 32;
@@ -51,11 +51,11 @@ final class StoreChild implements AutoCloseable {
   }
 
   /**
-   * Starts one.
+   * Starts a child process on the store in {@code folder}.
    *
-   * @param wrapper a command that runs the rest of its arguments, or nothing
-   * @param library where {@link #unpackLibrary} put RocksDB's library: the child's own disk may be
-   *     too small for it
+   * @param wrapper a command prefix that executes its remaining arguments; may be empty
+   * @param library the folder that {@link #unpackLibrary} filled, because the child's own disk may
+   *     be too small for RocksDB's native library
    */
   static StoreChild start(List<String> wrapper, Path library, Path folder) throws IOException {
     List<String> command = new ArrayList<>(wrapper);
@@ -70,7 +70,9 @@ final class StoreChild implements AutoCloseable {
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
   }
 
-  /** Unpacks RocksDB's library for children into a folder. */
+  /**
+   * Unpacks RocksDB's native library into a folder for child processes, and returns that folder.
+   */
   static Path unpackLibrary(Path folder) throws IOException {
     String name = Environment.getJniLibraryFileName("rocksdb");
     try (InputStream library = RocksDB.class.getResourceAsStream("/" + name)) {
@@ -79,21 +81,24 @@ final class StoreChild implements AutoCloseable {
     return folder;
   }
 
-  /** The next line it printed; null at its end. */
+  /** Returns the next line of the child's output, or null at the end of the output. */
   String line() throws IOException {
     return lines.readLine();
   }
 
-  /** As kill -9 does; then its end. */
+  /** Kills the child as {@code kill -9} does, and waits for it to exit. */
   void kill() throws InterruptedException {
-    // Not Process.destroyForcibly: that would throw away what the child had printed.
+    // Process.destroyForcibly would discard the output that has not been read yet.
     process.toHandle().destroyForcibly();
     if (!process.waitFor(20, TimeUnit.SECONDS)) {
       throw new AssertionError("the child survived kill -9");
     }
   }
 
-  /** The step a line acknowledges; empty for other lines and one that the kill cut short. */
+  /**
+   * Returns the step number that an output line acknowledges; empty for any other line, and for a
+   * line that the kill truncated.
+   */
   static OptionalLong acknowledged(String line) {
     return line.matches("[0-9]+;")
         ? OptionalLong.of(Long.parseLong(line.substring(0, line.length() - 1)))
@@ -105,7 +110,7 @@ final class StoreChild implements AutoCloseable {
     process.destroyForcibly();
   }
 
-  /** All that a step commits: one batch that must appear whole or not at all. */
+  /** Returns the writes of one step, which the store must commit atomically. */
   static List<StoreWrite> step(long number) {
     List<StoreWrite> step = new ArrayList<>();
     step.add(new StoreWrite.Cursor(OUT, StoreFixtures.cursor(number), number));
@@ -129,7 +134,10 @@ final class StoreChild implements AutoCloseable {
     return step;
   }
 
-  /** Unsynced writes between the synced ones, as in a node. */
+  /**
+   * Updates the message index, so that unsynced writes are interleaved with synced ones, as in a
+   * node.
+   */
   private static void tellIndex(MessageIndex index, long number) {
     OutboxEntry entry =
         new OutboxEntry(
@@ -146,8 +154,9 @@ final class StoreChild implements AutoCloseable {
   }
 
   /**
-   * {@code FOLDER}: goes on behind the last durable step until a commit fails. Prints durable
-   * numbers, then {@code failed REASON} and what became of a commit after it.
+   * Resumes the script after the last durable step of the store in {@code FOLDER}, the only
+   * argument, and runs until a commit fails. Prints the number of each durable step, then {@code
+   * failed REASON}, then the results of a further commit and of a read.
    */
   public static void main(String[] arguments) throws Exception {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);

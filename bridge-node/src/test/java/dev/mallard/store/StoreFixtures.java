@@ -32,8 +32,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Values that follow from a bundle's number alone, so that what is read back can be compared with
- * what was written.
+ * Test values that are derived from a bundle's number alone, so that tests can compare stored
+ * records with the expected ones.
  */
 public final class StoreFixtures {
   public static final StreamId OUT = StreamId.parse("1-2");
@@ -120,7 +120,7 @@ public final class StoreFixtures {
         new BlockRef(sequence + 100, hash(sequence + 100)), sequence * ENTRIES, hash(sequence));
   }
 
-  /** With a made-up key. */
+  /** Returns a replica id with a synthetic key that is derived from {@code number}. */
   public static ReplicaId replica(RsmId rsm, int number) {
     byte[] key = new byte[BridgeAddress.ADDRESS_BYTES];
     key[0] = (byte) (255 - number);
@@ -135,7 +135,7 @@ public final class StoreFixtures {
         new SignedAck(OUT, Epoch.FIRST, cumulative + 1, signature(cumulative + 1)));
   }
 
-  /** A value's record. */
+  /** Returns the record that the column stores for a value. */
   public static <V> byte[] bytes(Column<V> column, V value) {
     ByteBuffer record = column.encode(new RecordWriter(1 << 20, ByteBuffer::allocate), value);
     byte[] bytes = new byte[record.remaining()];
@@ -143,7 +143,7 @@ public final class StoreFixtures {
     return bytes;
   }
 
-  /** What a source replica commits when it has built a bundle. */
+  /** Returns the writes that a source replica commits when it has built a bundle. */
   public static List<StoreWrite> built(long sequence) {
     return List.of(
         new StoreWrite.Cursor(OUT, cursor(sequence), sequence),
@@ -155,7 +155,10 @@ public final class StoreFixtures {
     future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** The reason a commit failed; fails itself when it did not. */
+  /**
+   * Waits for a commit to fail, and returns the cause. Throws an {@code AssertionError} if the
+   * commit succeeds.
+   */
   public static Throwable failureOf(CompletableFuture<Void> future)
       throws InterruptedException, TimeoutException {
     try {

@@ -51,7 +51,10 @@ class StoreFolderTest {
     }
   }
 
-  /** Opening fails with a message that names the folder and each of the words. */
+  /**
+   * Asserts that opening the store fails with a message that contains the folder and each of the
+   * given words.
+   */
   private static void assertRefused(Path folder, StoreIdentity identity, String... words) {
     StoreException refusal =
         assertThrows(StoreException.class, () -> open(folder, identity).close());

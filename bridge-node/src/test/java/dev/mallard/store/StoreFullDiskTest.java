@@ -18,11 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A disk that takes no more: a clear error, no acknowledgement, and everything acknowledged is
- * there once it takes more again.
+ * Tests that a full disk causes a clear error and no acknowledgement, and that all acknowledged
+ * commits are present once there is space again.
  */
 class StoreFullDiskTest {
-  /** Blocks of 512 or 1024 bytes, by shell; the write-ahead log meets this limit first. */
+  /**
+   * The file size limit for {@code ulimit -f}, in blocks of 512 or 1024 bytes depending on the
+   * shell. The write-ahead log reaches it first.
+   */
   private static final String FILE_BLOCKS_MAX = "2048";
 
   private static final String SMALL_DISK = "size=12m";
@@ -35,7 +38,7 @@ class StoreFullDiskTest {
     StoreChild.unpackLibrary(library);
   }
 
-  /** Works for any user: the kernel refuses to let a file grow. */
+  /** Simulates a full disk with a file size limit, which needs no privileges. */
   @Test
   @Tag("G-3")
   void aWriteThatTheDiskRefusesIsNotAcknowledgedAndEndsAllLaterOnes() throws Exception {
@@ -57,8 +60,8 @@ class StoreFullDiskTest {
   }
 
   /**
-   * On a small file system of its own, where one may be mounted: in a namespace, so that nothing
-   * stays mounted.
+   * Fills a small tmpfs. The test mounts it in a private namespace, so that no mount outlives the
+   * test.
    */
   @Test
   @Tag("G-3")
@@ -113,7 +116,7 @@ class StoreFullDiskTest {
     }
   }
 
-  /** What a child told of its end. */
+  /** The last acknowledged step and the final status lines that a child process printed. */
   private static final class Report {
     private long acknowledged;
     private String failure = "";

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a process had been told is durable is there after kill -9, and nothing is there by half. */
+/**
+ * Tests that every commit reported as durable survives {@code kill -9}, and that no commit is
+ * applied partially.
+ */
 @Tag("system")
 class StoreKillTest {
   private static final int KILLS = 12;
@@ -54,7 +57,7 @@ class StoreKillTest {
     assertTrue(durable > 0, "no step was ever durable; seed " + seed);
   }
 
-  /** As after a power cut: the log ends anywhere. */
+  /** Simulates a power failure, which can truncate the write-ahead log at any byte. */
   @Test
   @Tag("G-3")
   void aLogThatEndsAnywhereHoldsAPrefixOfTheCommits() throws Exception {
@@ -78,7 +81,8 @@ class StoreKillTest {
   }
 
   /**
-   * Runs a child, kills it after some acknowledged steps, and returns the last one it was told of.
+   * Runs a child process, kills it once it has acknowledged {@code steps} steps, and returns the
+   * number of the last step that it printed.
    */
   private long killedAfter(int steps, String where) throws Exception {
     long last = 0;
@@ -95,7 +99,10 @@ class StoreKillTest {
     return last;
   }
 
-  /** All records tell of the same last step, between the two given; returns it. */
+  /**
+   * Reopens the store, asserts that all records agree on one last step between {@code least} and
+   * {@code most}, and returns that step.
+   */
   private static long checkReopened(Path folder, long least, long most, String where)
       throws Exception {
     try (BridgeStore store =
@@ -130,7 +137,10 @@ class StoreKillTest {
     return to;
   }
 
-  /** What the script has left behind after a step. */
+  /**
+   * Asserts that a store holds exactly the state that the script of {@code StoreChild} leaves after
+   * a given step.
+   */
   static final class StoreScript {
     private StoreScript() {}
 

@@ -158,7 +158,10 @@ class StoreMigrationTest {
     new StoreFolder(store, identity(), StoreLimits.defaults()).open(INBOXES, onStep).close();
   }
 
-  /** What kill -9 would leave now: the files as they are, with nothing closed. */
+  /**
+   * Copies the files of the open store, to capture the state that {@code kill -9} would leave at
+   * this instant.
+   */
   private Path copyTo(Path image) {
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(each -> !each.startsWith(folder.resolve("native"))).toList()) {
@@ -170,7 +173,10 @@ class StoreMigrationTest {
     }
   }
 
-  /** Migrates up to a step, prints its name, and waits to be killed. */
+  /**
+   * A child process that migrates a store up to a given step, prints the step's name, and waits to
+   * be killed.
+   */
   static final class Child {
     private Child() {}
 

@@ -49,17 +49,22 @@ import java.util.function.UnaryOperator;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The contents of the store fixtures. Run on a release's classes, it writes that release's fixture.
+ * Defines the contents of the store fixtures. When run against a release's classes, it writes that
+ * release's fixture.
  */
 public final class StoreSample {
   static final BridgeAddress INBOX = address(11);
 
   private StoreSample() {}
 
-  /** Arguments: the store's folder, and the file for {@link #messages}. */
+  /**
+   * Writes the fixture. The arguments are the store's folder and the file that receives the lines
+   * of {@link #messages}.
+   */
   public static void main(String[] args) throws Exception {
     write(Path.of(args[0]));
-    // Reopening moves those records to table files; the next ones stay in the write-ahead log.
+    // Reopening flushes the earlier records to table files; the next ones stay in the write-ahead
+    // log.
     try (BridgeStore store = open(Path.of(args[0]))) {
       await(store.commit(StoreFixtures.built(5)));
       Files.write(Path.of(args[1]), messages(store));
@@ -103,7 +108,9 @@ public final class StoreSample {
     return BridgeKey.of(SignatureSchemes.fastest(), hash(seed).toBytes());
   }
 
-  /** Only one, because the order of several in a record is unspecified. */
+  /**
+   * Returns a map with a single ack, because the order of several acks in a record is unspecified.
+   */
   public static Map<ReplicaId, SignedAck> acks() {
     Hash32 digest = new AckDigest(OUT.source()).of(OUT, Epoch.FIRST, 2);
     return Map.of(
@@ -184,7 +191,10 @@ public final class StoreSample {
     return Bytes.wrap(address(seed).toBytes());
   }
 
-  /** Every message, and the results of look-ups by transaction and sender. */
+  /**
+   * Returns one line for each indexed message, followed by the results of searches by transaction
+   * and by sender.
+   */
   static List<String> messages(BridgeStore store) throws StoreException {
     List<String> lines = new ArrayList<>();
     for (MessageRecord m : search(store, Optional.empty(), Optional.empty())) {

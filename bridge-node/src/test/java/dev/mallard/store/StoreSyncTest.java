@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** First the fsync, then the word that it is durable. */
+/** Tests that the store reports a commit as durable only after its fsync. */
 class StoreSyncTest {
   private static final Pattern SYNCS = Pattern.compile("Cumulative WAL: \\S+ writes, (\\d+) syncs");
 
@@ -79,7 +79,7 @@ class StoreSyncTest {
     }
   }
 
-  /** As RocksDB itself counts them. */
+  /** Returns the number of write-ahead log syncs according to RocksDB's own statistics. */
   private static long syncs(StoreDatabase database) throws StoreException {
     String statistics = database.statistics();
     Matcher matcher = SYNCS.matcher(statistics);

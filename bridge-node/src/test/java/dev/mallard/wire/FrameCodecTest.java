@@ -54,7 +54,7 @@ class FrameCodecTest {
       assertMalformed(wrong);
     }
     if (conflict.statements().size() == 2) {
-      content[countAt + Long.BYTES] ^= 1; // the first statement's source
+      content[countAt + Long.BYTES] ^= 1; // This changes the first statement's source chain.
       assertMalformed(content);
     }
   }
@@ -115,7 +115,7 @@ class FrameCodecTest {
       byte[] content = new byte[random.nextInt(400)];
       random.nextBytes(content);
       if (content.length > 5) {
-        // A true type and length: the random part reaches the decoders of the contents.
+        // A valid type and length let the random bytes reach the content decoders.
         content[0] = (byte) (1 + random.nextInt(12));
         ByteBuffer.wrap(content).putInt(1, content.length - WireFormat.MESSAGE_PREFIX_BYTES);
       }
@@ -193,7 +193,9 @@ class FrameCodecTest {
         DecodedFrame.Malformed.class, new FrameCodec(small).decode(Bytes.wrap(content)));
   }
 
-  /** Else a liar's certificates would weigh thousands of signatures wherever they wait. */
+  /**
+   * Otherwise a Byzantine peer could fill queues with certificates of thousands of signatures each.
+   */
   @Test
   @Tag("G-4")
   void aCertificateWithMoreSignersThanValidatorsIsMalformed() {

@@ -8,20 +8,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A peer's bytes never throw, and a well-formed frame has exactly one encoding. */
+/**
+ * Fuzzes frame decoding. No input may cause an exception, and a well-formed frame must have exactly
+ * one encoding.
+ */
 public final class FrameFuzzer {
   private static final FrameCodec CODEC = new FrameCodec(WireLimits.defaults());
 
   private FrameFuzzer() {}
 
-  /** One frame of each kind, without its length. */
+  /** Returns the seed corpus: one frame for each kind of message, without the length prefix. */
   public static List<byte[]> seeds() {
     List<PeerMessage> messages = new ArrayList<>(new PeerMessages(1, 8).oneOfEach());
     messages.add(PeerMessage.VersionOffer.own());
     return messages.stream().map(message -> content(List.of(message))).toList();
   }
 
-  /** Reads the input as a frame's content, and as a connection's bytes. */
+  /** Decodes the input both as a frame's content and as a connection's byte stream. */
   public static void fuzzerTestOneInput(byte[] input) {
     if (CODEC.decode(Bytes.wrap(input)) instanceof DecodedFrame.Decoded(var messages)
         && messages.stream().noneMatch(PeerMessage.ForeignHello.class::isInstance)) {

@@ -13,9 +13,9 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
 /**
- * The bytes of version 9, as released nodes know them, and of later messages: one frame a line, in
- * hex. These layouts must not change: add a message instead, and raise {@link
- * WireFormat#VERSION_MAX}.
+ * Compares encoded frames with golden files, which hold one frame per line in hex: those of version
+ * 9, as released nodes expect them, and those of later messages. These layouts must not change: add
+ * a message instead, and raise {@link WireFormat#VERSION_MAX}.
  */
 class GoldenFramesTest {
   private final FrameCodec codec = new FrameCodec(WireLimits.defaults());

@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Well-formed messages drawn from a seed; the same seed draws the same messages. */
+/** Generates random, well-formed peer messages. The same seed gives the same messages. */
 public final class PeerMessages {
   private static final int KINDS = 14;
 
@@ -47,19 +47,22 @@ public final class PeerMessages {
     this(seed, StakeTable.VALIDATORS_MAX);
   }
 
-  /** Certificates are signed by validators below {@code signersMax}. */
+  /** Creates a generator whose certificates have only signer indexes below {@code signersMax}. */
   public PeerMessages(long seed, int signersMax) {
     this(seed, signersMax, Optional.empty());
   }
 
-  /** The same of one stream only, if any is given. */
+  /**
+   * Creates a generator whose certificates have only signer indexes below {@code signersMax}, and
+   * whose messages all concern {@code onlyStream} if it is present.
+   */
   public PeerMessages(long seed, int signersMax, Optional<StreamId> onlyStream) {
     this.random = new Random(seed);
     this.signersMax = signersMax;
     this.onlyStream = onlyStream;
   }
 
-  /** One message of each kind. */
+  /** Returns one message of each kind, except for conflicts, version offers and foreign Hellos. */
   public List<PeerMessage> oneOfEach() {
     List<PeerMessage> all = new ArrayList<>();
     for (int kind = 0; kind < KINDS; kind++) {
@@ -81,7 +84,7 @@ public final class PeerMessages {
     return messages;
   }
 
-  /** A bundle with a number and a size that a test chose. */
+  /** Returns a bundle message with the given sequence number and body size. */
   public PeerMessage.BundleMessage bundle(long sequence, int entriesBytes) {
     BundleHeader header =
         new BundleHeader(
@@ -92,7 +95,7 @@ public final class PeerMessages {
         number(0));
   }
 
-  /** With one statement or two. */
+  /** Returns a conflict message with one or two statements. */
   public PeerMessage.ConflictMessage conflict() {
     Attestation one = attestation();
     Attestation other =
@@ -102,7 +105,7 @@ public final class PeerMessages {
     return new PeerMessage.ConflictMessage(address(), both.subList(0, 1 + random.nextInt(2)));
   }
 
-  /** A bundle's number, as {@link #bundle} took it. */
+  /** Returns the sequence number of a bundle message. */
   public static long sequence(PeerMessage message) {
     return ((PeerMessage.BundleMessage) message).bundle().header().sequence();
   }
@@ -229,7 +232,10 @@ public final class PeerMessages {
     return new Epoch(number(1));
   }
 
-  /** At least {@code min}; small ones and huge ones. */
+  /**
+   * Returns a random number of at least {@code min}, drawn so that both small and huge values are
+   * common.
+   */
   private long number(long min) {
     long any = random.nextLong() >>> (1 + random.nextInt(63));
     return Math.max(min, any);

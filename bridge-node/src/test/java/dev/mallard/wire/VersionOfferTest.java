@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 
 @Tag("WIRE-1")
 class VersionOfferTest {
-  /** Type, length, one contact: chain 1, the zero key, "version:1", 9 to 10, "0.2.0". */
+  /**
+   * An encoded version offer: type, length, and one contact with chain 1, the zero key, endpoint
+   * "version:1", versions 9 to 10 and release "0.2.0".
+   */
   private static final String OFFER =
       "09"
           + "00000071"

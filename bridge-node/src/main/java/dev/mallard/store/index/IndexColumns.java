@@ -15,12 +15,20 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Every record of the message index: its family, key and bytes. */
+/**
+ * Declares the column families of the message index, with the key and the encoding of each record.
+ */
 public final class IndexColumns {
-  /** Longer accounts are cut in the index: it is for display. */
+  /**
+   * The maximum length of a stored account. Longer accounts are truncated, because the index is
+   * only for display.
+   */
   static final int ACCOUNT_BYTES_MAX = 128;
 
-  /** Longer senders share a key prefix; records are compared in full. */
+  /**
+   * The maximum length of a sender in a key. Longer senders share a key prefix, so searches compare
+   * the sender in the record as well.
+   */
   private static final int SENDER_BYTES_MAX = 64;
 
   private static final int MESSAGE_VERSION = 5;
@@ -28,7 +36,7 @@ public final class IndexColumns {
   private static final int HAS_TRANSACTION = 1;
   private static final int HAS_TRANSFER = 2;
 
-  /** What messages say; by stream and index. */
+  /** The immutable fields of each message, keyed by stream and index. */
   public static final Column<Told> MESSAGE =
       new Column<>(
           "message",
@@ -38,7 +46,9 @@ public final class IndexColumns {
           IndexColumns::putTold,
           (key, in) -> told(StoreKeys.streamOf(key), StoreKeys.numberAtEnd(key), in));
 
-  /** Which stages they have reached; by stream, kind and first message. */
+  /**
+   * The stages that messages have reached, as ranges keyed by stream, kind and first message index.
+   */
   public static final Column<Staged> STAGE =
       new Column<>(
           "message_stage",
@@ -48,19 +58,25 @@ public final class IndexColumns {
           (out, staged) -> putRange(out, staged.range()),
           IndexColumns::staged);
 
-  /** Message keys by {@link #arrival}: the order of listings and of pruning. */
+  /** Message keys by {@link #arrival} number. Listings and pruning follow this order. */
   public static final Family ARRIVAL = new Family("message_arrival", Size.SMALL);
 
-  /** The last message of a range, by {@link #transaction}. */
+  /**
+   * The index of the last message of a range, keyed by {@link #transaction}: transaction hash,
+   * stream and first index.
+   */
   public static final Family TRANSACTION = new Family("message_transaction", Size.SMALL);
 
-  /** Message keys by {@link #sender}; token transfers also by the accounts that they concern. */
+  /**
+   * Message keys by {@link #sender}. A token transfer is also listed under each account that it
+   * involves.
+   */
   public static final Family SENDER = new Family("message_sender", Size.SMALL);
 
   /**
-   * A message as it was told, without what became of it.
+   * A message as it was first indexed, without its stages and outcome.
    *
-   * @param arrival its place in the order of arrival
+   * @param arrival the message's position in the order in which messages were indexed
    */
   record Told(long arrival, MessageRecord message) {}
 
@@ -94,7 +110,7 @@ public final class IndexColumns {
     return key.putLong(arrival).array();
   }
 
-  /** Lists the messages from {@code first} to {@code last} under a transaction. */
+  /** Adds a row that lists the messages from {@code first} to {@code last} under a transaction. */
   static void list(RecordBatch batch, Hash32 transaction, StreamId stream, long first, long last)
       throws StoreException {
     batch.put(TRANSACTION, transaction(transaction, stream, first), arrival(last));

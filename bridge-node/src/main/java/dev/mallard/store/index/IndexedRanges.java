@@ -6,26 +6,32 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which of a stream's newest messages have a record of one kind. Bundles arrive and reach stages
- * out of order and repeatedly; this saves reading the records back each time. Index thread only.
+ * Caches which of a stream's newest messages already have a record of one kind. Bundles arrive and
+ * reach stages out of order and repeatedly, and the cache saves a database read each time. Used
+ * only on the index thread.
  */
 final class IndexedRanges {
-  /** Then the oldest is forgotten ([G-4]). */
+  /** The maximum number of cached ranges. Beyond it, the lowest range is evicted ([G-4]). */
   static final int RANGES_MAX = 1_024;
 
-  /** From first to last message; no two touch. */
+  /** Maps the first index of each range to its last index. Ranges neither overlap nor adjoin. */
   private final TreeMap<Long, Long> ranges = new TreeMap<>();
 
   private long floor;
 
   /**
-   * @param floor the highest message that stored records speak of
+   * Creates an empty cache.
+   *
+   * @param floor the highest message index that the stored records cover
    */
   IndexedRanges(long floor) {
     this.floor = floor;
   }
 
-  /** Whether answers are exact from this message on; for older ones, ask the database. */
+  /**
+   * Returns whether the cache is exact from the given message index on. For older messages, the
+   * caller must query the database.
+   */
   boolean knows(long first) {
     return first > floor;
   }
@@ -35,7 +41,7 @@ final class IndexedRanges {
     return before != null && before.getValue() >= index;
   }
 
-  /** The parts of a range that have not been added. */
+  /** Returns the parts of a range that have not been added yet. */
   List<StageRange> untold(StageRange range) {
     List<StageRange> untold = new ArrayList<>();
     Map.Entry<Long, Long> before = ranges.floorEntry(range.first());

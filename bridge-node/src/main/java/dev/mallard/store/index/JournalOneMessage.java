@@ -14,11 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** An indexed message of journal 1, which kept a message and all its stages in one record. */
+/**
+ * An indexed message in the format of journal version 1, which stored a message and all its stages
+ * in one record.
+ */
 public record JournalOneMessage(long arrival, MessageRecord message) {
   private static final int NO_OUTCOME = 0;
 
-  /** Reads the fields behind the version byte. */
+  /** Decodes the fields that follow the record's version byte. */
   public static JournalOneMessage read(byte[] key, RecordReader in) throws StoreException {
     return new JournalOneMessage(
         in.u64(),
@@ -44,7 +47,10 @@ public record JournalOneMessage(long arrival, MessageRecord message) {
                 times(in))));
   }
 
-  /** Writes the message, a record for each stage, and the look-up by transaction. */
+  /**
+   * Adds the message to a batch in the current format: the message record, one record for each
+   * stage, and the rows for look-up by transaction.
+   */
   public void write(RecordWriter out, RecordBatch batch) throws StoreException {
     long index = message.index();
     MessageOutcome fate = message.fate();

@@ -16,11 +16,14 @@ import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Fills a batch with the deletion of messages and of their rows in the listings ([G-4]). Reads in
- * key order, and deletes neighbouring rows as one range. Index thread only.
+ * Adds to a batch the deletion of messages and of their rows in the secondary indexes ([G-4]).
+ * Reads in key order, and deletes adjacent rows as one range. Used only on the index thread.
  */
 final class MessageEviction {
-  /** Fewer neighbours are deleted one by one: many range tombstones slow reads down. */
+  /**
+   * The minimum number of adjacent rows for a range deletion. Fewer rows are deleted one by one,
+   * because many range tombstones slow down reads.
+   */
   private static final int RANGE_ROWS_MIN = 64;
 
   private final StoreDatabase database;
@@ -32,10 +35,10 @@ final class MessageEviction {
   }
 
   /**
-   * Deletes the messages that arrived from {@code from} to before {@code end}; all earlier ones are
-   * gone already.
+   * Deletes the messages with arrival numbers from {@code from}, inclusive, to {@code end},
+   * exclusive. All earlier messages must have been deleted already.
    *
-   * @return their streams
+   * @return the streams of the deleted messages
    */
   Set<StreamId> evictArrivals(long from, long end) throws StoreException {
     Map<StreamId, List<Long>> indexes = new HashMap<>();
@@ -58,7 +61,7 @@ final class MessageEviction {
     return indexes.keySet();
   }
 
-  /** Deletes a stream's messages beyond a count. */
+  /** Deletes a stream's messages whose index is above {@code count}. */
   void evictAfter(StreamId stream, long count) throws StoreException {
     List<IndexColumns.Told> messages = read(stream, count + 1, StoreKeys.streamEnd(stream));
     for (IndexColumns.Told told : messages) {
@@ -67,7 +70,7 @@ final class MessageEviction {
     unlist(messages, 0);
   }
 
-  /** Returns what the records said. */
+  /** Deletes the message records with the given ascending indexes, and returns their contents. */
   private List<IndexColumns.Told> deleteRecords(StreamId stream, List<Long> sorted)
       throws StoreException {
     List<IndexColumns.Told> messages = new ArrayList<>();
@@ -90,7 +93,11 @@ final class MessageEviction {
   }
 
   /**
-   * @param end no message that arrived before it stays, so ranges up to it may be deleted
+   * Deletes the secondary index rows of the given messages. The caller deletes the arrival rows
+   * below {@code end} itself.
+   *
+   * @param end an arrival number below which no message remains, so that range deletions may extend
+   *     up to it
    */
   private void unlist(List<IndexColumns.Told> messages, long end) throws StoreException {
     Map<Bytes, List<Long>> arrivals = new HashMap<>();
@@ -129,7 +136,7 @@ final class MessageEviction {
     }
   }
 
-  /** Under which {@link IndexColumns#SENDER} lists a message. */
+  /** Returns the accounts under which {@link IndexColumns#SENDER} lists a message. */
   static List<Bytes> accounts(MessageRecord message) {
     List<Bytes> accounts = new ArrayList<>(List.of(message.sender()));
     if (message.transfer().isPresent()) {
@@ -140,7 +147,10 @@ final class MessageEviction {
     return accounts;
   }
 
-  /** Those whose keys are a prefix and a number from {@code from} to before {@code end}. */
+  /**
+   * Deletes the rows whose keys consist of {@code prefix} and a number from {@code from},
+   * inclusive, to {@code end}, exclusive.
+   */
   private void deleteRows(Family family, Bytes prefix, long from, long end) throws StoreException {
     if (end - from >= RANGE_ROWS_MIN) {
       batch.deleteRange(family, StoreKeys.numbered(prefix, from), StoreKeys.numbered(prefix, end));

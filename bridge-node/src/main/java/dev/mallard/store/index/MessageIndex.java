@@ -16,16 +16,17 @@ import java.util.function.Consumer;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The life of each message, kept for the newest ones up to a limit. Writes are queued and batched,
- * not fsynced: after a crash the newest stages may be missing, which no guarantee depends on.
- * {@code on…} never block; reads block.
+ * Records the lifecycle of the newest messages, up to a limit. Writes are queued and batched
+ * without fsync, so the newest stages may be missing after a crash; no guarantee depends on them.
+ * The {@code on…} methods never block; reads do.
  */
 public interface MessageIndex {
   /**
-   * Entries were read on the source chain, or arrived in a held bundle on the destination side.
+   * Indexes entries that were read on the source chain, or that arrived at the destination in a
+   * stored bundle.
    *
-   * @param epoch whose validators certify the bundle
-   * @param transactions the source transaction of each entry; empty when not known here
+   * @param epoch the epoch whose validators certify the bundle
+   * @param transactions the source transaction of each entry; empty if this node does not know them
    */
   void onEntries(
       StreamId stream,
@@ -34,15 +35,18 @@ public interface MessageIndex {
       List<OutboxEntry> entries,
       List<Hash32> transactions);
 
-  /** All entries of an index range reached a stage; what was told first stays. */
+  /**
+   * Records that all entries of an index range have reached a stage. The first report for each
+   * entry and stage wins.
+   */
   void onStage(
       StreamId stream, long firstIndex, long lastIndex, MessageStage stage, long wallMillis);
 
   /**
-   * Outcomes became known: {@link MessageStage#EXECUTED} from a delivery, {@link
-   * MessageStage#RECEIPT} from a receipt.
+   * Records the outcomes of consecutive entries: at stage {@link MessageStage#EXECUTED} from a
+   * delivery, or at stage {@link MessageStage#RECEIPT} from a receipt.
    *
-   * @param transaction the delivery's or the receipt's
+   * @param transaction the transaction that carried the delivery or the receipt
    */
   void onOutcomes(
       StreamId stream,
@@ -53,30 +57,33 @@ public interface MessageIndex {
       long wallMillis);
 
   /**
-   * An entry failed, says this chain.
+   * Records that the local chain reported an entry as failed.
    *
-   * @param reason what it reverted with; {@link EntryFact#REASON_BYTES_MAX} of it are kept
+   * @param reason the revert data, of which the first {@link EntryFact#REASON_BYTES_MAX} bytes are
+   *     kept
    */
   void onFailure(StreamId stream, long index, Bytes reason);
 
   /**
-   * An entry that had failed was run again, and is executed.
+   * Records that a failed entry was retried successfully.
    *
-   * @param isFinal whether nothing can take that back any more
+   * @param isFinal whether the retry is in a finalized block
    */
   default void onRetried(
       StreamId stream, long index, Hash32 transaction, long chainMillis, boolean isFinal) {}
 
-  /** Whether an entry may run again if it fails; false if it is not kept here. */
+  /**
+   * Returns whether an entry can be retried if it fails; false if the entry is not in the index.
+   */
   default boolean mayRunAgain(StreamId stream, long index) throws StoreException {
     return false;
   }
 
   /**
-   * A delivery or a receipt is in a final block: nothing takes it back.
+   * Records that a delivery or a receipt is in a finalized block, which no reorg can undo.
    *
-   * @param stage as for {@link #onOutcomes}
-   * @param chainMillis that block's time
+   * @param stage {@code EXECUTED} for a delivery, or {@code RECEIPT} for a receipt
+   * @param chainMillis the block's timestamp
    */
   default void onFinal(
       StreamId stream,
@@ -86,90 +93,105 @@ public interface MessageIndex {
       Hash32 transaction,
       long chainMillis) {}
 
-  /** What the other chain says of an entry and a stage, as enough of its replicas have told. */
+  /**
+   * Records a fact from the remote chain about an entry and a stage, once enough remote replicas
+   * have reported it.
+   */
   default void onFact(StreamId stream, long index, MessageStage stage, EntryFact fact) {}
 
   /**
-   * The tokens that an entry brought, or their refund, wait on this chain, or do so no more.
+   * Records that the payout or refund of an entry's tokens is delayed on the local chain, or that
+   * the delay has ended.
    *
-   * @param isFinal whether nothing can take that back any more
+   * @param isFinal whether the event is in a finalized block
    */
   default void onDelay(StreamId stream, long index, TransferDelay delay, boolean isFinal) {}
 
   /**
-   * Who sent an entry did not take its answer, or has done so later.
+   * Records that the sender of an entry failed to handle the response to it, or that a later retry
+   * succeeded.
    *
-   * @param entry of the other direction, which brought the answer; 0 once it is taken
+   * @param entry the index of the reverse stream's entry that carried the response; 0 once the
+   *     response is handled
    */
   default void onAnswer(StreamId stream, long index, long entry) {}
 
   /**
-   * What was sent in blocks that may still vanish, all of it: what was told before is forgotten.
-   * Kept in memory, and found like all others.
+   * Replaces the complete set of messages sent in unfinalized blocks. These messages are kept only
+   * in memory, but look-ups and searches return them like any other.
    */
   default void onUnfinal(List<UnfinalEntries> blocks) {}
 
   /**
-   * The Inbox went back to {@code count} entries: what it did with later ones is void ([EPOCH-9]).
+   * Records that the Inbox was rewound to {@code count} entries, which voids its results for all
+   * later entries ([EPOCH-9]).
    *
-   * @param isIncoming whether the later entries themselves may be forged, and are forgotten too
+   * @param isIncoming whether the stream is incoming; the later entries may then be forged, and are
+   *     deleted too
    */
   default void onRewound(StreamId stream, long count, boolean isIncoming) {}
 
-  /** Hears of each message that is asked for by its id; must return at once. */
+  /**
+   * Sets the listener that receives each stored message that is looked up by its id. The listener
+   * must not block.
+   */
   default void tellReadsTo(Consumer<MessageRecord> reader) {}
 
   /**
-   * What final blocks of this chain say of an entry: for the other chain's nodes. Empty if it is
-   * not kept, or there is nothing final.
+   * Returns the facts about an entry from the local chain's finalized blocks, to be served to the
+   * remote chain's nodes. The list is empty if the entry is not in the index, or nothing about it
+   * is finalized.
    */
   default List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     return List.of();
   }
 
   /**
-   * Tokens that still wait on this chain, by the index of their entry.
+   * Returns the token payouts that are still delayed on the local chain, by entry index.
    *
-   * @param isFinal whether only final blocks count
+   * @param isFinal whether to consider only finalized blocks
    */
   default Map<Long, TransferDelay> delayed(StreamId stream, boolean isFinal) throws StoreException {
     return Map.of();
   }
 
-  /** Entries that brought answers which were not taken, by the index of what they answer. */
+  /**
+   * Returns the responses that their recipients have not handled, as a map from a message's index
+   * to the index of the reverse stream's entry that carried its response.
+   */
   default Map<Long, Long> untaken(StreamId stream) throws StoreException {
     return Map.of();
   }
 
   /**
-   * Messages of a stream that have changed, or are new.
+   * A range of a stream's messages that were added or changed.
    *
-   * @param last included
+   * @param last the last index of the range, inclusive
    */
   record Change(StreamId stream, long first, long last) {
-    /** Whether it is about this one. */
+    /** Returns whether the range contains the given message. */
     public boolean has(MessageId id) {
       return id.stream().equals(stream) && id.index() >= first && id.index() <= last;
     }
   }
 
   /**
-   * Names who hears of changes once they can be read.
+   * Sets the listener that is notified of changes once they are readable.
    *
-   * @param listener must return at once; any thread
+   * @param listener must not block; may be called on any thread
    */
   default void tellChangesTo(Consumer<List<Change>> listener) {}
 
-  /** One message, if it is kept. */
+  /** Returns a message, if it is in the index. */
   Optional<MessageRecord> find(StreamId stream, long index) throws StoreException;
 
-  /** A page of messages. */
+  /** Returns one page of the messages that match a query. */
   Page search(MessageQuery query) throws StoreException;
 
   /**
-   * Rows of a listing.
+   * One page of search results.
    *
-   * @param next where the next page starts; empty on the last
+   * @param next the token from which the next page starts; empty on the last page
    */
   record Page(List<MessageRecord> messages, Optional<String> next) {
     public Page {

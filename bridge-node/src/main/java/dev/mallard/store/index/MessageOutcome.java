@@ -9,15 +9,18 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What became of a message. What only the other chain knows is there if somebody has asked.
+ * The progress and result of a message. Facts that only the remote chain knows are present only
+ * after a client has looked the message up.
  *
- * @param deliveryTransaction that had it executed
- * @param receiptTransaction that brought the outcome to the source
- * @param reason what it failed with
- * @param delay if its tokens, or their refund, had to wait
- * @param untakenAnswer the message that brought its answer, if its sender did not take it
- * @param times of each stage reached, milliseconds since 1970: by this node's clock, but those of
- *     {@link MessageStage#SENT} and of what was learned from the other chain's nodes by the chain's
+ * @param deliveryTransaction the transaction that executed the message on the destination
+ * @param receiptTransaction the transaction that brought the outcome to the source
+ * @param reason the revert data, if the message failed
+ * @param delay the delay of the message's token payout or refund, if there was one
+ * @param untakenAnswer the message that carried the response, if the sender failed to handle that
+ *     response
+ * @param times the time at which each stage was reached, in milliseconds since 1970. Times are from
+ *     this node's clock, except that {@link MessageStage#SENT} and the stages learned from remote
+ *     nodes have block timestamps
  */
 public record MessageOutcome(
     Optional<Hash32> deliveryTransaction,
@@ -27,14 +30,14 @@ public record MessageOutcome(
     Optional<TransferDelay> delay,
     Optional<MessageId> untakenAnswer,
     Map<MessageStage, Long> times) {
-  /** Nothing is known yet. */
+  /** The state of a message for which no stage is known. */
   public static final MessageOutcome UNKNOWN = reached(Map.of());
 
   public MessageOutcome {
     times = Map.copyOf(times);
   }
 
-  /** These stages, and nothing else is known. */
+  /** Returns a state that holds only the given stage times. */
   public static MessageOutcome reached(Map<MessageStage, Long> times) {
     return new MessageOutcome(
         Optional.empty(),
@@ -46,12 +49,12 @@ public record MessageOutcome(
         times);
   }
 
-  /** Whether it has reached a stage. */
+  /** Returns whether the message has reached the given stage. */
   public boolean has(MessageStage stage) {
     return times.containsKey(stage);
   }
 
-  /** Whether its recipient ran and returned. */
+  /** Returns whether the message's recipient was called and returned successfully. */
   public boolean isExecuted() {
     return outcome.equals(Optional.of(Outcome.EXECUTED));
   }

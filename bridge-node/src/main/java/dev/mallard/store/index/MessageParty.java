@@ -6,16 +6,19 @@ import java.util.List;
 import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 
-/** An account, and the role in which a search looks for it. */
+/** A search criterion: an account and the role that it must have in a message. */
 public record MessageParty(Bytes account, Role role) {
-  /** A token transfer has two of each: the TokenBridges, and its own accounts. */
+  /**
+   * The role of an account in a message. A token transfer has two senders and two recipients: the
+   * TokenBridge contracts, and the accounts named in the transfer.
+   */
   public enum Role {
     SENDER,
     RECIPIENT,
     ANY
   }
 
-  /** Whether the account has that role in a message. */
+  /** Returns whether the account has this role in the given message. */
   public boolean isOf(MessageRecord message) {
     return (role != Role.RECIPIENT && senders(message).contains(account))
         || (role != Role.SENDER && recipients(message).contains(account));

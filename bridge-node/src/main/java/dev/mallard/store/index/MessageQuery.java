@@ -9,13 +9,14 @@ import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Which messages to list; newest first. Empty fields do not restrict.
+ * Selects the messages that a search returns, newest first. An empty field matches every message.
  *
- * @param account of token transfers: who sends, receives, or would get a refund
- * @param party a sender or recipient, of the message or of the transfer in it
- * @param filter of what is known of a message; looks at each one, so pages may be short
- * @param before opaque place to go on from, as a page returned it
- * @param limit rows, 1 to {@link #LIMIT_MAX}
+ * @param account the sender, recipient or refund account of a token transfer
+ * @param party a sender or recipient of the message, or of the token transfer in it
+ * @param filter a predicate on the complete message, including its stages. It is tested on each
+ *     scanned message, so pages may be short
+ * @param before the opaque continuation token that the previous page returned
+ * @param limit the maximum number of rows, from 1 to {@link #LIMIT_MAX}
  */
 public record MessageQuery(
     Optional<StreamId> stream,
@@ -26,10 +27,10 @@ public record MessageQuery(
     Optional<Predicate<MessageRecord>> filter,
     Optional<String> before,
     int limit) {
-  /** Rows of a page at the most. */
+  /** The maximum number of rows of a page. */
   public static final int LIMIT_MAX = StoreLimits.PAGE_ROWS_MAX;
 
-  /** Of any party. */
+  /** Creates a query without a party criterion. */
   public MessageQuery(
       Optional<StreamId> stream,
       Optional<Hash32> transaction,
@@ -41,7 +42,7 @@ public record MessageQuery(
     this(stream, transaction, sender, account, Optional.empty(), filter, before, limit);
   }
 
-  /** Of any account's messages, transfers or not. */
+  /** Creates a query without an account or a party criterion. */
   public MessageQuery(
       Optional<StreamId> stream,
       Optional<Hash32> transaction,
@@ -52,7 +53,7 @@ public record MessageQuery(
     this(stream, transaction, sender, Optional.empty(), filter, before, limit);
   }
 
-  /** The messages of one party. */
+  /** Returns a query for the messages of one party. */
   public static MessageQuery of(MessageParty party, Optional<String> before, int limit) {
     return new MessageQuery(
         Optional.empty(),
@@ -65,7 +66,10 @@ public record MessageQuery(
         limit);
   }
 
-  /** Whether a message is one of those, whatever became of it and its transactions are. */
+  /**
+   * Returns whether a message matches the stream, sender, party and account criteria. The
+   * transaction and the filter are not checked.
+   */
   boolean fits(MessageRecord message) {
     return stream.map(message.stream()::equals).orElse(true)
         && sender.map(message.sender()::equals).orElse(true)
@@ -75,12 +79,12 @@ public record MessageQuery(
             .orElse(true);
   }
 
-  /** Whether the filter wants a message, of which all is known. */
+  /** Returns whether the filter accepts a message, whose stages must have been loaded. */
   boolean passes(MessageRecord message) {
     return filter.isEmpty() || filter.get().test(message);
   }
 
-  /** Whether one is in a block that may still vanish, and was asked for. */
+  /** Returns whether a message of an unfinalized block matches all criteria. */
   boolean fitsUnfinal(MessageRecord message) {
     return fits(message)
         && passes(message)

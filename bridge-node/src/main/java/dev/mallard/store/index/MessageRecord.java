@@ -11,11 +11,12 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What this node knows of one message; for people and programs that ask, never for safety.
+ * This node's view of one message. It serves queries by users and programs; safety never depends on
+ * it.
  *
- * @param sequence the bundle that carries it; 0 before its block is final
- * @param epoch whose validators certify that bundle; 0 before its block is final
- * @param transfer the tokens that it brings, if it is a TokenBridge's
+ * @param sequence the number of the bundle that carries the message; 0 until its block is finalized
+ * @param epoch the epoch whose validators certify that bundle; 0 until its block is finalized
+ * @param transfer the token transfer in the payload, if a TokenBridge sent the message
  */
 public record MessageRecord(
     StreamId stream,
@@ -31,7 +32,7 @@ public record MessageRecord(
     Optional<Hash32> sourceTransaction,
     MessageOutcome fate) {
 
-  /** The same, of which more is known. */
+  /** Returns a copy with the given source transaction and progress. */
   MessageRecord with(Optional<Hash32> sent, MessageOutcome became) {
     return new MessageRecord(
         stream,
@@ -48,27 +49,33 @@ public record MessageRecord(
         became);
   }
 
-  /** How people name it: stream and index, as in {@code 31337-31338-7}. */
+  /** Returns the message's id for display: stream and index, as in {@code 31337-31338-7}. */
   public String id() {
     return stream + "-" + index;
   }
 
-  /** Whether any of these flags was given. */
+  /** Returns whether any of the given flags is set. */
   public boolean has(int anyFlag) {
     return (flags & anyFlag) != 0;
   }
 
-  /** Whether its sender hears what became of it ([DLV-4]); of one under way, if it fails. */
+  /**
+   * Returns whether the outcome is reported back to the sender ([DLV-4]). For a pending message,
+   * the result assumes that it fails.
+   */
   public boolean isAnswered() {
     return has(fate.isExecuted() ? OutboxEntry.RECEIPT : OutboxEntry.RECEIPT | OutboxEntry.REFUND);
   }
 
-  /** Whether it may yet be executed though it has failed. */
+  /** Returns whether the message has failed but can still be retried. */
   public boolean mayRunAgain() {
     return has(OutboxEntry.KEEP) && fate.outcome().equals(Optional.of(Outcome.FAILED));
   }
 
-  /** The chain on which its tokens wait now: an arrival at the destination, a refund at home. */
+  /**
+   * Returns the chain on which the message's tokens are currently delayed: the destination for a
+   * payout, or the source for a refund.
+   */
   public Optional<RsmId> waitsAt() {
     return fate.delay().filter(TransferDelay::isOpen).isEmpty()
         ? Optional.empty()

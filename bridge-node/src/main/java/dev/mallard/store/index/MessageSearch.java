@@ -23,9 +23,10 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The reading side of the message index. A page walks the narrowest listing that fits (transaction,
- * sender, stream, all) downwards, checks the other conditions on each record, and stops at a named
- * number of records looked at ([G-4]): such a page may be short or empty and still name a next one.
+ * The read side of the message index. A search scans the narrowest applicable listing (transaction,
+ * sender, stream or all messages) from newest to oldest, and checks the remaining criteria on each
+ * record. It stops after {@code scanMax} records ([G-4]), so a page may be short or empty and still
+ * have a continuation token.
  */
 final class MessageSearch {
   private final StoreDatabase database;
@@ -38,10 +39,11 @@ final class MessageSearch {
   }
 
   /**
-   * What a page walks.
+   * The key range that a search scans.
    *
-   * @param prefix of the listing's keys; a number follows it
-   * @param tag begins the page's token, so that one of another listing is refused
+   * @param prefix the prefix of the listing's keys, which a number follows
+   * @param tag the first character of continuation tokens, so that a token of another listing is
+   *     rejected
    */
   private record Listing(Family family, Bytes prefix, char tag) {
     byte[] key(long number) {
@@ -49,7 +51,7 @@ final class MessageSearch {
     }
   }
 
-  /** A page that grows. */
+  /** Collects one page of results during a scan. */
   private final class Walk {
     private final MessageQuery query;
     private final StageTable stages = new StageTable(database);
@@ -64,7 +66,10 @@ final class MessageSearch {
       this.found.addAll(newest);
     }
 
-    /** Looks at the next message of the listing, if the page has room for it. */
+    /**
+     * Examines the next message of the listing. Returns false without examining it if the page is
+     * full or the scan limit is reached.
+     */
     boolean visit(long number, Optional<IndexColumns.Told> told) throws StoreException {
       if (found.size() == query.limit() || scanned == scanMax) {
         isEnded = false;
@@ -96,9 +101,10 @@ final class MessageSearch {
   }
 
   /**
-   * A page.
+   * Returns one page of the messages that match a query.
    *
-   * @param unfinal what fits and is in no final block yet, newest first: stands before the rest
+   * @param unfinal the matching messages of unfinalized blocks, newest first; they precede all
+   *     others on the first page
    */
   MessageIndex.Page search(MessageQuery query, List<MessageRecord> unfinal) throws StoreException {
     if (query.limit() < 1 || query.limit() > MessageQuery.LIMIT_MAX) {
@@ -128,7 +134,7 @@ final class MessageSearch {
     return walk.page(listing);
   }
 
-  /** Those that are not kept yet, as many as a page has rows. */
+  /** Returns those unfinalized messages that are not stored yet, up to the query's limit. */
   private List<MessageRecord> unknown(MessageQuery query, List<MessageRecord> unfinal)
       throws StoreException {
     List<MessageRecord> unknown = new ArrayList<>();
@@ -171,12 +177,15 @@ final class MessageSearch {
         return Long.parseUnsignedLong(token.substring(1));
       }
     } catch (NumberFormatException notOne) {
-      // falls through to the one message for all tokens that no page returned
+      // The exception below covers every invalid token.
     }
     throw new IllegalArgumentException("'before' is not what a page of this query returned");
   }
 
-  /** All messages by arrival, except those known not to name an account. */
+  /**
+   * Scans all messages by descending arrival number, skipping those whose fingerprints rule out the
+   * account.
+   */
   private void walkCandidates(Bytes account, long before, Walk walk) throws StoreException {
     byte[] from = IndexColumns.arrival(0);
     byte[] to = IndexColumns.arrival(before);
@@ -194,7 +203,10 @@ final class MessageSearch {
     }
   }
 
-  /** All messages of a transaction, which a block's gas bounds, by arrival. */
+  /**
+   * Scans the messages of a transaction by descending arrival number. The block gas limit bounds
+   * their count.
+   */
   private void walkTransaction(Hash32 transaction, long before, Walk walk) throws StoreException {
     List<IndexColumns.Told> rows = new ArrayList<>();
     Bytes prefix = Bytes.wrap(transaction.toBytes());
@@ -232,8 +244,9 @@ final class MessageSearch {
   }
 
   /**
-   * The receipt is certified, so its outcome counts. But it knows only the first try of a message
-   * that is kept.
+   * Returns a stored message with its stages and outcome filled in. The receipt's outcome takes
+   * precedence because it is certified, except for a retryable message, whose receipt covers only
+   * the first attempt.
    */
   private static MessageRecord withStages(MessageRecord told, StageTable stages)
       throws StoreException {
@@ -253,7 +266,8 @@ final class MessageSearch {
             .flatMap(range -> range.outcome(index))
             .or(() -> receipt.flatMap(range -> range.outcome(index)))
             .or(() -> executed.flatMap(range -> range.outcome(index)));
-    // Only what failed comes back: else the source has nothing to say of its tokens.
+    // Only a transfer that was not executed is refunded, so for an executed one the source's delay
+    // is ignored.
     Optional<StageRange> payer = outcome.equals(Optional.of(Outcome.EXECUTED)) ? executed : receipt;
     Optional<TransferDelay> delay =
         told.transfer().isEmpty()
@@ -290,13 +304,13 @@ final class MessageSearch {
     return told.has(OutboxEntry.KEEP);
   }
 
-  /** As {@link MessageIndex#mayRunAgain}. */
+  /** Implements {@link MessageIndex#mayRunAgain}. */
   boolean mayRunAgain(StreamId stream, long index) throws StoreException {
     Optional<IndexColumns.Told> told = told(StoreKeys.numbered(stream, index));
     return told.isPresent() && isKept(told.get().message());
   }
 
-  /** As {@link MessageIndex#facts}. */
+  /** Implements {@link MessageIndex#facts}. */
   List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     StageTable stages = new StageTable(database);
     Optional<TransferDelay> delay =
@@ -337,14 +351,20 @@ final class MessageSearch {
         .map(tx -> new EntryFact(tx, seconds, outcome, reason.orElse(Bytes.EMPTY), delay));
   }
 
-  /** Transfers of a stream whose tokens wait, by message; of the newest that ever did. */
+  /**
+   * Returns a stream's transfers that are still delayed, by message index. Only the newest {@code
+   * scanMax} delay records are examined.
+   */
   Map<Long, TransferDelay> delayed(StreamId stream, boolean isFinal) throws StoreException {
     return newest(
         new StageTable.StreamKind(stream, isFinal ? StageTable.FINAL_DELAY : StageTable.DELAY),
         range -> range.delay().filter(TransferDelay::isOpen));
   }
 
-  /** As {@link MessageIndex#untaken}, of the newest that ever were. */
+  /**
+   * Implements {@link MessageIndex#untaken}. Only the newest {@code scanMax} records of unhandled
+   * responses are examined.
+   */
   Map<Long, Long> untaken(StreamId stream) throws StoreException {
     return newest(
         new StageTable.StreamKind(stream, StageTable.UNTAKEN),

@@ -1,25 +1,29 @@
 package dev.mallard.store.index;
 
 /**
- * The stages of a message's life, in order. "Held", "quacked" and "executed" are different things
- * everywhere ([G-7]).
+ * The stages of a message's lifecycle, in order. Held, quacked and executed are distinct states
+ * throughout the node ([G-7]).
  */
 public enum MessageStage {
-  /** In a block of the source chain (that block's time). */
+  /** The message is in a block of the source chain. The stage's time is that block's timestamp. */
   SENT(1),
-  /** This node saw that block finalized. */
+  /** This node has seen the message's source block finalized. */
   FINALIZED(2),
-  /** Its bundle has a certificate of the source's replicas. */
+  /** The message's bundle has a certificate from the source's replicas. */
   CERTIFIED(3),
   /**
-   * Its bundle left for the other RSM (sender) or arrived from it (receiver) for the first time.
+   * The message's bundle was first sent to the destination (on a source node) or first received (on
+   * a destination node).
    */
   CROSSED(4),
-  /** Its bundle is durable at this destination replica: held, not executed. */
+  /**
+   * The message's bundle is durable at this destination replica, which does not imply that it was
+   * executed.
+   */
   HELD(5),
-  /** At least one correct destination replica is known to hold it. */
+  /** At least one correct destination replica is known to hold the message's bundle. */
   QUACKED(6),
-  /** The destination's Inbox accepted it: see the outcome. */
+  /** The destination's Inbox has accepted the message. The outcome tells whether it succeeded. */
   EXECUTED(7),
   /** The outcome is known on the source chain ([DLV-4]). */
   RECEIPT(8);
@@ -30,7 +34,7 @@ public enum MessageStage {
     this.code = code;
   }
 
-  /** Its number on disk. */
+  /** Returns the code that identifies this stage on disk. */
   int code() {
     return code;
   }

@@ -18,18 +18,21 @@ import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The writing side of the message index. A message is written once; which stages it reaches is
- * written for all messages of a bundle together ({@link StageTable}). Prunes the oldest messages
- * ([G-4]). Index thread only.
+ * The write side of the message index. Each message is written once, and a stage is written as one
+ * record for all messages of a bundle ({@link StageTable}). Prunes the oldest messages ([G-4]).
+ * Used only on the index thread.
  */
 final class MessageTable implements AutoCloseable {
-  /** Changes of one batch, roughly. */
+  /** The number of changes at which a batch is written. The last update may exceed it. */
   private static final int BATCH_CHANGES_MAX = 8_192;
 
-  /** Messages pruned at once. */
+  /** The maximum number of messages that one pruning step deletes. */
   private static final int PRUNED_MAX = 2_048;
 
-  /** Pruning begins at this fraction beyond the limit: its cost is mostly fixed. */
+  /**
+   * Pruning starts once the limit is exceeded by {@code messagesMax / SLACK_DIVISOR}, because the
+   * cost of a pruning step is mostly fixed.
+   */
   private static final int SLACK_DIVISOR = 1_024;
 
   private static final int RECORD_BYTES_MAX = 64 << 10;
@@ -80,7 +83,7 @@ final class MessageTable implements AutoCloseable {
     }
   }
 
-  /** Writes what changed, unsynced, and prunes. */
+  /** Writes the pending changes without fsync, and prunes the oldest messages. */
   void flush() throws StoreException {
     writeBatch();
     while (arrivalNext - arrivalOldest - messagesMax > messagesMax / SLACK_DIVISOR) {
@@ -88,14 +91,17 @@ final class MessageTable implements AutoCloseable {
     }
   }
 
-  /** What has changed since this was asked last. */
+  /** Returns and clears the changes made since the previous call. */
   List<MessageIndex.Change> takeChanges() {
     List<MessageIndex.Change> taken = changes;
     changes = new ArrayList<>();
     return taken;
   }
 
-  /** Those of one bundle, in order: if the last one is there, all are. */
+  /**
+   * Adds the messages of one bundle, in index order, unless they are stored already. If the last
+   * message is stored, all of them are.
+   */
   private void tell(List<MessageRecord> messages) throws StoreException {
     if (messages.isEmpty() || isTold(messages)) {
       return;
@@ -141,7 +147,10 @@ final class MessageTable implements AutoCloseable {
     return database.get(IndexColumns.MESSAGE, StoreKeys.numbered(stream, last)).isPresent();
   }
 
-  /** What was told first stays. */
+  /**
+   * Stores the parts of a range that have no record of this kind yet, so that the first report
+   * wins.
+   */
   private void reach(StreamId stream, int kind, StageRange range) throws StoreException {
     StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
     IndexedRanges recent = recent(of, range);
@@ -158,7 +167,10 @@ final class MessageTable implements AutoCloseable {
     recent.add(range.first(), range.last());
   }
 
-  /** What records of a kind speak of, before a change to a range. */
+  /**
+   * Registers a change notification for the range, and returns the cache of indexed ranges for this
+   * stream and kind.
+   */
   private IndexedRanges recent(StageTable.StreamKind of, StageRange range) throws StoreException {
     changes.add(new MessageIndex.Change(of.stream(), range.first(), range.last()));
     IndexedRanges recent = reached.get(of);
@@ -169,7 +181,7 @@ final class MessageTable implements AutoCloseable {
     return recent;
   }
 
-  /** What this chain says of a single message; the last word counts. */
+  /** Stores a record for a single message, replacing any earlier one of the same kind. */
   private void note(StreamId stream, int kind, StageRange single) throws StoreException {
     StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
     recent(of, single).add(single.first(), single.last());
@@ -177,14 +189,17 @@ final class MessageTable implements AutoCloseable {
     list(stream, single);
   }
 
-  /** Lists a range under its transaction, if it has one. */
+  /** Lists a range under its transaction, if the range has one. */
   private void list(StreamId stream, StageRange range) throws StoreException {
     if (range.transaction().isPresent()) {
       IndexColumns.list(batch, range.transaction().get(), stream, range.first(), range.last());
     }
   }
 
-  /** The other chain's last word counts, but for what this one says of a failure itself. */
+  /**
+   * Stores a fact from the remote chain, replacing an earlier one for the same stage. A failure
+   * reason that is already stored, such as the local chain's own, is kept.
+   */
   private void learn(MessageUpdate.Fact told) throws StoreException {
     EntryFact fact = told.fact();
     StreamId stream = told.stream();
@@ -251,7 +266,7 @@ final class MessageTable implements AutoCloseable {
     arrivalOldest = end;
   }
 
-  /** Of all messages before the first that is kept. */
+  /** Deletes the stage records of all messages before the stream's oldest stored message. */
   private void forgetStages(StreamId stream) throws StoreException {
     long kept =
         database

@@ -10,14 +10,20 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A change that waits for the message index. Holds no payloads: only what the index keeps. */
+/**
+ * A queued update of the message index. It holds only the data that the index stores, and no
+ * payloads.
+ */
 sealed interface MessageUpdate {
-  /** Messages it speaks of, for the queue's bound; a range weighs 1, whatever its length. */
+  /**
+   * Returns the number of messages that this update counts as in the bounded queue. A stage range
+   * counts as 1, whatever its length.
+   */
   default int weight() {
     return 1;
   }
 
-  /** Messages became known. */
+  /** Adds messages to the index. */
   record Entries(List<MessageRecord> messages) implements MessageUpdate {
     @Override
     public int weight() {
@@ -25,11 +31,12 @@ sealed interface MessageUpdate {
     }
   }
 
-  /** A range reached a stage. */
+  /** Records that a range of messages has reached a stage. */
   record Stage(StreamId stream, long first, long last, MessageStage stage, long wallMillis)
       implements MessageUpdate {
     /**
-     * This and an adjacent or overlapping one as one, if they say the same of different messages.
+     * Merges this update with an adjacent or overlapping one of the same stream, stage and time.
+     * Returns empty if they cannot be merged.
      */
     Optional<Stage> merged(Stage next) {
       boolean isSame =
@@ -47,20 +54,23 @@ sealed interface MessageUpdate {
     }
   }
 
-  /** See {@link MessageIndex#onRewound}. */
+  /** Records a rewind of the Inbox; see {@link MessageIndex#onRewound}. */
   record Rewound(StreamId stream, long count, boolean isIncoming) implements MessageUpdate {}
 
-  /** This chain says more of a single message; {@code kind} is a constant of {@link StageTable}. */
+  /**
+   * Records a detail that the local chain reported about a single message; {@code kind} is a
+   * constant of {@link StageTable}.
+   */
   record Note(StreamId stream, int kind, StageRange single) implements MessageUpdate {}
 
-  /** The other chain's nodes have told what their chain says of one and a stage. */
+  /** Records a fact about one message and stage that the remote chain's nodes have reported. */
   record Fact(StreamId stream, long index, MessageStage stage, EntryFact fact)
       implements MessageUpdate {}
 
   /**
-   * Outcomes became known.
+   * Records the outcomes of a range of messages.
    *
-   * @param kind a stage's, {@link StageTable#FINAL} or {@link StageTable#FINAL_RECEIPT}
+   * @param kind a stage's code, {@link StageTable#FINAL} or {@link StageTable#FINAL_RECEIPT}
    */
   record Outcomes(StreamId stream, int kind, StageRange range) implements MessageUpdate {
     @Override
@@ -70,10 +80,11 @@ sealed interface MessageUpdate {
   }
 
   /**
-   * Of entries as they were read; copies what it keeps, so that no frame or block stays in memory
-   * for it.
+   * Returns an update that adds the given entries. It copies the bytes that it keeps, so that it
+   * does not retain a frame or block in memory.
    *
-   * @param bridge the source's TokenBridge, whose messages bring tokens; empty if it is not known
+   * @param bridge the address of the source's TokenBridge, whose messages are token transfers;
+   *     empty if unknown
    */
   static Entries of(
       StreamId stream,

@@ -6,12 +6,16 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Lets a search by recipient skip messages that earlier searches have read. The store lists no
- * recipients, because that would cost a write for each message. Holds 16 bits of each sender and
- * recipient, by arrival number, in 2 MiB that the first search allocates ([G-4]). Any thread.
+ * Lets a search by recipient skip messages that earlier searches have read and that cannot match.
+ * The store has no index by recipient, because that would cost a write for each message. This cache
+ * holds a 16-bit fingerprint of each sender and recipient by arrival number, in 2 MiB that the
+ * first search allocates ([G-4]). Thread-safe.
  */
 final class PartyFingerprints {
-  /** More than the index keeps by default. Older arrivals lose their slots and are read again. */
+  /**
+   * The number of cache slots, which exceeds the default capacity of the index. An arrival whose
+   * slot was overwritten is read again.
+   */
   private static final int SLOTS = 1 << 17;
 
   private static final int BITS = 16;
@@ -21,7 +25,10 @@ final class PartyFingerprints {
   private long[] arrivals = new long[0];
   private long[] prints = new long[0];
 
-  /** Notes the message of an arrival number; empty if it was deleted. */
+  /**
+   * Caches the fingerprints of the message with the given arrival number; {@code message} is empty
+   * if it was deleted.
+   */
   synchronized void note(long arrival, Optional<MessageRecord> message) {
     if (arrivals.length == 0) {
       arrivals = new long[SLOTS];
@@ -32,9 +39,11 @@ final class PartyFingerprints {
   }
 
   /**
-   * The highest arrival number up to {@code from} that is unknown or may name an account.
+   * Returns the highest arrival number up to {@code from} whose message is not cached or may
+   * involve the account.
    *
-   * @param oldest at least 1; the result is lower if there is none
+   * @param oldest the lowest arrival number to consider, at least 1; the result is below it if
+   *     there is no candidate
    */
   synchronized long nextCandidate(Bytes account, long from, long oldest) {
     long wanted = printOf(account);
@@ -63,7 +72,7 @@ final class PartyFingerprints {
     return all;
   }
 
-  /** Never zero, which marks an unused place. */
+  /** Returns an account's fingerprint. It is never zero, because zero marks an unused position. */
   private static long printOf(Bytes account) {
     return Math.max(1, (Arrays.hashCode(account.toArrayUnsafe()) * GOLDEN_RATIO) >>> BITS);
   }

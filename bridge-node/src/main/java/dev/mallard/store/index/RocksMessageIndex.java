@@ -27,10 +27,10 @@ import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message index in the journal's database, on a thread of its own. Updates wait in a bounded
- * queue and are written in unsynced batches; when the queue is full, or the disk sick, updates are
- * counted and lost: no guarantee depends on them ([G-4]). Stages and outcomes of messages whose
- * entries were never told, or are pruned, change nothing.
+ * The message index in the journal's database, written by a dedicated thread. Updates wait in a
+ * bounded queue and are written in batches without fsync. When the queue is full or the disk has
+ * failed, updates are counted and dropped, because no guarantee depends on them ([G-4]). Stages and
+ * outcomes have no visible effect for messages that were never added or have been pruned.
  */
 public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   private final StoreDatabase database;
@@ -46,10 +46,15 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   private volatile Consumer<MessageRecord> readListener = message -> {};
   private volatile Consumer<List<Change>> changeListener = changes -> {};
 
-  /** Of blocks that may still vanish, newest first. */
+  /** The messages of unfinalized blocks, newest first. */
   private final UnfinalMessages unfinal = new UnfinalMessages();
 
-  /** {@code tokenBridges} by their chains: what they send brings tokens. */
+  /**
+   * Creates the index without starting its thread.
+   *
+   * @param tokenBridges the TokenBridge address of each chain; messages from these senders are
+   *     parsed as token transfers
+   */
   public RocksMessageIndex(
       StoreDatabase database,
       StoreLimits limits,
@@ -68,7 +73,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
         new DrainingThread<>("mallard-index", queue::isEmpty, this::takeUpdates, this::write);
   }
 
-  /** Starts the thread. */
+  /** Starts the writer thread. */
   public void start() {
     thread.start();
   }
@@ -205,7 +210,10 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     return search.search(query, unfinal.newestFirst().stream().filter(query::fitsUnfinal).toList());
   }
 
-  /** Why updates are lost since, if they are. The journal goes on without its index. */
+  /**
+   * Returns the failure that stopped the index, if any. All later updates are dropped, but the
+   * journal keeps working.
+   */
   public Optional<StoreException> failure() {
     return Optional.ofNullable(failure.get());
   }
@@ -239,7 +247,8 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   }
 
   /**
-   * Bundles reach a stage one after the other, often in one millisecond: such ranges become one.
+   * Merges a stage update into the last queued one if possible, and returns whether it did.
+   * Consecutive bundles often reach a stage in the same millisecond.
    */
   private boolean isMergedIntoLast(MessageUpdate update) {
     if (update instanceof MessageUpdate.Stage next
@@ -254,7 +263,10 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     return false;
   }
 
-  /** What fits no record is left out: how long it is, others may have chosen. */
+  /**
+   * Applies an update, or drops it if it exceeds the maximum record size. Third parties may control
+   * the size, so this must not stop the index.
+   */
   private void apply(MessageUpdate update) throws StoreException {
     try {
       table.apply(update);
@@ -292,7 +304,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     metrics.add(StoreMetrics.Counter.INDEX_LOST_MESSAGES, update.weight());
   }
 
-  /** Writes what waits, then ends the thread. */
+  /** Writes the queued updates, then stops the writer thread. */
   @Override
   public void close() {
     thread.close();

@@ -10,12 +10,13 @@ import java.util.concurrent.TimeUnit;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Messages of a stream that reached a stage together, from {@code first} to {@code last}: one
- * record, however many they are.
+ * Consecutive messages of a stream, from {@code first} to {@code last}, that reached a stage
+ * together. They are stored as one record, whatever their number.
  *
- * @param transaction that brought them there, if one did
- * @param outcomes a code each, or none
- * @param note what is said of the only one, by kinds that say more than when; else empty
+ * @param transaction the transaction that caused the stage, if any
+ * @param outcomes one outcome code for each message, or empty
+ * @param note extra data about a single message, for kinds that store more than a time; otherwise
+ *     empty
  */
 record StageRange(
     long first,
@@ -51,7 +52,10 @@ record StageRange(
         Bytes.EMPTY);
   }
 
-  /** A receipt's outcome is this chain's own to tell. */
+  /**
+   * Returns the record for a fact from the remote chain. A fact about a receipt carries no outcome,
+   * because the local chain determines it.
+   */
   static StageRange of(MessageUpdate.Fact update) {
     EntryFact fact = update.fact();
     return single(
@@ -77,7 +81,9 @@ record StageRange(
     return new StageRange(index, index, wallMillis, transaction, outcomes, note);
   }
 
-  /** Something else than a stage. */
+  /**
+   * Returns a record that holds only extra data about one message, for kinds that are not stages.
+   */
   static StageRange note(long index, Bytes note) {
     return single(index, 0, Optional.empty(), Bytes.EMPTY, note);
   }
@@ -89,7 +95,9 @@ record StageRange(
         Bytes.ofUnsignedLong(delay.untilMillis()));
   }
 
-  /** What {@link #note(TransferDelay)} was told, if this is one. */
+  /**
+   * Decodes the delay that {@link #note(TransferDelay)} encoded; empty if the note is not a delay.
+   */
   Optional<TransferDelay> delay() {
     return note.size() != DELAY_BYTES
         ? Optional.empty()
@@ -98,7 +106,7 @@ record StageRange(
                 note.getLong(1), TransferDelay.State.ofCode(note.get(0)), note.getLong(9)));
   }
 
-  /** The same of some of its messages. */
+  /** Returns the sub-range from {@code from} to {@code to}, inclusive. */
   StageRange part(long from, long to) {
     Bytes some =
         outcomes.isEmpty() ? outcomes : outcomes.slice((int) (from - first), (int) (to - from + 1));
@@ -111,7 +119,10 @@ record StageRange(
         : Optional.of(Outcome.ofCode(outcomes.get((int) (index - first)) & 0xff));
   }
 
-  /** Throws now what its accessors would throw later, so that the record is named as damaged. */
+  /**
+   * Validates the outcomes and the delay, and returns this range. Invalid data thus fails while the
+   * record is decoded, and is reported as damage, instead of failing later in an accessor.
+   */
   StageRange checked(int kind) {
     if (!outcomes.isEmpty() && outcomes.size() - 1 != last - first) {
       throw new IllegalArgumentException(

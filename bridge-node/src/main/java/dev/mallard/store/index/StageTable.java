@@ -14,56 +14,63 @@ import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Which stages messages have reached: {@link StageRange} records by stream, kind and first message.
- * Those of one kind never overlap: what was told first stays. Keeps what it has read, for messages
- * nearby; made anew for each search.
+ * Reads the stages that messages have reached, which are stored as {@link StageRange} records by
+ * stream, kind and first message index. Records of one kind never overlap, because the first report
+ * wins. An instance caches the records that it has read, to serve nearby messages, so each search
+ * creates a new one.
  */
 final class StageTable {
-  /** The kind of record that says why a message failed; stages have their own codes. */
+  /**
+   * The record kind for a failed message's revert data. The kinds below it are the codes of {@code
+   * MessageStage}.
+   */
   static final int REASON = 9;
 
-  /** What final blocks of this chain say of deliveries: nothing takes that back. */
+  /** The record kind for deliveries in finalized blocks of the local chain. */
   static final int FINAL = 10;
 
-  /** Tokens that have arrived here and had to wait. */
+  /** The record kind for token payouts that were delayed on the local chain. */
   static final int DELAY = 11;
 
-  /** Run again after a failure, and executed then. */
+  /** The record kind for failed messages that were retried successfully. */
   static final int RETRIED = 12;
 
-  /** What final blocks say of {@link #DELAY}. */
+  /** The record kind for the state of a {@link #DELAY} according to finalized blocks. */
   static final int FINAL_DELAY = 13;
 
-  /** What final blocks of this chain say of receipts that have come. */
+  /** The record kind for receipts in finalized blocks of the local chain. */
   static final int FINAL_RECEIPT = 14;
 
-  /** Answers that were not taken. */
+  /** The record kind for responses that a message's sender failed to handle. */
   static final int UNTAKEN = 15;
 
-  /** From 1 on. */
+  /** The number of record kinds, which are numbered from 1. */
   static final int KINDS = UNTAKEN;
 
-  /** Records read at once. */
+  /** The maximum number of records that one scan loads into the cache. */
   private static final int CHUNK = 64;
 
   private final StoreDatabase database;
   private final Map<StreamKind, Chunk> read = new HashMap<>();
 
-  /** Records of a kind: a stage's, or one of the constants above. */
+  /**
+   * Identifies a stream's records of one kind: a stage's code, or one of the constants of {@code
+   * StageTable}.
+   */
   record StreamKind(StreamId stream, int kind) {
     byte[] key(long first) {
       return IndexColumns.stage(stream, kind, first);
     }
   }
 
-  /** All records that speak of messages from {@code from} to {@code to}. */
+  /** The cached records that cover the message indexes from {@code from} to {@code to}. */
   private record Chunk(TreeMap<Long, StageRange> ranges, long from, long to) {}
 
   StageTable(StoreDatabase database) {
     this.database = database;
   }
 
-  /** When a message reached each stage. */
+  /** Returns the time at which a message reached each of its stages. */
   Map<MessageStage, Long> times(StreamId stream, long index) throws StoreException {
     Map<MessageStage, Long> times = new EnumMap<>(MessageStage.class);
     for (MessageStage stage : MessageStage.values()) {
@@ -72,23 +79,23 @@ final class StageTable {
     return times;
   }
 
-  /** What is known of a message and a stage. */
+  /** Returns the record that covers a message for the given stage, if any. */
   Optional<StageRange> stage(StreamId stream, MessageStage stage, long index)
       throws StoreException {
     return of(new StreamKind(stream, stage.code()), index);
   }
 
-  /** The same for one of the constants above. */
+  /** Returns the record that covers a message for one of this class's kind constants, if any. */
   Optional<StageRange> of(StreamId stream, int kind, long index) throws StoreException {
     return of(new StreamKind(stream, kind), index);
   }
 
-  /** Why a message failed. */
+  /** Returns the revert data of a failed message, if it is stored. */
   Optional<Bytes> reason(StreamId stream, long index) throws StoreException {
     return of(new StreamKind(stream, REASON), index).map(StageRange::note);
   }
 
-  /** What a record of a kind says of a message. */
+  /** Returns the record of the given stream and kind that covers a message, if any. */
   Optional<StageRange> of(StreamKind kind, long index) throws StoreException {
     Chunk chunk = read.get(kind);
     if (chunk == null || index < chunk.from() || index > chunk.to()) {
@@ -114,7 +121,9 @@ final class StageTable {
     return new Chunk(ranges, ranges.size() < CHUNK ? 0 : ranges.firstKey(), index);
   }
 
-  /** The highest message of which a record of the kind speaks; 0 if there is none. */
+  /**
+   * Returns the highest message index that a record of the kind covers, or 0 if there is no record.
+   */
   long highest(StreamKind kind) throws StoreException {
     return readDown(kind, Long.MAX_VALUE - 1).ranges().values().stream()
         .mapToLong(StageRange::last)
@@ -122,7 +131,7 @@ final class StageTable {
         .orElse(0);
   }
 
-  /** The parts of a range of which no record of the kind speaks yet. */
+  /** Returns the parts of a range that no record of the kind covers yet. */
   List<StageRange> unknown(StreamKind kind, StageRange range) throws StoreException {
     List<StageRange> known = new ArrayList<>(of(kind, range.first()).stream().toList());
     known.addAll(between(kind, range.first() + 1, range.last() + 1));
@@ -140,14 +149,17 @@ final class StageTable {
     return unknown;
   }
 
-  /** The records that begin from message {@code from} to before {@code end}. */
+  /**
+   * Returns the records whose first index is from {@code from}, inclusive, to {@code end},
+   * exclusive.
+   */
   List<StageRange> between(StreamKind kind, long from, long end) throws StoreException {
     return IndexColumns.STAGE.list(database, kind.key(from), kind.key(end)).stream()
         .map(IndexColumns.Staged::range)
         .toList();
   }
 
-  /** A row of {@link IndexColumns#STAGE}. */
+  /** Decodes a row of {@link IndexColumns#STAGE}. */
   StageRange decode(RecordStore.Row row) throws StoreException {
     return IndexColumns.STAGE.decode(database, row).range();
   }

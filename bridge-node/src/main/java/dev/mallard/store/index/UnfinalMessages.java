@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The messages of blocks that are not final, in memory. A block is offered again with each new one
- * until it is final, and is hashed once. One thread replaces; any may read.
+ * Holds the messages of unfinalized blocks in memory. A block is passed in again with every new
+ * block until it is finalized, but its messages are converted and hashed only once. One thread
+ * calls {@code replace}; any thread may read.
  */
 final class UnfinalMessages {
   private IdentityHashMap<UnfinalEntries, List<MessageRecord>> known = new IdentityHashMap<>();
@@ -24,7 +25,10 @@ final class UnfinalMessages {
     return newestFirst;
   }
 
-  /** Returns the messages that appeared, vanished or changed. */
+  /**
+   * Replaces the set of unfinalized blocks, and returns the messages that were added, removed or
+   * changed.
+   */
   List<MessageIndex.Change> replace(
       List<UnfinalEntries> blocks, Function<StreamId, Bytes> tokenBridges) {
     IdentityHashMap<UnfinalEntries, List<MessageRecord>> now = new IdentityHashMap<>();

@@ -1,4 +1,7 @@
-/** The explorer's message index. No guarantee depends on it, and it cannot reach the journal. */
+/**
+ * The message index behind the explorer. No protocol guarantee depends on it, and it has no access
+ * to the journal.
+ */
 @NullMarked
 package dev.mallard.store.index;
 

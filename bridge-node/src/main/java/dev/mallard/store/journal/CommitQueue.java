@@ -9,11 +9,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The commits that wait for the disk: how many may ([G-4]), and which of them share an fsync
- * ([RECV-3]). The same rules in the node and in the simulator. Not thread-safe.
+ * The queue of commits that wait for the disk. It bounds their number and size ([G-4]), and decides
+ * which of them share an fsync ([RECV-3]). The node and the simulator both use it. Not thread-safe.
  */
 public final class CommitQueue {
-  /** Far above what the windows of all streams let be under way: reaching it is a bug. */
+  /**
+   * The hard limit on pending commits. It is far above what the windows of all streams allow in
+   * flight, so reaching it indicates a bug.
+   */
   public static final int COMMITS_MAX = 1 << 19;
 
   private final String name;
@@ -24,7 +27,9 @@ public final class CommitQueue {
   private long pendingBytes;
 
   /**
-   * @param name of the store, for errors
+   * Creates an empty queue.
+   *
+   * @param name the store's name, for error messages
    */
   public CommitQueue(String name, StoreLimits limits, StoreMetrics metrics) {
     this.name = name;
@@ -32,7 +37,10 @@ public final class CommitQueue {
     this.metrics = metrics;
   }
 
-  /** Whether work from outside may be taken that leads to commits of so many bytes. */
+  /**
+   * Returns whether the node may accept external work that leads to commits of the given size.
+   * Counts an overflow if not.
+   */
   public boolean hasRoom(long bytes) {
     boolean hasRoom =
         pendingCommits < limits.journalQueueCommitsMax()
@@ -43,7 +51,10 @@ public final class CommitQueue {
     return hasRoom;
   }
 
-  /** Queues a commit, whether there is room or not; or says which bug it shows. */
+  /**
+   * Queues a commit, even if {@link #hasRoom} is false. If the commit is too large or the hard
+   * limit is reached, which both indicate a bug, returns the error instead.
+   */
   public Optional<RuntimeException> add(QueuedCommit commit) {
     if (commit.bytes() > limits.commitBytesMax()) {
       return Optional.of(tooLarge(commit));
@@ -57,24 +68,27 @@ public final class CommitQueue {
     return Optional.empty();
   }
 
-  /** Commits that wait for the disk, those of the group under way included. */
+  /** Returns the number of pending commits, including those of the group that is being written. */
   public int waitingCommits() {
     return pendingCommits;
   }
 
-  /** Their bytes. */
+  /**
+   * Returns the estimated size of the pending commits, including those of the group that is being
+   * written.
+   */
   public long waitingBytes() {
     return pendingBytes;
   }
 
-  /** Whether no commit waits for a group. */
+  /** Returns whether all pending commits have been taken into a group. */
   public boolean isEmpty() {
     return queue.isEmpty();
   }
 
   /**
-   * Removes the commits that share the next fsync: all that wait, up to the limits of a group. They
-   * take up room until they are {@link #release}d.
+   * Removes and returns the commits that share the next fsync: all queued commits, up to the group
+   * limits. They count towards the queue's capacity until they are {@link #release}d.
    */
   public List<QueuedCommit> takeGroup() {
     List<QueuedCommit> group = new ArrayList<>();
@@ -90,7 +104,7 @@ public final class CommitQueue {
     return group;
   }
 
-  /** The commits of a group wait no more; before their futures complete. */
+  /** Frees the capacity that a group's commits used. Call it before completing their futures. */
   public void release(List<QueuedCommit> group) {
     pendingCommits -= group.size();
     for (QueuedCommit commit : group) {

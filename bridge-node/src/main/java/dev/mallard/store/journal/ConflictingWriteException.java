@@ -1,14 +1,16 @@
 package dev.mallard.store.journal;
 
 /**
- * A commit would contradict what is already durable, such as a second, different attestation for
- * one count ([CERT-1]). The whole commit is refused and the store stays well: the caller has a bug,
- * or its chain changed a finalized block.
+ * Signals that a commit contradicts durable state, for example with a second, different attestation
+ * for the same count ([CERT-1]). The whole commit is rejected, and the store remains usable. The
+ * cause is a bug in the caller, or a reorg of a finalized block.
  */
 public final class ConflictingWriteException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 
-  /** Names the stream, what is durable and what was asked. */
+  /**
+   * Creates an exception whose message names the stream, the durable state and the rejected write.
+   */
   public ConflictingWriteException(String message) {
     super(message);
   }

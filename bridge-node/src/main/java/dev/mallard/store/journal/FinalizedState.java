@@ -23,9 +23,9 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What a start reads from finalized contract state, kept for a restart at which that state is
- * pruned ([CATCH-3]). The records are extra keys of {@link JournalColumns#META}, which versions
- * without them never read. Blocks; any thread.
+ * Caches the finalized contract state that a node reads at start-up, so that it can restart while
+ * that state is pruned ([CATCH-3]). The records are additional keys of {@link JournalColumns#META},
+ * which older versions never read. All methods block, and may be called from any thread.
  */
 public final class FinalizedState {
   private static final int VERSION = 1;
@@ -39,10 +39,10 @@ public final class FinalizedState {
   }
 
   /**
-   * What is fixed when an outgoing stream is connected.
+   * The parameters that are fixed when an outgoing stream is connected.
    *
-   * @param validators certify its first bundle
-   * @param outboxes what attestations name ([CERT-1]); empty for the version 1 domain
+   * @param validators the validator set that certifies the stream's first bundle
+   * @param outboxes the Outboxes that attestations name ([CERT-1]); empty for the version 1 domain
    */
   public record Origin(
       StakeTable validators, BundleLimits limits, Optional<NamedOutboxes> outboxes) {}
@@ -54,7 +54,7 @@ public final class FinalizedState {
     write(REGISTRY, out);
   }
 
-  /** See {@link #saveRegistry}. */
+  /** Returns the local chain's validators and their endpoints, if they were stored. */
   public Optional<Registry> registry() throws StoreException {
     return read(
         REGISTRY,
@@ -72,7 +72,8 @@ public final class FinalizedState {
 
   /** Stores the origin of the stream to {@code remote}. */
   public void saveOrigin(RsmId remote, Origin origin) throws StoreException {
-    // First, so that an origin without this record always means the version 1 domain.
+    // The Outboxes are written first, so that an origin without them always means the version 1
+    // domain.
     if (origin.outboxes().isPresent()) {
       NamedOutboxes named = origin.outboxes().get();
       write(outboxesKey(remote), begin().address(named.local()).address(named.remote()));
@@ -86,7 +87,7 @@ public final class FinalizedState {
             .u64(limits.gasMax()));
   }
 
-  /** See {@link #saveOrigin}. */
+  /** Returns the origin of the stream to {@code remote}, if it was stored. */
   public Optional<Origin> origin(RsmId remote) throws StoreException {
     Optional<NamedOutboxes> outboxes =
         read(outboxesKey(remote), in -> new NamedOutboxes(in.address(), in.address()));
@@ -103,7 +104,7 @@ public final class FinalizedState {
     write(trustedKey(start.table().rsm()), out);
   }
 
-  /** See {@link #saveTrusted}. */
+  /** Returns the stored validator set of {@code remote} that the local Inbox trusts, if any. */
   public Optional<BelievedTable> trusted(RsmId remote) throws StoreException {
     return read(
         trustedKey(remote),
@@ -114,9 +115,10 @@ public final class FinalizedState {
   }
 
   /**
-   * The last replacement of a remote validator set that the store reflects ([EPOCH-9]).
+   * The last replacement of a remote validator set that has been applied to the store ([EPOCH-9]).
    *
-   * @param eventsFrom the Inbox's events before this block may be about forged entries
+   * @param eventsFrom the first block whose Inbox events are reliable; earlier events may concern
+   *     forged entries
    */
   public record Replaced(InboxRecovery recovery, long eventsFrom) {}
 
@@ -132,7 +134,10 @@ public final class FinalizedState {
             .u64(replaced.eventsFrom()));
   }
 
-  /** See {@link #saveReplaced}. */
+  /**
+   * Returns the last replacement that was marked as applied, or one with {@code InboxRecovery.NONE}
+   * if there was none.
+   */
   public Replaced replaced(RsmId remote) throws StoreException {
     return read(
             replacedKey(remote),

@@ -10,9 +10,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The journal thread and its bounded queue: all commits that wait when the disk is free become one
- * batch and share one fsync ([RECV-3]). After a failed write nothing is ever committed again
- * ([G-3]).
+ * Writes the journal's commits on a dedicated thread, so that many commits share one fsync
+ * ([RECV-3]).
+ *
+ * <p>An ack or attestation may leave the node only after its record is synced, and an fsync costs
+ * far more than the records in it. Callers therefore add commits to a bounded queue and get a
+ * future. Whenever the disk is idle, the thread takes all queued commits up to the group limits,
+ * writes them in order as one atomic batch, syncs once, and completes their futures. Commits that
+ * arrive meanwhile form the next group. No timer is needed: a lone commit is written at once, and
+ * groups grow with the load. A commit that contradicts durable state is rejected without affecting
+ * the rest of its group. After a failed write, every later commit fails too, so that no ack is ever
+ * ahead of the disk ([G-3]).
  */
 public final class GroupCommit implements AutoCloseable {
   private final RecordStore disk;
@@ -29,19 +37,22 @@ public final class GroupCommit implements AutoCloseable {
         new DrainingThread<>("mallard-journal", queue::isEmpty, queue::takeGroup, this::commit);
   }
 
-  /** Starts the thread. */
+  /** Starts the journal thread. */
   public void start() {
     thread.start();
   }
 
-  /** Queues a commit, or fails it at once. Never blocks on the disk. */
+  /**
+   * Queues a commit and returns its future, which has already failed if the commit was rejected.
+   * Never blocks on the disk.
+   */
   public CompletableFuture<Void> submit(List<StoreWrite> writes) {
     QueuedCommit commit = QueuedCommit.of(writes);
     refusalOf(commit).ifPresent(commit.future()::completeExceptionally);
     return commit.future();
   }
 
-  /** See {@link Journal#hasRoom}. */
+  /** Implements {@link Journal#hasRoom}. */
   public boolean hasRoom(long bytes) {
     return thread.locked(() -> !thread.isClosing() && queue.hasRoom(bytes));
   }
@@ -67,7 +78,7 @@ public final class GroupCommit implements AutoCloseable {
     settled.forEach(JournalSteps.Settled::complete);
   }
 
-  /** Commits what waits, then ends the thread. */
+  /** Writes the queued commits, then stops the journal thread. */
   @Override
   public void close() {
     thread.close();

@@ -10,52 +10,53 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What the runtime wants of the disk. Any thread; never blocks but for {@code load} and {@code
- * read}.
+ * The durable storage that a replica needs. Any thread may call it. Only the {@code load} and
+ * {@code read} methods block.
  */
 public interface Journal {
   /**
-   * Makes changes durable, all or none. Concurrent commits share fsyncs ([RECV-3]); they become
-   * durable in the order of the calls.
+   * Makes the writes durable atomically. Concurrent commits share fsyncs ([RECV-3]), and become
+   * durable in call order. A commit is not rejected for lack of capacity: the protocol's windows
+   * bound the node's own work, provided that it checks {@link #hasRoom} before accepting external
+   * work.
    *
-   * @return completes after the fsync, on the journal's thread; fails with {@link StoreException}
-   *     when the disk refuses, and then every later commit fails too: nothing may be acknowledged
-   *     on a sick disk. Fails with {@link ConflictingWriteException}, and changes nothing, when
-   *     what is durable forbids it ([CERT-1]). Is never refused for lack of room: the windows bound
-   *     what a node does itself, if it takes nothing from outside without {@link #hasRoom}
+   * @return a future that completes on the journal thread after the fsync. It fails with {@link
+   *     StoreException} if the write fails; every later commit then fails too, because nothing may
+   *     be acknowledged on a failed disk. It fails with {@link ConflictingWriteException}, and
+   *     changes nothing, if the writes contradict durable state ([CERT-1])
    */
   CompletableFuture<Void> commit(List<StoreWrite> writes);
 
   /**
-   * Whether the disk keeps up, so that work from outside may be taken that leads to commits of so
-   * many bytes ([G-4]); never again once the store closes.
+   * Returns whether the disk keeps up, so that the node may accept external work that leads to
+   * commits of the given size ([G-4]). Always false once the store is closing.
    */
   boolean hasRoom(long bytes);
 
-  /** The source side of a stream as it was last durable. Blocks. */
+  /** Loads the durable state of a stream's source side. Blocks. */
   RecoveredSource loadSource(StreamId stream) throws StoreException;
 
-  /** The destination side of a stream as it was last durable. Blocks. */
+  /** Loads the durable state of a stream's destination side. Blocks. */
   RecoveredDestination loadDestination(StreamId stream) throws StoreException;
 
   /**
-   * Who certifies a stream from where on, as far as that has changed; oldest first ([EPOCH-1]).
-   * Blocks.
+   * Loads the stored validator set changes of a stream, oldest first, each with the first bundle
+   * that the set certifies ([EPOCH-1]). Blocks.
    */
   List<EpochStart> loadStakes(StreamId stream) throws StoreException;
 
-  /** An inbound bundle, if it is on disk. Blocks; for a worker thread. */
+  /** Returns an inbound bundle, if it is on disk. Blocks, so call it on a worker thread. */
   Optional<CertifiedBundle> readInbound(StreamId stream, long sequence) throws StoreException;
 
   /**
-   * An own bundle with its certificate, if both are on disk; also one that was quacked not too long
-   * ago ([EPOCH-4]). Blocks; for a worker thread.
+   * Returns an outbound bundle with its certificate, if both are on disk. Recently quacked bundles
+   * are still retained ([EPOCH-4]). Blocks, so call it on a worker thread.
    */
   Optional<CertifiedBundle> readOutbound(StreamId stream, long sequence) throws StoreException;
 
   /**
-   * What this replica attested, or was to attest, of an own bundle not too long ago; also where it
-   * was quacked before. Blocks; for a worker thread.
+   * Returns the attestation that this replica signed, or was about to sign, for a recent outbound
+   * bundle, even if the bundle was already quacked by then. Blocks, so call it on a worker thread.
    */
   Optional<Attestation> readAttested(StreamId stream, long sequence) throws StoreException;
 }

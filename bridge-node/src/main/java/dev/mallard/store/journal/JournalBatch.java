@@ -20,21 +20,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Turns commits into one batch. Knows what each stream must never go back on, as of the commits
- * already in the batch; a commit that contradicts it is refused whole ([CERT-1]). Journal thread
- * only.
+ * Combines commits into one write batch. It tracks each stream's watermarks, including the effects
+ * of the commits already in the batch, and rejects a whole commit that contradicts them ([CERT-1]).
+ * Used only on the journal thread.
  */
 final class JournalBatch implements AutoCloseable {
   /**
-   * Records dropped one by one; a longer step becomes a range tombstone, which slows reads when
-   * there are many.
+   * The maximum number of records that are deleted one by one. A longer run becomes a range
+   * tombstone; many of those slow down reads.
    */
   private static final long POINT_DELETES_MAX = 2_048;
 
   /**
-   * Own bundles that are kept behind the quack frontier, with what was signed for them: so that a
-   * block that is read again after a crash may be attested again, word for word, and nothing else
-   * may; and for a destination that has lost them, which has executed all that came before.
+   * The number of outbound bundles that are retained behind the quack frontier, with their
+   * attestations. If a block is read again after a crash, its bundles can thus be attested again
+   * identically, and in no other way. The bundles also serve a destination that has lost them; it
+   * has executed all earlier ones.
    */
   private static final long BEHIND_MAX = C3bParameters.HELD_AHEAD_MAX;
 
@@ -60,10 +61,12 @@ final class JournalBatch implements AutoCloseable {
   }
 
   /**
-   * Adds all of a commit, or nothing of it.
+   * Adds a commit to the batch atomically.
    *
-   * @throws ConflictingWriteException if it contradicts what is durable or ahead of it in the batch
-   * @throws IllegalArgumentException if the store cannot keep it
+   * @throws ConflictingWriteException if the commit contradicts durable state or an earlier commit
+   *     of the batch
+   * @throws IllegalArgumentException if the commit is for an unknown stream, or a record cannot be
+   *     encoded
    */
   void add(List<StoreWrite> commit) throws StoreException {
     marksInCommit.clear();
@@ -81,12 +84,11 @@ final class JournalBatch implements AutoCloseable {
     }
   }
 
-  /** Bytes the batch has now. */
   long sizeBytes() {
     return batch.sizeBytes();
   }
 
-  /** Makes everything added durable ([G-3]) and begins anew. */
+  /** Writes and syncs the batch ([G-3]), then starts an empty one. */
   void write() throws StoreException {
     if (batch.count() > 0) {
       store.write(batch, /* sync= */ true);
@@ -95,7 +97,8 @@ final class JournalBatch implements AutoCloseable {
   }
 
   /**
-   * A cleared batch keeps its memory, and so does the writer: what one huge commit took goes back.
+   * Empties the batch. A cleared batch and the record writer keep their memory, so after an
+   * oversized batch that memory is released.
    */
   private void clear() {
     attestedInBatch.clear();
@@ -168,8 +171,9 @@ final class JournalBatch implements AutoCloseable {
   }
 
   /**
-   * The last line of defence of [CERT-1]: upwards always, downwards only for what was signed
-   * before, word for word.
+   * Records an attestation before it is signed, as the last defence against double-signing
+   * ([CERT-1]). An attestation beyond the high-water mark raises the mark. Any other must be
+   * identical to the one recorded for its bundle.
    */
   private void addHighWater(Attestation asked) throws StoreException {
     StreamId stream = asked.stream();
@@ -179,7 +183,7 @@ final class JournalBatch implements AutoCloseable {
       checkSignedBefore(asked, highest.get());
       return;
     }
-    // After a rewind the records reach beyond the mark.
+    // After a rewind, recorded attestations can lie beyond the high-water mark.
     Optional<Attestation> signed = storedInPlaceOf(asked);
     if (signed.isPresent() && !signed.get().equals(asked)) {
       checkSignedBefore(asked, signed.get());
@@ -192,7 +196,7 @@ final class JournalBatch implements AutoCloseable {
     moveOwn(stream, now, now.withHighWater(asked));
   }
 
-  /** What is durably recorded as signed for the same bundle. */
+  /** Returns the durable attestation with the same stream and bundle number, if any. */
   private Optional<Attestation> storedInPlaceOf(Attestation asked) throws StoreException {
     return JournalColumns.ATTESTED.get(store, StoreKeys.numbered(asked.stream(), asked.sequence()));
   }
@@ -243,7 +247,10 @@ final class JournalBatch implements AutoCloseable {
     marksInCommit.put(stream, after);
   }
 
-  /** What was signed stays recorded, and binds whatever is built again. */
+  /**
+   * Lowers the quack frontier and, if the Outbox is to be read again, resets the cursor and the
+   * high-water mark. Recorded attestations are kept, and constrain the bundles that are rebuilt.
+   */
   private void addRewound(StoreWrite.OutboundRewound rewound) throws StoreException {
     StreamId stream = rewound.stream();
     StreamWatermarks now = marks(stream);
@@ -308,15 +315,16 @@ final class JournalBatch implements AutoCloseable {
   }
 
   /**
-   * Own bundles up to here are gone. Retention counts from the last bundle built if that is earlier
-   * than the frontier: after a forgery, acks cover bundles that do not exist yet ([EPOCH-9]).
+   * Returns the number of the last pruned outbound bundle. Retention counts from the last bundle
+   * built if that is below the quack frontier, because after a forgery acks can cover bundles that
+   * do not exist yet ([EPOCH-9]).
    */
   private static long dropped(StreamWatermarks marks) {
     long built = marks.highWater().map(Attestation::sequence).orElse(marks.quacked());
     return Math.max(0, Math.min(marks.quacked(), built) - BEHIND_MAX);
   }
 
-  /** Drops {@code after + 1 .. last} ([GC-1]). */
+  /** Deletes the records of bundles {@code after + 1} to {@code last}, inclusive ([GC-1]). */
   private void drop(Family family, StreamId stream, long after, long last) throws StoreException {
     if (last - after > POINT_DELETES_MAX) {
       batch.deleteRange(

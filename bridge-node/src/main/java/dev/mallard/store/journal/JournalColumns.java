@@ -33,22 +33,25 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Every record of the journal: its family, key and bytes. Fixed big-endian fields come first, then
- * what varies. Independent of the wire format.
+ * Declares the journal's column families, with the key and the encoding of each record. In a
+ * record, fixed-width big-endian fields precede variable-length ones. The encoding is independent
+ * of the wire format.
  */
 public final class JournalColumns {
-  /** Of the journal, and of all its records but evidence. */
+  /** The format version of the journal, and of all its records except evidence. */
   public static final int VERSION = 2;
 
   private static final int EVIDENCE_VERSION = 3;
 
-  /** A record's version byte and its bundle header. */
+  /** The combined size of a record's version byte and its bundle header. */
   private static final int HEADER_BYTES = 1 + 4 * Long.BYTES + 3 * Hash32.HASH_BYTES;
 
-  /** Format version, identity and {@link FinalizedState}; by name. */
+  /**
+   * The format version, the store's identity and the {@link FinalizedState} records, keyed by name.
+   */
   public static final Family META = new Family("meta", Size.SMALL);
 
-  /** How far the Outbox was read. */
+  /** The position up to which each stream's Outbox has been read. */
   public static final Column<StoreWrite.Cursor> CURSOR =
       new Column<>(
           "cursor",
@@ -66,7 +69,7 @@ public final class JournalColumns {
                   new OutboxCursor(new BlockRef(in.u64(), in.hash()), in.u64(), in.hash()),
                   in.u64()));
 
-  /** Own bundles. */
+  /** The bundles that this replica has built, keyed by stream and bundle number. */
   public static final Column<StoreWrite.Outbound> OUTBOUND =
       new Column<>(
           "outbound",
@@ -76,7 +79,7 @@ public final class JournalColumns {
           (out, own) -> putHeader(out, own.header()).blob(own.body().encoded()),
           (key, in) -> new StoreWrite.Outbound(header(key, in), new EncodedEntries(in.blob())));
 
-  /** Their certificates. */
+  /** The certificates of outbound bundles, keyed by stream and bundle number. */
   public static final Column<Certificate> CERTIFICATE =
       new Column<>(
           "certificate",
@@ -86,15 +89,15 @@ public final class JournalColumns {
           JournalColumns::putCertificate,
           (key, in) -> certificate(StoreKeys.streamOf(key), in));
 
-  /** What was signed for the newest own bundles ([CERT-1]). */
+  /** The attestations that this replica signed for the newest outbound bundles ([CERT-1]). */
   public static final Column<Attestation> ATTESTED =
       attestations("attested", JournalColumns::keyOf);
 
-  /** The highest attestation ever signed ([CERT-1]). */
+  /** The highest attestation that this replica has signed for each stream ([CERT-1]). */
   public static final Column<Attestation> HIGH_WATER =
       attestations("highwater", signed -> StoreKeys.stream(signed.stream()));
 
-  /** The quack frontier with its acks ([QUACK-2]). */
+  /** Each stream's quack frontier, with the acks that prove it ([QUACK-2]). */
   public static final Column<StoreWrite.QuackFrontier> FRONTIER =
       new Column<>(
           "frontier",
@@ -104,7 +107,7 @@ public final class JournalColumns {
           JournalColumns::putFrontier,
           (key, in) -> frontier(StoreKeys.streamOf(key), in));
 
-  /** Bundles of other RSMs. */
+  /** The certified bundles received from remote chains, keyed by stream and bundle number. */
   public static final Column<CertifiedBundle> INBOUND =
       new Column<>(
           "inbound",
@@ -121,7 +124,7 @@ public final class JournalColumns {
             return new CertifiedBundle(header, new EncodedEntries(in.blob()), certificate);
           });
 
-  /** How far the local Inbox executed, and what was dropped. */
+  /** The local Inbox's execution progress and the pruning position of each incoming stream. */
   public static final Column<Executed> EXECUTED =
       new Column<>(
           "executed",
@@ -131,7 +134,7 @@ public final class JournalColumns {
           (out, done) -> out.u64(done.sequence()).u64(done.count()).u64(done.dropped()),
           (key, in) -> new Executed(StoreKeys.streamOf(key), in.u64(), in.u64(), in.u64()));
 
-  /** Proofs of equivocation; by stream and replica ([CERT-3]). */
+  /** Proofs of equivocation, keyed by stream and replica ([CERT-3]). */
   public static final Column<StoreWrite.Evidence> EVIDENCE =
       new Column<>(
           "evidence",
@@ -141,7 +144,10 @@ public final class JournalColumns {
           JournalColumns::putEvidence,
           (key, in) -> evidence(StoreKeys.streamOf(key), in));
 
-  /** Who certifies a stream from which bundle on; by stream and epoch ([EPOCH-1]). */
+  /**
+   * Validator sets, each with the first bundle that it certifies, keyed by stream and epoch
+   * ([EPOCH-1]).
+   */
   public static final Column<StoreWrite.Stakes> STAKES =
       new Column<>(
           "stakes",
@@ -157,12 +163,15 @@ public final class JournalColumns {
             return new StoreWrite.Stakes(stream, new EpochStart(table, bundle));
           });
 
-  /** The local Inbox's last bundle and entry, and the last inbound bundle that was dropped. */
+  /**
+   * The last bundle and the entry count that the local Inbox has executed, and the last inbound
+   * bundle that was pruned.
+   */
   public record Executed(StreamId stream, long sequence, long count, long dropped) {}
 
   private JournalColumns() {}
 
-  /** A stream's quack frontier; 0 if none is stored. */
+  /** Returns a stream's quack frontier, which is 0 if none is stored. */
   static StoreWrite.QuackFrontier frontierOf(RecordStore store, StreamId stream)
       throws StoreException {
     return FRONTIER
@@ -170,12 +179,15 @@ public final class JournalColumns {
         .orElse(new StoreWrite.QuackFrontier(stream, 0, Map.of()));
   }
 
-  /** How far a stream was executed; 0 if nothing is stored. */
+  /** Returns a stream's execution progress, which is all zeros if none is stored. */
   static Executed executedOf(RecordStore store, StreamId stream) throws StoreException {
     return EXECUTED.get(store, StoreKeys.stream(stream)).orElse(new Executed(stream, 0, 0, 0));
   }
 
-  /** The header of a row of {@link #INBOUND} or {@link #OUTBOUND}, without copying the body. */
+  /**
+   * Decodes the bundle header of a row of {@link #INBOUND} or {@link #OUTBOUND}, without copying
+   * the body.
+   */
   static BundleHeader header(RecordStore store, Family family, RecordStore.Row row)
       throws StoreException {
     byte[] key = row.key();
@@ -184,7 +196,7 @@ public final class JournalColumns {
     return decodeHeader(key, store.reader(family, key, Arrays.copyOf(head, length)));
   }
 
-  /** The header at the start of such a record. */
+  /** Decodes the bundle header at the start of an inbound or outbound bundle record. */
   public static BundleHeader decodeHeader(byte[] key, RecordReader in) throws StoreException {
     return in.head(VERSION, fields -> header(key, fields));
   }
@@ -301,7 +313,10 @@ public final class JournalColumns {
     return new Certificate(attestation, signers, signatures);
   }
 
-  /** A copy: a view would keep the whole record, body and all, in memory. */
+  /**
+   * Reads a signature as a copy, because a view would keep the whole record, including the bundle
+   * body, in memory.
+   */
   public static Signature signature(RecordReader in) throws StoreException {
     return new Signature(in.raw(Signature.BYTES).copy());
   }

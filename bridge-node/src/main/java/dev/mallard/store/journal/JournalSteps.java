@@ -11,10 +11,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal without thread and clock: groups of commits become atomic batches over any {@link
- * RecordStore}. A group is {@link #add}ed commit by commit, then {@link #write} makes it durable
- * and tells what became of each. The node's journal thread drives it, and the simulator in virtual
- * time; a crash between the two is a crash while the group was under way. One thread.
+ * The journal's write logic, without a thread or clock of its own: it turns groups of commits into
+ * atomic batches on any {@link RecordStore}. The caller {@link #add}s the commits of a group, then
+ * calls {@link #write}, which makes them durable and returns each commit's result. The node's
+ * journal thread drives it, and so does the simulator, in virtual time; a crash between the two
+ * calls models a crash while the group is in flight. Not thread-safe.
  */
 public final class JournalSteps implements AutoCloseable {
   private final RecordStore store;
@@ -26,12 +27,12 @@ public final class JournalSteps implements AutoCloseable {
   private @Nullable StoreException broken;
 
   /**
-   * What became of a commit.
+   * The result of one commit.
    *
-   * @param refusal null if it is durable
+   * @param refusal the reason why the commit failed; null if it is durable
    */
   public record Settled(QueuedCommit commit, @Nullable Throwable refusal) {
-    /** Completes the commit's future accordingly. */
+    /** Completes the commit's future with this result. */
     public void complete() {
       if (refusal == null) {
         commit.future().complete(null);
@@ -42,8 +43,10 @@ public final class JournalSteps implements AutoCloseable {
   }
 
   /**
-   * @param identity whose streams it keeps; commits of others are refused
-   * @param nanos a clock, for the metrics only
+   * Creates the write logic for a store.
+   *
+   * @param identity names the store's streams; commits for other streams are rejected
+   * @param nanos a nanosecond clock, used only for metrics
    */
   public JournalSteps(
       RecordStore store,
@@ -58,15 +61,19 @@ public final class JournalSteps implements AutoCloseable {
   }
 
   /**
-   * Adds a commit to the group. One that contradicts what is durable, or is ahead of it in the
-   * group, is refused alone ([CERT-1]); after an error of the disk nothing is written any more.
+   * Adds a commit to the current group. A commit that contradicts durable state or an earlier
+   * commit of the group is rejected without affecting the others ([CERT-1]). After a disk error,
+   * nothing more is written.
    */
   public void add(QueuedCommit commit) {
     group.add(commit);
     refusals.add(broken == null ? refusalOf(commit) : null);
   }
 
-  /** Makes the group durable ([G-3]), or nothing of it, and begins the next one. */
+  /**
+   * Makes the current group durable atomically ([G-3]), starts the next group, and returns the
+   * result of each commit.
+   */
   public List<Settled> write() {
     if (broken == null) {
       writeBatch();
@@ -130,7 +137,7 @@ public final class JournalSteps implements AutoCloseable {
         bug);
   }
 
-  /** Nothing of the group is acknowledged, and nothing after it. */
+  /** Marks the store as failed, so that no commit of this or any later group is acknowledged. */
   private void onFailure(StoreException cause) {
     metrics.add(StoreMetrics.Counter.FAILURES, 1);
     store.fail(cause);

@@ -21,15 +21,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes confidential bundle bodies as soon as no replica can need them, and then removes them
- * from RocksDB's files, where a deleted value otherwise stays until some later compaction ([GC-1]).
- * Attestations and certificates stay. Works on a thread of its own.
+ * Deletes confidential bundle bodies as soon as no replica can need them, and then purges them from
+ * RocksDB's files, where a deleted value otherwise stays until some later compaction ([GC-1]).
+ * Attestations and certificates are kept. Runs on a dedicated thread.
  */
 public final class PayloadEraser implements AutoCloseable {
-  /** Between two purges of the files. */
+  /** The time between two purges of the database files. */
   public static final Duration PURGE_INTERVAL = Duration.ofSeconds(30);
 
-  /** Short, so that most bodies are deleted before they are compacted. */
+  /**
+   * The time between two sweeps. It is short, so that most bodies are deleted before they are
+   * compacted.
+   */
   private static final long SWEEP_MILLIS = 250;
 
   private static final Logger LOG = LoggerFactory.getLogger(PayloadEraser.class);
@@ -46,13 +49,19 @@ public final class PayloadEraser implements AutoCloseable {
   private final ScheduledExecutorService thread =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name("mallard-eraser").factory());
 
-  /** An earlier run may have left deleted values. */
+  /**
+   * Whether the files may contain deleted values. It starts as true, because an earlier run may
+   * have left some.
+   */
   private boolean isPurgeNeeded = true;
 
   private long purgeAtNanos;
   private boolean isFailing;
 
-  /** The last sweep of an outgoing stream: what it knew, and the first bundle that it kept. */
+  /**
+   * The state after the last sweep of an outgoing stream: the receipted entry count and quack
+   * frontier that it used, and the first bundle that it kept.
+   */
   private record Sweep(long receipted, long quacked, long next) {}
 
   public PayloadEraser(StoreDatabase database, Journal journal, Duration purgeInterval) {
@@ -68,12 +77,16 @@ public final class PayloadEraser implements AutoCloseable {
     Future<?> _ = thread.scheduleWithFixedDelay(this::run, 0, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** The destination has executed a stream's first {@code count} entries. Never blocks. */
+  /**
+   * Records that the destination has executed a stream's first {@code count} entries. Never blocks.
+   */
   public void onReceipted(StreamId outgoing, long count) {
     receipted.put(outgoing, count);
   }
 
-  /** From now on keeps only so many executed bundles of a stream. Never blocks. */
+  /**
+   * Sets how many executed bundles of an incoming stream are retained from now on. Never blocks.
+   */
   public void retain(StreamId incoming, int bundles) {
     retained.put(incoming, bundles);
   }
@@ -97,7 +110,10 @@ public final class PayloadEraser implements AutoCloseable {
     }
   }
 
-  /** Unquacked bundles stay, even if receipted: a restart loads them and expects no gap. */
+  /**
+   * Deletes the outbound bundles that are both quacked and receipted. Unquacked bundles stay even
+   * if receipted, because a restart loads them and expects no gap.
+   */
   private void sweepOutgoing(StreamId stream, long count) throws StoreException {
     long quacked = StreamWatermarks.read(database, stream).quacked();
     Sweep last = sweeps.getOrDefault(stream, new Sweep(0, 0, 1));
@@ -122,7 +138,8 @@ public final class PayloadEraser implements AutoCloseable {
           });
       if (batch.count() > 0) {
         isPurgeNeeded = true;
-        database.write(batch, /* sync= */ false); // after a crash the next sweep repeats it
+        // After a crash, the next sweep repeats the deletion.
+        database.write(batch, /* sync= */ false);
       }
     }
     sweeps.put(stream, new Sweep(count, quacked, next[0]));
@@ -135,14 +152,15 @@ public final class PayloadEraser implements AutoCloseable {
       isPurgeNeeded = true;
       journal.commit(List.of(new StoreWrite.InboundDropped(stream, last))).join();
     } else if (marks.dropped() != dropped.getOrDefault(stream, 0L)) {
-      isPurgeNeeded = true; // the stream prunes too, by its configured retention
+      // The stream also prunes bundles itself, according to its configured retention.
+      isPurgeNeeded = true;
       dropped.put(stream, marks.dropped());
     }
   }
 
   private void purge() throws StoreException {
     purgeAtNanos = System.nanoTime() + purgeNanos;
-    sweeps.clear(); // a bundle may have been built after its receipt arrived
+    sweeps.clear(); // A bundle may have been built after its receipt arrived, so sweeps start over.
     if (isPurgeNeeded) {
       database.purge(List.of(JournalColumns.OUTBOUND, JournalColumns.INBOUND), compaction);
       isPurgeNeeded = false;
@@ -150,7 +168,7 @@ public final class PayloadEraser implements AutoCloseable {
     }
   }
 
-  /** Cancels a running purge, and waits for the thread. */
+  /** Cancels a running purge, and waits for the thread to stop. */
   @Override
   public synchronized void close() {
     if (!thread.isShutdown()) {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A commit that waits for the disk.
+ * A commit that is waiting to be written.
  *
- * @param bytes roughly what it adds to a batch
- * @param future of {@link Journal#commit}
+ * @param bytes an estimate of the size that the commit adds to a batch
+ * @param future the future that {@link Journal#commit} returns
  */
 public record QueuedCommit(List<StoreWrite> writes, long bytes, CompletableFuture<Void> future) {
   private static final long FIXED_BYTES = 256;
@@ -18,7 +18,7 @@ public record QueuedCommit(List<StoreWrite> writes, long bytes, CompletableFutur
     writes = List.copyOf(writes);
   }
 
-  /** Of writes that were just handed in. */
+  /** Creates a commit of the given writes, with an estimated size and a new future. */
   public static QueuedCommit of(List<StoreWrite> writes) {
     long bytes = 0;
     for (StoreWrite write : writes) {

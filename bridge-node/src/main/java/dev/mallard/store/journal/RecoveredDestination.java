@@ -4,12 +4,12 @@ import dev.mallard.c3b.stream.BundleHeader;
 import java.util.List;
 
 /**
- * The destination side of a stream as the disk remembers it.
+ * The state of a stream's destination side, as recovered from disk.
  *
- * @param executedSequence last bundle executed at a finalized block
- * @param executedCount entries up to it
- * @param held headers of all inbound bundles on disk beyond {@code executedSequence}, in order,
- *     perhaps with gaps
+ * @param executedSequence the last bundle executed in a finalized block
+ * @param executedCount the number of entries up to and including that bundle
+ * @param held the headers of all stored inbound bundles after {@code executedSequence}, in order,
+ *     possibly with gaps
  */
 public record RecoveredDestination(
     long executedSequence, long executedCount, List<BundleHeader> held) {

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The source side of a stream as the disk remembers it; its size follows what is unquacked
- * ([CATCH-1]).
+ * The state of a stream's source side, as recovered from disk. Its size depends on the unquacked
+ * bundles, not on history ([CATCH-1]).
  *
- * @param cursor empty when nothing was ever read
- * @param outbound unquacked own bundles in order, with their certificates where those were formed
+ * @param cursor the position up to which the Outbox was read; empty if it was never read
+ * @param outbound the unquacked outbound bundles, in order
  */
 public record RecoveredSource(
     Optional<OutboxCursor> cursor,
@@ -30,7 +30,7 @@ public record RecoveredSource(
     outbound = List.copyOf(outbound);
   }
 
-  /** One own bundle. */
+  /** An outbound bundle, with its certificate if one was formed. */
   public record Outbound(
       BundleHeader header, EncodedEntries body, Optional<Certificate> certificate) {}
 }

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Stake tables as bytes; stream and epoch are in the key. */
+/**
+ * Encodes and decodes validator sets for the store. The chain and the epoch are not part of the
+ * encoding, because the caller stores them, usually in the key.
+ */
 public final class StakesCodec {
 
   private StakesCodec() {}

@@ -6,16 +6,17 @@ import dev.mallard.stake.StreamId;
 import java.util.List;
 
 /**
- * Whose store a folder is. Written when the store is created and compared at each opening: a
- * high-water mark that belongs to another key or chain would guard nothing ([CERT-1]).
+ * Identifies the replica that owns a store. It is written when the store is created and checked
+ * whenever the store is opened, because the high-water mark of another key or chain would not
+ * prevent double-signing ([CERT-1]).
  *
- * @param rsm the chain this node stands beside
- * @param key the replica's bridge key
- * @param streams those that it writes records of. Of one that is left out later the records stay,
- *     for when it comes back
+ * @param rsm the node's local chain
+ * @param key the address of the replica's bridge key
+ * @param streams the streams for which the node writes records. If a stream is later removed, its
+ *     records are kept in case it is added again
  */
 public record StoreIdentity(RsmId rsm, BridgeAddress key, List<StreamId> streams) {
-  /** Streams of one node at most. */
+  /** The maximum number of streams of one node. */
   public static final int STREAMS_MAX = 1024;
 
   public StoreIdentity {

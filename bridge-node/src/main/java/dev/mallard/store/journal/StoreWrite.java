@@ -14,19 +14,21 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
 import java.util.Map;
 
-/** One change of what is kept. Changes that belong together are committed in one batch. */
+/** A single change to the journal. Related changes are committed together in one atomic batch. */
 public sealed interface StoreWrite {
-  /** The stream it is about. */
+  /** Returns the stream that the change applies to. */
   StreamId stream();
 
   /**
-   * How far the Outbox was read.
+   * Stores the position up to which the Outbox has been read.
    *
-   * @param lastSequence number of the last bundle built up to the cursor
+   * @param lastSequence the number of the last bundle built up to the cursor
    */
   record Cursor(StreamId stream, OutboxCursor cursor, long lastSequence) implements StoreWrite {}
 
-  /** An own bundle, built and about to be attested; without its certificate. */
+  /**
+   * Stores an outbound bundle that was built and is about to be attested, without a certificate.
+   */
   record Outbound(BundleHeader header, EncodedEntries body) implements StoreWrite {
     @Override
     public StreamId stream() {
@@ -34,7 +36,7 @@ public sealed interface StoreWrite {
     }
   }
 
-  /** The certificate of an own bundle. */
+  /** Stores the certificate of an outbound bundle. */
   record OutboundCertified(Certificate certificate) implements StoreWrite {
     @Override
     public StreamId stream() {
@@ -43,8 +45,8 @@ public sealed interface StoreWrite {
   }
 
   /**
-   * The highest attestation this replica ever signs, durable before its signature leaves
-   * ([CERT-1]).
+   * Stores an attestation as this replica's signing high-water mark. It must be durable before the
+   * signature leaves the node ([CERT-1]).
    */
   record HighWater(Attestation attestation) implements StoreWrite {
     @Override
@@ -54,8 +56,8 @@ public sealed interface StoreWrite {
   }
 
   /**
-   * The cumulative quack frontier and the acks behind it ([QUACK-2]); drops outbound bundles up to
-   * it ([GC-1]).
+   * Stores the cumulative quack frontier and the acks that prove it ([QUACK-2]), and prunes the
+   * outbound bundles that fall out of the retention window behind it ([GC-1]).
    */
   record QuackFrontier(StreamId stream, long quacked, Map<ReplicaId, SignedAck> acks)
       implements StoreWrite {
@@ -64,7 +66,7 @@ public sealed interface StoreWrite {
     }
   }
 
-  /** A verified bundle from the other RSM ([RECV-2]). */
+  /** Stores a verified bundle from the remote chain ([RECV-2]). */
   record Inbound(CertifiedBundle bundle) implements StoreWrite {
     @Override
     public StreamId stream() {
@@ -73,41 +75,48 @@ public sealed interface StoreWrite {
   }
 
   /**
-   * What the local Inbox has executed at a finalized block ([GC-3]).
+   * Stores the last bundle that the local Inbox has executed in a finalized block ([GC-3]).
    *
-   * @param count entries executed up to that bundle
+   * @param count the number of entries up to and including that bundle
    */
   record InboundExecuted(StreamId stream, long sequence, long count) implements StoreWrite {}
 
-  /** Drops inbound bundles up to a number ([GC-1]). */
+  /** Prunes the inbound bundles up to and including {@code sequence} ([GC-1]). */
   record InboundDropped(StreamId stream, long sequence) implements StoreWrite {}
 
   /**
-   * The Inbox was rewound: drops all inbound bundles, and takes its state as executed ([EPOCH-9]).
+   * Applies a rewind of the local Inbox: deletes all inbound bundles, and stores the Inbox's state
+   * as the execution progress ([EPOCH-9]).
    *
-   * @param count entries executed up to that bundle
+   * @param count the number of entries up to and including bundle {@code sequence}
    */
   record InboundRewound(StreamId stream, long sequence, long count) implements StoreWrite {}
 
   /**
-   * The destination lacks what was quacked: lowers the frontier ([EPOCH-9]).
+   * Lowers the quack frontier, because the destination no longer holds bundles that it had quacked
+   * ([EPOCH-9]).
    *
-   * @param isReadAgain whether later bundles are missing, so that the Outbox is read from its start
+   * @param isReadAgain whether the store lacks some later bundles, so that the Outbox must be read
+   *     again from its start
    */
   record OutboundRewound(StreamId stream, long quacked, boolean isReadAgain)
       implements StoreWrite {}
 
-  /** From a bundle on others certify the stream ([EPOCH-1]); kept by stream and epoch. */
+  /**
+   * Stores a validator set with the first bundle that it certifies, keyed by stream and epoch
+   * ([EPOCH-1]).
+   */
   record Stakes(StreamId stream, EpochStart start) implements StoreWrite {}
 
-  /** Drops the stake tables before an epoch. */
+  /** Deletes the validator sets of all epochs before the given one. */
   record StakesDropped(StreamId stream, Epoch before) implements StoreWrite {}
 
   /**
-   * Proof that a replica lied: two valid attestations for one count ([CERT-3]). The newest of each
-   * replica is kept, so that the table bounds how many there are.
+   * Stores proof that a replica equivocated: two different, validly signed attestations for one
+   * count ([CERT-3]). Only the newest proof for each replica is kept, so the validator set bounds
+   * their number.
    *
-   * @param isSettled whether the chain has nothing more to do with it ([EPOCH-7])
+   * @param isSettled whether reporting the evidence to the chain has concluded ([EPOCH-7])
    */
   record Evidence(
       StreamId stream,
@@ -116,13 +125,13 @@ public sealed interface StoreWrite {
       SignedAttestation other,
       boolean isSettled)
       implements StoreWrite {
-    /** What was just found. */
+    /** Creates newly found evidence, which is not settled yet. */
     public Evidence(
         StreamId stream, ReplicaId replica, SignedAttestation one, SignedAttestation other) {
       this(stream, replica, one, other, false);
     }
 
-    /** It stays, and is not reported any more. */
+    /** Returns a settled copy, which stays in the store but is no longer reported to the chain. */
     public Evidence settled() {
       return new Evidence(stream, replica, one, other, true);
     }

@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The reading half of a journal over any {@link RecordStore}, the same in the node and in the
- * simulator. Scans begin behind the frontiers, so their cost follows what is pending, which the
- * windows bound, and not history ([CATCH-1]).
+ * Implements the journal's reads on any {@link RecordStore}, for both the node and the simulator.
+ * Scans start after the frontiers, so their cost depends on the pending bundles, which the windows
+ * bound, and not on history ([CATCH-1]).
  */
 public abstract class StoredJournal implements Journal {
-  /** The records to read; others may write to them meanwhile. */
+  /** Returns the store to read from. Other threads may write to it concurrently. */
   protected abstract RecordStore records() throws StoreException;
 
   @Override
@@ -79,7 +79,10 @@ public abstract class StoredJournal implements Journal {
     return JournalColumns.ATTESTED.get(records(), StoreKeys.numbered(stream, sequence));
   }
 
-  /** The header of own bundle {@code first}, if all up to {@code last} are stored. Blocks. */
+  /**
+   * Returns the header of outbound bundle {@code first} if all bundles from {@code first} to {@code
+   * last} are stored, and empty otherwise. Blocks.
+   */
   public Optional<BundleHeader> readUnbroken(StreamId stream, long first, long last)
       throws StoreException {
     RecordStore store = records();
@@ -95,7 +98,10 @@ public abstract class StoredJournal implements Journal {
         : JournalColumns.OUTBOUND.get(store, key).map(StoreWrite.Outbound::header);
   }
 
-  /** Proofs of equivocation, at most one for each source replica ([CERT-3]). Blocks. */
+  /**
+   * Returns a stream's proofs of equivocation, at most one for each source replica ([CERT-3]).
+   * Blocks.
+   */
   public List<StoreWrite.Evidence> readEvidence(StreamId stream) throws StoreException {
     return after(JournalColumns.EVIDENCE, stream, -1);
   }

@@ -8,13 +8,13 @@ import dev.mallard.store.kv.StoreKeys;
 import java.util.Optional;
 
 /**
- * What goes back only with a rewind ([EPOCH-9]), of one stream.
+ * The positions of one stream that never decrease, except in a rewind ([EPOCH-9]).
  *
- * @param quacked cumulative quack frontier
- * @param highWater highest attestation signed
- * @param executedSequence last bundle the local Inbox executed
- * @param executedCount entries up to it
- * @param dropped inbound bundles up to it are gone
+ * @param quacked the cumulative quack frontier
+ * @param highWater the highest attestation signed
+ * @param executedSequence the last bundle that the local Inbox executed
+ * @param executedCount the number of entries up to and including that bundle
+ * @param dropped the last inbound bundle that was pruned
  */
 record StreamWatermarks(
     long quacked,

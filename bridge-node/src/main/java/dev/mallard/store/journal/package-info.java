@@ -1,6 +1,6 @@
 /**
- * What safety depends on: signing high-water marks, bundles and frontiers, with group commit and
- * recovery ([G-3], [CERT-1]).
+ * The journal, which stores the records that safety depends on: signing high-water marks, bundles
+ * and frontiers. It provides group commit and crash recovery ([G-3], [CERT-1]).
  */
 @NullMarked
 package dev.mallard.store.journal;

@@ -8,8 +8,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * A family whose records are values of one type: a version byte, then the fields that the key does
- * not hold. Its constructor call is the whole declaration of a stored record.
+ * A column family whose records are values of one type. A record consists of a version byte and the
+ * fields that are not in the key. One constructor call declares the complete format of a stored
+ * record.
  */
 public final class Column<V> extends Family {
   private final int version;
@@ -17,9 +18,12 @@ public final class Column<V> extends Family {
   private final BiConsumer<RecordWriter, V> encoder;
   private final Decoder<V> decoder;
 
-  /** Makes a value of its key and its fields. */
+  /** Decodes a value from its key and its record's fields. */
   public interface Decoder<V> {
-    /** An IllegalArgumentException marks the record as damaged. */
+    /**
+     * Decodes a value. An {@code IllegalArgumentException} from this method marks the record as
+     * damaged.
+     */
     V decode(byte[] key, RecordReader in) throws StoreException;
   }
 
@@ -37,29 +41,29 @@ public final class Column<V> extends Family {
     this.decoder = decoder;
   }
 
-  /** The record, valid until the writer begins the next one. */
+  /** Encodes a value. The returned buffer is valid until the writer begins its next record. */
   public ByteBuffer encode(RecordWriter out, V value) {
     encoder.accept(out.begin(version), value);
     return out.end();
   }
 
-  /** Checks the version and reads the whole record. */
+  /** Checks the record's version and decodes the whole record. */
   public V decode(byte[] key, RecordReader in) throws StoreException {
     return in.whole(version, fields -> decoder.decode(key, fields));
   }
 
-  /** Reads the row that a scan stands on. */
+  /** Decodes the current row of a scan. */
   public V decode(RecordStore store, RecordStore.Row row) throws StoreException {
     byte[] key = row.key();
     return decode(key, store.reader(this, key, row.value()));
   }
 
-  /** Puts a value in place of any with its key. */
+  /** Adds a value to the batch, replacing any value with the same key. */
   public void put(RecordBatch batch, RecordWriter out, V value) throws StoreException {
     batch.put(this, keyOf.apply(value), encode(out, value));
   }
 
-  /** The value under a key. */
+  /** Returns the value stored under a key, if any. */
   public Optional<V> get(RecordStore store, byte[] key) throws StoreException {
     Optional<byte[]> record = store.get(this, key);
     return record.isEmpty()
@@ -67,7 +71,10 @@ public final class Column<V> extends Family {
         : Optional.of(decode(key, store.reader(this, key, record.get())));
   }
 
-  /** The values in key order, {@code from} included, {@code to} not. */
+  /**
+   * Returns the values with keys from {@code from}, inclusive, to {@code to}, exclusive, in key
+   * order.
+   */
   public List<V> list(RecordStore store, byte[] from, byte[] to) throws StoreException {
     List<V> values = new ArrayList<>();
     store.scan(this, from, to, row -> values.add(decode(store, row)));

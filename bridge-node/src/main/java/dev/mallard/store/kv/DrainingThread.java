@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A thread that works off a queue: it sleeps while nothing waits, takes what waits as one piece,
- * and works on it without the lock. Closing works off the rest.
+ * A thread that drains a queue. It sleeps while the queue is empty, takes queued work as one batch
+ * under a lock, and processes the batch without the lock. Closing processes the remaining work
+ * first.
  */
 public final class DrainingThread<P> implements AutoCloseable {
   private final BooleanSupplier isEmpty;
@@ -22,9 +23,11 @@ public final class DrainingThread<P> implements AutoCloseable {
   private boolean closing;
 
   /**
-   * @param isEmpty whether nothing waits; called under the lock
-   * @param take removes the next piece of work; called under the lock, if something waits
-   * @param work must not throw
+   * Creates the thread without starting it.
+   *
+   * @param isEmpty tells whether the queue is empty; called under the lock
+   * @param take removes the next batch; called under the lock, and only if the queue is not empty
+   * @param work processes a batch; must not throw
    */
   public DrainingThread(String name, BooleanSupplier isEmpty, Supplier<P> take, Consumer<P> work) {
     this.isEmpty = isEmpty;
@@ -33,13 +36,14 @@ public final class DrainingThread<P> implements AutoCloseable {
     this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
   }
 
-  /** Once. */
+  /** Starts the thread. May be called only once. */
   public void start() {
     thread.start();
   }
 
   /**
-   * Does something to the queue under its lock, and wakes the thread if it has work or must end.
+   * Runs {@code step} under the queue's lock and returns its result. Wakes the thread if there is
+   * work, or if it must stop.
    */
   public <T> T locked(Supplier<T> step) {
     lock.lock();
@@ -54,7 +58,10 @@ public final class DrainingThread<P> implements AutoCloseable {
     }
   }
 
-  /** Whether nothing more may be queued; ask under the lock. */
+  /**
+   * Returns whether closing has begun, after which nothing may be queued. The caller must hold the
+   * lock.
+   */
   public boolean isClosing() {
     return closing;
   }
@@ -69,7 +76,7 @@ public final class DrainingThread<P> implements AutoCloseable {
     }
   }
 
-  /** False once it closes and nothing is left. */
+  /** Waits until there is work. Returns false once closing has begun and the queue is empty. */
   private boolean awaitWork() {
     lock.lock();
     try {
@@ -83,8 +90,9 @@ public final class DrainingThread<P> implements AutoCloseable {
   }
 
   /**
-   * Works off what waits, then ends the thread. An interrupt is kept for later: closing RocksDB
-   * under a running thread would crash the process.
+   * Waits until the thread has processed the remaining work and stopped. An interrupt is preserved
+   * but does not end the wait, because closing RocksDB while the thread uses it would crash the
+   * process.
    */
   @Override
   public void close() {
@@ -93,7 +101,7 @@ public final class DrainingThread<P> implements AutoCloseable {
     }
     locked(() -> closing = true);
     if (thread.isAlive()) {
-      ended.join(); // cannot be interrupted
+      ended.join(); // This wait is uninterruptible.
     }
   }
 }

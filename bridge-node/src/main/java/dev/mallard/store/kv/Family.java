@@ -3,14 +3,18 @@ package dev.mallard.store.kv;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A column family; its title is part of the format. A database knows a family by this object and
- * not by its title, so only code that can name the constant reaches its records.
+ * A RocksDB column family, whose title is part of the on-disk format. A database looks a family up
+ * by object identity and not by title, so only code with access to the constant can reach its
+ * records.
  */
 public sealed class Family permits Column {
-  /** RocksDB wants it; stays empty. */
+  /** The default column family, which RocksDB requires. It stays empty. */
   public static final Family DEFAULT = new Family("default", Size.SMALL);
 
-  /** How much a family may keep in memory before it is written out. */
+  /**
+   * The size class of a family's memtable, which limits how much it buffers in memory before a
+   * flush.
+   */
   public enum Size {
     SMALL,
     LARGE
@@ -24,7 +28,7 @@ public sealed class Family permits Column {
     this.size = size;
   }
 
-  /** Its name on disk and in errors. */
+  /** Returns the family's name, as used on disk and in error messages. */
   public String title() {
     return title;
   }
@@ -33,7 +37,7 @@ public sealed class Family permits Column {
     return size;
   }
 
-  /** Its name as RocksDB takes it. */
+  /** Returns the family's name in UTF-8, as RocksDB expects it. */
   public byte[] titleBytes() {
     return title.getBytes(StandardCharsets.UTF_8);
   }

@@ -3,44 +3,48 @@ package dev.mallard.store.kv;
 import java.nio.ByteBuffer;
 
 /**
- * Changes that a {@link RecordStore} makes together. It owns the key arrays it is given; records
- * are copied out of their buffers. One thread.
+ * A set of changes that a {@link RecordStore} applies atomically. The batch takes ownership of the
+ * key arrays that it is given, and copies records out of their buffers. Not thread-safe.
  */
 public interface RecordBatch extends AutoCloseable {
   /**
-   * Puts a record in place of any with its key.
+   * Puts a record, replacing any record with the same key.
    *
-   * @param record from {@link RecordStore#newBuffer}; left empty
+   * @param record a buffer from {@link RecordStore#newBuffer}; this call consumes its remaining
+   *     bytes
    */
   void put(Family family, byte[] key, ByteBuffer record) throws StoreException;
 
-  /** The same for a record in an array, which is copied. */
+  /** Puts a copy of a record that is held in an array, replacing any record with the same key. */
   default void put(Family family, byte[] key, byte[] record) throws StoreException {
     put(family, key, ByteBuffer.wrap(record));
   }
 
-  /** Deletes a record if there is one. */
+  /** Deletes the record with the given key, if it exists. */
   void delete(Family family, byte[] key) throws StoreException;
 
-  /** Deletes all records, {@code from} included, {@code to} not; {@code from} is not above it. */
+  /**
+   * Deletes all records with keys from {@code from}, inclusive, to {@code to}, exclusive. {@code
+   * from} must not be above {@code to}.
+   */
   void deleteRange(Family family, byte[] from, byte[] to) throws StoreException;
 
-  /** Remembers what the batch holds now; save points nest. */
+  /** Sets a save point at the batch's current contents. Save points nest. */
   void setSavePoint();
 
-  /** Takes back what was added since the last save point, and forgets the save point. */
+  /** Discards the changes added since the last save point, and removes that save point. */
   void rollbackToSavePoint() throws StoreException;
 
-  /** Forgets the last save point. */
+  /** Removes the last save point, and keeps the changes. */
   void popSavePoint() throws StoreException;
 
-  /** Bytes it has now, roughly those that the disk's log takes. */
+  /** Returns the batch's size in bytes, which is roughly its size in the write-ahead log. */
   long sizeBytes();
 
-  /** Changes it holds now. */
+  /** Returns the number of changes in the batch. */
   int count();
 
-  /** Empties it; it may keep the memory. */
+  /** Removes all changes. The batch may keep its memory. */
   void clear();
 
   @Override

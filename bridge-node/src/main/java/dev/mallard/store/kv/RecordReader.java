@@ -8,8 +8,8 @@ import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a record; every length is checked, so that damage becomes a {@link StoreException}, never a
- * wild allocation.
+ * Reads the fields of a stored record. Every length is checked, so that damage causes a {@link
+ * StoreException} and never a huge allocation.
  */
 public final class RecordReader {
   private final byte[] record;
@@ -17,7 +17,9 @@ public final class RecordReader {
   private final Supplier<String> what;
 
   /**
-   * @param what names folder and record in errors
+   * Creates a reader at the start of a record.
+   *
+   * @param what describes the store's folder and the record, for error messages
    */
   public RecordReader(byte[] record, Supplier<String> what) {
     this.record = record;
@@ -25,13 +27,15 @@ public final class RecordReader {
     this.what = what;
   }
 
-  /** The decoder's body: what it throws on impossible values becomes a {@link StoreException}. */
+  /**
+   * Decodes a record's fields. The reader turns an {@code IllegalArgumentException} for an invalid
+   * value into a {@link StoreException}.
+   */
   public interface Decoder<T> {
-    /** Reads fields. */
     T decode(RecordReader reader) throws StoreException;
   }
 
-  /** Checks the format version, decodes all of it, and wants nothing left. */
+  /** Checks the format version and decodes the whole record. Trailing bytes count as damage. */
   public <T> T whole(int version, Decoder<T> decoder) throws StoreException {
     T value = head(version, decoder);
     if (buffer.hasRemaining()) {
@@ -40,7 +44,7 @@ public final class RecordReader {
     return value;
   }
 
-  /** Checks the format version and decodes the beginning. */
+  /** Checks the format version and decodes a prefix of the record. */
   public <T> T head(int version, Decoder<T> decoder) throws StoreException {
     int found = u8();
     if (found > version) {
@@ -57,48 +61,51 @@ public final class RecordReader {
     }
   }
 
-  /** An unsigned byte. */
+  /** Reads an unsigned byte. */
   public int u8() throws StoreException {
     return need(Byte.BYTES).get() & 0xff;
   }
 
-  /** An unsigned 16-bit number. */
+  /** Reads an unsigned big-endian 16-bit number. */
   public int u16() throws StoreException {
     return need(Short.BYTES).getShort() & 0xffff;
   }
 
-  /** A 32-bit word. */
+  /** Reads a big-endian 32-bit word. */
   public int u32() throws StoreException {
     return need(Integer.BYTES).getInt();
   }
 
-  /** A 64-bit word. */
+  /** Reads a big-endian 64-bit word. */
   public long u64() throws StoreException {
     return need(Long.BYTES).getLong();
   }
 
-  /** 32 bytes. */
+  /** Reads a 32-byte hash. */
   public Hash32 hash() throws StoreException {
     int at = need(Hash32.HASH_BYTES).position();
     buffer.position(at + Hash32.HASH_BYTES);
     return Hash32.of(record, at);
   }
 
-  /** 20 bytes. */
+  /** Reads a 20-byte address. */
   public BridgeAddress address() throws StoreException {
     int at = need(BridgeAddress.ADDRESS_BYTES).position();
     buffer.position(at + BridgeAddress.ADDRESS_BYTES);
     return BridgeAddress.of(record, at);
   }
 
-  /** Bytes of a known length; a view, not a copy. */
+  /** Reads {@code length} bytes, and returns a view of the record instead of a copy. */
   public Bytes raw(int length) throws StoreException {
     int at = need(length).position();
     buffer.position(at + length);
     return length == 0 ? Bytes.EMPTY : Bytes.wrap(record, at, length);
   }
 
-  /** Bytes behind their 32-bit length; a view, not a copy. */
+  /**
+   * Reads bytes that are prefixed with their 32-bit length, and returns a view of the record
+   * instead of a copy.
+   */
   public Bytes blob() throws StoreException {
     return raw(u32());
   }

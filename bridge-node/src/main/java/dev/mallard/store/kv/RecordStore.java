@@ -6,67 +6,77 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The disk as journal and recovery see it: records by family and key, in the unsigned byte order of
- * keys, changed by atomic batches. RocksDB in the node ({@link StoreDatabase}); the simulator has
- * one in memory, so that the same journal and recovery meet crashes there. After a failed write the
- * disk is sick: writes are refused, reads go on ([G-3]).
+ * The storage that the journal and recovery use: records by column family and key, sorted in
+ * unsigned byte order of keys, and changed in atomic batches. The node uses RocksDB ({@link
+ * StoreDatabase}). The simulator has an in-memory implementation, so that it tests the same journal
+ * and recovery code against crashes. After a failed write, the store rejects all writes but still
+ * serves reads ([G-3]).
  */
 public interface RecordStore {
-  /** Takes one row of a scan; false ends it. It must not write to the store. */
+  /** Receives the rows of a scan. It must not write to the store. */
   interface RowVisitor {
-    /** A row, valid during this call. */
+    /** Handles a row, which is valid only during this call. Returns false to end the scan. */
     boolean onRow(Row row) throws StoreException;
   }
 
-  /** The row a scan stands on. */
+  /** The current row of a scan. */
   interface Row {
-    /** Its key; not to be changed. */
+    /** Returns the key. The caller must not modify the array. */
     byte[] key();
 
-    /** Its record whole; not to be changed. */
+    /** Returns the whole record. The caller must not modify the array. */
     byte[] value();
 
-    /** Copies as much of the record's beginning as fits; returns the length of the whole. */
+    /**
+     * Copies as much of the record's beginning as fits into {@code target}, and returns the length
+     * of the whole record.
+     */
     int head(byte[] target);
   }
 
-  /** Names the disk in errors: its folder. */
+  /** Returns the store's name for error messages, which is its folder. */
   String name();
 
-  /** Reads a record whole; the array is not to be changed. */
+  /** Returns the record stored under a key, if any. The caller must not modify the array. */
   Optional<byte[]> get(Family family, byte[] key) throws StoreException;
 
-  /** Visits rows upwards, {@code from} included, {@code to} not. */
+  /**
+   * Visits the rows with keys from {@code from}, inclusive, to {@code to}, exclusive, in ascending
+   * order.
+   */
   void scan(Family family, byte[] from, byte[] to, RowVisitor visitor) throws StoreException;
 
-  /** An empty batch for {@link #write}. */
+  /** Returns an empty batch for {@link #write}. */
   RecordBatch newBatch();
 
-  /** A buffer of the kind that batches take records from without a further copy. */
+  /** Allocates a buffer from which this store's batches can take records without an extra copy. */
   ByteBuffer newBuffer(int bytes);
 
   /**
-   * Writes a batch of this store whole or, after a crash or failure, not at all; the batch keeps
-   * its changes. Later batches never survive a crash that an earlier one does not.
+   * Writes a batch of this store atomically, even across a crash or failure. The batch is not
+   * cleared. A later batch never survives a crash that an earlier one does not.
    *
-   * @param sync whether it, and everything before it, is durable on return; otherwise a crash may
-   *     take it back
+   * @param sync whether this batch and all earlier ones are durable on return; otherwise a crash
+   *     may lose the batch
    */
   void write(RecordBatch batch, boolean sync) throws StoreException;
 
-  /** Marks the disk sick. The first cause stays. */
+  /** Marks the store as failed, so that it rejects further writes. Only the first cause is kept. */
   void fail(StoreException cause);
 
-  /** Why writes are refused, if they are. */
+  /** Returns the failure that makes the store reject writes, if any. */
   Optional<StoreException> failure();
 
-  /** What later writes on a sick disk fail with. */
+  /**
+   * Returns the exception for a write that is rejected because of the earlier failure {@code
+   * first}.
+   */
   default StoreException refusedAfter(StoreException first) {
     return new StoreException(
         "store " + name() + " takes no writes since one failed: " + first.getMessage(), first);
   }
 
-  /** A reader of a record, which names it in errors. */
+  /** Returns a reader for a record, whose error messages name the store, the family and the key. */
   default RecordReader reader(Family family, byte[] key, byte[] record) {
     Supplier<String> what =
         () ->

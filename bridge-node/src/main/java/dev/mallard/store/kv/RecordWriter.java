@@ -7,8 +7,8 @@ import java.util.function.IntFunction;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Writes one record after the other into a buffer that is reused, so that the store takes bodies
- * from it without a further copy. One thread.
+ * Encodes one record at a time into a reused buffer, from which the store takes bundle bodies
+ * without an extra copy. Not thread-safe.
  */
 public final class RecordWriter {
   private static final int INITIAL_BYTES = 4 << 10;
@@ -18,13 +18,15 @@ public final class RecordWriter {
   private final IntFunction<ByteBuffer> buffers;
   private ByteBuffer buffer;
 
-  /** On direct buffers. */
+  /** Creates a writer that uses direct buffers. */
   public RecordWriter(int recordBytesMax) {
     this(recordBytesMax, ByteBuffer::allocateDirect);
   }
 
   /**
-   * @param buffers makes one of a size, as {@link RecordStore#newBuffer} does
+   * Creates a writer with a custom buffer allocator.
+   *
+   * @param buffers allocates a buffer of a given size, as {@link RecordStore#newBuffer} does
    */
   public RecordWriter(int recordBytesMax, IntFunction<ByteBuffer> buffers) {
     this.recordBytesMax = recordBytesMax;
@@ -32,7 +34,7 @@ public final class RecordWriter {
     this.buffer = buffers.apply(INITIAL_BYTES);
   }
 
-  /** Gives back what a large record took. */
+  /** Resets the buffer to its initial size, to release the memory that a large record needed. */
   public void shrink() {
     buffer = buffers.apply(INITIAL_BYTES);
   }
@@ -43,25 +45,28 @@ public final class RecordWriter {
     return u8(version);
   }
 
-  /** The finished record; valid until the next begin. */
+  /** Returns the finished record, which is valid until the next call of {@link #begin}. */
   ByteBuffer end() {
     return buffer.flip();
   }
 
-  /** The finished record as an array. */
+  /** Returns a copy of the finished record as an array. */
   public byte[] endArray() {
     byte[] bytes = new byte[buffer.position()];
     buffer.flip().get(bytes);
     return bytes;
   }
 
-  /** The lowest byte. */
+  /** Writes the lowest byte of {@code value}. */
   public RecordWriter u8(int value) {
     room(Byte.BYTES).put((byte) value);
     return this;
   }
 
-  /** An unsigned 16-bit number; refuses any other. */
+  /**
+   * Writes an unsigned big-endian 16-bit number. Throws {@code IllegalArgumentException} if the
+   * value is out of range.
+   */
   public RecordWriter u16(int value) {
     if (value < 0 || value > 0xffff) {
       throw new IllegalArgumentException(value + " does not fit 16 bits");
@@ -70,43 +75,43 @@ public final class RecordWriter {
     return this;
   }
 
-  /** A 32-bit word. */
+  /** Writes a big-endian 32-bit word. */
   public RecordWriter u32(int value) {
     room(Integer.BYTES).putInt(value);
     return this;
   }
 
-  /** A 64-bit word. */
+  /** Writes a big-endian 64-bit word. */
   public RecordWriter u64(long value) {
     room(Long.BYTES).putLong(value);
     return this;
   }
 
-  /** 32 bytes. */
+  /** Writes a 32-byte hash. */
   public RecordWriter hash(Hash32 hash) {
     hash.copyTo(hashBytes, 0);
     room(Hash32.HASH_BYTES).put(hashBytes);
     return this;
   }
 
-  /** 20 bytes. */
+  /** Writes a 20-byte address. */
   public RecordWriter address(BridgeAddress address) {
     return raw(address.toBytes());
   }
 
-  /** Raw bytes, no length. */
+  /** Writes bytes without a length prefix. */
   public RecordWriter raw(Bytes bytes) {
     bytes.appendTo(room(bytes.size()));
     return this;
   }
 
-  /** Raw bytes, no length. */
+  /** Writes bytes without a length prefix. */
   public RecordWriter raw(byte[] bytes) {
     room(bytes.length).put(bytes);
     return this;
   }
 
-  /** Bytes behind their 32-bit length. */
+  /** Writes bytes with a 32-bit length prefix. */
   public RecordWriter blob(Bytes bytes) {
     return u32(bytes.size()).raw(bytes);
   }

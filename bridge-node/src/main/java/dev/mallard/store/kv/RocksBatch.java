@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/** A batch of RocksDB, filled from direct buffers: one copy of a record, none of them in Java. */
+/**
+ * A RocksDB write batch. It is filled from direct buffers, so a record is copied only once, in
+ * native code.
+ */
 final class RocksBatch implements RecordBatch {
   static final int KEY_BYTES_MAX = 128;
 

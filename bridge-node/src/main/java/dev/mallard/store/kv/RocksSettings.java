@@ -12,8 +12,8 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * RocksDB tuned for a small resident set and a bounded disk ([G-4]). Its objects are native: close
- * this after the database.
+ * RocksDB options that are tuned for low resident memory and bounded disk usage ([G-4]). They are
+ * native objects, so close this after the database.
  */
 final class RocksSettings implements AutoCloseable {
   private static final long MIB = 1L << 20;
@@ -32,9 +32,9 @@ final class RocksSettings implements AutoCloseable {
   }
 
   /**
-   * A torn record at the end of the write-ahead log is what a crash leaves: it was never
-   * acknowledged and is cut. Any other damage refuses to open, where RocksDB's default would
-   * silently drop acknowledged records behind it ([G-3]).
+   * Returns the database options. Recovery discards a torn record at the end of the write-ahead
+   * log, which a crash leaves and which was never acknowledged. Any other damage makes opening
+   * fail, whereas RocksDB's default would silently drop the acknowledged records after it ([G-3]).
    */
   DBOptions database(boolean create) {
     return own(new DBOptions())

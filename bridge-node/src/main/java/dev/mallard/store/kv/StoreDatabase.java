@@ -26,8 +26,9 @@ import org.rocksdb.Slice;
 import org.rocksdb.WriteOptions;
 
 /**
- * The open RocksDB. Any thread. Remembers the first failed write ([G-3]). Using a closed RocksDB
- * would crash the process, so closing waits for readers.
+ * An open RocksDB database. Thread-safe. It remembers the first failed write and rejects all later
+ * ones ([G-3]). Using a closed RocksDB would crash the process, so closing waits for running
+ * operations.
  */
 public final class StoreDatabase implements RecordStore, AutoCloseable {
   private final Path folder;
@@ -46,15 +47,18 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
     this.handles = handles;
   }
 
-  /** How a database is opened. */
+  /** The mode in which a database is opened. */
   public enum Mode {
     CREATE,
     WRITE,
-    /** Changes no file and takes no lock; the families must include the default one. */
+    /**
+     * Opens read-only, without changing a file or taking the lock. The families must include the
+     * default one.
+     */
     READ
   }
 
-  /** Something done with the open database. */
+  /** An operation on the open database. */
   interface Access<T> {
     T with(RocksDB rocks) throws RocksDBException, StoreException;
   }
@@ -77,10 +81,10 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
   }
 
   /**
-   * Opens the bare records, whoever they belong to: the caller checks that.
+   * Opens a database without checking its format or identity; the caller must do that.
    *
-   * @param folder named in errors
-   * @param path RocksDB's own folder
+   * @param folder the data folder, for error messages
+   * @param path RocksDB's own directory
    */
   public static StoreDatabase open(
       Path folder, Path path, StoreLimits limits, List<Family> families, Mode mode)
@@ -110,7 +114,7 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
     }
   }
 
-  /** The data folder, for errors. */
+  /** Returns the data folder, for error messages. */
   public Path folder() {
     return folder;
   }
@@ -147,20 +151,26 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
   }
 
   /**
-   * Visits rows downwards from the last one below {@code below} to {@code lowest}, which is
-   * included.
+   * Visits the rows with keys from {@code below}, exclusive, down to {@code lowest}, inclusive, in
+   * descending order.
    */
   public void scanDown(Family family, byte[] below, byte[] lowest, RowVisitor visitor)
       throws StoreException {
     iterate(family, lowest, below, /* isDown= */ true, visitor);
   }
 
-  /** The number at the end of the lowest key from {@code from} to before {@code to}. */
+  /**
+   * Returns the number at the end of the lowest key from {@code from}, inclusive, to {@code to},
+   * exclusive.
+   */
   public OptionalLong firstNumber(Family family, byte[] from, byte[] to) throws StoreException {
     return number(family, from, to, /* isDown= */ false);
   }
 
-  /** The same of the highest key. */
+  /**
+   * Returns the number at the end of the highest key from {@code from}, inclusive, to {@code to},
+   * exclusive.
+   */
   public OptionalLong lastNumber(Family family, byte[] from, byte[] to) throws StoreException {
     return number(family, from, to, /* isDown= */ true);
   }
@@ -240,13 +250,13 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
     }
   }
 
-  /** Writes one record and syncs, unless it is there already. */
+  /** Writes and syncs one record, unless an identical record is already stored under the key. */
   public void putDurably(Family family, byte[] key, byte[] record) throws StoreException {
     if (get(family, key).filter(stored -> Arrays.equals(stored, record)).isPresent()) {
       return;
     }
     try (RecordBatch batch = newBatch()) {
-      // Under the lock, because the store may close meanwhile.
+      // The batch is filled under the lock, because another thread may close the store.
       access(
           "write " + family.title(),
           r -> {
@@ -258,8 +268,9 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
   }
 
   /**
-   * Removes the deleted values of some families from all files. Flushing every family retires the
-   * write-ahead log; the compaction then rewrites the table files that a deletion overlaps. Blocks.
+   * Removes the deleted values of the given families from all files. Flushing every family retires
+   * the write-ahead log; the compaction then rewrites the table files that a deletion overlaps.
+   * Blocks.
    */
   public void purge(List<Family> families, CompactRangeOptions compaction) throws StoreException {
     access(
@@ -275,7 +286,7 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
         });
   }
 
-  /** RocksDB's own account of what it wrote and synced, for people. */
+  /** Returns RocksDB's human-readable statistics on writes and syncs. */
   public String statistics() throws StoreException {
     return access("read its statistics", r -> r.getProperty("rocksdb.dbstats"));
   }

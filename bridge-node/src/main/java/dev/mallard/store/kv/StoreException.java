@@ -2,16 +2,22 @@ package dev.mallard.store.kv;
 
 import java.io.IOException;
 
-/** The disk or what is on it cannot be used; the message says what it is and what to do. */
+/**
+ * Signals that the disk or the stored data cannot be used. The message states the problem and the
+ * remedy.
+ */
 public final class StoreException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /** Names the folder, what is wrong and the remedy. */
+  /** Creates an exception whose message names the folder, the problem and the remedy. */
   public StoreException(String message) {
     super(message);
   }
 
-  /** As above, with the cause. */
+  /**
+   * Creates an exception with a cause, and a message that names the folder, the problem and the
+   * remedy.
+   */
   public StoreException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -7,11 +7,11 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /**
- * Turns what RocksDB and the file system say into messages that name the folder, what is wrong, and
- * the remedy.
+ * Converts RocksDB and file system errors into exceptions whose messages name the folder, the
+ * problem and the remedy.
  */
 public final class StoreFailures {
-  /** What to do about a damaged store. */
+  /** The advice to the operator of a damaged store. */
   public static final String REMEDY_DAMAGED =
       "Nothing was repaired. Keep the folder: it records what this validator signed. Stop the node and check the disk; then"
           + " set data-folder to a copy made while the node was stopped, or to a new folder. The replica then counts as failed"
@@ -25,7 +25,7 @@ public final class StoreFailures {
 
   private StoreFailures() {}
 
-  /** For data of a later release. */
+  /** Returns the exception for data that a newer release has written. */
   public static StoreException newer(String what, String difference) {
     return new StoreException(
         what
@@ -34,13 +34,13 @@ public final class StoreFailures {
             + "). Run that version or a later one; it was not changed");
   }
 
-  /** For an error of RocksDB. */
+  /** Returns the exception for a RocksDB error. */
   public static StoreException of(Path folder, String doing, RocksDBException cause) {
     return new StoreException(
         "store " + folder + ": cannot " + doing + ": " + said(cause) + ". " + remedy(cause), cause);
   }
 
-  /** For an error of the file system. */
+  /** Returns the exception for a file system error. */
   public static StoreException of(Path folder, String doing, IOException cause) {
     String remedy = isOutOfSpace(String.valueOf(cause.getMessage())) ? REMEDY_SPACE : REMEDY_ACCESS;
     return new StoreException(

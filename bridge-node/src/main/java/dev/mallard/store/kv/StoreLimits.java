@@ -4,24 +4,24 @@ import static dev.mallard.limit.Bounds.checkOrder;
 import static dev.mallard.limit.Bounds.checkPositive;
 
 /**
- * What the store may hold and use ([G-4]).
+ * The store's limits on queues, memory and disk ([G-4]).
  *
- * @param journalQueueCommitsMax commits that may wait for the disk before nothing more is taken
- *     from outside; what the node has begun is written all the same
- * @param journalQueueBytesMax their bytes
- * @param groupCommitsMax commits that share one fsync at most ([RECV-3])
- * @param groupBytesMax bytes of one group; a single larger commit is a group of its own
- * @param commitBytesMax bytes of one commit
- * @param indexQueueMessagesMax messages in updates that wait for the message index; updates beyond
- *     it are counted and lost
- * @param messagesMax messages the index keeps, the newest ones; overshoots by a thousandth, and by
- *     one batch while it prunes
- * @param searchScanMax records one page of a search may look at before it returns what it found
- * @param blockCacheBytes RocksDB's block cache, shared by all column families
- * @param writeBuffersBytes RocksDB's memtables, shared by all column families
- * @param walBytesMax write-ahead log kept before memtables are forced to disk; bounds what a
+ * @param journalQueueCommitsMax the number of pending commits at which the node stops accepting
+ *     external work; work that it has begun is still committed
+ * @param journalQueueBytesMax the same threshold for the total size of the pending commits
+ * @param groupCommitsMax the maximum number of commits that share one fsync ([RECV-3])
+ * @param groupBytesMax the maximum size of a group; a single larger commit forms a group of its own
+ * @param commitBytesMax the maximum size of one commit
+ * @param indexQueueMessagesMax the maximum number of messages in the index's queued updates;
+ *     further updates are counted and dropped
+ * @param messagesMax the number of newest messages that the index keeps; it may be exceeded by
+ *     about 0.1 %, and by one batch during pruning
+ * @param searchScanMax the maximum number of records that a search scans for one page
+ * @param blockCacheBytes the size of RocksDB's block cache, shared by all column families
+ * @param writeBuffersBytes the total size of RocksDB's memtables, shared by all column families
+ * @param walBytesMax the write-ahead log size at which memtables are flushed, which bounds what a
  *     restart replays ([CATCH-1])
- * @param openFilesMax files RocksDB keeps open
+ * @param openFilesMax the maximum number of files that RocksDB keeps open
  */
 public record StoreLimits(
     int journalQueueCommitsMax,
@@ -37,7 +37,7 @@ public record StoreLimits(
     long walBytesMax,
     int openFilesMax) {
 
-  /** Rows of one page of a search at most. */
+  /** The maximum number of rows in one page of search results. */
   public static final int PAGE_ROWS_MAX = 200;
 
   private static final long MIB = 1L << 20;
@@ -56,7 +56,10 @@ public record StoreLimits(
     checkOrder("writeBuffersBytes", writeBuffersBytes, "walBytesMax", walBytesMax);
   }
 
-  /** For a node that stays below 512 MiB resident. */
+  /**
+   * Returns the default limits, which are sized for a node with less than 512 MiB of resident
+   * memory.
+   */
   public static StoreLimits defaults() {
     return new StoreLimits(
         8_192,
@@ -73,7 +76,7 @@ public record StoreLimits(
         128);
   }
 
-  /** With a journal queue of at most so many bytes. */
+  /** Returns a copy whose journal queue is limited to at most {@code queueBytes}. */
   public StoreLimits within(long queueBytes) {
     return new StoreLimits(
         journalQueueCommitsMax,

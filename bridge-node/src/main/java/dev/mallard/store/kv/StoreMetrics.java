@@ -5,45 +5,48 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the store has done since it was opened; any thread. */
+/** Counters of the store's activity since it was opened. Thread-safe. */
 public final class StoreMetrics {
-  /** What is counted. */
+  /** The quantities that the store counts. */
   public enum Counter {
     /** Commits made durable. */
     COMMITS,
-    /** Fsynced writes that carried them ([RECV-3]). */
+    /** Synced batches that the journal has written, one for each group of commits ([RECV-3]). */
     BATCHES,
-    /** Bytes of those writes. */
+    /** Bytes of the journal's synced batches. */
     BYTES,
-    /** Time spent in those writes, fsync included. */
+    /** Microseconds spent writing the journal's batches, including the fsync. */
     SYNC_MICROS,
-    /** Commits refused because they contradict what is durable ([CERT-1]). */
+    /**
+     * Commits rejected because they contradict durable state ([CERT-1]), or are otherwise invalid.
+     */
     CONTRADICTIONS,
-    /** Times that nothing was taken from outside because too many commits waited. */
+    /** Times that external work was refused because the commit queue was full. */
     OVERFLOWS,
-    /** Writes that the disk refused. */
+    /** Journal writes that failed. */
     FAILURES,
-    /** Writes of the message index. */
+    /** Batches that the message index has written. */
     INDEX_BATCHES,
-    /** Messages whose update was lost because the index's queue was full or its disk had failed. */
+    /**
+     * Messages whose index update was dropped because the queue was full, the record was too large
+     * or the disk had failed.
+     */
     INDEX_LOST_MESSAGES
   }
 
   private final Map<Counter, LongAdder> counts = new EnumMap<>(Counter.class);
 
-  /** All at zero. */
   public StoreMetrics() {
     for (Counter counter : Counter.values()) {
       counts.put(counter, new LongAdder());
     }
   }
 
-  /** Raises a counter. */
   public void add(Counter counter, long amount) {
     Objects.requireNonNull(counts.get(counter)).add(amount);
   }
 
-  /** A counter's value, which never goes back. */
+  /** Returns a counter's value, which never decreases. */
   public long get(Counter counter) {
     return Objects.requireNonNull(counts.get(counter)).sum();
   }

@@ -1,4 +1,7 @@
-/** The key-value layer: typed columns and atomic batches on RocksDB. It knows no kind of record. */
+/**
+ * The key-value layer: typed columns and atomic batches on RocksDB. It does not depend on any
+ * particular record type.
+ */
 @NullMarked
 package dev.mallard.store.kv;
 

@@ -30,7 +30,7 @@ class MessageEvictionTest {
   private static final int KEPT = 300;
   private static final int EACH_STREAM = 600;
 
-  /** Short steps delete row by row, long ones by ranges. */
+  /** Small steps exercise row-by-row deletion, and large steps exercise range deletion. */
   @ParameterizedTest
   @ValueSource(ints = {1, 10, 200})
   @Tag("G-4")
@@ -59,7 +59,7 @@ class MessageEvictionTest {
     }
   }
 
-  /** Most have one sender. */
+  /** Returns an update that adds one message. Six of every seven messages share a sender. */
   private static MessageUpdate message(StreamId stream, int index) {
     Bytes sender = Bytes.wrap(StoreFixtures.address(index % 7 == 0 ? index : 1).toBytes());
     OutboxEntry entry = new OutboxEntry(index, sender, sender, 0, 0, 0, BigInteger.ZERO, sender);
@@ -67,7 +67,7 @@ class MessageEvictionTest {
         stream, index, 1, List.of(entry), List.of(StoreFixtures.hash(index)), Bytes.EMPTY);
   }
 
-  /** The keys of the messages that a family speaks of. */
+  /** Returns the sorted keys of the messages that a column family refers to. */
   private static List<Bytes> listed(StoreDatabase database, Family family) throws StoreException {
     boolean isInKey = family == IndexColumns.MESSAGE || family == IndexColumns.TRANSACTION;
     List<Bytes> keys = new ArrayList<>();

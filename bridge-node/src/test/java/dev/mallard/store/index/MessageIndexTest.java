@@ -106,7 +106,7 @@ class MessageIndexTest {
         () -> index().find(stream, index).map(m -> m.fate().has(stage)).orElse(false));
   }
 
-  /** All pages of a query. */
+  /** Runs a query through all its pages, and returns the message indices. */
   private List<Long> indices(MessageQuery query, int limit) throws StoreException {
     List<Long> indices = new ArrayList<>();
     Optional<String> before = Optional.empty();
@@ -127,7 +127,7 @@ class MessageIndexTest {
     return indices;
   }
 
-  /** The indices on each page of a search by recipient. */
+  /** Searches by recipient, and returns the message indices of each page. */
   private List<List<Long>> pagesOf(Bytes recipient) throws StoreException {
     MessageParty party = new MessageParty(recipient, MessageParty.Role.RECIPIENT);
     List<List<Long>> pages = new ArrayList<>();
@@ -177,7 +177,7 @@ class MessageIndexTest {
     index().onStage(OUT, 1, 2, MessageStage.QUACKED, 4_000);
     index().onStage(OUT, 1, 2, MessageStage.QUACKED, 6_000);
     index().onFailure(OUT, 1, Bytes.of(9));
-    index().onFailure(OUT, 1, Bytes.of(1, 2)); // its block was replaced
+    index().onFailure(OUT, 1, Bytes.of(1, 2)); // A reorg replaced the block.
     index().onOutcomes(OUT, 1, List.of(Outcome.FAILED), MessageStage.RECEIPT, hash(70), 9_000);
     awaitStage(OUT, 1, MessageStage.RECEIPT);
     close();

@@ -37,7 +37,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the index knows beyond stages: transfers, the other chain's half, blocks not final yet. */
+/**
+ * Tests the data that the index keeps besides stages: token transfers, facts from the remote chain,
+ * and messages of unfinalized blocks.
+ */
 class MessageLifeIndexTest {
   private static final BridgeAddress BRIDGE = address(50);
   private static final BridgeAddress ALICE = address(51);
@@ -87,7 +90,7 @@ class MessageLifeIndexTest {
         Bytes.wrap(to.toBytes()));
   }
 
-  /** Told by the TokenBridge unless anybody else is named. */
+  /** Indexes a token transfer whose message is sent by the TokenBridge. */
   private void tell(StreamId stream, long message, BridgeAddress from, BridgeAddress to) {
     index.onEntries(
         stream,
@@ -229,7 +232,7 @@ class MessageLifeIndexTest {
     assertEquals(1, countOf(hash(81)));
   }
 
-  /** Who believes that a payment was cancelled does not credit it. */
+  /** A user who is wrongly shown that a payout was cancelled would not credit it. */
   @Test
   void theSourceHasNoSayInTokensThatWerePaidHere() throws Exception {
     tell(IN, 1, BOB, ALICE);
@@ -241,7 +244,7 @@ class MessageLifeIndexTest {
     assertEquals(Optional.empty(), find(IN, 1).fate().delay());
   }
 
-  /** Each answer of a chain that lies would leave another row behind. */
+  /** Otherwise each response from a Byzantine remote chain would leave another row behind. */
   @Test
   @Tag("G-4")
   void aTransactionThatWasCorrectedIsListedNoMore() throws Exception {
@@ -287,7 +290,7 @@ class MessageLifeIndexTest {
     eventually("that is final", () -> index.facts(IN, 1).getFirst().transaction().equals(hash(71)));
   }
 
-  /** The source's nodes ask again, for the last word. */
+  /** The source's nodes repeat their request, because a retry can change the outcome. */
   @Test
   void theOtherChainsLastWordCounts() throws Exception {
     tell(OUT, 1, ALICE, BOB);
@@ -298,7 +301,7 @@ class MessageLifeIndexTest {
         () -> has(OUT, m -> m.fate().outcome().equals(Optional.of(Outcome.EXECUTED))));
   }
 
-  /** Any fee brings a receipt, and that knows the first try only. */
+  /** Every message with a fee gets a receipt, but the receipt covers only the first attempt. */
   @Test
   void aKeptMessageThatRanAgainIsExecutedAtTheSourceWhateverItsReceiptSays() throws Exception {
     index.onEntries(OUT, 1, 1, List.of(kept()), List.of(hash(1)));
@@ -330,7 +333,7 @@ class MessageLifeIndexTest {
     assertEquals(Optional.of(other), find(IN, 2).fate().delay());
   }
 
-  /** Others hear that tokens are paid once that is final. */
+  /** Remote nodes learn of a release only once it is finalized. */
   @Test
   void theOtherChainHearsThatTokensWait() throws Exception {
     tell(IN, 1, BOB, ALICE);

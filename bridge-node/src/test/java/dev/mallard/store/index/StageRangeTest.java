@@ -11,9 +11,12 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
-/** A damaged record of the message index is refused when it is read, not when it is used. */
+/**
+ * Tests that a damaged record of the message index is rejected when it is decoded, not later when
+ * it is used.
+ */
 class StageRangeTest {
-  /** As long as a delay, of a state that does not exist. */
+  /** A note with the length of an encoded delay, but with an unknown state code. */
   private static final Bytes NO_DELAY = Bytes.fromHexString("ff".repeat(17));
 
   @Test

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A damaged record is refused with a {@link StoreException}, and one that is read can be used. */
+/**
+ * Fuzzes the store's record decoders. A damaged record must be rejected with a {@link
+ * StoreException}, and the accessors of a decoded record must not throw.
+ */
 public final class StoreRecordFuzzer {
   private static final StageTable.StreamKind DELAYS =
       new StageTable.StreamKind(OUT, StageTable.DELAY);
@@ -40,7 +43,7 @@ public final class StoreRecordFuzzer {
 
   private StoreRecordFuzzer() {}
 
-  /** One record of each kind. */
+  /** Returns one valid record of each kind as the seed corpus. */
   public static List<byte[]> seeds() {
 
     Optional<Hash32> transaction = Optional.of(StoreFixtures.hash(1));
@@ -79,13 +82,13 @@ public final class StoreRecordFuzzer {
                 DELAYS, new StageRange(1, 2, 3, transaction, Bytes.of(1, 2), Bytes.EMPTY))));
   }
 
-  /** Reads the input as a record of each kind. */
+  /** Decodes the input as a record of each kind. */
   public static void fuzzerTestOneInput(byte[] input) {
     for (RecordReader.Decoder<?> decoder : DECODERS) {
       try {
         var _ = decoder.decode(new RecordReader(input, () -> "the record"));
       } catch (StoreException refused) {
-        // The only failure allowed.
+        // This is the only failure that a decoder may raise.
       }
     }
   }

@@ -24,7 +24,7 @@ final class UnfinalMessagesTest {
   private final UnfinalEntries first = block(10, 1, 2);
   private final UnfinalEntries second = block(11, 3);
 
-  /** One transaction sends all messages of a block. */
+  /** Returns a block in which one transaction sends all the given messages. */
   private static UnfinalEntries block(long number, long... indexes) {
     List<OutboxEntry> entries =
         LongStream.of(indexes)
@@ -39,7 +39,7 @@ final class UnfinalMessagesTest {
         entries.stream().map(entry -> hash(number)).toList());
   }
 
-  /** The indexes that are reported as changed. */
+  /** Replaces the unfinalized blocks, and returns the indexes that are reported as changed. */
   private List<Long> replace(UnfinalEntries... blocks) {
     return messages.replace(List.of(blocks), stream -> Bytes.EMPTY).stream()
         .flatMap(change -> LongStream.rangeClosed(change.first(), change.last()).boxed())

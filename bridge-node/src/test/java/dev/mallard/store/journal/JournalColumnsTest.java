@@ -19,7 +19,10 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
 
-/** Records come back as they were; damage is a {@link StoreException}, never anything else. */
+/**
+ * Tests that journal records survive a round trip, and that a damaged record causes only a {@link
+ * StoreException}.
+ */
 class JournalColumnsTest {
 
   private static RecordReader reader(byte[] record) {

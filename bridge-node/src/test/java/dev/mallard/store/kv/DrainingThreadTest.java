@@ -19,7 +19,7 @@ class DrainingThreadTest {
   private final CountDownLatch started = new CountDownLatch(1);
   private final CountDownLatch goOn = new CountDownLatch(1);
 
-  /** Takes at most two at once. */
+  /** A queue of numbers that hands out at most two at a time. */
   private static final class Numbers {
     private final ArrayDeque<Integer> waiting = new ArrayDeque<>();
 
