@@ -16,7 +16,10 @@ import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.security.SecureRandom;
 
-/** Opens the parts of a node for a live check as {@link MallardNode} opens them. */
+/**
+ * Opens a node's components for {@code mallard check --live} in the same way as {@link MallardNode}
+ * does.
+ */
 public final class ConfiguredParts implements NodeParts {
   private final SignatureScheme scheme = SignatureSchemes.fastest();
 
@@ -31,7 +34,7 @@ public final class ConfiguredParts implements NodeParts {
     return key;
   }
 
-  /** With a key that is thrown away: a check only reads. */
+  /** Connects with a throwaway key, because a check only reads from the chain. */
   @Override
   public ChainConnector connect(NodeConfig config) throws IOException {
     return Connectors.open(config, BridgeKey.generate(scheme, new SecureRandom()));

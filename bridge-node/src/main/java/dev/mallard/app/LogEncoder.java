@@ -11,8 +11,9 @@ import dev.mallard.chain.Printable;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The log's encoder, named in {@code logback.xml}: plain text, or Logback's JSON lines. Messages
- * quote chains and peers, so in neither can a message hold a control character or begin a line.
+ * The log encoder that {@code logback.xml} names. It writes plain text or Logback's JSON lines. Log
+ * messages quote untrusted text from chains and peers, so in neither format can a message emit a
+ * control character or start a new line.
  */
 public final class LogEncoder extends EncoderBase<ILoggingEvent> {
   private static final String PATTERN =
@@ -22,7 +23,7 @@ public final class LogEncoder extends EncoderBase<ILoggingEvent> {
   private final JsonEncoder json = new JsonEncoder();
   private boolean isJson;
 
-  /** {@code json}; any other word is plain text. */
+  /** Selects JSON lines if the format is {@code json}, and plain text for any other value. */
   public void setFormat(String format) {
     isJson = "json".equalsIgnoreCase(format.strip());
   }
@@ -53,7 +54,9 @@ public final class LogEncoder extends EncoderBase<ILoggingEvent> {
     return lines.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** One line, and below it a stack trace of which every line is indented. */
+  /**
+   * Formats an event as one line, followed by its stack trace, if any, with every line indented.
+   */
   private String plain(ILoggingEvent event) {
     StringBuilder lines = new StringBuilder(Printable.of(text.doLayout(event))).append('\n');
     IThrowableProxy failure = event.getThrowableProxy();

@@ -61,7 +61,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The {@code mallard} command: without a subcommand it prints what there is. */
+/** The {@code mallard} root command. Without a subcommand it prints its help. */
 @Command(
     name = "mallard",
     description = "A bridge node that runs beside each validator of a chain, and its setup tools.",
@@ -90,17 +90,18 @@ public final class Mallard extends CommandGroup {
   }
 
   /**
-   * The command with all that an operator needs.
+   * Returns the command line with all operator subcommands.
    *
-   * @param more subcommands that help shows first
+   * @param more additional subcommands, which the help lists first
    */
   public static CommandLine commandLine(Object... more) {
     return commandLineFor(new String[0], more);
   }
 
   /**
-   * The same, but with only the subcommand that the arguments name, if they name one: describing
-   * all of them to the parser takes longer than most commands run.
+   * Returns a command line that has only the subcommand that the arguments name, or all subcommands
+   * if they name none or ask for help or completion. Building picocli's model of every subcommand
+   * takes longer than most commands run.
    */
   public static CommandLine commandLineFor(String[] arguments, Object... more) {
     List<Object> all = Stream.concat(Stream.of(more), subcommands().stream()).toList();
@@ -128,8 +129,9 @@ public final class Mallard extends CommandGroup {
   }
 
   /**
-   * Adds {@code --help}, and lists options as they are declared. A command that is a method must
-   * declare {@code mixinStandardHelpOptions} itself, because picocli counts on their position.
+   * Adds {@code --help} to a command and its subcommands, and lists their options in declaration
+   * order. A command that is a method must declare {@code mixinStandardHelpOptions} itself, because
+   * picocli relies on the position of those options.
    */
   private static void shareHelp(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
@@ -140,13 +142,16 @@ public final class Mallard extends CommandGroup {
     command.getSubcommands().values().forEach(Mallard::shareHelp);
   }
 
-  /** Every subcommand has {@code --version}. */
+  /** Sets the text that {@code --version} prints, for a command and all its subcommands. */
   private static void shareVersion(CommandLine command) {
     command.getCommandSpec().versionProvider(() -> new String[] {"mallard " + Release.version()});
     command.getSubcommands().values().forEach(Mallard::shareVersion);
   }
 
-  /** Help, and the commands in {@code more}, may use escape codes; no other does. */
+  /**
+   * Runs the parsed command with its output sanitized. Only the help and the commands in {@code
+   * more} may print terminal escape codes.
+   */
   private static int execute(ParseResult parsed, Object... more) {
     Integer helped = CommandLine.executeHelpRequest(parsed);
     if (helped != null) {
@@ -154,7 +159,8 @@ public final class Mallard extends CommandGroup {
     }
     List<CommandLine> named = parsed.asCommandLineList();
     if (named.size() > 1 && !List.of(more).contains(named.get(1).<Object>getCommand())) {
-      CommandLine command = named.get(1); // and its subcommands, which may print through it
+      // This includes its subcommands, which may print through it.
+      CommandLine command = named.get(1);
       command.setOut(PrintableWriter.over(command.getOut()));
       command.setErr(PrintableWriter.over(command.getErr()));
     }
@@ -163,7 +169,10 @@ public final class Mallard extends CommandGroup {
     return new CommandLine.RunLast().execute(parsed);
   }
 
-  /** A converter cannot print, and many commands take a ledger's URL. */
+  /**
+   * Prints the warnings about {@code file:} ledger URLs among the arguments. This is done here
+   * because many commands take such a URL, and a converter cannot print.
+   */
   private static void warnOfFileUrls(CommandLine command) {
     command.getParseResult().matchedArgs().stream()
         .flatMap(argument -> argument.typedValues().stream())
@@ -216,7 +225,10 @@ public final class Mallard extends CommandGroup {
     return about != null && (about.name().equals(word) || List.of(about.aliases()).contains(word));
   }
 
-  /** One message; what there is to choose from is a help page away. */
+  /**
+   * Reports a usage error with one message and a pointer to {@code --help}, rather than with the
+   * full usage text.
+   */
   private static int onWrongArgument(ParameterException wrong, String[] arguments) {
     CommandLine command = wrong.getCommandLine();
     command.getErr().println("mallard: " + PrivateKeys.hiddenIn(lines(wrong.getMessage())));
@@ -230,7 +242,10 @@ public final class Mallard extends CommandGroup {
     return String.valueOf(text).lines().map(Printable::of).collect(Collectors.joining("\n"));
   }
 
-  /** What an operator can act on is one message; a bug shows where it is. */
+  /**
+   * Reports a failure that an operator can act on as one message. Any other exception is a bug, and
+   * is rethrown so that its stack trace is printed.
+   */
   private static int onFailure(Exception failure, CommandLine command, ParseResult parsed)
       throws Exception {
     if (failure instanceof UncheckedIOException wrapped) {
@@ -245,7 +260,10 @@ public final class Mallard extends CommandGroup {
     throw failure;
   }
 
-  /** Of files the JDK often says only which one it was. */
+  /**
+   * Returns a failure's message. Adds the reason to a file system error, for which the JDK often
+   * gives only the file name.
+   */
   private static String text(Exception failure) {
     if (failure instanceof FileSystemException file && file.getReason() == null) {
       String what =

@@ -1,4 +1,4 @@
-/** The main class, and what only the command line needs. */
+/** The main class, and the support code that only the command line needs. */
 @NullMarked
 package dev.mallard.app;
 

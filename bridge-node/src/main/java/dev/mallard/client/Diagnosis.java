@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** A running node in sentences: what is wrong and what to do first, then how all else is. */
+/**
+ * Describes a running node in plain sentences: first its problems and their remedies, then the
+ * state of its chain, streams and peers.
+ */
 public final class Diagnosis {
   private static final List<String> NOTICE_CHECKS = List.of("governance ", "price ", "fees ");
 
@@ -29,8 +32,8 @@ public final class Diagnosis {
   private Diagnosis() {}
 
   /**
-   * Returns the overdue streams, faulty RPC endpoints and notices about governance and prices in a
-   * response of {@code /v1/status}.
+   * Returns warnings for the overdue streams, faulty RPC endpoints, and notices about governance,
+   * prices and fees in a response of {@code /v1/status}.
    */
   public static List<Warning> warnings(JsonNode status) {
     return Json.read(status, StatusJson.class).map(Diagnosis::warnings).orElse(List.of());
@@ -64,16 +67,16 @@ public final class Diagnosis {
     return warnings;
   }
 
-  /** Whether the check is a notice about governance, prices or fees. */
+  /** Returns whether the health check is a notice about governance, prices or fees. */
   static boolean isShownAsWarning(NodeStatus.Health row) {
     return row.isNotice() && NOTICE_CHECKS.stream().anyMatch(row.component()::startsWith);
   }
 
   /**
-   * Puts it together.
+   * Returns the lines of a node's diagnosis.
    *
-   * @param status answer of {@code /v1/status}
-   * @param peers answer of {@code /v1/peers}
+   * @param status the response of {@code /v1/status}
+   * @param peers the response of {@code /v1/peers}
    */
   public static List<String> of(JsonNode status, JsonNode peers) {
     Diagnosis diagnosis = new Diagnosis();

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** One message as all nodes together know it. */
+/** The lifecycle of one message, merged from the reports of several nodes. */
 public final class MessageLife {
-  /** Stages in the order of a message's life. */
+  /** The stages that a message passes through, in order. */
   private static final List<String> STAGES =
       List.of(
           "sent", "finalized", "certified", "crossed", "held", "quacked", "executed", "receipt");
@@ -49,7 +49,8 @@ public final class MessageLife {
   private record Reached(long millis, String node) {}
 
   /**
-   * For programs; {@code fields} has those of {@code /v1/messages/{id}}, as the nodes sent them.
+   * The machine-readable form of a message's lifecycle. {@code fields} holds fields of {@code
+   * /v1/messages/{id}} as the nodes sent them.
    */
   @JsonPropertyOrder({"state", "settled", "stages", "fields", "untakenAnswer", "waitsOn"})
   public record Summary(
@@ -60,14 +61,15 @@ public final class MessageLife {
       Optional<String> untakenAnswer,
       List<String> waitsOn) {}
 
-  /** When a stage was first reached, and which node saw it. */
+  /** The time at which a stage was first reached, and the node that observed it. */
   public record Stage(String stage, Instant at, String node) {}
 
   /**
-   * Asks all nodes; empty if none knows it.
+   * Queries all nodes for a message and merges their responses. Returns empty if no node knows the
+   * message.
    *
-   * @param nodes by name
-   * @param id {@code SOURCE-DESTINATION-INDEX}
+   * @param nodes the nodes' clients, by node name
+   * @param id the message id, in the form {@code SOURCE-DESTINATION-INDEX}
    */
   public static Optional<MessageLife> read(Map<String, NodeApi> nodes, String id) {
     MessageLife life = new MessageLife(id);
@@ -108,7 +110,11 @@ public final class MessageLife {
     }
   }
 
-  /** Only the destination's nodes hold messages. They know first that tokens wait no more. */
+  /**
+   * Returns whether a destination node reports the message as executed. Only destination nodes
+   * report the stage "held", and they are the first to learn that a delayed payout has been
+   * released.
+   */
   private static boolean isExecutedThere(JsonNode message) {
     return "executed".equals(message.path("outcome").asString(""))
         && message
@@ -133,7 +139,10 @@ public final class MessageLife {
         transfer.path("recipient").asString(""));
   }
 
-  /** The furthest stage, or the outcome where there is one. */
+  /**
+   * Returns "delayed" while a payout is delayed; otherwise the outcome if the message has one, or
+   * else the furthest stage reached.
+   */
   String state() {
     if (isDelayed()) {
       return "delayed";
@@ -148,14 +157,17 @@ public final class MessageLife {
         .orElse("unknown");
   }
 
-  /** Whether nothing more will happen to it. */
+  /**
+   * Returns whether the message has reached its final state: no payout is delayed, and it has been
+   * executed and any requested receipt has arrived.
+   */
   boolean isSettled() {
     return !isDelayed()
         && (stages.containsKey(STAGES.indexOf("receipt"))
             || (!receiptWanted && stages.containsKey(STAGES.indexOf("executed"))));
   }
 
-  /** All that the nodes know. */
+  /** Returns the merged reports in machine-readable form. */
   public Summary summary() {
     List<Stage> rows = new ArrayList<>();
     stages.forEach((place, reached) ->
@@ -165,12 +177,12 @@ public final class MessageLife {
     return new Summary(state(), isSettled(), rows, values, untakenAnswer, reasons);
   }
 
-  /** A field of {@code /v1/messages/{id}} as text, if any node sent it. */
+  /** Returns a field of {@code /v1/messages/{id}} as text, or empty if no node sent it. */
   public Optional<String> field(String name) {
     return Optional.ofNullable(fields.get(name));
   }
 
-  /** For a person's eye. */
+  /** Returns the merged reports as human-readable lines. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add("message " + id + ": " + state());

@@ -35,8 +35,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The REST interface of one node, as its document {@code /openapi.yaml} says; empty while the node
- * is away.
+ * A client for one node's REST API, as specified in {@code /openapi.yaml}. Methods that return an
+ * {@code Optional} return empty while the node is unreachable.
  */
 public final class NodeApi implements BundleSource {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -47,7 +47,10 @@ public final class NodeApi implements BundleSource {
   private static final Duration BUNDLES_TIMEOUT = Duration.ofSeconds(30);
   private static final int BUNDLES_BYTES_MAX = 4 << 20;
 
-  /** The largest is the list of peers: under 1 KiB for each validator of each chain. */
+  /**
+   * The size limit of a response. The largest response is the peer list, at under 1 KiB per
+   * validator of each chain.
+   */
   private static final int RESPONSE_BYTES_MAX = 32 << 20;
 
   private static final int PAGE = 200;
@@ -55,14 +58,16 @@ public final class NodeApi implements BundleSource {
   private static final String ANY_JSON = "application/json";
   private static final JsonMapper JSON = JsonMapper.shared();
 
-  /** A node that listens on all addresses is asked at this one. */
+  /** The wildcard listen addresses. A node that listens on one of them is reached at 127.0.0.1. */
   private static final List<String> ANYWHERE = List.of("0.0.0.0", "::");
 
   private final String url;
   private final String token;
   private final HttpClient http;
 
-  /** The node at a base URL; the HTTP client may be shared. */
+  /**
+   * Creates a client, without a token, for the node at a base URL. The HTTP client may be shared.
+   */
   public NodeApi(String url, HttpClient http) {
     this(url, "", http);
   }
@@ -74,9 +79,9 @@ public final class NodeApi implements BundleSource {
   }
 
   /**
-   * The node of a configuration, from the machine that it runs on.
+   * Returns a client for the node with the given configuration, for use on that node's own machine.
    *
-   * @throws IOException if its token can't be read
+   * @throws IOException if the node's token file cannot be read
    */
   public static NodeApi of(NodeConfig.Api api, HttpClient http) throws IOException {
     boolean isAnywhere = ANYWHERE.contains(api.host());
@@ -91,22 +96,22 @@ public final class NodeApi implements BundleSource {
     return url;
   }
 
-  /** {@code /v1/status} for a person's eye; empty while the node is away. */
+  /** Returns {@code /v1/status} as human-readable text, or empty if the node is unreachable. */
   public Optional<String> statusText() {
     return body("/v1/status", "text/plain");
   }
 
-  /** A client that suits many nodes on this machine. */
+  /** Returns a new HTTP client that can be shared among the clients of many local nodes. */
   public static HttpClient newHttpClient() {
     return HttpEndpoint.client(TIMEOUT).build();
   }
 
-  /** {@code /v1/status}. */
+  /** Returns the response of {@code /v1/status}, or empty if the request fails. */
   public Optional<JsonNode> status() {
     return json("/v1/status");
   }
 
-  /** The node needs a token for this route, or refuses the one that was sent. */
+  /** Thrown when the node requires a token for a route, or rejects the token that was sent. */
   public static final class UnauthorizedException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -116,9 +121,10 @@ public final class NodeApi implements BundleSource {
   }
 
   /**
-   * The JSON document of a route.
+   * Requests a route and returns its JSON response.
    *
-   * @throws IOException whose message continues "the node …"
+   * @throws IOException if the request fails; the message completes a sentence that starts with
+   *     "the node"
    */
   public JsonNode read(String path) throws IOException {
     HttpResponse<String> answer = send(request(path, ANY_JSON), TIMEOUT, RESPONSE_BYTES_MAX);
@@ -130,17 +136,19 @@ public final class NodeApi implements BundleSource {
     };
   }
 
-  /** The node in sentences; empty while it is away. */
+  /** Returns the lines of the node's diagnosis, or empty if the node is unreachable. */
   public Optional<List<String>> diagnosis() {
     return status().flatMap(status -> json("/v1/peers").map(peers -> Diagnosis.of(status, peers)));
   }
 
-  /** The status as figures. */
+  /** Returns the key figures of the node's status, or empty if the request fails. */
   public Optional<NodeFigures> figures() {
     return status().flatMap(tree -> Json.read(tree, StatusJson.class)).map(NodeFigures::of);
   }
 
-  /** What stands in the way of being ready, one line; empty if the node is ready. */
+  /**
+   * Returns one line that explains why the node is not ready, or the empty string if it is ready.
+   */
   public String unready() {
     Optional<HttpResponse<String>> answer = get("/health/ready", ANY_JSON);
     if (answer.isEmpty()) {
@@ -162,34 +170,43 @@ public final class NodeApi implements BundleSource {
         : String.join("; ", reasons);
   }
 
-  /** Whether the process answers at all. */
+  /** Returns whether {@code /health/live} responds with status 200. */
   public boolean isLive() {
     return body("/health/live", ANY_JSON).isPresent();
   }
 
-  /** Whether {@code /health/ready} says 200. */
+  /** Returns whether {@code /health/ready} responds with status 200. */
   public boolean isReady() {
     return body("/health/ready", ANY_JSON).isPresent();
   }
 
-  /** With how many peers it is connected; empty if it does not answer. */
+  /** Returns the number of connected peers, or empty if the request fails. */
   public Optional<Integer> peersConnected() {
     return json("/v1/peers")
         .flatMap(tree -> Json.read(tree, PeersJson.class))
         .map(all -> (int) all.peers().stream().filter(PeersJson.Peer::connected).count());
   }
 
-  /** {@code /v1/messages/{id}}; empty also if the node does not know it. */
+  /**
+   * Returns the response of {@code /v1/messages/{id}}, or empty if the node is unreachable or does
+   * not know the message.
+   */
   public Optional<JsonNode> message(String id) {
     return json("/v1/messages/" + id);
   }
 
-  /** {@code /v1/messages/{id}/details}; empty also if the node cannot read them. */
+  /**
+   * Returns the response of {@code /v1/messages/{id}/details}, or empty if the node is unreachable
+   * or cannot read the details.
+   */
   public Optional<JsonNode> details(String id) {
     return json("/v1/messages/" + id + "/details");
   }
 
-  /** All messages of a stream that the node keeps, newest first. */
+  /**
+   * Returns the messages of a stream that the node retains, newest first. Stops after {@code
+   * PAGES_MAX} pages, or at the first failed request.
+   */
   public List<JsonNode> messages(String stream) {
     List<JsonNode> all = new ArrayList<>();
     String query = "/v1/messages?limit=" + PAGE + "&stream=" + stream;
@@ -209,7 +226,8 @@ public final class NodeApi implements BundleSource {
   }
 
   /**
-   * {@code /v1/bundles}, of a node that is not trusted: its response's time and size are bounded.
+   * Returns a page of {@code /v1/bundles}. The node is untrusted, so the response's duration and
+   * size are bounded.
    */
   @Override
   public BundlePage bundles(StreamId stream, long from) throws IOException {
@@ -235,7 +253,10 @@ public final class NodeApi implements BundleSource {
         HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8), bytesMax);
   }
 
-  /** The timeout includes the body; a request's own timeout ends with the headers. */
+  /**
+   * Sends a request with a timeout that includes reading the body. An {@code HttpRequest}'s own
+   * timeout ends when the headers arrive.
+   */
   private HttpResponse<String> send(HttpRequest request, Duration timeout, int bytesMax)
       throws IOException {
     return new AddressFailover(URI.create(url), http, timeout)

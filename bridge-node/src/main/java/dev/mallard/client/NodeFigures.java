@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The figures of a node's status that networks and scripts look at.
+ * The key figures of a node's status, as used by test networks and scripts.
  *
- * @param startedMillis tells one run of the node from the next: counters start again with it
- * @param stake in its chain's present epoch, decimal; 0 for who is not in it, empty while the node
- *     doesn't know
+ * @param startedMillis the node's start time, which identifies a run; counters reset when it
+ *     changes
+ * @param stake the node's stake in its chain's current epoch, in decimal; "0" if it is not a
+ *     validator, and empty while unknown
+ * @param complaints the failed health checks, each as "component: detail"
  * @param notices the notices about governance, prices and fees
  */
 public record NodeFigures(
@@ -33,11 +35,11 @@ public record NodeFigures(
     notices = List.copyOf(notices);
   }
 
-  /** The source side of a stream at this node. */
+  /** The progress of a stream for which this node is a source replica. */
   public record Source(
       String stream, long built, long certified, long quacked, long crossings, long resends) {}
 
-  /** The destination side of a stream at this node. */
+  /** The progress of a stream for which this node is a destination replica. */
   public record Destination(String stream, long held, long executed) {}
 
   static NodeFigures of(StatusJson status) {
@@ -68,12 +70,18 @@ public record NodeFigures(
             .toList());
   }
 
-  /** The source side of a stream; empty if the stream starts elsewhere. */
+  /**
+   * Returns the progress of an outgoing stream, or empty if this node is not at the stream's
+   * source.
+   */
   public Optional<Source> source(String stream) {
     return sources.stream().filter(source -> source.stream().equals(stream)).findFirst();
   }
 
-  /** The destination side of a stream; empty if the stream ends elsewhere. */
+  /**
+   * Returns the progress of an incoming stream, or empty if this node is not at the stream's
+   * destination.
+   */
   public Optional<Destination> destination(String stream) {
     return destinations.stream().filter(d -> d.stream().equals(stream)).findFirst();
   }

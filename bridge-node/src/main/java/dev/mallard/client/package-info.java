@@ -1,4 +1,6 @@
-/** What commands ask running nodes over REST, and how they show the answers. */
+/**
+ * The REST client with which CLI commands query running nodes, and the formatting of the responses.
+ */
 @NullMarked
 package dev.mallard.client;
 

@@ -6,9 +6,12 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
-/** Reads amounts that people wrote. Errors are IllegalArgumentExceptions that name the cause. */
+/**
+ * Parses and formats token amounts for users. Invalid input causes an {@code
+ * IllegalArgumentException} whose message names the cause.
+ */
 public final class Amounts {
-  /** Of the native token. */
+  /** The number of decimals of the native token. */
   public static final int NATIVE_DECIMALS = 18;
 
   private static final int BITS_MAX = 256;
@@ -18,7 +21,7 @@ public final class Amounts {
 
   private Amounts() {}
 
-  /** A decimal number of either sign. A comma is refused: 1,500 means two things. */
+  /** Parses a signed decimal number. Commas are rejected, because "1,500" is ambiguous. */
   public static BigDecimal parse(String text) {
     String trimmed = Pasted.trim(text);
     if (trimmed.contains(",")) {
@@ -30,7 +33,10 @@ public final class Amounts {
     return new BigDecimal(trimmed);
   }
 
-  /** The amount in a token's smallest unit; nothing is rounded. */
+  /**
+   * Converts an amount in whole tokens to the token's smallest unit. An amount that would need
+   * rounding is rejected.
+   */
   public static BigInteger units(BigDecimal amount, int decimals) {
     if (amount.signum() < 0) {
       throw new IllegalArgumentException("it is negative");
@@ -45,12 +51,12 @@ public final class Amounts {
     return units;
   }
 
-  /** Wei in whole native tokens, without rounding: "1.5". */
+  /** Formats wei as whole native tokens, such as "1.5", without rounding. */
   public static String ofWei(BigInteger wei) {
     return format(wei, NATIVE_DECIMALS);
   }
 
-  /** The same, rounded. */
+  /** Formats wei as whole native tokens, with the given rounding. */
   public static String ofWei(BigInteger wei, MathContext rounding) {
     return new BigDecimal(wei, NATIVE_DECIMALS)
         .round(rounding)
@@ -58,17 +64,20 @@ public final class Amounts {
         .toPlainString();
   }
 
-  /** The same, rounded up to three digits, as costs and balances are shown. */
+  /**
+   * Formats wei as whole native tokens, rounded up to three significant digits. Used to display
+   * costs and balances.
+   */
   public static String rounded(BigInteger wei) {
     return ofWei(wei, SHOWN);
   }
 
-  /** Whole native tokens in wei. */
+  /** Converts whole native tokens to wei. */
   public static BigInteger toWei(BigDecimal amount) {
     return units(amount, NATIVE_DECIMALS);
   }
 
-  /** A token's smallest units in whole tokens, without rounding. */
+  /** Formats an amount in a token's smallest unit as whole tokens, without rounding. */
   public static String format(BigInteger units, int decimals) {
     return new BigDecimal(units, decimals).stripTrailingZeros().toPlainString();
   }

@@ -7,12 +7,15 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Locale;
 
-/** The bearer token of the REST interface. Compared in constant time and never shown. */
+/** The bearer token of the REST API. It is compared in constant time and never printed. */
 public final class ApiToken {
-  /** Shortest token taken, in characters: 24 random letters and digits cannot be guessed. */
+  /**
+   * The minimum token length in characters. A token of 24 random letters and digits cannot be
+   * guessed.
+   */
   public static final int TOKEN_CHARS_MIN = 24;
 
-  /** Longest token taken, in characters. */
+  /** The maximum token length in characters. */
   public static final int TOKEN_CHARS_MAX = 512;
 
   private static final String REMEDY =
@@ -29,9 +32,10 @@ public final class ApiToken {
   }
 
   /**
-   * Reads the file's only line.
+   * Reads a token from a file that has it as its only line.
    *
-   * @throws IOException whose message is the remedy, without a word of the token
+   * @throws IOException if the file holds no valid token; the message gives the remedy and never
+   *     quotes the content
    */
   public static ApiToken read(Path file) throws IOException {
     String text = Pasted.trim(TextFile.read(file));
@@ -43,12 +47,12 @@ public final class ApiToken {
     return new ApiToken(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  /** For a client's Authorization header. */
+  /** Returns the token in plain text, for a client's Authorization header. */
   public String text() {
     return new String(token, StandardCharsets.ISO_8859_1);
   }
 
-  /** Whether a client presented it; takes the same time wherever the first difference is. */
+  /** Returns whether a client's token equals this one, in constant time. */
   public boolean isPresentedAs(String presented) {
     return MessageDigest.isEqual(token, presented.getBytes(StandardCharsets.ISO_8859_1));
   }

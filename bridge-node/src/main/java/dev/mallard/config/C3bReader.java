@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reads the protocol's limits and times; relations between them are checked here, with the keys
- * that a person sees.
+ * Reads the protocol's limits and timeouts from the {@code [c3b]} table. Constraints between the
+ * values are checked here, so that errors name the configuration keys.
  */
 record C3bReader(TomlFields fields) {
   private static final WireLimits WIRE = WireLimits.defaults();

@@ -12,7 +12,10 @@ public final class ChainFileVersion {
 
   private ChainFileVersion() {}
 
-  /** Notes an error if not. The other keys of such a file must not be judged. */
+  /**
+   * Returns whether this program supports the file's format version, and records an error if not.
+   * The other keys of an unsupported file must not be validated.
+   */
   public static boolean isReadable(TomlFields fields) {
     Optional<Long> version =
         fields.has(KEY)

@@ -7,15 +7,18 @@ import dev.mallard.stake.RsmId;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads which chain a node runs beside; its family's provider reads the rest of the table. */
+/**
+ * Reads the common keys of the {@code [chain]} table, which describes the node's local chain. The
+ * provider of the chain's family reads the remaining keys.
+ */
 record ChainReader(TomlFields fields, Map<String, ConnectorProvider> families) {
-  /** Where reading from a chain polls when the file does not say. */
+  /** The default interval at which the chain is polled. */
   static final int POLL_MILLIS = 1_000;
 
   static final int HEAD_AGE_SECONDS_MAX = 60;
   static final String FAMILIES = "chain families";
 
-  /** Empty after a mistake. */
+  /** Returns the chain's configuration, or empty if a configuration error prevents building it. */
   Optional<NodeConfig.Chain> read() {
     Optional<RsmId> id = fields.number(ConfigKey.CHAIN_ID, 1, Long.MAX_VALUE).map(RsmId::new);
     int pollMillis = fields.integer(ConfigKey.CHAIN_POLL_MILLIS, 50, 60_000, POLL_MILLIS);
@@ -66,7 +69,7 @@ record ChainReader(TomlFields fields, Map<String, ConnectorProvider> families) {
       }
       return configured;
     } catch (RuntimeException | LinkageError broken) {
-      // Without its message, which may quote a secret.
+      // Omit the exception's message, because it may quote a secret.
       String type = broken.getClass().getName();
       fields.note(ConfigKey.CHAIN_FAMILY, "its plug-in fails on the settings with " + type);
       return Optional.empty();

@@ -15,12 +15,13 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Reads a node's configuration: a TOML file, over it environment variables ({@code
- * MALLARD_NET_PORT} for {@code net.port}), over both flags. Relative paths start at the file's
- * folder, whichever layer names them; {@link UserPaths} expands a leading {@code ~}.
+ * Reads a node's configuration from a TOML file. Environment variables (such as {@code
+ * MALLARD_NET_PORT} for {@code net.port}) override the file, and flags override both. Relative
+ * paths in any of these layers resolve against the file's folder, and {@link UserPaths} expands a
+ * leading {@code ~}.
  */
 public final class ConfigFile {
-  /** Largest file read, in bytes. */
+  /** The maximum size of a configuration file, in bytes. */
   public static final int FILE_BYTES_MAX = TextFile.BYTES_MAX;
 
   private static final String EXAMPLE = "node.example.toml";
@@ -28,10 +29,10 @@ public final class ConfigFile {
   private ConfigFile() {}
 
   /**
-   * Reads and checks everything that can be checked without a network, and notes every mistake.
+   * Reads the configuration, runs all checks that need no network, and collects every error.
    *
-   * @param environment all variables of the process; those of other programs are passed over
-   * @param flags what {@code --set KEY=VALUE} gave
+   * @param environment all environment variables of the process; unrelated ones are ignored
+   * @param flags the values given with {@code --set KEY=VALUE}
    */
   public static ConfigReading read(
       Path file, Map<String, String> environment, Map<String, String> flags) {
@@ -67,7 +68,7 @@ public final class ConfigFile {
     return new ConfigReading.Sound(config.get(), warnings);
   }
 
-  /** Every key, with those of the installed chain families. */
+  /** Returns all configuration keys, including those of the installed chain families. */
   public static Set<String> keys() throws IOException {
     return ConfigKey.all(families().values()).keySet();
   }
@@ -78,8 +79,8 @@ public final class ConfigFile {
   }
 
   /**
-   * A configuration with every key, its meaning, limits and default; what {@code
-   * docs/node.example.toml} holds.
+   * Returns the content of {@code docs/node.example.toml}, which documents every key with its
+   * meaning, limits and default.
    */
   public static String example() {
     try (InputStream in = ConfigFile.class.getResourceAsStream(EXAMPLE)) {

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The keys that every node has; {@code node.example.toml} says what each means. */
+/** The configuration keys common to all nodes. {@code node.example.toml} documents each of them. */
 final class ConfigKey {
   private static final Map<String, Echo> OWN = new LinkedHashMap<>();
 
@@ -63,28 +63,40 @@ final class ConfigKey {
   static final String DELIVERY_RETENTION_BUNDLES = key("delivery.retention-bundles");
   static final String DELIVERY_WAIT_SECONDS_MAX = key("delivery.wait-seconds-max");
 
-  /** A provider's key that the rules of {@code [net]} refer to. */
+  /**
+   * A key that belongs to the ledger provider. It is declared here because the validation of {@code
+   * [net]} depends on it.
+   */
   static final String CHAIN_LEDGER = "chain.ledger";
 
-  /** The table in which providers have their keys. */
+  /** The name of the table that holds the providers' keys. */
   static final String CHAIN = "chain";
 
-  /** How much of a value may appear in a message: logs and terminals are read by others. */
+  /**
+   * How much of a key's value an error message may quote, given that third parties may read logs
+   * and terminals.
+   */
   enum Echo {
-    /** As it stands. */
+    /** The value is shown in full. */
     FULL,
-    /** As it stands, unless it looks like a URL. */
+    /** The value is shown in full, unless it looks like a URL. */
     WITHOUT_URLS,
-    /** URLs: scheme, host and port; providers put keys into the rest. */
+    /**
+     * Only a URL's scheme, host and port are shown, because RPC providers put API keys in the other
+     * parts.
+     */
     WITHOUT_CREDENTIALS,
-    /** Nothing: where a file with a secret is named, people write the secret itself. */
+    /**
+     * The value is never shown. Used for paths of secret files, where users may enter the secret
+     * itself by accident.
+     */
     NEVER
   }
 
-  /** The list with a table for each chain that is served. */
+  /** The name of the array of tables that has one table for each remote chain. */
   static final String REMOTE = "remote";
 
-  /** Environment variables that may set keys start with this. */
+  /** The prefix of the environment variables that can set keys. */
   static final String VARIABLE_PREFIX = "MALLARD_";
 
   private ConfigKey() {}
@@ -98,7 +110,10 @@ final class ConfigKey {
     return key;
   }
 
-  /** These keys and those of the providers, as the file and {@code --set} spell them. */
+  /**
+   * Returns the common keys and those of the given providers, spelled as in the file and in {@code
+   * --set}, each with its {@code Echo} rule.
+   */
   static Map<String, Echo> all(Collection<ConnectorProvider> providers) {
     Map<String, Echo> all = new LinkedHashMap<>(OWN);
     for (ConnectorProvider provider : providers) {
@@ -108,12 +123,15 @@ final class ConfigKey {
     return all;
   }
 
-  /** The environment variable that overrides a key: {@code MALLARD_NET_PORT}. */
+  /**
+   * Returns the name of the environment variable that overrides a key, such as {@code
+   * MALLARD_NET_PORT} for {@code net.port}.
+   */
   static String variableOf(String key) {
     return VARIABLE_PREFIX + key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
 
-  /** The tables of the file: {@code net}, {@code api} … */
+  /** Returns the names of the file's tables, such as {@code net} and {@code api}. */
   static Set<String> sections() {
     return OWN.keySet().stream()
         .filter(key -> key.indexOf('.') > 0)

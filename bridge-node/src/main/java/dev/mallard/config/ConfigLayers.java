@@ -14,8 +14,8 @@ import org.apache.tuweni.toml.TomlParseResult;
 import org.apache.tuweni.toml.TomlTable;
 
 /**
- * Lays the environment over the file and the flags over both; what none of them may set is a
- * mistake.
+ * Merges the configuration layers: environment variables override the file, and flags override
+ * both. Unknown keys are recorded as errors.
  */
 final class ConfigLayers {
   private final Set<String> keys;
@@ -24,7 +24,7 @@ final class ConfigLayers {
   private final List<Map<String, Setting>> remotes = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
-  /** By position in {@link #remotes}. */
+  /** The retired {@code remote.validators-file} settings, by index in {@link #remotes}. */
   private final Map<Integer, Setting> validatorsFiles = new TreeMap<>();
 
   /**
@@ -41,7 +41,9 @@ final class ConfigLayers {
     return settings;
   }
 
-  /** Those of each table {@code [[remote]]}; only the file has them. */
+  /**
+   * Returns the settings of each {@code [[remote]]} table. Only the file can define these tables.
+   */
   List<Map<String, Setting>> remotes() {
     return remotes;
   }
@@ -50,7 +52,10 @@ final class ConfigLayers {
     return warnings;
   }
 
-  /** After all layers: gives contacts to remotes that only name a validators file. */
+  /**
+   * Supplies contacts from its validators file to each remote that has neither contacts nor a
+   * registry. Must be called after all layers have been added.
+   */
   void addContactsOfValidatorsFiles(Path base) {
     validatorsFiles.forEach((position, file) -> {
       Map<String, Setting> remote = remotes.get(position);
@@ -62,7 +67,10 @@ final class ConfigLayers {
     });
   }
 
-  /** False when it is no TOML, so that nothing can be said of its keys. */
+  /**
+   * Adds the file's settings. Returns false if the text is not valid TOML, in which case its keys
+   * cannot be checked.
+   */
   boolean addFile(String toml) {
     Optional<TomlParseResult> parsed = TomlText.parse(toml, mistakes, TomlText::withoutQuotes);
     parsed.ifPresent(this::addFile);
@@ -136,8 +144,9 @@ final class ConfigLayers {
   }
 
   /**
-   * Only variables of a known section are looked at: others that start with MALLARD_ are not ours
-   * to judge.
+   * Adds overrides from environment variables. An unknown variable is an error only if it names a
+   * known table, because other variables that start with {@code MALLARD_} may have other uses. Also
+   * validates the logging variables.
    */
   void addEnvironment(Map<String, String> environment) {
     Set<String> sections = ConfigKey.sections();

@@ -16,14 +16,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Builds a {@link NodeConfig} section by section, then checks how the sections relate. */
+/** Builds a {@link NodeConfig} section by section, then checks the constraints between sections. */
 final class ConfigReader {
   static final String NET_HOST = "0.0.0.0";
   static final String API_HOST = "127.0.0.1";
   static final int TAKEOVER_BLOCKS = 12;
   static final long GAS_MAX = 12_000_000;
 
-  /** A full bundle and a certificate of 700 validators: what is larger could never be delivered. */
+  /**
+   * The lowest allowed gas limit for a delivery. It covers a full bundle with a certificate of 700
+   * validators; with a lower limit, such a bundle could never be delivered.
+   */
   static final long GAS_MAX_MIN = 11_200_000;
 
   static final int RETENTION_BUNDLES = 10_000;
@@ -41,14 +44,14 @@ final class ConfigReader {
   private final List<TomlFields> remotes;
   private final List<Mistake> mistakes;
 
-  /** {@code remotes}: the fields of each table {@code [[remote]]}. */
+  /** Creates a reader. {@code remotes} holds the fields of each {@code [[remote]]} table. */
   ConfigReader(TomlFields fields, List<TomlFields> remotes, List<Mistake> mistakes) {
     this.fields = fields;
     this.remotes = List.copyOf(remotes);
     this.mistakes = mistakes;
   }
 
-  /** Empty if a mistake was noted on the way. */
+  /** Returns the configuration, or empty if any error was recorded. */
   Optional<NodeConfig> read(Map<String, ConnectorProvider> families) {
     Optional<Path> dataFolder =
         fields.path(ConfigKey.DATA_FOLDER, "the folder that this node keeps its records in");

@@ -3,12 +3,12 @@ package dev.mallard.config;
 import dev.mallard.chain.Mistake;
 import java.util.List;
 
-/** What came of reading a configuration. */
+/** The result of reading and validating a configuration. */
 public sealed interface ConfigReading {
   /**
-   * Every check passed.
+   * A configuration that passed all checks.
    *
-   * @param warnings about deprecated or ignored settings; no secret is in any
+   * @param warnings warnings about deprecated or ignored settings, which never contain secrets
    */
   record Sound(NodeConfig config, List<String> warnings) implements ConfigReading {
     public Sound {
@@ -17,9 +17,9 @@ public sealed interface ConfigReading {
   }
 
   /**
-   * It cannot be used.
+   * A configuration that cannot be used.
    *
-   * @param mistakes all of them, at least one; no secret is in any
+   * @param mistakes all configuration errors, at least one; they never contain secrets
    */
   record Unsound(List<Mistake> mistakes) implements ConfigReading {
     public Unsound {

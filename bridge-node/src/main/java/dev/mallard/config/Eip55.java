@@ -7,15 +7,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reads addresses that people wrote. Mixed case must be the checksum of EIP-55, so that a typing
- * error shows; all lower case and all upper case have none.
+ * Parses addresses that users enter. A mixed-case address must have a valid EIP-55 checksum, which
+ * catches typing errors. Addresses in all lower case or all upper case carry no checksum.
  */
 public final class Eip55 {
   private static final int DIGITS = 2 * BridgeAddress.ADDRESS_BYTES;
 
   private Eip55() {}
 
-  /** Empty where {@link #parse} throws. */
+  /** Parses an address like {@link #parse}, but returns empty instead of throwing. */
   public static Optional<BridgeAddress> read(String text) {
     try {
       return Optional.of(parse(text));
@@ -25,9 +25,10 @@ public final class Eip55 {
   }
 
   /**
-   * Any address but zero.
+   * Parses a non-zero address.
    *
-   * @throws IllegalArgumentException with the cause, which does not repeat the text
+   * @throws IllegalArgumentException if the address is invalid or zero; the message gives the cause
+   *     without quoting the text
    */
   public static BridgeAddress parse(String text) {
     BridgeAddress address = parseOrZero(text);
@@ -37,7 +38,10 @@ public final class Eip55 {
     return address;
   }
 
-  /** As {@link #parse}, where zero has a meaning, such as the native token. */
+  /**
+   * Parses an address like {@link #parse}, but also accepts the zero address, which can have a
+   * meaning such as the native token.
+   */
   public static BridgeAddress parseOrZero(String text) {
     String trimmed = Pasted.trim(text);
     if (!trimmed.regionMatches(true, 0, "0x", 0, 2)) {
@@ -59,7 +63,10 @@ public final class Eip55 {
     return address;
   }
 
-  /** A digit is upper case where the hash of the lower-case text has a nibble above 7. */
+  /**
+   * Returns the address with its EIP-55 checksum: a digit is upper case if the corresponding nibble
+   * in the hash of the lower-case text exceeds 7.
+   */
   public static String checksummed(BridgeAddress address) {
     String lower = address.toHex().substring(2);
     byte[] hash = KeccakAccumulator.keccak(lower.getBytes(StandardCharsets.US_ASCII)).toBytes();

@@ -12,16 +12,16 @@ import java.time.Duration;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Where a validator's bridge key is kept. */
+/** The location of a validator's bridge key: a local keystore or a remote signer. */
 public sealed interface KeyPlace {
   /**
-   * Makes it ready to sign.
+   * Returns a signer for the key. A remote signer is not contacted, and may still be unreachable.
    *
-   * @throws IOException if that can't be on this machine; a signer elsewhere may still be away
+   * @throws IOException if the key cannot be opened on this machine
    */
   BridgeSigner open(SignatureScheme scheme) throws IOException;
 
-  /** In an encrypted Web3 keystore on this machine. */
+  /** A key in an encrypted Web3 keystore on this machine. */
   record Keystore(Path file, Path passwordFile) implements KeyPlace {
     @Override
     public BridgeSigner open(SignatureScheme scheme) throws IOException {
@@ -30,12 +30,12 @@ public sealed interface KeyPlace {
   }
 
   /**
-   * At an HTTP signer, which knows it by its public key.
+   * A key held by an HTTP signer, which identifies it by its public key.
    *
-   * @param ca the only CAs that may certify the signer; empty for those that the JVM trusts
+   * @param ca the only CAs that may certify the signer, or empty to use those that the JVM trusts
    */
   record Signer(URI url, Bytes publicKey, Optional<CaFile> ca) implements KeyPlace {
-    /** Without a private CA. */
+    /** Creates the location of a signer that is verified with the JVM's trusted CAs. */
     public Signer(URI url, Bytes publicKey) {
       this(url, publicKey, Optional.empty());
     }
@@ -45,7 +45,7 @@ public sealed interface KeyPlace {
       return open(scheme, RemoteKey.ANSWER_MAX);
     }
 
-    /** Returns the key, with a timeout for each signature. */
+    /** Returns the remote key, with the given timeout for each signing request. */
     public RemoteKey open(SignatureScheme scheme, Duration answerMax) {
       return new RemoteKey(
           url, publicKey, scheme, answerMax, new SignerTransport(url, ca, answerMax));

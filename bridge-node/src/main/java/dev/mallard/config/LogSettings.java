@@ -4,7 +4,10 @@ import dev.mallard.chain.Mistake;
 import java.util.List;
 import java.util.Locale;
 
-/** Checks the variables that {@code logback.xml} reads before any configuration is. */
+/**
+ * Validates the environment variables that {@code logback.xml} reads before the configuration is
+ * loaded.
+ */
 final class LogSettings {
   private static final String PREFIX = "MALLARD_LOG_";
   private static final String FORMAT = PREFIX + "FORMAT";
@@ -12,7 +15,10 @@ final class LogSettings {
 
   private LogSettings() {}
 
-  /** Notes a wrong format. The rest only warns: earlier releases start with it. */
+  /**
+   * Records an error for an invalid log format. An invalid level or an unknown logging variable
+   * only causes a warning, because earlier releases start despite them.
+   */
   static void check(String name, String value, List<Mistake> mistakes, List<String> warnings) {
     String word = value.strip().toLowerCase(Locale.ROOT);
     if (name.equals(FORMAT)) {

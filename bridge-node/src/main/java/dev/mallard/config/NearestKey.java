@@ -6,24 +6,30 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Finds what a misspelt name was meant to be. */
+/** Suggests the closest known name for a misspelt key or environment variable. */
 final class NearestKey {
   private static final int NAME_CHARS_MAX = 100;
 
   private NearestKey() {}
 
-  /** The remedy for an unknown key. */
+  /** Returns the remedy for an unknown key, which suggests the closest known key. */
   static String remedyFor(String unknown, Set<String> keys) {
     return "no such key; did you mean " + nearest(unknown, keys) + "? Else remove it";
   }
 
-  /** The remedy for an unknown environment variable. */
+  /**
+   * Returns the remedy for an unknown environment variable, which suggests the closest known
+   * variable.
+   */
   static String remedyForVariable(String unknown, Set<String> keys) {
     List<String> known = keys.stream().map(ConfigKey::variableOf).toList();
     return "no such variable; did you mean " + nearest(unknown, known) + "? Else unset it";
   }
 
-  /** The name with the fewest single-letter edits; camel case counts as kebab case. */
+  /**
+   * Returns the name with the smallest edit distance to {@code unknown}, ignoring case, hyphens and
+   * underscores.
+   */
   static String nearest(String unknown, Collection<String> names) {
     String cut = unknown.length() > NAME_CHARS_MAX ? unknown.substring(0, NAME_CHARS_MAX) : unknown;
     String folded = fold(cut);
@@ -36,7 +42,7 @@ final class NearestKey {
     return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
   }
 
-  /** Levenshtein distance with two rows. */
+  /** Computes the Levenshtein distance, keeping only two rows of the matrix. */
   private static int edits(String from, String to) {
     int[] above = new int[to.length() + 1];
     for (int column = 0; column <= to.length(); column++) {

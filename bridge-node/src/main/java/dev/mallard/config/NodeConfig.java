@@ -20,8 +20,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A validator's bridge node, checked: every path is absolute, every number within its limits. Read
- * by ConfigFile; environment and flags have been laid over the file already.
+ * The validated configuration of a bridge node: every path is absolute, and every number is within
+ * its limits. {@code ConfigFile} creates it, with overrides from the environment and flags already
+ * applied.
  */
 public record NodeConfig(
     Identity identity,
@@ -32,14 +33,17 @@ public record NodeConfig(
     Path dataFolder,
     C3bParameters c3b,
     Delivery delivery) {
-  /** Chains that one node serves at the most, beside its own. */
+  /** The maximum number of remote chains that one node can serve. */
   public static final int REMOTES_MAX = Introduction.DOMAINS_MAX - 1;
 
   public NodeConfig {
     remotes = List.copyOf(remotes);
   }
 
-  /** What it signs for: the Inboxes of its own chain and of the others. */
+  /**
+   * Returns the signing domains that this node announces in the handshake: the Inboxes of the local
+   * chain and of all remote chains.
+   */
   public List<SigningDomain> signsFor() {
     List<SigningDomain> domains = new ArrayList<>();
     domains.add(new SigningDomain(chain.id(), chain.inbox()));
@@ -47,7 +51,7 @@ public record NodeConfig(
     return SigningDomain.ordered(domains.stream().map(net.protection()::named).toList());
   }
 
-  /** The TokenBridges that it knows of, by their chains. */
+  /** Returns the addresses of the configured TokenBridge contracts, by chain. */
   public Map<RsmId, BridgeAddress> tokenBridges() {
     Map<RsmId, BridgeAddress> bridges = new HashMap<>();
     chain.place().bridge().ifPresent(bridge -> bridges.put(chain.id(), bridge));
@@ -55,24 +59,26 @@ public record NodeConfig(
     return bridges;
   }
 
-  /** The Inbox of each remote chain. */
+  /** Returns the Inbox address of each remote chain. */
   public Map<RsmId, BridgeAddress> remoteInboxes() {
     return remotes.stream().collect(Collectors.toMap(Remote::id, Remote::inbox));
   }
 
   /**
-   * Who this node is.
+   * The identity of this node.
    *
-   * @param key where the bridge key is
+   * @param key the location of the bridge key
    */
   public record Identity(KeyPlace key) {}
 
   /**
-   * The chain this node runs beside.
+   * The configuration of the local chain, which this node runs beside.
    *
-   * @param pollMillis between looks at the chain when no hint comes
-   * @param headAgeSecondsMax an older newest block makes the node unhealthy
-   * @param rpcCa private CAs of all RPCs that the node calls, including those of remote chains
+   * @param place the settings specific to the chain's family
+   * @param pollMillis the interval between polls of the chain when no new-head notification arrives
+   * @param headAgeSecondsMax the age of the newest block above which the node is unhealthy
+   * @param rpcCa the private CAs of all RPC endpoints that the node calls, including those of
+   *     remote chains
    */
   public record Chain(
       RsmId id,
@@ -80,24 +86,26 @@ public record NodeConfig(
       int pollMillis,
       int headAgeSecondsMax,
       Optional<CaFile> rpcCa) {
-    /** Without a private CA. */
+    /** Creates a configuration without a private CA. */
     public Chain(RsmId id, ConfiguredChain place, int pollMillis, int headAgeSecondsMax) {
       this(id, place, pollMillis, headAgeSecondsMax, Optional.empty());
     }
 
-    /** What certificates for this chain are bound to. */
+    /** Returns the Inbox address that certificates for this chain are bound to. */
     public BridgeAddress inbox() {
       return place.inbox(id);
     }
   }
 
   /**
-   * Another chain that this node serves. Who validates there the local Inbox says.
+   * A remote chain that this node serves. Its validator set is not configured, but read from the
+   * local Inbox.
    *
-   * @param inbox its Inbox contract, which the certificates that this node signs are bound to
-   * @param bridge its TokenBridge, so that transfers from there are known as such; only for people
-   * @param contacts where some of its nodes may be; these tell where all are
-   * @param registry where they can be looked up too
+   * @param inbox the remote chain's Inbox contract, to which this node's attestations are bound
+   * @param bridge the remote chain's TokenBridge, used only to display its messages as transfers
+   * @param contacts the addresses of some of the remote chain's nodes, from which the others are
+   *     discovered
+   * @param registry the remote chain's StakeRegistry, as a further source of node addresses
    */
   public record Remote(
       RsmId id,
@@ -110,7 +118,10 @@ public record NodeConfig(
     }
   }
 
-  /** Another chain's StakeRegistry, by way of any of its nodes: what it says is only a hint. */
+  /**
+   * A remote chain's StakeRegistry, and the RPC endpoints through which to read it. The results are
+   * untrusted, and serve only as hints.
+   */
   public record RemoteRegistry(BridgeAddress address, List<URI> rpcUrls) {
     public RemoteRegistry {
       rpcUrls = List.copyOf(rpcUrls);
@@ -118,21 +129,25 @@ public record NodeConfig(
   }
 
   /**
-   * Where peers reach this node.
+   * The settings of the peer-to-peer listener.
    *
-   * @param endpoint what peers are told, and the registry; empty for what the registry says
-   * @param protection the same at all its peers
+   * @param endpoint the address advertised to peers and to the registry, or empty to use the
+   *     address in the registry
+   * @param protection the protection level, which must be the same at all peers
    */
   public record Net(
       Optional<Endpoint> endpoint, String listenHost, int port, Protection protection) {}
 
   /**
-   * The REST interface.
+   * The settings of the REST API.
    *
-   * @param tokenFile required unless {@code host} is a loopback address
-   * @param isPublic whether what dapps and people need takes no token
-   * @param allowedOrigins whose web pages may ask, beside the node's own; {@code *} for all
-   * @param chainFiles of this chain and the others, as {@code mallard deploy} writes them
+   * @param tokenFile the file with the bearer token; required unless {@code host} is a loopback
+   *     address
+   * @param isPublic whether the routes that dapps and users need are served without a token
+   * @param allowedOrigins the web origins, besides the node's own, that may send requests; {@code
+   *     *} allows all
+   * @param chainFiles the chain files of the local and remote chains, as written by {@code mallard
+   *     deploy}
    */
   public record Api(
       String host,
@@ -148,14 +163,14 @@ public record NodeConfig(
       chainFiles = List.copyOf(chainFiles);
     }
 
-    /** With the defaults of all that is left out. */
+    /** Creates settings for a non-public API without extra origins or chain files. */
     public Api(String host, int port, Optional<Path> tokenFile) {
       this(host, port, tokenFile, false, List.of(), List.of());
     }
 
     /**
-     * Whether only this machine reaches it; a name other than {@code localhost} never counts, it
-     * may resolve to anything.
+     * Returns whether the API listens only on a loopback address. Host names other than {@code
+     * localhost} never count, because they may resolve to any address.
      */
     public boolean isLoopback() {
       return LOOPBACK.matcher(host).matches();
@@ -163,11 +178,13 @@ public record NodeConfig(
   }
 
   /**
-   * Submitting deliveries.
+   * The settings for submitting deliveries.
    *
-   * @param takeoverBlocks T: local blocks after which the next replica steps in ([DLV-2])
-   * @param gasMax of one delivery transaction
-   * @param waitSecondsMax a message that waits longer for its next stage makes the node unhealthy
+   * @param takeoverBlocks T, the number of local blocks after which the next replica takes over
+   *     ([DLV-2])
+   * @param gasMax the gas limit of one delivery transaction
+   * @param waitSecondsMax the longest time that a message may wait for its next stage before the
+   *     node becomes unhealthy
    */
   public record Delivery(
       int takeoverBlocks, long gasMax, int retentionBundles, int waitSecondsMax) {}

@@ -2,14 +2,19 @@ package dev.mallard.config;
 
 import java.util.regex.Pattern;
 
-/** What comes along when a value is copied from a page, a chat or a spreadsheet. */
+/**
+ * Removes stray characters from values that were copied from a web page, a chat or a spreadsheet.
+ */
 public final class Pasted {
   private static final Pattern MARGIN =
       Pattern.compile("^[\\s\\p{Z}\\p{Cf}]++|(?<![\\s\\p{Z}\\p{Cf}])[\\s\\p{Z}\\p{Cf}]++$");
 
   private Pasted() {}
 
-  /** Without spaces of any kind and invisible characters at either end. */
+  /**
+   * Returns the text without leading or trailing white space of any kind, or invisible format
+   * characters.
+   */
   public static String trim(String text) {
     return MARGIN.matcher(text).replaceAll("");
   }

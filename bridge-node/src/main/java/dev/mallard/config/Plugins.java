@@ -16,10 +16,11 @@ public final class Plugins {
   private Plugins() {}
 
   /**
-   * The providers of a type by their names.
+   * Loads all providers of a type, and returns them by name.
    *
-   * @param what the names are, for errors: "chain families"
-   * @throws IOException with one sentence, if a plug-in is broken or two have the same name
+   * @param what a plural noun that describes the names in error messages, such as "chain families"
+   * @throws IOException if a plug-in is broken or two provide the same name; the message is one
+   *     sentence
    */
   public static <T> SortedMap<String, T> load(
       Class<T> type, String what, Function<T, Set<String>> names) throws IOException {
@@ -44,12 +45,15 @@ public final class Plugins {
     return found;
   }
 
-  /** The end of an error's sentence. */
+  /** Returns a clause that lists the installed names, for the end of an error message. */
   public static String installed(String what, Set<String> names) {
     return "the installed " + what + " are " + String.join(", ", names);
   }
 
-  /** The JVM silently skips a jar that it cannot open. */
+  /**
+   * Returns an error message if a plug-in jar on the class path cannot be opened. The JVM would
+   * silently skip such a jar.
+   */
   private static Optional<String> unreadableJar() {
     for (String entry : System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {
       if (entry.matches("(.*/)?plugins/[^/]+\\.jar")) {

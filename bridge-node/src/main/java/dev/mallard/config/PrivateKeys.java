@@ -5,7 +5,9 @@ import dev.mallard.certify.SignatureScheme;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** Reads a private key that a person exported from a wallet. No error repeats any of it. */
+/**
+ * Parses private keys that users export from wallets. Error messages never quote any part of a key.
+ */
 public final class PrivateKeys {
   private static final int DIGITS = 2 * BridgeKey.BYTES;
   private static final Pattern KEY = Pattern.compile("(?:0[xX])?\\p{XDigit}{" + DIGITS + ",}");
@@ -13,9 +15,9 @@ public final class PrivateKeys {
   private PrivateKeys() {}
 
   /**
-   * 64 hex digits, with or without {@code 0x}.
+   * Parses a key of 64 hex digits, with or without the prefix {@code 0x}.
    *
-   * @throws IllegalArgumentException with the cause
+   * @throws IllegalArgumentException if the text is not a valid key; the message gives the cause
    */
   public static BridgeKey parse(String text, SignatureScheme scheme) {
     String digits = Pasted.trim(text).replaceFirst("^0[xX]", "");
@@ -36,12 +38,12 @@ public final class PrivateKeys {
     }
   }
 
-  /** Whether an argument may be a private key. */
+  /** Returns whether a command-line argument looks like a private key. */
   public static boolean isLikeOne(String argument) {
     return KEY.matcher(Pasted.trim(argument)).matches();
   }
 
-  /** An error that quotes arguments, without any that may be a private key. */
+  /** Returns the error message with everything that looks like a private key redacted. */
   public static String hiddenIn(String error) {
     return KEY.matcher(error).replaceAll("(hex digits, not shown)");
   }

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the chains that a node serves, a table each. */
+/** Reads the {@code [[remote]]} tables, one for each remote chain that the node serves. */
 final class RemotesReader {
 
-  /** Written in the place of its Inbox' address if a chain has none. */
+  /** The value of {@code remote.inbox} for a chain without contracts. */
   private static final String NO_CONTRACTS = "none";
 
   private final TomlFields node;
@@ -23,14 +23,17 @@ final class RemotesReader {
   private final List<Mistake> mistakes;
   private final Set<Object> ids = new HashSet<>();
 
-  /** {@code node}: the fields of the rest of the file. */
+  /** Creates a reader. {@code node} holds the fields outside the {@code [[remote]]} tables. */
   RemotesReader(TomlFields node, List<TomlFields> tables, List<Mistake> mistakes) {
     this.node = node;
     this.tables = List.copyOf(tables);
     this.mistakes = mistakes;
   }
 
-  /** Those without a mistake. */
+  /**
+   * Returns the remote chains whose id and Inbox could be read, and records all configuration
+   * errors.
+   */
   List<NodeConfig.Remote> read() {
     if (tables.isEmpty() || tables.size() > NodeConfig.REMOTES_MAX) {
       mistakes.add(

@@ -3,7 +3,7 @@ package dev.mallard.config;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Keys of an earlier release that are accepted with a warning. */
+/** The configuration keys of earlier releases that are still accepted, with a warning. */
 enum RetiredKey {
   TLS_KEYSTORE("identity.tls-keystore", "it is ignored, because the node generates its TLS key"),
   TLS_PASSWORD_FILE(

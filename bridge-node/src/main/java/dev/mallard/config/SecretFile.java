@@ -11,13 +11,13 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Objects;
 
-/** Files that only their owner may read. */
+/** Creates files that only their owner may read, on file systems with POSIX permissions. */
 public final class SecretFile {
   private static final int PASSWORD_BYTES = 16;
 
   private SecretFile() {}
 
-  /** Writes a new file durably; one that exists is never overwritten. */
+  /** Creates a file with the given text and syncs it to disk. Fails if the file already exists. */
   public static void write(Path file, String text) throws IOException {
     Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
     boolean isPosix = Files.getFileStore(folder).supportsFileAttributeView("posix");
@@ -36,7 +36,7 @@ public final class SecretFile {
     }
   }
 
-  /** Writes a new random password. */
+  /** Creates a file that holds a new random password in hex. */
   public static void writePassword(Path file, SecureRandom random) throws IOException {
     byte[] bytes = new byte[PASSWORD_BYTES];
     random.nextBytes(bytes);

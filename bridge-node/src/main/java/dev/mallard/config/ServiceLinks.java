@@ -5,16 +5,19 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The variables that Kubernetes sets in a pod for each Service of its namespace. Those of a Service
- * named {@code mallard-api} look like settings, and one of them is even named like {@code
- * api.port}.
+ * Recognises the environment variables that Kubernetes sets in a pod for each Service of its
+ * namespace. The variables of a Service named {@code mallard-api} look like Mallard settings, and
+ * one even has the same name as the variable for {@code api.port}.
  */
 final class ServiceLinks {
   private static final String ADDRESS = "[0-9a-fA-F.:]+";
   private static final String LINK = "(tcp|udp|sctp)://\\[?" + ADDRESS + "]?:[0-9]+";
   private static final String OF_A_PORT = "PORT_[0-9]+_(TCP|UDP|SCTP)";
 
-  /** Name and value must both fit, so that a mistyped setting is not taken for one. */
+  /**
+   * Matches a service variable as {@code NAME=value}. Both the name and the value must match, so
+   * that a mistyped setting is still reported.
+   */
   private static final Pattern VARIABLE =
       Pattern.compile(
           "\\w+_("
@@ -31,7 +34,7 @@ final class ServiceLinks {
 
   private ServiceLinks() {}
 
-  /** The environment without them, sorted by name. */
+  /** Returns a copy of the environment without the service variables, sorted by name. */
   static Map<String, String> removedFrom(Map<String, String> environment) {
     Map<String, String> rest = new TreeMap<>(environment);
     rest.entrySet()

@@ -9,16 +9,16 @@ import org.apache.tuweni.toml.TomlPosition;
 import org.apache.tuweni.toml.TomlTable;
 
 /**
- * The value of one key after all layers, not yet checked.
+ * The unvalidated value of one configuration key, after the file, environment and flags are merged.
  *
- * @param value what TOML reads as, or the text of a variable or flag
- * @param origin where it was set, for messages: {@code line 7}, {@code environment
- *     MALLARD_NET_PORT}, {@code --set}
+ * @param value the parsed TOML value, or the text of an environment variable or flag
+ * @param origin where the value was set, for error messages: {@code line 7}, {@code environment
+ *     MALLARD_NET_PORT} or {@code --set}
  */
 record Setting(Object value, String origin) {
   static final String NOT_SHOWN = "(not shown)";
 
-  /** The value at a path that the table has. */
+  /** Returns the setting at the given path, which must exist in the table. */
   static Setting at(TomlTable table, List<String> path) {
     return new Setting(Objects.requireNonNull(table.get(path)), position(table, path));
   }
@@ -28,7 +28,7 @@ record Setting(Object value, String origin) {
     return position == null ? "file" : "line " + position.line();
   }
 
-  /** What a message may show of it. */
+  /** Formats the value for an error message, redacted as {@code echo} requires. */
   String shown(ConfigKey.Echo echo) {
     return switch (echo) {
       case NEVER -> NOT_SHOWN;
@@ -52,7 +52,10 @@ record Setting(Object value, String origin) {
     return value instanceof String text ? withoutCredentials(text) : shownInFull();
   }
 
-  /** Scheme, host and port of a URL; what follows may be an access key. */
+  /**
+   * Returns a URL's scheme, host and port in quotes, or a placeholder if the text is not a URL. The
+   * rest of a URL may hold an access key.
+   */
   static String withoutCredentials(String url) {
     try {
       URI parsed = URI.create(url);

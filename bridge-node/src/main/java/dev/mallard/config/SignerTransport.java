@@ -15,9 +15,15 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Connects to a remote signer at any address of its host. The CAs of RPCs do not count here. */
+/**
+ * Sends requests to a remote signer, failing over between the IP addresses of its host. The CA
+ * certificates configured for RPC endpoints are not trusted for the signer.
+ */
 final class SignerTransport implements RemoteKey.Transport {
-  /** Shorter than a signature's timeout, to leave time for another address. */
+  /**
+   * The connect timeout. It is shorter than the signing timeout, to leave time to try another
+   * address.
+   */
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
   private final AddressFailover addresses;

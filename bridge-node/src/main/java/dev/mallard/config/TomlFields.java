@@ -24,14 +24,18 @@ import org.apache.tuweni.toml.TomlArray;
 import org.apache.tuweni.toml.TomlTable;
 
 /**
- * Reads the settings one by one; what is wrong is noted as a {@link Mistake} with its remedy and
- * read on.
+ * Reads and validates configuration settings by key. An invalid value is recorded as a {@link
+ * Mistake} (configuration error) with a remedy instead of being thrown, so that one run reports all
+ * errors.
  */
 public final class TomlFields implements ChainSettings {
-  /** RPC URLs of a chain at the most: each is polled. */
+  /** The maximum number of RPC URLs for a chain. It is bounded because the node polls each URL. */
   static final int RPC_URLS_MAX = 8;
 
-  /** Where to begin to look for a chain's nodes: one answers for all. */
+  /**
+   * The maximum number of bootstrap addresses for a chain. One reachable node suffices to discover
+   * all others.
+   */
   static final int CONTACTS_MAX = 16;
 
   private static final Pattern HOST = Pattern.compile("[0-9a-zA-Z_:.-]{1,253}");
@@ -48,10 +52,10 @@ public final class TomlFields implements ChainSettings {
   private final List<String> warnings;
 
   /**
-   * The fields of one table of a file that has no layers.
+   * Creates a reader for one TOML table that environment variables and flags do not override.
    *
-   * @param prefix of the keys in messages, for example {@code validator[2].}
-   * @param mistakes where mistakes are noted
+   * @param prefix the prefix of the keys in error messages, for example {@code validator[2].}
+   * @param mistakes the list to which errors are added
    */
   public TomlFields(TomlTable table, String prefix, List<Mistake> mistakes) {
     this(
@@ -64,7 +68,10 @@ public final class TomlFields implements ChainSettings {
     table.keySet().forEach(key -> settings.put(prefix + key, Setting.at(table, List.of(key))));
   }
 
-  /** Settings by their full keys; relative paths start at {@code base}. */
+  /**
+   * Creates a reader for settings indexed by their full keys. Relative paths are resolved against
+   * {@code base}.
+   */
   TomlFields(
       Map<String, Setting> settings,
       Function<String, ConfigKey.Echo> echo,
@@ -80,7 +87,7 @@ public final class TomlFields implements ChainSettings {
     this.warnings = warnings;
   }
 
-  /** The same settings, by their keys within a table. */
+  /** Returns a view of the same settings in which keys are relative to the named table. */
   TomlFields section(String name) {
     return new TomlFields(settings, echo, prefix + name + ".", base, mistakes, warnings);
   }
@@ -89,12 +96,12 @@ public final class TomlFields implements ChainSettings {
     return !mistakes.isEmpty();
   }
 
-  /** What the parser read. */
+  /** Returns the unvalidated value of a key, or empty if the key is not set. */
   public Optional<Object> raw(String key) {
     return Optional.ofNullable(settings.get(prefix + key)).map(Setting::value);
   }
 
-  /** A required number from 1 up to 2^63 − 1, also in quotes. */
+  /** Reads a required integer from 1 to 2^63 − 1, which may be quoted. */
   public Optional<Long> positive(String key, String remedy) {
     return required(key, remedy, raw -> numberOf(raw, 1, Long.MAX_VALUE));
   }
@@ -114,7 +121,10 @@ public final class TomlFields implements ChainSettings {
     return required(key, numberRemedy(min, max), raw -> numberOf(raw, min, max));
   }
 
-  /** A number that has a default. */
+  /**
+   * Reads an optional integer within the bounds; returns {@code fallback} if it is absent or
+   * invalid.
+   */
   long number(String key, long min, long max, long fallback) {
     return has(key) ? number(key, min, max).orElse(fallback) : fallback;
   }
@@ -144,12 +154,12 @@ public final class TomlFields implements ChainSettings {
     return parsed(key, ADDRESS_REMEDY, Eip55::parse);
   }
 
-  /** An address that may be left out. */
+  /** Reads an optional contract or account address. */
   Optional<BridgeAddress> addressIfAny(String key) {
     return has(key) ? address(key) : Optional.empty();
   }
 
-  /** A required secp256k1 public key, 64 bytes. */
+  /** Reads a required secp256k1 public key of 64 bytes. */
   Optional<Bytes> publicKey(String key) {
     String remedy =
         "write the bridge key's public key: 0x and 128 hex digits, as the signer lists it under"
@@ -160,7 +170,7 @@ public final class TomlFields implements ChainSettings {
         text -> Optional.of(text).filter(PUBLIC_KEY.asMatchPredicate()).map(Bytes::fromHexString));
   }
 
-  /** A host name or address; looks nothing up. */
+  /** Reads an optional host name or IP address. Checks only the syntax, without a DNS lookup. */
   String host(String key, String fallback) {
     String remedy = "write a host name or an IP address, without brackets and port";
     Function<String, Optional<String>> read =
@@ -168,13 +178,13 @@ public final class TomlFields implements ChainSettings {
     return has(key) ? text(key, remedy, read).orElse(fallback) : fallback;
   }
 
-  /** Where others reach this node, if it was written. */
+  /** Reads an optional {@code host:port} at which peers reach this node. */
   Optional<Endpoint> endpoint(String key) {
     String remedy = "write the host name or IP address that others reach, a colon and the port";
     return has(key) ? text(key, remedy, Endpoint::parse) : Optional.empty();
   }
 
-  /** A path that need not exist yet, absolute. */
+  /** Reads a required path, which need not exist yet, and resolves it against the base folder. */
   Optional<Path> path(String key, String what) {
     String remedy = "write the path of " + what;
     return text(key, remedy, text -> Optional.of(text).filter(any -> !text.isBlank()))
@@ -196,7 +206,7 @@ public final class TomlFields implements ChainSettings {
     return path;
   }
 
-  /** The certificates of a PEM file, if one is named. */
+  /** Loads the CA certificates from the PEM file that an optional key names. */
   Optional<CaFile> caFile(String key) {
     String what = "a PEM file with CA certificates";
     Optional<Path> path = has(key) ? file(key, what) : Optional.empty();
@@ -208,7 +218,13 @@ public final class TomlFields implements ChainSettings {
     }
   }
 
-  /** Throws IllegalArgumentException with a reason that does not quote the text. */
+  /**
+   * Resolves a path against the base folder, and records a warning if shell syntax is taken
+   * literally.
+   *
+   * @throws IllegalArgumentException if the text is not a usable path; the message does not quote
+   *     it
+   */
   private Path absolute(String key, String text) {
     try {
       Path path = UserPaths.resolve(base, text).normalize();
@@ -237,7 +253,10 @@ public final class TomlFields implements ChainSettings {
                 .filter(urls -> Set.copyOf(urls).size() == urls.size()));
   }
 
-  /** Empty unless it has 1 to {@code max} items, and each can be read. */
+  /**
+   * Parses a TOML array or a comma-separated string. Returns empty unless it has 1 to {@code max}
+   * items and all are valid.
+   */
   private static <T> Optional<List<T>> listOf(
       Object raw, int max, Function<String, Optional<T>> read) {
     List<?> parts =
@@ -255,7 +274,10 @@ public final class TomlFields implements ChainSettings {
     return schemes.stream().sorted().map(scheme -> scheme + "://host:port/…").toList().toString();
   }
 
-  /** A list of addresses where nodes listen; none if it was not written. */
+  /**
+   * Reads an optional list of nodes' {@code host:port} addresses; returns an empty list if it is
+   * absent.
+   */
   List<Endpoint> endpoints(String key) {
     return list(
         key,
@@ -264,7 +286,10 @@ public final class TomlFields implements ChainSettings {
         Endpoint::parse);
   }
 
-  /** A list of files that exist and can be read, absolute; none if it was not written. */
+  /**
+   * Reads an optional list of readable files, resolved against the base folder; returns an empty
+   * list if it is absent.
+   */
   List<Path> files(String key, int max, String what) {
     return list(
         key,
@@ -278,9 +303,10 @@ public final class TomlFields implements ChainSettings {
   }
 
   /**
-   * A list; none if it was not written.
+   * Reads an optional list of 1 to {@code max} items; returns an empty list if it is absent or
+   * invalid.
    *
-   * @param what they are, for the remedy
+   * @param what a description of the items, for the error message
    */
   <T> List<T> list(String key, int max, String what, Function<String, Optional<T>> read) {
     String remedy = "write a list of 1 to " + max + ": " + what;
@@ -289,7 +315,7 @@ public final class TomlFields implements ChainSettings {
         : List.of();
   }
 
-  /** True or false; false if it was not written. */
+  /** Reads an optional boolean, which defaults to false. */
   boolean flag(String key) {
     Optional<Object> word = value(key);
     if (word.isPresent() && !Set.of("true", "false").contains(word.get().toString())) {
@@ -304,15 +330,16 @@ public final class TomlFields implements ChainSettings {
         key, remedy, raw -> raw instanceof String text ? read.apply(text) : Optional.empty());
   }
 
-  /** As {@link #parsed}, but it may be absent. */
+  /** Reads an optional string and parses it as {@link #parsed} does. */
   public <T> Optional<T> parsedIfAny(String key, String remedy, Function<String, T> read) {
     return has(key) ? parsed(key, remedy, read) : Optional.empty();
   }
 
   /**
-   * A required string.
+   * Reads a required string and parses it.
    *
-   * @param read throws IllegalArgumentException with the cause, which is added to the remedy
+   * @param read the parser; if it throws {@code IllegalArgumentException}, the exception's message
+   *     is appended to the remedy
    */
   public <T> Optional<T> parsed(String key, String remedy, Function<String, T> read) {
     try {
@@ -339,7 +366,7 @@ public final class TomlFields implements ChainSettings {
     return value;
   }
 
-  /** Notes every key that isn't known. */
+  /** Records an error for every key that is not in {@code known}. */
   public void noteUnknownKeys(Set<String> known) {
     String remedy = "remove it; the keys known here are " + String.join(", ", new TreeSet<>(known));
     settings.keySet().stream()
@@ -348,7 +375,7 @@ public final class TomlFields implements ChainSettings {
         .forEach(key -> note(key, remedy));
   }
 
-  /** Shows as much of the value as may be shown. */
+  /** Records an error for a key, with the value redacted as that key requires. */
   @Override
   public void note(String key, String remedy) {
     String name = prefix + key;

@@ -2,14 +2,16 @@ package dev.mallard.config;
 
 import java.util.OptionalInt;
 
-/** Finds nesting that would overflow the stack of the TOML parser, before it runs. */
+/** Detects nesting that would overflow the TOML parser's stack, before the parser runs. */
 final class TomlNesting {
-  /** Of lists and tables, and of the parts of one dotted key. */
+  /** The maximum nesting depth of arrays and tables, and the maximum number of dots in one key. */
   static final int DEPTH_MAX = 16;
 
   private TomlNesting() {}
 
-  /** The first line that is nested too deeply. */
+  /**
+   * Returns the number of the first line that exceeds {@link #DEPTH_MAX}, or empty if none does.
+   */
   static OptionalInt firstTooDeep(String toml) {
     int brackets = 0;
     int dots = 0;
@@ -35,7 +37,10 @@ final class TomlNesting {
     return end < 0 ? toml.length() : end;
   }
 
-  /** Its last character; one that is not closed ends with its line, or with the document. */
+  /**
+   * Returns the index of the last character of the string that opens at {@code start}. An
+   * unterminated string ends with its line, or with the document if it is a multi-line string.
+   */
   private static int endOfString(String toml, int start) {
     String quote = toml.substring(start, start + 1);
     String closing = toml.startsWith(quote.repeat(3), start) ? quote.repeat(3) : quote;

@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
 import org.apache.tuweni.toml.Toml;
 import org.apache.tuweni.toml.TomlParseResult;
 
-/** TOML from outside. What the parser can't read, or stumbles over, is a {@link Mistake}. */
+/**
+ * Parses untrusted TOML. Syntax errors and parser crashes are reported as a {@link Mistake}
+ * (configuration error) instead of being thrown.
+ */
 public final class TomlText {
   private static final String REMEDY = "correct the TOML syntax";
   private static final int ERRORS_SHOWN_MAX = 20;
@@ -22,12 +25,15 @@ public final class TomlText {
 
   private TomlText() {}
 
-  /** The parser quotes what it stumbled over, which may be a secret: longer quotes are left out. */
+  /**
+   * Redacts quoted input of four or more characters from a parser message, because it may be a
+   * secret.
+   */
   public static String withoutQuotes(String message) {
     return message.replaceAll("(?s)'[^']{4,}'", "'…'");
   }
 
-  /** A string as TOML writes it. */
+  /** Returns the text as a TOML string literal. */
   public static String quoted(String text) {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
@@ -35,13 +41,13 @@ public final class TomlText {
   /**
    * Parses a document, whose lines may end with LF, CR LF or CR.
    *
-   * @param mistakes where what is wrong is noted, all of it
-   * @param shown applied to each message of the parser, which quotes what it read
-   * @return empty if anything is wrong with the syntax
+   * @param mistakes the list to which syntax errors are added
+   * @param shown redacts each parser message, which quotes the input
+   * @return the parsed document, or empty if it has a syntax error
    */
   public static Optional<TomlParseResult> parse(
       String text, List<Mistake> mistakes, UnaryOperator<String> shown) {
-    // Otherwise a comment in the first line would swallow the whole file.
+    // Lone CRs become LFs; otherwise a comment in the first line would swallow the whole file.
     String toml = LONE_CR.matcher(text).replaceAll("\n");
     OptionalInt deep = TomlNesting.firstTooDeep(toml);
     if (deep.isPresent()) {
@@ -65,7 +71,7 @@ public final class TomlText {
       return parsed.hasErrors() ? Optional.empty() : Optional.of(parsed);
     } catch (AssertionError
         | StackOverflowError
-        | RuntimeException stumbled) { // of the parser itself
+        | RuntimeException stumbled) { // The parser itself failed.
       mistakes.add(
           new Mistake(
               "a string",
@@ -75,7 +81,10 @@ public final class TomlText {
     }
   }
 
-  /** Names what pasting brings along, which the parser's message does not show. */
+  /**
+   * Returns the remedy for a syntax error in a line. Points out copy-and-paste artefacts that the
+   * parser's message does not show: code fences, typographic quotes and invisible characters.
+   */
   private static String remedy(String toml, int lineNumber) {
     String line = toml.lines().skip(Math.max(0, lineNumber - 1)).findFirst().orElse("");
     Matcher space = ODD_SPACE.matcher(line);

@@ -7,23 +7,30 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Reads URLs that people wrote. No error repeats one: it may hold a password or an access key. */
+/**
+ * Parses and redacts user-supplied URLs. Error messages never quote a URL, because it may hold a
+ * password or an access key.
+ */
 public final class Urls {
-  /** The schemes of JSON-RPC and REST. */
+  /** The URL schemes accepted for JSON-RPC and REST. */
   public static final Set<String> HTTP = Set.of("http", "https");
 
   private static final int CHARS_MAX = 2048;
   private static final int PORT_MAX = 65_535;
 
-  /** No path, or the one under which every Avalanche node serves a chain. */
+  /**
+   * Matches paths that hold no secret: the root, or the standard path at which Avalanche nodes
+   * serve a chain.
+   */
   private static final Pattern PUBLIC_PATH = Pattern.compile("/?|/ext/bc/\\w+/rpc");
 
   private Urls() {}
 
   /**
-   * A URL with a host and one of these schemes, which it returns in lower case.
+   * Parses a URL that has a host and one of the given schemes, and converts the scheme to lower
+   * case.
    *
-   * @throws IllegalArgumentException with the cause
+   * @throws IllegalArgumentException if the URL is invalid; the message gives the reason
    */
   public static URI parse(String text, Set<String> schemes) {
     String trimmed = Pasted.trim(text);
@@ -42,7 +49,7 @@ public final class Urls {
       require(url.getPort() <= PORT_MAX, "its port is above " + PORT_MAX);
       return url;
     } catch (URISyntaxException malformed) {
-      // Without its cause, which quotes the URL.
+      // The cause is omitted because its message quotes the URL.
       throw new IllegalArgumentException(
           "it is malformed at character "
               + (malformed.getIndex() + 1)
@@ -50,7 +57,10 @@ public final class Urls {
     }
   }
 
-  /** The URL without what may be secret: user, password, query and path. */
+  /**
+   * Returns the URL without the parts that may be secret: user, password, query and any path that
+   * is not known to be public.
+   */
   public static URI withoutSecrets(URI url) {
     String path = String.valueOf(url.getRawPath());
     return URI.create(

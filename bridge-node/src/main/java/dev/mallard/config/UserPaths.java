@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads paths that no shell has expanded. A leading {@code ~} is the home folder; {@code ~user} and
- * {@code $VARIABLE} are refused.
+ * Resolves paths that no shell has expanded. A leading {@code ~} is the home folder; {@code ~user}
+ * and {@code $VARIABLE} are rejected.
  *
  * <p>Earlier releases took all of these literally, and may have created a store in a folder named
  * {@code ~}. A path that exists literally therefore keeps its meaning.
@@ -22,10 +22,11 @@ public final class UserPaths {
   private UserPaths() {}
 
   /**
-   * Returns the path that a user means.
+   * Resolves a user-supplied path, expanding a leading {@code ~}.
    *
-   * @param base where relative paths start
-   * @throws IllegalArgumentException with the reason, if it is no path or cannot be expanded
+   * @param base the folder against which a relative path is resolved
+   * @throws IllegalArgumentException if the text is not a path or cannot be expanded; the message
+   *     gives the reason
    */
   public static Path resolve(Path base, String text) {
     if (!SHELL_SYNTAX.matcher(text).lookingAt() || existsLiterally(base, text)) {
@@ -42,7 +43,9 @@ public final class UserPaths {
     return Path.of(home.toString(), text.substring(HOME.length()));
   }
 
-  /** Says so if a path is taken literally although it looks like one that a shell would expand. */
+  /**
+   * Returns a warning if a path begins with shell syntax but is taken literally because it exists.
+   */
   static Optional<String> warning(Path base, String text) {
     if (!SHELL_SYNTAX.matcher(text).lookingAt() || !existsLiterally(base, text)) {
       return Optional.empty();
@@ -52,7 +55,10 @@ public final class UserPaths {
             + " Begin the value with ./ to keep that, or stop the node and move it to the intended place");
   }
 
-  /** An empty folder does not count: its content has been moved. */
+  /**
+   * Returns whether the unexpanded path exists or may exist. An empty folder does not count,
+   * because its content has been moved away.
+   */
   private static boolean existsLiterally(Path base, String text) {
     Path literal = base.resolve(text);
     if (!Files.isDirectory(literal, LinkOption.NOFOLLOW_LINKS)) {
@@ -65,7 +71,10 @@ public final class UserPaths {
     }
   }
 
-  /** Whether a folder above it is closed to this user, so that it may exist. */
+  /**
+   * Returns whether this user may not search the path's nearest existing ancestor, so that the path
+   * may exist unseen.
+   */
   private static boolean isHidden(Path path) {
     Path above = path.getParent();
     return above != null

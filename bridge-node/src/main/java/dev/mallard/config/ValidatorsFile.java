@@ -9,11 +9,17 @@ import java.util.function.UnaryOperator;
 import org.apache.tuweni.toml.TomlArray;
 import org.apache.tuweni.toml.TomlTable;
 
-/** Reads contacts from {@link RetiredKey#VALIDATORS_FILE}. Its keys and stakes are not trusted. */
+/**
+ * Reads peer addresses from the file named by {@link RetiredKey#VALIDATORS_FILE}. The file's keys
+ * and stakes are not trusted, and are ignored.
+ */
 final class ValidatorsFile {
   private ValidatorsFile() {}
 
-  /** A value for {@code remote.contacts}; empty after an error was noted. */
+  /**
+   * Returns the file's endpoints as a value for {@code remote.contacts}. Records an error and
+   * returns empty if the file yields none.
+   */
   static Optional<Setting> contacts(Setting file, Path base, List<Mistake> mistakes) {
     List<String> endpoints = endpoints(file.value().toString(), base);
     if (endpoints.isEmpty()) {

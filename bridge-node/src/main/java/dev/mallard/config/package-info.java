@@ -1,4 +1,6 @@
-/** One configuration file a node: its keys, their checks, all mistakes at once. */
+/**
+ * Reads and validates a node's configuration file, and reports all configuration errors at once.
+ */
 @NullMarked
 package dev.mallard.config;
 

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The contracts and tokens of a bridge. The components of its parts are the fields of {@code
- * /v1/deployment}.
+ * The contracts and tokens of a bridge. The components of the nested records are JSON fields of
+ * {@code /v1/deployment}.
  *
  * @param isComplete false if a chain was unreachable or its logs are still being read, so that
  *     tokens may be missing
- * @param abis how the contracts are called, as JSON, by name: outbox, inbox, bridge
+ * @param abis the contracts' ABIs as JSON, under the keys outbox, inbox and bridge
  */
 public record BridgeDirectory(
     List<Chain> chains, List<Token> tokens, boolean isComplete, Map<String, String> abis) {
@@ -22,7 +22,7 @@ public record BridgeDirectory(
     abis = Map.copyOf(abis);
   }
 
-  /** A chain and its contracts; the URLs are public. */
+  /** A chain and the addresses of its contracts. The URLs are public endpoints. */
   public record Chain(
       RsmId id,
       String name,
@@ -39,10 +39,10 @@ public record BridgeDirectory(
   public record Currency(String symbol, String name, int decimals) {}
 
   /**
-   * A token or a chain's coin.
+   * An original token, which may be a chain's native token, with its wrapped tokens.
    *
-   * @param home where it comes from; address zero for a coin
-   * @param at wherever it is, home first
+   * @param home the token's origin chain and its address there, which is zero for a native token
+   * @param at the token's address on every chain where it exists, beginning with the origin chain
    */
   public record Token(String symbol, String name, int decimals, Place home, List<Place> at) {
     public Token {

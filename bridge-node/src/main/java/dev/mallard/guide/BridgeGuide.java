@@ -9,42 +9,45 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What only a bridge's chains know, for dapps and people; a chain family implements it. Blocks, for
- * some seconds if a chain is unreachable; any thread.
+ * Supplies dapps and users with information that must be read from a bridge's chains, such as
+ * tokens, quotes and message details. Each chain family implements it. The methods may be called
+ * from any thread. They block, for several seconds if a chain is unreachable.
  */
 public interface BridgeGuide extends AutoCloseable {
-  /** The chains that it knows. Returns at once. */
+  /** Returns the chains that this guide can read, without blocking. */
   List<RsmId> chains();
 
-  /** Contracts and tokens. */
+  /** Returns the bridge's contracts and tokens. */
   BridgeDirectory deployment();
 
-  /** Each connection's escrow, and the stake that can be slashed for it. */
+  /** Returns each connection's escrow, and the stake that can be slashed for stealing it. */
   EscrowCover.Overview escrow();
 
   /**
-   * What something would cost now, and what it would meet.
+   * Returns the current cost of a message or transfer, with warnings about anything that would
+   * delay or prevent it.
    *
-   * @param request between two of {@link #chains}
-   * @throws IOException if one of them is unreachable
+   * @param request a request whose source and destination are among {@link #chains}
+   * @throws IOException if either chain is unreachable
    */
   Quote quote(QuoteRequest request) throws IOException;
 
   /**
-   * Empty if the source chain does not show the message in that transaction.
+   * Returns the details of a message, or empty if the source chain does not show the message in the
+   * transaction {@code sentIn}.
    *
-   * @param id of a stream between two of {@link #chains}
-   * @throws IOException if one of them is unreachable
+   * @param id a message whose source and destination are among {@link #chains}
+   * @throws IOException if either chain is unreachable
    */
   Optional<MessageDetails> details(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
       throws IOException;
 
-  /** Decodes the data with which a message's recipient failed. Returns at once. */
+  /** Decodes the revert data of a message's recipient, without blocking. */
   Revert explain(Bytes data);
 
   @Override
   void close();
 
-  /** An error's name for programs, and its text for people. */
+  /** A decoded revert, with the error's machine-readable name and a human-readable explanation. */
   record Revert(String name, String text) {}
 }

@@ -8,15 +8,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The escrow that one chain holds for another, beside the stake that the other chain's validators
- * would lose by taking it with a forgery. The components are fields of {@code /v1/escrow}.
+ * The escrow that one chain holds for another, compared with the stake that the other chain's
+ * validators would lose by stealing it with a forgery. The components are JSON fields of {@code
+ * /v1/escrow}.
  *
- * @param chain holds the escrow
- * @param remote the chain whose validators could take it
- * @param slashableStake the least that a quorum would lose, in wei of the remote chain; empty if
- *     that is unknown, or if no quorum exists
- * @param comparison of the native token's escrow; empty unless stake is slashable and a rate is
- *     known
+ * @param chain the chain that holds the escrow
+ * @param remote the chain whose validators could steal it
+ * @param slashableStake the least stake that a forging quorum would lose, in wei of the remote
+ *     chain; empty if that is unknown, or if no quorum exists
+ * @param comparison the native token's escrow, valued against that stake; empty unless stake is
+ *     slashable and an exchange rate is known
  */
 public record EscrowCover(
     RsmId chain,
@@ -29,46 +30,56 @@ public record EscrowCover(
     escrow = List.copyOf(escrow);
   }
 
-  /** Why the slashable stake is what it is. */
+  /** The basis on which the slashable stake was determined. */
   public enum Basis {
-    /** The quorum of the trusted set, less the bonds that were slashed already. */
+    /**
+     * The slashable stake is a quorum of the trusted validator set, less the bonds that were
+     * already slashed.
+     */
     BONDS,
     /** A staking module holds the stake, so nothing can be slashed. */
     STAKING_MODULE,
-    /** A ledger has no bonds. */
+    /** The remote chain is a ledger, which has no bonds. */
     LEDGER,
     /** The remote Outbox does not know this chain's Inbox yet, so no forgery can be reported. */
     NOT_REPORTABLE,
     /** The remote registry does not have the trusted set, so its keys have no bonds. */
     FOREIGN_SET,
-    /** The Inbox has no set of the remote chain, or an expired one, and accepts nothing. */
+    /**
+     * The Inbox has no validator set of the remote chain, or an expired one, and accepts no
+     * deliveries.
+     */
     NO_TRUSTED_SET,
-    /** The remote chain's file is missing. */
+    /** The slashable stake cannot be read, because the remote chain's file is missing. */
     UNKNOWN
   }
 
-  /** Where an exchange rate comes from. */
+  /** The origin of an exchange rate. */
   public enum RateSource {
-    /** The ratio of both Outboxes' reference prices for messages, which administrators set. */
+    /**
+     * The rate is the ratio of the two Outboxes' reference prices for messages, which their
+     * administrators set.
+     */
     MESSAGE_PRICES,
-    /** The user gave it. */
+    /** The user supplied the rate. */
     GIVEN
   }
 
   /**
    * The escrow of one token.
    *
-   * @param address zero for the native token
-   * @param amount in the smallest unit
+   * @param address the token's address; zero for the native token
+   * @param amount the escrowed amount, in the token's smallest unit
    */
   public record Holding(BridgeAddress address, String symbol, int decimals, BigInteger amount) {}
 
   /**
-   * The native token's escrow in the unit of the stake.
+   * The native token's escrow, converted to the currency of the remote stake.
    *
-   * @param rate native tokens of the remote chain that one of this chain is worth
-   * @param escrowValue in wei of the remote chain
-   * @param isCovered whether that is at most the slashable stake; other tokens are not counted
+   * @param rate the value of one native token of this chain, in native tokens of the remote chain
+   * @param escrowValue the value of the escrow, in wei of the remote chain
+   * @param isCovered whether that value is at most the slashable stake; other tokens are not
+   *     counted
    */
   public record Comparison(
       BigDecimal rate, RateSource rateSource, BigInteger escrowValue, boolean isCovered) {}

@@ -1,8 +1,8 @@
 package dev.mallard.guide;
 
 /**
- * Whether the fees of a stream's recent deliveries covered their cost.
+ * A report on whether the fees of a stream's recent deliveries covered their cost.
  *
- * @param text both amounts, and the rate at which they were compared
+ * @param text a description of both amounts, and of the exchange rate at which they were compared
  */
 public record FeeReport(boolean isLoss, String text) {}

@@ -9,14 +9,15 @@ import java.util.OptionalLong;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The parts of a message that only its chains keep.
+ * The details of a message that a node does not store, and reads from the chains on request.
  *
- * @param entry as the source's Outbox logged it
+ * @param entry the entry, as the source's Outbox logged it
  * @param transferSender the account that called the TokenBridge, for a token transfer
- * @param result the recipient's return data, if it was executed and asked for an answer
- * @param keptUntilSeconds until when the Inbox accepts a retry, by the destination's clock; empty
- *     if it does not keep the message, {@link Long#MAX_VALUE} for no deadline
- * @param gatewayFailure present while the ERC-7786 gateway stores the message for a retry
+ * @param result the recipient's return data, if the message was executed and requested a response
+ * @param keptUntilSeconds the time until which the Inbox accepts a retry, by the destination's
+ *     clock; empty if it does not keep the message, {@link Long#MAX_VALUE} for no deadline
+ * @param gatewayFailure the failure behind the ERC-7786 gateway, while the gateway stores the
+ *     message for a retry
  */
 public record MessageDetails(
     OutboxEntry entry,
@@ -28,18 +29,19 @@ public record MessageDetails(
     Optional<GatewayFailure> gatewayFailure) {
 
   /**
-   * The application behind a gateway reverted, although the Inbox executed the message.
+   * A revert of the application behind a gateway, although the Inbox executed the message
+   * successfully.
    *
-   * @param entryHash as the gateway's {@code retry} takes it
+   * @param entryHash the entry hash to pass to the gateway's {@code retry}
    * @param reason the revert data
    */
   public record GatewayFailure(Hash32 entryHash, Bytes reason) {}
 
   /**
-   * The gas of a whole transaction.
+   * The gas cost of a whole transaction, which may carry several messages.
    *
-   * @param weiPerGas empty if the chain's receipts do not say
-   * @param messages how many messages it sent or delivered
+   * @param weiPerGas the effective gas price; empty if the chain's receipts do not include it
+   * @param messages the number of messages that the transaction sent or delivered
    */
   public record Cost(long gasUsed, Optional<BigInteger> weiPerGas, int messages) {}
 }

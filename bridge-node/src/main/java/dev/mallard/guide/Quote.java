@@ -8,13 +8,18 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What something would cost now, and what it would meet.
+ * The current cost of a message or transfer, with warnings about anything that would delay or
+ * prevent it.
  *
- * @param price empty if it would be refused; a warning says why
- * @param arrives the token that the recipient gets, by its address there; empty for messages
- * @param balance what the sender has of the token
- * @param allowance what the bridge may take of it; empty if it needs no leave
- * @param balanceThere what the recipient, or else the sender, has of it on the other chain
+ * @param price the price; empty if the contracts would refuse the request, in which case a warning
+ *     gives the reason
+ * @param arrives the address on the destination of the token that the recipient gets; empty for
+ *     messages
+ * @param balance the sender's balance of the token
+ * @param allowance the sender's ERC-20 allowance for the TokenBridge; empty if no approval is
+ *     needed
+ * @param balanceThere the token balance on the destination of the recipient or, if none is given,
+ *     of the sender
  * @param limitSeconds how long the destination's rate limit would delay the payout; 0 for no delay
  */
 public record Quote(
@@ -30,30 +35,30 @@ public record Quote(
   }
 
   /**
-   * In wei.
+   * The price of a message or transfer, in wei.
    *
-   * @param value what is to be sent along: the fee with a reserve, which comes back, and the coins
-   *     that are carried
+   * @param value the value to send with the transaction: the fee, a reserve that is refunded if
+   *     unused, and any native tokens that are transferred
    */
   public record Price(BigInteger fee, BigInteger value) {}
 
   /**
-   * What the sender should know before.
+   * A problem that the sender should know about before sending.
    *
-   * @param code for programs
-   * @param isFatal whether it would fail
+   * @param code a machine-readable identifier of the problem
+   * @param isFatal whether the message or transfer would fail
    */
   public record Warning(String code, String text, String remedy, boolean isFatal) {
-    /** The code for a stream that a node has halted. */
+    /** The warning code for a stream that a node has halted. */
     public static final String STREAM_HALTED = "stream-halted";
 
-    /** The code for a node that fails a health check. */
+    /** The warning code for a node that fails a health check. */
     public static final String NODE_UNWELL = "node-unwell";
 
     /**
-     * Warns that a new message would queue behind one that is overdue.
+     * Returns a warning that a new message would queue behind an overdue message.
      *
-     * @param cause a clause that any client may read
+     * @param cause a clause that explains the delay; it must be safe to show to any client
      */
     public static Warning overdue(StreamId stream, long waitedSeconds, String cause) {
       String waited =

@@ -5,21 +5,21 @@ import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** What somebody thinks of sending. */
+/** A message or transfer for which a client requests a quote. */
 public sealed interface QuoteRequest {
-  /** The chain that it leaves. */
+  /** Returns the source chain. */
   RsmId from();
 
-  /** Where it goes. */
+  /** Returns the destination chain. */
   RsmId to();
 
   /**
-   * A message to a contract.
+   * A quote request for a message to a contract.
    *
-   * @param gas that the recipient gets
-   * @param flags as {@code Outbox.send} takes them: answers cost something
-   * @param account who sends, if that is known
-   * @param recipient the contract, if that is known
+   * @param gas the gas limit for the recipient
+   * @param flags the flags for {@code Outbox.send}; requesting a response raises the fee
+   * @param account the sender, if known
+   * @param recipient the receiving contract, if known
    */
   record OfMessage(
       RsmId from,
@@ -32,14 +32,14 @@ public sealed interface QuoteRequest {
       implements QuoteRequest {}
 
   /**
-   * Coins or tokens.
+   * A quote request for a transfer of native or ERC-20 tokens.
    *
-   * @param token its address on the chain that it leaves; zero for the coin
-   * @param amount in the token's smallest unit
-   * @param callGas for the recipient's code; 0 for no call
-   * @param dataBytes what the recipient is called with
-   * @param account who sends, if that is known
-   * @param recipient who gets it, if that is known
+   * @param token the token's address on the source; zero for the native token
+   * @param amount the amount, in the token's smallest unit
+   * @param callGas the gas for calling the recipient; 0 for no call
+   * @param dataBytes the size of the data that is passed to the recipient
+   * @param account the sender, if known
+   * @param recipient the recipient, if known
    */
   record OfTransfer(
       RsmId from,
@@ -51,12 +51,12 @@ public sealed interface QuoteRequest {
       Optional<BridgeAddress> account,
       Optional<BridgeAddress> recipient)
       implements QuoteRequest {
-    /** Whether the native token is sent. */
+    /** Returns whether the native token is sent. */
     public boolean isCoin() {
       return token.equals(BridgeAddress.ZERO);
     }
 
-    /** Whether the recipient's code runs. */
+    /** Returns whether the transfer calls the recipient's code. */
     public boolean isCall() {
       return callGas > 0;
     }

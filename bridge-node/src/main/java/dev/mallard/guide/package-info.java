@@ -1,4 +1,7 @@
-/** The port through which a chain family tells of contracts, prices and governance. */
+/**
+ * The interface and data types through which a chain family supplies information about its
+ * contracts, prices and governance.
+ */
 @NullMarked
 package dev.mallard.guide;
 

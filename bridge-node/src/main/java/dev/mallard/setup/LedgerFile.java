@@ -23,15 +23,16 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A chain without contracts, as a file that its owner hands to the other side. Nothing in it is
- * secret. Unlike a {@code ChainFile} it is believed: nobody else can ask that chain.
+ * The public description of a chain without contracts, which its owner gives to the other side. It
+ * holds no secrets. Unlike a {@code ChainFile}, its contents must be trusted, because no outside
+ * party can query that chain.
  *
- * @param contacts where its nodes are
+ * @param contacts the endpoints of the chain's bridge nodes
  */
 public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
   private static final String REMEDY = "have `mallard ledger describe` write the file again";
 
-  /** A ledger as it is now. */
+  /** Returns the description of a ledger's current state. */
   public static LedgerFile of(LedgerDesk desk) throws IOException {
     return new LedgerFile(
         desk.table(),
@@ -40,15 +41,15 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
             .toList());
   }
 
-  /** Which chain. */
+  /** Returns the chain's id. */
   public RsmId id() {
     return validators.table().rsm();
   }
 
   /**
-   * Reads a file; empty if it is not of this kind.
+   * Reads a ledger file, or returns empty if the file is absent or is not a ledger file.
    *
-   * @throws IOException if it is, with all that is wrong with it
+   * @throws IOException if the file is an invalid ledger file; the message lists all errors
    */
   public static Optional<LedgerFile> read(Path file) throws IOException {
     List<Mistake> mistakes = new ArrayList<>();
@@ -85,7 +86,7 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
         file + ": " + mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
   }
 
-  /** Reads {@code host:port,host:port}. */
+  /** Parses {@code host:port,host:port}, and returns empty if any endpoint is invalid. */
   public static Optional<List<Endpoint>> endpoints(String text) {
     List<Optional<Endpoint>> read = Stream.of(text.split(",", -1)).map(Endpoint::parse).toList();
     return read.contains(Optional.<Endpoint>empty())
@@ -93,7 +94,7 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
         : Optional.of(read.stream().flatMap(Optional::stream).toList());
   }
 
-  /** The text that {@link #read} reads. */
+  /** Returns the TOML text that {@link #read} parses. */
   public String toToml() {
     return String.format(
         Locale.ROOT,

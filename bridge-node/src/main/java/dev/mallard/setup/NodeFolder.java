@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a validator's node needs to run: its key, the password and {@code node.toml}. What is there
- * already stays as it is.
+ * The folder with the files that a validator's node needs to run: its key, the key's password and
+ * {@code node.toml}. Existing files are never overwritten.
  */
 public final class NodeFolder {
   private static final String BRIDGE_KEY = "bridge-key.json";
@@ -31,21 +31,22 @@ public final class NodeFolder {
   private final Path folder;
   private final SecureRandom random;
 
-  /** A folder that may not exist yet. */
+  /** Creates a handle for a folder, which need not exist yet. */
   public NodeFolder(Path folder, SecureRandom random) {
     this.folder = folder;
     this.random = random;
   }
 
-  /** The configuration file. */
+  /** Returns the path of the configuration file. */
   public Path config() {
     return folder.resolve("node.toml");
   }
 
   /**
-   * Makes the bridge key if it is missing.
+   * Loads the bridge key, after generating it if it is missing.
    *
-   * @param work scrypt's cost n: {@link BridgeKeystore#WORK} unless the key guards nothing
+   * @param work scrypt's cost parameter n: {@link BridgeKeystore#WORK}, unless the key protects
+   *     nothing of value
    */
   public BridgeKey makeKey(SignatureScheme scheme, int work) throws IOException {
     Files.createDirectories(folder);
@@ -62,10 +63,10 @@ public final class NodeFolder {
   }
 
   /**
-   * The text of a configuration, with only the keys that differ from the defaults.
+   * Returns the text of a node configuration, with only the keys that differ from the defaults.
    *
-   * @param remotes the chains that are connected to this one
-   * @param data where the node keeps its records; a relative path starts at this folder
+   * @param remotes the chains that are connected to the local chain
+   * @param data the node's data folder; a relative path is resolved against the node's folder
    */
   public static String configOf(
       ChainFile local,
@@ -77,7 +78,10 @@ public final class NodeFolder {
     return configOf(local, remotes, data, endpoint, listenHost, apiPort, Optional.empty());
   }
 
-  /** The same, with a PEM file of the RPCs' private CAs if there is one. */
+  /**
+   * Returns the text of a node configuration, with an optional PEM file of the RPC endpoints'
+   * private CAs.
+   */
   public static String configOf(
       ChainFile local,
       List<ChainFile> remotes,
@@ -138,9 +142,9 @@ public final class NodeFolder {
   }
 
   /**
-   * The same beside a ledger.
+   * Returns the text of the configuration for a node that runs beside a ledger.
    *
-   * @param remotes as {@link #remoteOf} writes them
+   * @param remotes the remote chains' sections, as {@link #remoteOf} writes them
    */
   public static String configOf(
       RsmId id,
@@ -189,7 +193,7 @@ public final class NodeFolder {
         + remotes;
   }
 
-  /** What a configuration says of another chain that has no contracts. */
+  /** Returns the {@code [[remote]]} section for a chain without contracts. */
   public static String remoteOf(RsmId id, List<Endpoint> contacts) {
     return String.format(
         Locale.ROOT,
@@ -215,7 +219,10 @@ public final class NodeFolder {
     return "chain-" + chain.id() + ".toml";
   }
 
-  /** Copies a chain's file here, for the node to tell dapps of it. */
+  /**
+   * Copies a chain file into the folder unless it exists there, so that the node can serve its
+   * details to dapps.
+   */
   public void writeChain(ChainFile chain) throws IOException {
     Path copy = folder.resolve(nameOf(chain));
     if (Files.notExists(copy)) {
@@ -223,7 +230,7 @@ public final class NodeFolder {
     }
   }
 
-  /** What a configuration says of one other chain. */
+  /** Returns the {@code [[remote]]} section for a chain with contracts. */
   public static String remoteOf(ChainFile remote) {
     return String.format(
         Locale.ROOT,
@@ -244,12 +251,12 @@ public final class NodeFolder {
         remote.rpc());
   }
 
-  /** Writes the configuration; false if there is one, which stays. */
+  /** Writes the configuration file. Returns false and changes nothing if the file exists. */
   public boolean writeConfig(String toml) throws IOException {
     if (Files.exists(config())) {
       return false;
     }
-    SecretFile.write(config(), toml); // its URLs may hold passwords
+    SecretFile.write(config(), toml); // The file is private because its URLs may hold passwords.
     return true;
   }
 }

@@ -19,7 +19,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
-/** The shipped {@code logback.xml}, with a peer's text in a message, a field and an exception. */
+/**
+ * Tests the shipped {@code logback.xml} with hostile text from a peer in a message, a field and an
+ * exception.
+ */
 final class LogEncoderTest {
   private static final String FORGED = "2026-01-01T00:00:00.000Z INFO  NodeCommand [main] Stopped";
   private static final String HOSTILE = "\"\\\033[2J\u009b\u202e\r\n" + FORGED;

@@ -94,7 +94,10 @@ final class PluginIT {
     return "jdbc:sqlite:" + folder.resolve(id + ".db") + "?busy_timeout=20000&password=" + SECRET;
   }
 
-  /** Returns the folder with its jars. The user's Maven repository is only read. */
+  /**
+   * Builds the example plug-in and returns the folder with its jars. The user's Maven repository is
+   * read but not modified.
+   */
   private Path buildExample() throws Exception {
     Path work = Files.createDirectories(ROOT.resolve("bridge-node/target/plugin"));
     Path repository = work.resolve("repository");

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The archive that a validator installs, on a machine that has neither Java nor anything else of
- * what builds it.
+ * Tests the release archive that a validator installs, in an environment without Java or any build
+ * tools.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TarballIT {
@@ -39,7 +39,7 @@ final class TarballIT {
   private static final byte ELF_AARCH64 = (byte) 183;
   private static final long SECONDS_MAX = 60;
 
-  /** All that the launcher calls. */
+  /** The external commands that the launcher script calls; the test puts no others on its PATH. */
   private static final List<String> COMMANDS = List.of("dirname", "readlink");
 
   private Path folder = Path.of("");
@@ -152,7 +152,10 @@ final class TarballIT {
     assertEquals(SIGTERM_EXIT, node.exitValue(), text(log));
   }
 
-  /** Its native libraries cannot run here, but its launcher and classes can. */
+  /**
+   * The ARM package's native libraries cannot run on the test machine, but its launcher and classes
+   * can.
+   */
   @Test
   void theArmPackageHasItsOwnLibrariesAndUsesTheSystemsJava(@TempDir Path arm) throws Exception {
     unpack(System.getProperty("mallard.tarball").replace("-x64.tar", "-arm64.tar"), arm);
@@ -200,7 +203,7 @@ final class TarballIT {
     }
   }
 
-  /** A chain that nobody needs to answer for. */
+  /** Returns the file of a chain whose RPC is unreachable; the test does not need it to respond. */
   private static ChainFile chain(long id) {
     return new ChainFile(
         new RsmId(id),

@@ -56,7 +56,7 @@ final class MessageLifeTest {
         + "}}";
   }
 
-  /** The source's nodes hear a little later that tokens were paid. */
+  /** The source's nodes learn of a released payout slightly later than the destination's nodes. */
   @Test
   void whereTokensWaitedIsKnownFirstThatTheyWereReleased() {
     add("a", transfer("finalized", "\"waits\":{\"chain\":2}"));

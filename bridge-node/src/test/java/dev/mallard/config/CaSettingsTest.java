@@ -19,7 +19,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of {@code chain.rpc-ca-file} and {@code identity.signer-ca-file}. */
+/**
+ * Tests how the files named by {@code chain.rpc-ca-file} and {@code identity.signer-ca-file} are
+ * loaded.
+ */
 final class CaSettingsTest {
   private static final String RPC = "chain.rpc-ca-file";
   private static final String SIGNER = "identity.signer-ca-file";

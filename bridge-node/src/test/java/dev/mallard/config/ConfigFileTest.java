@@ -86,7 +86,7 @@ final class ConfigFileTest {
     assertEquals(8002, config.api().port());
   }
 
-  /** What the kubelet sets for a Service with one named port. */
+  /** Returns the environment variables that the kubelet sets for a Service with one named port. */
   private static Map<String, String> service(String name, String address, String protocol) {
     String link =
         protocol + "://" + (address.contains(":") ? "[" + address + "]" : address) + ":80";

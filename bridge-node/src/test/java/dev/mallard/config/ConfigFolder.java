@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A folder with the example configuration and every file that it names, good enough to be read. */
+/**
+ * A test folder that holds the example configuration and stubs of the files that it names,
+ * sufficient to pass validation.
+ */
 public final class ConfigFolder {
   private static final String VALIDATORS =
       """
@@ -35,7 +38,10 @@ public final class ConfigFolder {
     write("node.toml", ConfigFile.example());
   }
 
-  /** Fills a folder for a node whose REST API has this port, and returns its configuration file. */
+  /**
+   * Writes a configuration with the given REST API port into the folder, and returns the path of
+   * its {@code node.toml}.
+   */
   public static Path withApiPort(Path folder, int port) throws IOException {
     ConfigFolder files = new ConfigFolder(folder);
     String example = ConfigFile.example();
@@ -47,7 +53,7 @@ public final class ConfigFolder {
     return Files.writeString(folder.resolve(name), text);
   }
 
-  /** Replaces a line of the example that starts with {@code from}. */
+  /** Replaces the first line of {@code node.toml} that starts with {@code from}. */
   ConfigFolder with(String from, String line) throws IOException {
     Path file = folder.resolve("node.toml");
     String text = Files.readString(file);
@@ -75,7 +81,7 @@ public final class ConfigFolder {
     };
   }
 
-  /** The messages, one a line. */
+  /** Returns the error messages of a reading; none if the configuration is valid. */
   static List<String> mistakes(ConfigReading reading) {
     return switch (reading) {
       case ConfigReading.Sound sound -> List.of();

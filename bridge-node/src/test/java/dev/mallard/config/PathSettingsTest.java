@@ -13,7 +13,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Paths that a shell would expand. Nothing is read or written in the real home folder. */
+/**
+ * Tests path settings that contain shell syntax. The tests neither read nor write in the real home
+ * folder.
+ */
 final class PathSettingsTest {
   private static final Path HOME = Path.of(System.getProperty("user.home"));
 

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Providers that a third party wrote, found through a class loader of the test's own. */
+/**
+ * Tests third-party connector and ledger providers, which each test installs through its own class
+ * loader.
+ */
 final class PluginsTest {
   private static final String BUILT_IN = "cometbft, evm, ledger";
 
@@ -114,7 +117,7 @@ final class PluginsTest {
     }
   }
 
-  /** A family with two keys. */
+  /** A chain family with two configuration keys, one of them secret. */
   public static class Acme implements ConnectorProvider {
     @Override
     public String family() {
@@ -140,7 +143,7 @@ final class PluginsTest {
     }
   }
 
-  /** Takes a name that is taken. */
+  /** A provider whose family name collides with the built-in {@code evm}. */
   public static final class SecondEvm extends Acme {
     @Override
     public String family() {
@@ -160,7 +163,7 @@ final class PluginsTest {
     }
   }
 
-  /** Quotes its URL, as database drivers do. */
+  /** A ledger provider that quotes its URL in error messages, as database drivers do. */
   public static final class Talkative implements LedgerProvider {
     @Override
     public Set<String> schemes() {

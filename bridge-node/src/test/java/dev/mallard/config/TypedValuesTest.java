@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A value as people type it means the same as a clean one, or is refused with its cause. */
+/**
+ * Tests that a value as users type or paste it either parses like its canonical form, or is
+ * rejected with a reason.
+ */
 final class TypedValuesTest {
   private static final String LOWER = "0x5aaeb6053f3e94c9b9a09f33669435e7ef1beaed";
 

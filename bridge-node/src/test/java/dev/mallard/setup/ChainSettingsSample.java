@@ -20,7 +20,7 @@ import java.util.Optional;
 final class ChainSettingsSample {
   private ChainSettingsSample() {}
 
-  /** Writes both samples. Argument: the fixtures' folder. */
+  /** Writes both samples to the fixture folder given as the only argument. */
   public static void main(String[] args) throws IOException {
     SetupSample.main(args);
     chain().write(Path.of(args[0], "chain-5.toml"));

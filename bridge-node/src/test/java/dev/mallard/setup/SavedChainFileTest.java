@@ -21,7 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Chain files as people save and edit them, and the secrets that must stay out of them. */
+/**
+ * Tests that chain files are read after users have saved and edited them, and that secrets stay out
+ * of them.
+ */
 final class SavedChainFileTest {
   private static final ChainFile CHAIN = SetupSample.chain(1);
 

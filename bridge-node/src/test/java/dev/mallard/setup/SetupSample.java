@@ -20,12 +20,13 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * The contents of the TOML fixtures. Run on a release's classes, it writes that release's fixtures.
+ * The contents of the TOML fixtures. When run on a release's classes, this program writes that
+ * release's fixtures.
  */
 final class SetupSample {
   private SetupSample() {}
 
-  /** Argument: the fixtures' folder. */
+  /** Writes the fixtures to the folder given as the only argument. */
   public static void main(String[] args) throws IOException {
     NodeFolder folder = new NodeFolder(Path.of(args[0]), new SecureRandom());
     folder.writeChain(chain(1));

@@ -1,4 +1,4 @@
-/** Tests of what sets up a bridge. */
+/** Tests of the files that set up a bridge. */
 @NullMarked
 package dev.mallard.setup;
 

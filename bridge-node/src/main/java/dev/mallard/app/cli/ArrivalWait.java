@@ -16,28 +16,34 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Waits for transfers to be executed, within one timeout, and prints what became of them. */
+/**
+ * Waits for transfers to be executed on the destination, with one timeout for all of them, and
+ * prints their outcomes.
+ */
 final class ArrivalWait {
   private final int timeoutSeconds;
   private final PrintWriter out;
   private final TimedWait waiting;
 
-  /** What became of a transfer. */
+  /** The state of a transfer when the wait ends. */
   enum State {
-    /** It is in flight. */
+    /** The transfer is still in flight. */
     SENT,
     /** The recipient has the tokens. */
     ARRIVED,
-    /** The payout waits behind a pause or a rate limit. */
+    /** The payout is delayed by a pause or a rate limit. */
     DELAYED,
     /** The administrator cancelled the delayed payout. */
     CANCELLED,
-    /** It failed or expired, and is refunded. */
+    /** The transfer failed or expired, and will be refunded. */
     FAILED
   }
 
   /**
-   * @param transaction that executed it on the destination; empty while it is in flight
+   * The outcome of waiting for one transfer.
+   *
+   * @param transaction the hash of the delivery transaction on the destination, or an empty string
+   *     while the transfer is in flight
    */
   record Result(State state, String transaction) {
     static final Result IN_FLIGHT = new Result(State.SENT, "");
@@ -58,10 +64,11 @@ final class ArrivalWait {
   }
 
   /**
-   * Waits for the delivery; a delayed payout ends the wait, because it is never released by itself.
-   * A chain that does not answer delays the result; the transfer goes on without it.
+   * Waits until the transfer is delivered or the timeout expires. A delayed payout ends the wait,
+   * because it is never released automatically. If a chain is unreachable, this method keeps
+   * retrying; the transfer itself does not depend on it.
    *
-   * @param chains source and destination
+   * @param chains the source and the destination, in that order
    */
   Result await(List<ChainFile> chains, MessageId id) {
     String inFlight = "waiting for " + ChainText.label(chains.getLast()) + " to execute it";

@@ -2,11 +2,17 @@ package dev.mallard.app.cli;
 
 import java.util.HexFormat;
 
-/** Escapes JSON text so that no character in it is a command to a terminal, and none is lost. */
+/**
+ * Escapes non-ASCII characters in JSON text, so that a terminal cannot interpret them as control
+ * codes and no information is lost.
+ */
 public final class AsciiJson {
   private AsciiJson() {}
 
-  /** The same document in ASCII. Its writer has escaped the characters below the space. */
+  /**
+   * Returns the JSON text with every character above {@code ~} escaped. The JSON writer must
+   * already have escaped the control characters below the space.
+   */
   public static String of(String json) {
     StringBuilder ascii = new StringBuilder(json.length());
     for (int i = 0; i < json.length(); i++) {

@@ -16,7 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard audit}: is the bridge between two chains solvent, and who can change that? */
+/**
+ * The {@code mallard audit} command, which checks that the bridge between two chains is solvent and
+ * shows which accounts govern it.
+ */
 @Command(
     name = "audit",
     description = "Check that each token's escrow backs its wrapped supply, and show governance.",

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** An audit as {@code --json} shows it. */
+/** The {@code --json} output of {@code mallard audit}. */
 record AuditJson(
     boolean ok,
     List<String> mismatches,

@@ -15,13 +15,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** An audit for a terminal. The verdict comes last. */
+/** Formats an audit report for a terminal, with the verdict last. */
 final class AuditText {
   private final List<String> lines = new ArrayList<>();
 
   private AuditText() {}
 
-  /** {@code unasked} lists the chains of which no bridge node gave its status. */
+  /**
+   * Returns the lines of the report.
+   *
+   * @param unasked the chains for which no bridge node returned its status
+   */
   static List<String> lines(AuditReport report, List<RsmId> unasked) {
     AuditText text = new AuditText();
     report.chains().forEach(text::chain);
@@ -64,7 +68,8 @@ final class AuditText {
     table.lines().forEach(line -> lines.add("  " + line));
     List<String> pending =
         chain.governance().notices().stream()
-            .filter(notice -> notice.kind() != Governance.Kind.WEAKNESS) // among the warnings
+            // Weaknesses are printed with the warnings.
+            .filter(notice -> notice.kind() != Governance.Kind.WEAKNESS)
             .map(notice ->
                 (notice.kind().isAboutPrice() ? "  PRICE: " : "  PENDING: ") + notice.text())
             .toList();

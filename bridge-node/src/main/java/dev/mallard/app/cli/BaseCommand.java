@@ -2,10 +2,10 @@ package dev.mallard.app.cli;
 
 import java.util.concurrent.Callable;
 
-/** A command; it returns its {@link ExitCode}. */
+/** The base class of CLI commands. Its {@code call} method returns an {@link ExitCode} value. */
 public abstract class BaseCommand extends CommandSupport implements Callable<Integer> {
 
-  /** Prints the last lines of a command that has succeeded. */
+  /** Prints the final lines of a successful command, and returns {@link ExitCode#OK}. */
   protected final int done(String... lines) {
     println(lines);
     return ExitCode.OK;

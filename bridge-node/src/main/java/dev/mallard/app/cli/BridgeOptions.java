@@ -18,25 +18,31 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which bridge a command is about: its chains' files, given one by one or found in a folder. */
+/**
+ * The options that select the bridge that a command works on: its chain files, given with {@code
+ * --chain} or found in a folder.
+ */
 final class BridgeOptions extends CommandSupport {
   private static final Path HERE = Path.of("");
   private static final Path LOCAL_NETWORK = Path.of(".mallard/testnet");
 
-  /** Only a local network has it: elsewhere a key may own something, and is never taken unasked. */
+  /**
+   * The file that marks a folder as a local test network. Only in such a folder is a key used by
+   * default, because a key elsewhere may control real funds.
+   */
   private static final String LOCAL_STATE = "network.json";
 
-  /** The account that a local network gives its users. */
+  /** The keystore of the user account that a local test network provides. */
   private static final String USER = "user.json";
 
-  /** Tells a chain's file from others that end with .toml. */
+  /** Matches the {@code bridge} key, which distinguishes a chain file from other TOML files. */
   private static final Pattern CHAIN = Pattern.compile("(?m)^[ \\t]*bridge[ \\t]*=");
 
   private static final Pattern TABLE = Pattern.compile("(?m)^[ \\t]*\\[");
 
   /**
-   * Release 1b2c32ae let these take the first of two deployments on a chain; scripts may rely on
-   * it.
+   * The commands that use the first of two deployments on one chain instead of failing. Release
+   * 0.1.0 did so, and scripts may rely on it.
    */
   private static final Pattern TAKES_FIRST =
       Pattern.compile(
@@ -57,12 +63,12 @@ final class BridgeOptions extends CommandSupport {
           "A folder with these files (default: this one, or else the local network in .mallard/testnet).")
   private @Nullable Path folder;
 
-  /** Whether it was said which bridge. */
+  /** Returns whether {@code --chain} or {@code --dir} was given. */
   boolean isChosen() {
     return !files.isEmpty() || folder != null;
   }
 
-  /** All chains, in the order of their files; two at least. */
+  /** Returns all chains in the order of their files, and fails if there are fewer than two. */
   List<ChainFile> chains() throws IOException {
     List<ChainFile> chains = found();
     if (chains.size() < 2) {
@@ -79,7 +85,10 @@ final class BridgeOptions extends CommandSupport {
     return chains;
   }
 
-  /** A local network describes all its chains that have contracts. */
+  /**
+   * Fails with a specific error if the folder is a local test network. Such a network has a file
+   * for each chain with contracts, so a missing file means missing contracts.
+   */
   private void refuseLocalNetwork(String needed) throws IOException {
     if (files.isEmpty() && Files.exists(folder().resolve(LOCAL_STATE))) {
       throw new IOException(
@@ -88,7 +97,10 @@ final class BridgeOptions extends CommandSupport {
     }
   }
 
-  /** Whatever chains are described there, each once: {@code init} copies their files. */
+  /**
+   * Returns the chains that the files describe, which may be none. Duplicates are dropped, because
+   * {@code mallard init} copies chain files.
+   */
   List<ChainFile> found() throws IOException {
     List<ChainFile> chains = new ArrayList<>();
     for (Path file : files.isEmpty() ? filesIn(folder()) : files) {
@@ -115,7 +127,10 @@ final class BridgeOptions extends CommandSupport {
     }
   }
 
-  /** The chain that {@code --at} names, or without it all; at least one. */
+  /**
+   * Returns the chain that {@code --at} names, or all chains if {@code id} is null. Fails rather
+   * than return an empty list.
+   */
   List<ChainFile> at(@Nullable Long id) throws IOException {
     List<ChainFile> chains = found();
     if (chains.isEmpty()) {
@@ -136,13 +151,13 @@ final class BridgeOptions extends CommandSupport {
     return named;
   }
 
-  /** The source and the destination of a message. */
+  /** Returns the source and destination chains of a message, in that order. */
   List<ChainFile> of(MessageId id) throws IOException {
     List<ChainFile> chains = chains();
     return List.of(named(chains, id.stream().source()), named(chains, id.stream().destination()));
   }
 
-  /** The file of a chain that a message's ID names. */
+  /** Returns the file of a chain that a message ID refers to, and fails if there is none. */
   static ChainFile named(List<ChainFile> chains, RsmId id) throws IOException {
     return ChainFile.find(chains, id)
         .orElseThrow(() ->
@@ -150,8 +165,10 @@ final class BridgeOptions extends CommandSupport {
   }
 
   /**
-   * Where to look for what belongs to the bridge: chains that were named have nothing to do with
-   * the local network.
+   * Returns the folder with the bridge's files. This is {@code --dir} if given. Otherwise it is the
+   * working directory if that has a node configuration or chain files, or if {@code --chain} was
+   * given, because such chains are unrelated to the local test network. The fallback is the local
+   * test network's folder.
    */
   Path folder() throws IOException {
     Path chosen = folder;
@@ -180,7 +197,10 @@ final class BridgeOptions extends CommandSupport {
     return found;
   }
 
-  /** A node's configuration has the same key, in a table. */
+  /**
+   * Returns whether a file is a chain file. Only top-level keys count, because a node's
+   * configuration has the same key inside a table.
+   */
   private static boolean isChainFile(Path file) throws IOException {
     try {
       return CHAIN.matcher(TABLE.split(TextFile.read(file), 2)[0]).find();
@@ -189,7 +209,10 @@ final class BridgeOptions extends CommandSupport {
     }
   }
 
-  /** The key of a local network's user; empty where the chains were given one by one. */
+  /**
+   * Returns the keystore of a local test network's user, or empty if the folder is not such a
+   * network or {@code --chain} was given.
+   */
   Optional<Path> user() throws IOException {
     Path key = folder().resolve(USER);
     boolean isLocal = files.isEmpty() && Files.exists(folder().resolve(LOCAL_STATE));

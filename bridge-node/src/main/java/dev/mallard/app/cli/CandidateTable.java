@@ -7,13 +7,19 @@ import dev.mallard.text.TextTable;
 import java.math.BigInteger;
 import java.util.List;
 
-/** Who would validate from a chain's first epoch on: the administrator looks at each of them. */
+/**
+ * Formats the candidates for a chain's first validator set as a table, for the administrator to
+ * review.
+ */
 final class CandidateTable {
   private static final BigInteger HUNDRED = BigInteger.valueOf(100);
 
   private CandidateTable() {}
 
-  /** Strangers' words are shown only if they are an endpoint: they end in a terminal. */
+  /**
+   * Returns the table's lines. A candidate's self-declared endpoint is untrusted text bound for a
+   * terminal, so it is shown only if it is well-formed.
+   */
   static List<String> lines(FirstEpoch epoch) {
     TextTable table = new TextTable(List.of("bridge key", "coins", "stake", "endpoint"));
     for (FirstEpoch.Candidate candidate : epoch.candidates()) {

@@ -18,7 +18,7 @@ final class ChainEnds implements AutoCloseable {
     this.key = key;
   }
 
-  /** A client of the file's chain, and of no other that its RPC may serve. */
+  /** Connects to the file's RPC endpoint, and fails if that endpoint serves a different chain. */
   static ChainClient connect(ChainFile file) throws IOException {
     ChainClient chain = ChainClient.connect(file);
     if (chain.chainId() != file.id().value()) {
@@ -39,7 +39,7 @@ final class ChainEnds implements AutoCloseable {
     return new ChainEnd(file, chain, Wallet.open(chain, key));
   }
 
-  /** The ends, in the order of the files. */
+  /** Connects to each chain, and returns the connections in the order of the files. */
   List<ChainEnd> open(List<ChainFile> files) throws IOException {
     List<ChainEnd> ends = new ArrayList<>();
     for (ChainFile file : files) {

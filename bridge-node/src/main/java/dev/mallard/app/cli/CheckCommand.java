@@ -12,8 +12,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code mallard check}: says everything that is wrong with a configuration before a node runs on
- * it.
+ * The {@code mallard check} command, which reports all errors in a configuration before a node runs
+ * with it.
  */
 @Command(
     name = "check",
@@ -40,7 +40,9 @@ public final class CheckCommand extends BaseCommand {
   @Mixin private JsonOption json = new JsonOption();
 
   /**
-   * @param parts opens what a live check tries
+   * Creates the command.
+   *
+   * @param parts opens the node components that {@code --live} tests
    */
   public CheckCommand(NodeParts parts) {
     this.parts = parts;

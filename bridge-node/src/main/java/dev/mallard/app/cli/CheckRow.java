@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 
 /**
- * One thing that was tried, also as {@code check --json} shows it.
+ * The result of one check, which is also an element of the {@code check --json} output.
  *
- * @param name what was tried
- * @param detail what came of it
- * @param remedy what to do; empty when ok
+ * @param name the subject of the check
+ * @param detail a description of the finding
+ * @param remedy the advice on how to fix it, or an empty string if the result is OK
  */
 record CheckRow(
     String name,
@@ -16,7 +16,7 @@ record CheckRow(
     String detail,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String remedy) {
 
-  /** A warning does not fail the check. */
+  /** The verdict of a check. A warning does not make the command fail. */
   enum Result {
     OK,
     WARNING,
@@ -27,7 +27,7 @@ record CheckRow(
     return new CheckRow(name, Result.OK, detail, "");
   }
 
-  /** Without a remedy it is ok. */
+  /** Returns a warning, or an OK result if the remedy is empty. */
   static CheckRow warning(String name, String detail, String remedy) {
     return new CheckRow(name, remedy.isEmpty() ? Result.OK : Result.WARNING, detail, remedy);
   }

@@ -14,7 +14,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard claim}: collects what cancelled and delayed payouts owe to holders. */
+/**
+ * The {@code mallard claim} command, which claims refunds for cancelled payouts and releases
+ * delayed payouts.
+ */
 @Command(
     name = "claim",
     description = {
@@ -53,7 +56,10 @@ public final class ClaimCommand extends BaseCommand {
     }
   }
 
-  /** One that fails does not keep the others from their holders. */
+  /**
+   * Settles each claim or payout and returns the exit code. One failure does not stop the others,
+   * unless it leaves a transaction unconfirmed.
+   */
   private int collect(List<Claimable> found) throws IOException {
     int code = ExitCode.OK;
     for (Claimable owed : found) {

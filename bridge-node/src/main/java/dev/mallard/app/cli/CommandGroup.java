@@ -2,10 +2,13 @@ package dev.mallard.app.cli;
 
 import picocli.CommandLine;
 
-/** A command that only has subcommands: without one it prints its help. */
+/** A command that only groups subcommands. Without a subcommand it prints its help. */
 public abstract class CommandGroup extends BaseCommand {
 
-  /** For subcommands that follow its methods in the help; those of the annotation come first. */
+  /**
+   * Returns this group's command line. Subclasses override it to add subcommands that the help
+   * lists after the command methods; subcommands named in the annotation come first.
+   */
   public CommandLine withSubcommands() {
     return new CommandLine(this);
   }

@@ -13,17 +13,19 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** What commands and their mixins share: the output streams, and the checks of typed arguments. */
+/**
+ * The base class of commands and mixins, which provides the output streams and argument validation.
+ */
 public abstract class CommandSupport {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  /** The command that runs; that may be a method of this one. */
+  /** Returns the command that is running, which may be a command method of this object. */
   protected final CommandLine command() {
     return spec.commandLine().getParseResult().asCommandLineList().getLast();
   }
 
-  /** Standard output. Like standard error, it flushes each line. */
+  /** Returns standard output. Like standard error, it is flushed after each line. */
   protected final PrintWriter out() {
     return command().getOut();
   }
@@ -40,7 +42,10 @@ public abstract class CommandSupport {
     err().println("warning: " + warning);
   }
 
-  /** Says of each of these options that was given that it has no effect, and why. */
+  /**
+   * Warns, for each of the options that was given, that it has no effect for the reason {@code
+   * why}.
+   */
   final void warnOfUnused(String why, String... options) {
     warnOfUnused(why, List.of(options));
   }
@@ -53,7 +58,7 @@ public abstract class CommandSupport {
     return command().getParseResult().hasMatchedOption(option);
   }
 
-  /** Ends the command with exit code 2, when thrown. */
+  /** Returns an exception that ends the command with exit code 2 when it is thrown. */
   protected final ParameterException usageError(String message) {
     return new ParameterException(command(), message);
   }
@@ -64,7 +69,10 @@ public abstract class CommandSupport {
     }
   }
 
-  /** {@code --amount} in a token's smallest unit. */
+  /**
+   * Converts the value of {@code --amount} to the token's smallest unit. A malformed or
+   * non-positive amount is a usage error.
+   */
   final BigInteger units(String amount, int decimals) {
     try {
       BigInteger units = Amounts.units(Amounts.parse(amount), decimals);
@@ -75,7 +83,10 @@ public abstract class CommandSupport {
     }
   }
 
-  /** For a value that need not be an address; other options take {@link Converters.Address}. */
+  /**
+   * Parses an address in an option that also accepts other text. Options that take only an address
+   * use {@link Converters.Address}.
+   */
   final BridgeAddress address(String option, String text) {
     try {
       return new Converters.Address().convert(text);

@@ -4,7 +4,7 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code mallard completion}. */
+/** The {@code mallard completion} command, which prints a shell completion script. */
 @Command(
     name = "completion",
     description = "Print a script that completes commands and options in bash and zsh.",

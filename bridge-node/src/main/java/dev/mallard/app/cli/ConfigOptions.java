@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options by which a command finds its configuration. */
+/** The options that locate a node's configuration file and override its keys. */
 final class ConfigOptions extends CommandSupport {
   @Option(
       names = "--config",
@@ -34,12 +34,12 @@ final class ConfigOptions extends CommandSupport {
     return file;
   }
 
-  /** Empty after all mistakes were printed. */
+  /** Reads the configuration. If it is invalid, prints all errors and returns empty. */
   Optional<NodeConfig> load() {
     return report(read());
   }
 
-  /** With the chain files that it names. */
+  /** Reads and validates the configuration, including the chain files that it names. */
   ConfigReading read() {
     ConfigReading reading = ConfigFile.read(file, System.getenv(), flags);
     List<Mistake> mistakes =
@@ -49,7 +49,10 @@ final class ConfigOptions extends CommandSupport {
     return mistakes.isEmpty() ? reading : new ConfigReading.Unsound(mistakes);
   }
 
-  /** Prints its warnings and trusts its RPCs' CAs; or prints its errors and returns empty. */
+  /**
+   * Prints a valid configuration's warnings, adds its RPC certificate authorities to the trusted
+   * ones, and returns it. For an invalid configuration, prints the errors and returns empty.
+   */
   Optional<NodeConfig> report(ConfigReading reading) {
     return switch (reading) {
       case ConfigReading.Sound sound -> {

@@ -37,7 +37,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard connect}: makes two chains take each other up. */
+/**
+ * The {@code mallard connect} command, which registers each chain's validator set, token bridge and
+ * tokens on the other chain.
+ */
 @Command(
     name = "connect",
     description = {
@@ -51,10 +54,13 @@ import picocli.CommandLine.Parameters;
       "Each chain's administrator does its part. If that isn't one account, run this with each key in turn until it says that the chains are connected, always with the chains in the same order."
     })
 public final class ConnectCommand extends BaseCommand {
-  /** Ethereum finalizes in 13 to 19 minutes. */
+  /** How long to wait for finality. Ethereum finalizes in 13 to 19 minutes. */
   private static final Duration FINALITY_TIMEOUT = Duration.ofMinutes(45);
 
-  /** Three stages, and two more turns where version 1 contracts open a stream late. */
+  /**
+   * The maximum number of transaction rounds: three stages, and two more rounds because version 1
+   * contracts open a stream late.
+   */
   private static final int ROUNDS_MAX = 5;
 
   @Parameters(
@@ -128,7 +134,10 @@ public final class ConnectCommand extends BaseCommand {
     }
   }
 
-  /** The half of the chain with contracts; the ledger's owner does the other one. */
+  /**
+   * Connects a chain with contracts to a ledger. The ledger's owner registers the chain on the
+   * ledger separately.
+   */
   private int connect(ChainFile file, LedgerFile ledger, Set<BridgeAddress> leftOut)
       throws IOException {
     try (ChainClient chain = ChainClient.connect(file)) {
@@ -198,7 +207,7 @@ public final class ConnectCommand extends BaseCommand {
     }
     TransactionOptions.End end = options.carryOut(activations(mine, leftOut));
     if (end.isDone() && !(left.hasEpoch() && right.hasEpoch())) {
-      // Opening now saves the administrators a turn.
+      // Opening the stream now saves the administrators one run of this command.
       Turn only = turns.getFirst();
       end = options.carryOut(only.connection().opening(only.there()));
     }
@@ -222,14 +231,20 @@ public final class ConnectCommand extends BaseCommand {
     return end.exitCode();
   }
 
-  /** A chain that this account administers, and the other one. */
+  /**
+   * One side of the connection: {@code here} is a chain that this account administers, and {@code
+   * there} is the other chain.
+   */
   private record Turn(ChainEnd here, ChainEnd there, ConnectionLimits limits) {
     ChainConnection connection() {
       return new ChainConnection(here, there.file().id(), limits.on(here));
     }
   }
 
-  /** Does every stage that does not wait for another administrator. */
+  /**
+   * Runs every stage of the connection that does not have to wait for the other chain's
+   * administrator.
+   */
   private TransactionOptions.End advance(List<Turn> turns, ChainEnd left, ChainEnd right)
       throws IOException {
     MessagePrice price =
@@ -239,7 +254,7 @@ public final class ConnectCommand extends BaseCommand {
     Function<Turn, BigInteger> wei =
         turn -> turn.here().equals(left) ? price.onFirst() : price.onSecond();
     List<String> last = new ArrayList<>();
-    for (Turn turn : turns) { // also refuses a bad price before any stage
+    for (Turn turn : turns) { // This also rejects a bad price before any stage runs.
       for (String step : turn.connection().lastSteps(turn.there(), wei.apply(turn))) {
         last.add("  - on chain " + turn.here().file().id() + ", " + step);
       }
@@ -280,7 +295,11 @@ public final class ConnectCommand extends BaseCommand {
     }
   }
 
-  /** Hands over only what is connected: afterwards this account could not finish it. */
+  /**
+   * Verifies the connection, links the gateways and, if requested, hands administration over to the
+   * councils. The hand-over requires a finished connection, because this account could not finish
+   * it afterwards.
+   */
   private TransactionOptions.End finish(List<Turn> turns) throws IOException {
     ChainEnd mine = turns.getFirst().here();
     ChainEnd other = turns.getFirst().there();
@@ -344,7 +363,10 @@ public final class ConnectCommand extends BaseCommand {
     return activations;
   }
 
-  /** A chain is taken up as it stands in a final block. */
+  /**
+   * Waits until each chain's first epoch is finalized, because a chain is registered from its
+   * finalized state. Fails if a chain has no epoch yet.
+   */
   private void awaitEpochs(List<ChainEnd> ends) throws IOException {
     for (ChainEnd end : ends) {
       if (!end.hasEpoch()) {

@@ -13,14 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The rate limits that {@code connect} proposes for the tokens of both chains. One run. */
+/**
+ * The rate limits that {@code mallard connect} proposes for the tokens of both chains. An instance
+ * serves one run of the command.
+ */
 final class ConnectionLimits {
   private final ChainEnd left;
   private final ChainEnd right;
   private final Map<BridgedAsset, LimitChoice> choices;
   private final LimitSetup setup = new LimitSetup();
 
-  /** Checks the options against the tokens, before anything is sent. */
+  /** Validates the options against the chains' tokens, before any transaction is sent. */
   ConnectionLimits(ChainEnd left, ChainEnd right, LimitOptions options) throws IOException {
     this.left = left;
     this.right = right;
@@ -30,7 +33,8 @@ final class ConnectionLimits {
   }
 
   /**
-   * Finds the missing limits. A default may depend on the stake, so both epochs must have begun.
+   * Determines the missing limits and prints notes about them. A default may depend on the stake,
+   * so both chains must have begun their first epoch.
    */
   void plan(PrintWriter out) throws IOException {
     for (var choice : choices.entrySet()) {
@@ -44,7 +48,10 @@ final class ConnectionLimits {
     return setup.changesOn(chain);
   }
 
-  /** Warns of each limit that a chain still lacks although it has bound the other TokenBridge. */
+  /**
+   * Warns of each limit that a chain still lacks although it is already connected to the other
+   * TokenBridge.
+   */
   void warnOfMissing(PrintWriter out) throws IOException {
     for (ChainEnd chain : List.of(left, right)) {
       if (!TokenSetup.isConnected(chain, chain.equals(left) ? right : left)) {

@@ -16,15 +16,17 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Reads the values of options, for {@code @Option(converter = …)}; a wrong one is a usage error.
+ * The converters for {@code @Option(converter = …)}. Each reports an invalid value as a usage
+ * error.
  */
 final class Converters {
   private Converters() {}
 
   /**
-   * Turns a reader's IllegalArgumentException into picocli's one sentence.
+   * Parses a value, and turns the parser's {@code IllegalArgumentException} into picocli's one-line
+   * conversion error.
    *
-   * @param verdict what stands before the cause
+   * @param verdict the text that precedes the exception's message
    */
   private static <T> T read(String text, Function<String, T> reader, String verdict) {
     try {
@@ -38,7 +40,7 @@ final class Converters {
     return read(text, reader, "'" + text + "': ");
   }
 
-  /** An account or a contract. */
+  /** Parses the address of an account or a contract. */
   static final class Address implements ITypeConverter<BridgeAddress> {
     @Override
     public BridgeAddress convert(String text) {
@@ -46,7 +48,7 @@ final class Converters {
     }
   }
 
-  /** A decimal number that is no amount of a token. */
+  /** Parses a decimal number that is not a token amount. */
   static final class Decimal implements ITypeConverter<BigDecimal> {
     @Override
     public BigDecimal convert(String text) {
@@ -54,7 +56,7 @@ final class Converters {
     }
   }
 
-  /** An amount of the native token. */
+  /** Parses an amount of the native token, and checks that it can be expressed in wei. */
   static final class Coins implements ITypeConverter<BigDecimal> {
     @Override
     public BigDecimal convert(String text) {
@@ -63,7 +65,7 @@ final class Converters {
     }
   }
 
-  /** An HTTP URL, which no error repeats. */
+  /** Parses an HTTP URL. Error messages do not repeat the URL, which may contain credentials. */
   static final class Url implements ITypeConverter<URI> {
     @Override
     public URI convert(String text) {
@@ -72,7 +74,7 @@ final class Converters {
     }
   }
 
-  /** An HTTP URL without credentials. */
+  /** Parses an HTTP URL that must not contain credentials. */
   static final class PublicUrl implements ITypeConverter<URI> {
     @Override
     public URI convert(String text) {
@@ -80,7 +82,7 @@ final class Converters {
     }
   }
 
-  /** The name of a chain or a token. */
+  /** Parses the name of a chain or a token. */
   static final class Name implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
@@ -88,7 +90,7 @@ final class Converters {
     }
   }
 
-  /** A token's symbol. */
+  /** Parses a token's symbol. */
   static final class Symbol implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
@@ -96,7 +98,10 @@ final class Converters {
     }
   }
 
-  /** The name of a file with a secret, where other tools take the secret itself. */
+  /**
+   * Parses the path of a file that holds a secret. It rejects a value that looks like a private key
+   * and names no file, because other tools take the key itself as the argument.
+   */
   static final class SecretPath implements ITypeConverter<Path> {
     @Override
     public Path convert(String text) {

@@ -21,7 +21,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard council}: what a chain's validators decide together. */
+/**
+ * The {@code mallard council} command, with which a chain's validators govern its bridge contracts
+ * by vote.
+ */
 @Command(
     name = "council",
     description = {
@@ -37,7 +40,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class CouncilCommand extends CommandGroup {
 
-  /** Which chain's council it is. */
+  /** The options that select the chain whose council a subcommand addresses. */
   static final class At {
     @Option(
         names = "--at",
@@ -51,7 +54,7 @@ public final class CouncilCommand extends CommandGroup {
       return bridge.at(at).getFirst();
     }
 
-    /** Another one of them, by its id. */
+    /** Returns the file of another chain of the bridge, given its ID. */
     ChainFile other(String id) throws IOException {
       return bridge.found().stream()
           .filter(chain -> chain.id().toString().equals(id))
@@ -238,7 +241,7 @@ public final class CouncilCommand extends CommandGroup {
         });
   }
 
-  /** What a validator does at its council. */
+  /** Plans the transactions of one validator's action in the council. */
   @FunctionalInterface
   private interface Act {
     TransactionPlan work(DeployedChain chain, CouncilClient desk, Wallet wallet) throws IOException;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A council's proposals as {@code --json} shows them. */
+/** The {@code --json} output of {@code mallard council show}. */
 record CouncilJson(RsmId chain, List<Vote> proposals, List<Call> calls) {
 
   record Vote(
@@ -26,7 +26,7 @@ record CouncilJson(RsmId chain, List<Vote> proposals, List<Call> calls) {
 
   record Call(String usage, String meaning) {}
 
-  /** One proposal. */
+  /** The output for a single proposal, with the validators that approved it. */
   @JsonPropertyOrder({"chain", "proposal"})
   record Detail(RsmId chain, @JsonUnwrapped Vote proposal, List<Approver> approvers) {}
 
@@ -40,7 +40,9 @@ record CouncilJson(RsmId chain, List<Vote> proposals, List<Call> calls) {
   }
 
   /**
-   * @param approvers each bridge key's percent of the stake
+   * Returns the output for a single proposal.
+   *
+   * @param approvers each approving bridge key's percentage of the stake
    */
   static Detail of(ChainFile chain, Proposal proposal, Map<String, BigDecimal> approvers) {
     List<Approver> rows = new ArrayList<>();

@@ -17,7 +17,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard deliver}: a holder does what the destination's validators leave undone. */
+/**
+ * The {@code mallard deliver} command, with which any account delivers a message without the
+ * destination's validators.
+ */
 @Command(
     name = "deliver",
     description = {
@@ -69,7 +72,11 @@ public final class DeliverCommand extends BaseCommand {
     }
   }
 
-  /** A delivery does not need the source chain: if that is unreachable, the nodes decide. */
+  /**
+   * Returns whether the source chain shows that the message has not been sent. Returns false if a
+   * chain is unreachable, because a delivery needs only the nodes' bundles and not the source
+   * chain.
+   */
   private static boolean isUnsent(MessageId id, ChainFile source, ChainFile destination) {
     try (MessageTracker records = MessageTracker.open(source, destination)) {
       return records.count().sent() < id.index();

@@ -32,7 +32,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard deploy}: brings the contracts onto a chain. */
+/**
+ * The {@code mallard deploy} command, which deploys the bridge contracts on a chain and writes its
+ * chain file.
+ */
 @Command(
     name = "deploy",
     description =
@@ -45,7 +48,7 @@ import picocli.CommandLine.Option;
 public final class DeployCommand extends BaseCommand {
   private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(365);
 
-  /** In native tokens: the registry keeps 96 bits of wei. */
+  /** The highest stake in native tokens. The registry stores a stake as 96 bits of wei. */
   private static final BigDecimal STAKE_MAX = BigDecimal.valueOf(79_000_000_000L);
 
   @Option(
@@ -134,7 +137,7 @@ public final class DeployCommand extends BaseCommand {
               + " cap, is for test networks only.")
   private @Nullable BigDecimal growthDays;
 
-  /** Who may join. */
+  /** The policy for admitting new validators after the first epoch has begun. */
   private enum Admission {
     OPEN,
     COUNCIL;
@@ -145,7 +148,7 @@ public final class DeployCommand extends BaseCommand {
     }
   }
 
-  /** Where validators have their stake. */
+  /** The holder of the validators' stake: the StakeRegistry, or the chain's staking module. */
   private enum Place {
     BONDS,
     STAKING_MODULE;
@@ -193,8 +196,9 @@ public final class DeployCommand extends BaseCommand {
   }
 
   /**
-   * Last, because it reads the finished Outbox. The file of a running bridge gets none unasked:
-   * earlier releases refuse its key.
+   * Returns the step that deploys the ERC-7786 gateway, if one is needed. It must run last, because
+   * it reads the finished Outbox. A running bridge gets no gateway automatically, because earlier
+   * releases reject a chain file with the gateway's key.
    */
   private List<Step> gateway(ChainEnd end) throws IOException {
     ChainClient chain = end.chain();
@@ -249,7 +253,7 @@ public final class DeployCommand extends BaseCommand {
     }
   }
 
-  /** Refuses an option that an earlier run has settled otherwise. */
+  /** Fails if an option contradicts a setting that an earlier run has already deployed. */
   private void requireKept(DeployedSettings deployed, RegistryRules rules) throws IOException {
 
     if (guardian != null) {
@@ -263,7 +267,10 @@ public final class DeployCommand extends BaseCommand {
     }
   }
 
-  /** Before the first transaction it is on disk: by it an interrupted run goes on. */
+  /**
+   * Writes the chain file. This happens before the first transaction, so that an interrupted run
+   * can resume from the file.
+   */
   private void save(ChainFile plan, Optional<ChainFile> begun) throws IOException {
     if (!plan.rpc().equals(plan.publicRpc())) {
       println(

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-/** {@code mallard doctor}: explains a running node. */
+/** The {@code mallard doctor} command, which diagnoses running nodes and suggests fixes. */
 @Command(
     name = "doctor",
     description = {

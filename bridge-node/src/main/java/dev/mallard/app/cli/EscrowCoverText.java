@@ -7,7 +7,9 @@ import dev.mallard.stake.BridgeAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats a chain's escrow beside the stake that can be slashed for it, for the audit. */
+/**
+ * Formats, for the audit, a chain's escrow beside the stake that can be slashed for stealing it.
+ */
 final class EscrowCoverText {
   private EscrowCoverText() {}
 

@@ -1,20 +1,20 @@
 package dev.mallard.app.cli;
 
-/** What the process tells whoever started it; numbers as in sysexits.h. */
+/** The exit codes of the {@code mallard} process. Codes 69 and 78 follow sysexits.h. */
 public final class ExitCode {
-  /** All is well. */
+  /** The command succeeded. */
   public static final int OK = 0;
 
-  /** A check failed, or the node could not start. */
+  /** The command or one of its checks failed, or the node could not start. */
   public static final int FAILED = 1;
 
-  /** Wrong arguments; what picocli returns by itself. */
+  /** The arguments are invalid. This is picocli's default code for usage errors. */
   public static final int USAGE = 2;
 
   /** An audit could not read a chain or its file, and has no verdict. */
   public static final int UNAVAILABLE = 69;
 
-  /** The configuration has mistakes; starting again changes nothing. */
+  /** The configuration has errors, so restarting will not help. */
   public static final int CONFIG = 78;
 
   private ExitCode() {}

@@ -1,12 +1,15 @@
 package dev.mallard.app.cli;
 
-/** Where a command leaves what has to be done before the process ends: at SIGTERM, at SIGINT. */
+/** Registers cleanup that must run before the process exits, for example on SIGTERM or SIGINT. */
 @FunctionalInterface
 public interface ExitHook {
-  /** Runs {@code work} when the process is asked to end; the process waits for it. */
+  /**
+   * Registers {@code work} to run when the process is asked to exit. The process waits for it to
+   * finish.
+   */
   void atExit(Thread work);
 
-  /** The virtual machine's shutdown hooks. */
+  /** Returns an implementation that uses the JVM's shutdown hooks. */
   static ExitHook ofProcess() {
     return Runtime.getRuntime()::addShutdownHook;
   }

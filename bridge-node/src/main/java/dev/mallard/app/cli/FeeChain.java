@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A chain whose Outbox may hold a validator's fees, and where to reach it.
+ * A chain whose Outbox may hold a validator's fees, and the RPC endpoints that reach it.
  *
- * @param rpcUrls tried in this order; perhaps none is known
+ * @param rpcUrls the endpoints in the order in which they are tried; may be empty
  */
 record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile profile) {
   FeeChain {
@@ -27,10 +27,11 @@ record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile p
   }
 
   /**
-   * A node's remote chain.
+   * Returns the fee chain for one of a node's remote chains.
    *
-   * @param chosen files that the user named; they go before the configuration
-   * @param configured files that the configuration names
+   * @param chosen the chain files given on the command line, which take precedence over the
+   *     configuration
+   * @param configured the chain files that the configuration names
    */
   static FeeChain of(NodeConfig.Remote remote, List<ChainFile> chosen, List<ChainFile> configured) {
     Optional<ChainFile> file = ChainFile.find(configured, remote.id());
@@ -46,7 +47,7 @@ record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile p
         .orElse(new FeeChain(remote.id(), remote.inbox(), urls, profile));
   }
 
-  /** The first RPC that answers for this chain. */
+  /** Connects to the first RPC endpoint that responds with this chain's ID. */
   ChainClient connect() throws IOException {
     IOException failure =
         new IOException("no RPC of it is known: give the chain's file with --chain");

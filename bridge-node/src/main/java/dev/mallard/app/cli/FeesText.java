@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A validator's fees on one remote chain, as a table. */
+/** Formats a validator's fees on one remote chain as a table. */
 final class FeesText {
   private static final MathContext SHOWN = new MathContext(6, RoundingMode.DOWN);
 
@@ -19,7 +19,7 @@ final class FeesText {
 
   private FeesText() {}
 
-  /** A row for each epoch, and their sum. */
+  /** Returns the table's lines, with one row per epoch and a total. */
   static List<String> table(List<EpochFees> epochs) {
     TextTable table = new TextTable(List.of("epoch", "by stake", "for deliveries", "paid", "due"));
     epochs.forEach(fees -> table.row(row(String.valueOf(fees.epoch()), List.of(fees))));
@@ -31,7 +31,7 @@ final class FeesText {
         .toList();
   }
 
-  /** In native tokens, and never more than it is. */
+  /** Returns the sum of a column in native tokens, rounded down to six significant digits. */
   static String sum(List<EpochFees> epochs, Function<EpochFees, BigInteger> column) {
     BigInteger wei = epochs.stream().map(column).reduce(BigInteger.ZERO, BigInteger::add);
     return Amounts.ofWei(wei, SHOWN);

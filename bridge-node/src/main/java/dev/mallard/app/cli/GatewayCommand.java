@@ -27,7 +27,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard gateway}: installs, links and serves the ERC-7786 gateway. */
+/**
+ * The {@code mallard gateway} command, which deploys and links ERC-7786 gateways, and manages their
+ * credit and messages.
+ */
 @Command(
     name = "gateway",
     description = "Manage the ERC-7786 gateway: links, credit, unpaid and failed messages.",
@@ -44,7 +47,10 @@ public final class GatewayCommand extends CommandGroup {
     return new CommandLine(this).addSubcommand(new GatewayStatusCommand());
   }
 
-  /** Whose messages a credit pays for, and where. */
+  /**
+   * The options that identify a credit: the application whose messages it pays for, and that
+   * application's chain.
+   */
   static final class Credit {
     @Option(
         names = "--app",
@@ -63,7 +69,7 @@ public final class GatewayCommand extends CommandGroup {
     @Mixin private BridgeOptions bridge = new BridgeOptions();
   }
 
-  /** A change of the paying account's credit. */
+  /** Plans a deposit to, or a withdrawal from, the paying account's credit. */
   @FunctionalInterface
   private interface Change {
     TransactionPlan plan(GatewayContract gateway, ChainEnd end) throws IOException;

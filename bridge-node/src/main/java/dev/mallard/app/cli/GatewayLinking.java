@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Links two chains' gateways, as far as the account administers them. */
+/** Links two chains' gateways, on each side whose gateway the account administers. */
 record GatewayLinking(ChainEnd one, ChainEnd other, TransactionOptions options) {
   /**
-   * For {@code connect}, which a missing or wrong gateway does not stop.
+   * Links the gateways as part of {@code mallard connect}. A missing or invalid gateway is
+   * reported, but does not fail that command.
    *
    * @return false if the user declined
    */
@@ -21,7 +22,10 @@ record GatewayLinking(ChainEnd one, ChainEnd other, TransactionOptions options) 
     return end != TransactionOptions.End.REFUSED;
   }
 
-  /** Shows what {@link #afterConnect} would do, for a dry run that ends before the connection. */
+  /**
+   * Prints what {@link #afterConnect} would do, for a dry run that ends before the chains are
+   * connected.
+   */
   void preview() throws IOException {
     GatewayLink link = check();
     if (!link.lacksOnlyLinks()) {

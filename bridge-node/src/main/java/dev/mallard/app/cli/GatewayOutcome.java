@@ -15,17 +15,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the ERC-7786 gateway adds to a message that the Inbox has executed. The gateway stores its
- * application's failure itself, so the Inbox sees success.
+ * The outcome in the ERC-7786 gateway of a message that the Inbox has executed. The gateway catches
+ * and stores its application's failure, so the Inbox records a success.
  *
- * @param failure why the application failed, while the gateway stores the message
- * @param error why the gateway could not be read
+ * @param failure the reason why the application failed, present while the gateway stores the
+ *     message
+ * @param error the reason why the gateway could not be read
  */
 record GatewayOutcome(Optional<String> failure, Optional<String> error) {
-  /** No failure is stored. */
+  /** The outcome of a message for which the gateway stores no failure. */
   static final GatewayOutcome NONE = new GatewayOutcome(Optional.empty(), Optional.empty());
 
-  /** From the first node that has read the delivery's receipt. */
+  /**
+   * Returns the outcome that the first node with the delivery's receipt reports, or empty if no
+   * node has read that receipt.
+   */
   static Optional<GatewayOutcome> ofNodes(MessageId id, Collection<NodeApi> nodes) {
     return nodes.stream()
         .flatMap(node -> node.details(id.toString()).stream())
@@ -36,7 +40,10 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
         .map(failure -> new GatewayOutcome(failure, Optional.empty()));
   }
 
-  /** From the chain, which is asked only if the message's recipient is its gateway. */
+  /**
+   * Reads the outcome from the destination chain if the message's recipient is that chain's
+   * gateway, and returns {@link #NONE} otherwise.
+   */
   static GatewayOutcome ofRecipient(MessageId id, ChainFile destination, String recipient) {
     return destination.gateway().filter(one -> one.toHex().equalsIgnoreCase(recipient)).isPresent()
         ? ofChain(id, destination, destination.deploymentBlock())
@@ -44,9 +51,9 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
   }
 
   /**
-   * From the gateway that the destination's file names.
+   * Reads the outcome from the gateway that the destination's chain file names.
    *
-   * @param fromBlock no later than the delivery
+   * @param fromBlock the first block to search, which must not be after the delivery
    */
   static GatewayOutcome ofChain(MessageId id, ChainFile destination, long fromBlock) {
     if (destination.gateway().isEmpty()) {
@@ -61,7 +68,10 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
     }
   }
 
-  /** A report whose first line is the message's state, with this outcome. */
+  /**
+   * Returns a copy of a text report with this outcome added. A failure replaces the first line,
+   * which must be the message's state.
+   */
   List<String> addTo(MessageId id, List<String> report) {
     List<String> lines = new ArrayList<>(report);
     failure.ifPresent(reason -> {
@@ -74,7 +84,10 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
     return lines;
   }
 
-  /** For {@code --json}, beside {@code state} and {@code outcome} as the Inbox has them. */
+  /**
+   * The fields that this outcome adds to the {@code --json} output, beside the Inbox's {@code
+   * state} and {@code outcome}.
+   */
   record Fields(Optional<Failure> gatewayFailure, Optional<String> gatewayError) {}
 
   record Failure(String text, String retry) {}

@@ -25,7 +25,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard gateway status}. */
+/**
+ * The {@code mallard gateway status} command, which verifies the gateways' links and lists unpaid
+ * and failed messages.
+ */
 @Command(
     name = "status",
     description = {

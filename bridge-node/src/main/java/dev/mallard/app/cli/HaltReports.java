@@ -18,24 +18,24 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The halts that bridge nodes report for the two streams of a connection. Only nodes know of a
- * reorg that replaced no delivered entry's block.
+ * The halts that bridge nodes report for the two streams of a connection. A reorg that replaced no
+ * block of a delivered entry is visible only to the nodes.
  *
- * @param faults for each stream at most one reorg and one other halt
- * @param failures one sentence for each node that was ignored, or that should have been asked and
- *     gave no status
- * @param sources the streams for which a node is known to be of the source chain; only such a node
- *     notices a reorg
+ * @param faults the halts, with at most one reorg and one other halt per stream
+ * @param failures one message for each node that was ignored, or that the user named and that
+ *     returned no status
+ * @param sources the streams for which a queried node is known to be on the source chain; only such
+ *     a node detects a reorg
  */
 record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamId> sources) {
-  /** No node was asked. */
+  /** The result when no node was queried. */
   static final HaltReports NONE = new HaltReports(List.of(), List.of(), List.of());
 
   private static final int REASON_CHARS_MAX = 300;
 
   /**
-   * Asks all nodes at once. Nodes that were only found in the folder may be offline or
-   * misconfigured, and that is no failure.
+   * Queries all nodes in parallel. A node that the user did not name, and that was only found in
+   * the folder, may be offline or misconfigured without counting as a failure.
    */
   static HaltReports read(NodeUrlOptions options, Path folder, ChainFile first, ChainFile second)
       throws IOException {
@@ -93,7 +93,10 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
     return report;
   }
 
-  /** A bridge and its successor have the same chain ids. False if it cannot be known. */
+  /**
+   * Returns whether the node serves other contracts than the chain files name, or false if that
+   * cannot be determined. Chain IDs do not suffice, because a bridge and its successor share them.
+   */
   private static boolean isOfAnotherBridge(Node node, List<ChainFile> files) {
     try {
       for (JsonNode chain : node.api().read("/v1/deployment").path("chains")) {
@@ -106,7 +109,8 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
       }
       return false;
     } catch (IOException notServed) {
-      // Every kind of chain has an Inbox in its configuration; it is deployed with the Outbox.
+      // The fallback compares Inboxes: every chain family's configuration names one, and it is
+      // deployed together with the Outbox.
       return node.chain()
           .filter(own ->
               files.stream()
@@ -116,7 +120,10 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
     }
   }
 
-  /** The status says more, but a public node serves it only to its operator. */
+  /**
+   * Adds the halts that a node's status shows. Falls back to the less detailed warnings in quotes,
+   * because a public node serves its status only to its operator.
+   */
   private void addHalts(NodeApi node, List<StreamId> streams) throws IOException {
     try {
       addStatus(node, streams);
@@ -162,7 +169,10 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
         .toList();
   }
 
-  /** A quote that fails must not hide a halt in the other direction. */
+  /**
+   * Adds the halts that the quotes' warnings show. A failed quote must not hide a halt in the other
+   * direction, so it causes an exception only if no halt was found.
+   */
   private void addQuotes(NodeApi node, List<StreamId> streams, List<IoFuture<List<String>>> quotes)
       throws IOException {
     List<String> doubts = new ArrayList<>();
@@ -173,7 +183,7 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
           sources.add(streams.get(i));
           addHalt(node, streams.get(i), "finalized blocks were replaced", /* isReorg= */ true);
         } else if (codes.contains(Warning.NODE_UNWELL)) {
-          // That is all that a halted node of version 0.2.0 says.
+          // A halted node of version 0.2.0 reports only this warning.
           doubts.add("reports that it is unwell, which may be a halt");
         }
       } catch (InterruptedIOException stopped) {
@@ -210,12 +220,12 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
     return "the node at " + node.url();
   }
 
-  /** The halts that affect all nodes of the source chain. */
+  /** Returns the halts caused by a reorg, which affect all nodes of the source chain. */
   List<StreamFault> reorgs() {
     return faults.stream().filter(StreamFault::isReorg).toList();
   }
 
-  /** The failures, after the halts that may affect only one node. */
+  /** Returns the halts that may affect only one node, followed by the failures. */
   List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     faults.stream().filter(fault -> !fault.isReorg()).forEach(fault -> warnings.add(fault.text()));

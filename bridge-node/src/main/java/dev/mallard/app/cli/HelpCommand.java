@@ -6,7 +6,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard help}. Unlike picocli's own, it reaches subcommands of any depth. */
+/**
+ * The {@code mallard help} command. Unlike picocli's built-in help command, it supports subcommands
+ * of any depth.
+ */
 @Command(
     name = "help",
     description = "Show the help of a command, as in: mallard help validator join")

@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Asks the local contracts whether they are the right ones and know the other chains, and what the
- * account has that pays for deliveries.
+ * The live checks of the local contracts: that they match the configuration and know each remote
+ * chain, and that the account that pays for deliveries has enough funds.
  */
 record InboxChecks(NodeConfig config, NodeParts parts) {
 

@@ -22,7 +22,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard init}: makes a validator's key and configuration. */
+/**
+ * The {@code mallard init} command, which creates a validator's bridge key and node configuration.
+ */
 @Command(
     name = "init",
     description = "Create a validator's key, its password and node.toml. Existing files are kept.")
@@ -124,7 +126,10 @@ public final class InitCommand extends BaseCommand {
     return others;
   }
 
-  /** A file that was there may lack a chain that has been connected since. */
+  /**
+   * Prints the section to add for each remote chain that an existing {@code node.toml} lacks, such
+   * as a chain connected after the file was written.
+   */
   private void tellMissing(NodeFolder node, List<ChainFile> others) throws IOException {
     String written = TextFile.read(node.config()).toLowerCase(Locale.ROOT);
     for (ChainFile other : others) {

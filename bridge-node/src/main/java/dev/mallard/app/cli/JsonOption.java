@@ -8,9 +8,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code --json}, for every command that reports. A command writes both forms, and this passes one
- * of them to standard output. Amounts are decimal strings; a field without a value is absent.
- * Jackson writes an unwrapped component last, unless {@code @JsonPropertyOrder} places it.
+ * The {@code --json} option of every command that prints a report. A command produces both the text
+ * and the JSON form, and this mixin passes one of them to standard output.
+ *
+ * <p>Amounts are decimal strings, and a field without a value is omitted. Jackson writes an
+ * unwrapped component last, unless {@code @JsonPropertyOrder} places it.
  */
 public final class JsonOption {
   @Spec(Spec.Target.MIXEE)
@@ -21,22 +23,28 @@ public final class JsonOption {
       description = "Print one JSON document, with amounts in the smallest unit.")
   private boolean isChosen;
 
-  /** Whether the option was given. */
+  /** Returns whether {@code --json} was given. */
   public boolean isChosen() {
     return isChosen;
   }
 
-  /** For the report as text: standard output, or nowhere with {@code --json}. */
+  /**
+   * Returns the writer for the text report: standard output, or a writer that discards its input if
+   * {@code --json} was given.
+   */
   public PrintWriter text() {
     return isChosen ? new PrintWriter(Writer.nullWriter()) : spec.commandLine().getOut();
   }
 
-  /** A line of the report as text. */
+  /** Prints a line of the text report, unless {@code --json} was given. */
   public void printText(String line) {
     text().println(line);
   }
 
-  /** Ends the report: prints a record as {@link Json} writes it, if that was asked for. */
+  /**
+   * Ends the report. If {@code --json} was given, prints the document in the format of {@link
+   * Json}.
+   */
   public void print(Object document) {
     PrintWriter out = spec.commandLine().getOut();
     if (isChosen) {

@@ -24,7 +24,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard key}: keystores for the accounts that commands pay with. */
+/**
+ * The {@code mallard key} command, which manages the keystores of the accounts that pay for
+ * transactions.
+ */
 @Command(
     name = "key",
     description = "Create, import, inspect or fund an account, as --key takes it.",
@@ -38,13 +41,15 @@ public final class KeyCommand extends CommandGroup {
   private final Terminal terminal;
   private final int work;
 
-  /** At this process's terminal. */
+  /** Creates the command with this process's terminal and the default scrypt cost. */
   public KeyCommand() {
     this(Terminal.ofProcess(), BridgeKeystore.WORK);
   }
 
   /**
-   * @param work scrypt's n in new keystores
+   * Creates the command with the given terminal.
+   *
+   * @param work the scrypt cost parameter N for new keystores
    */
   KeyCommand(Terminal terminal, int work) {
     this.terminal = terminal;
@@ -71,7 +76,7 @@ public final class KeyCommand extends CommandGroup {
     return save(BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom()), keystore, json);
   }
 
-  /** Where an existing key comes from. */
+  /** The options that name the source of a key to import. */
   static final class Source {
     @Option(
         names = "--private-key-file",
@@ -133,7 +138,7 @@ public final class KeyCommand extends CommandGroup {
     return ExitCode.OK;
   }
 
-  /** Returns the address. */
+  /** Prints a key's address and keystore path, and returns the checksummed address. */
   private static String identify(BridgeKey key, Path keystore, JsonOption json) {
     String address = Eip55.checksummed(key.address());
     json.printText("Address   " + address);

@@ -23,7 +23,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard key send}. */
+/**
+ * The {@code mallard key send} command, which sends native tokens to other accounts on the same
+ * chain.
+ */
 @Command(
     name = "send",
     description = "Send native tokens to other accounts on the same chain, for gas or a bond.",
@@ -112,7 +115,10 @@ final class KeySendCommand extends BaseCommand {
     return end.exitCode();
   }
 
-  /** Adds its entry to the report; the entry gets its transaction once that is mined. */
+  /**
+   * Returns the step that pays one recipient, and adds the transfer to the report. The step fills
+   * in the transaction hash once the transaction is mined.
+   */
   private Step step(ChainClient chain, Wallet payer, BridgeAddress recipient, BigInteger wei)
       throws IOException {
     String to = Eip55.checksummed(recipient);

@@ -36,7 +36,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard ledger}: what contracts and their deployment are elsewhere. */
+/**
+ * The {@code mallard ledger} command, which sets up and connects a ledger (an etcd cluster or a
+ * file). It takes the place of contract deployment for a chain without contracts.
+ */
 @Command(
     name = "ledger",
     description = {

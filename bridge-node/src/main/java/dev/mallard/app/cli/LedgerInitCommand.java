@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard ledger init}. */
+/** {@code mallard ledger init}: creates the bridge key and configuration of a node for a ledger. */
 @Command(
     name = "init",
     description = {
@@ -64,7 +64,8 @@ final class LedgerInitCommand extends BaseCommand {
   public Integer call() throws IOException {
     require(id > 0, "--id " + id + " is not above 0");
     Endpoint reached = listen.endpoint(endpoint);
-    Ledgers.open(place.url).close(); // names files that are missing
+    // Opening the ledger fails early if its URL refers to a missing file.
+    Ledgers.open(place.url).close();
     StringBuilder others = new StringBuilder();
     for (String remote : remotes) {
       others.append(remote(remote));

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Ledgers and the keys that they share, as {@code --json} shows them. */
+/** The {@code --json} report on ledgers and the keys that they share. */
 record LedgerJson(boolean ok, List<Chain> chains, List<String> errors) {
 
   record Chain(

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
-/** Which ledger a command is about. */
+/** The command-line argument that selects a ledger, with helpers that open it. */
 final class LedgerOptions {
   static final String WITH = "The other chain's id, if several are connected.";
 
@@ -25,7 +25,7 @@ final class LedgerOptions {
           "An etcd member and the bridge's prefix, as in chain.ledger: http://host:2379/mallard/. Or a file: file:/srv/blocks.log.")
   URI url = URI.create("");
 
-  /** Takes the same as {@code chain.ledger} in a node's configuration. */
+  /** Parses a ledger URL in the syntax of {@code chain.ledger} in a node's configuration. */
   static final class Converter implements CommandLine.ITypeConverter<URI> {
     @Override
     public URI convert(String text) {
@@ -37,7 +37,7 @@ final class LedgerOptions {
     }
   }
 
-  /** What a command does with it. */
+  /** An operation on an open ledger client that returns the command's exit code. */
   interface Action {
     int run(LedgerDesk desk) throws IOException;
   }
@@ -46,7 +46,11 @@ final class LedgerOptions {
     return use(url, action);
   }
 
-  /** What the ledger's rules refuse is a message, like any other failure. */
+  /**
+   * Opens the ledger, runs the action and closes the ledger. An {@code IllegalArgumentException},
+   * by which the ledger rejects a request, becomes an {@code IOException}, so that the user sees an
+   * ordinary error message.
+   */
   static int use(URI url, Action action) throws IOException {
     try (LedgerDesk desk = open(url)) {
       return action.run(desk);
@@ -66,7 +70,12 @@ final class LedgerOptions {
     throw new IOException(desk.ledger().name() + " has no keys to share: this command is for etcd");
   }
 
-  /** With the chain that is named, or with the only one that is connected and was not given up. */
+  /**
+   * Returns the key sharing with the chain whose id is {@code with}. If that is null, selects the
+   * only connected chain or, among several, the only one whose sharing has not been ended.
+   *
+   * @throws IOException if not exactly one chain matches
+   */
   static Sharing sharing(LedgerDesk desk, @Nullable Long with) throws IOException {
     List<Sharing> all = Sharing.all(etcd(desk), desk);
     List<Sharing> meant = new ArrayList<>();

@@ -76,7 +76,10 @@ final class LedgerStatusCommand extends BaseCommand {
     return isWell ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  /** In a disaster one of them is unreachable. */
+  /**
+   * Opens a ledger. A failure is reported but does not abort the command, because after a disaster
+   * one of the clusters is unreachable.
+   */
   private void open(URI url) {
     try {
       LedgerDesk desk = LedgerOptions.open(url);
@@ -126,7 +129,7 @@ final class LedgerStatusCommand extends BaseCommand {
     row("with chain " + other, sent + " messages sent, " + received + " received");
     Optional<Long> digestsFrom = desk.digestsFrom(other);
     digestsFrom.ifPresent(block -> row("ledger", "holds only digests since block " + block));
-    LedgerDesk there = desks.get(other); // only both ledgers together tell of a rollback
+    LedgerDesk there = desks.get(other); // Detecting a rollback needs both ledgers.
     Optional<LedgerJson.Problem> rollback =
         there == null ? Optional.empty() : StreamHistory.rollback(desk, there).map(this::show);
     Optional<LedgerJson.SharedKeys> sharing =

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
-/** The options with which {@code connect} and {@code token add} choose the first rate limits. */
+/**
+ * The options with which {@code connect} and {@code token add} choose a token's initial rate
+ * limits.
+ */
 final class LimitOptions extends CommandSupport {
   static final List<String> NAMES = List.of("--limit", "--limit-refill-hours", "--no-limit");
 
@@ -45,14 +48,20 @@ final class LimitOptions extends CommandSupport {
       description = "Goes without rate limits, and records that choice on the chains.")
   private boolean isUnlimited;
 
-  /** The choice in words, for a plan that cannot name amounts yet. */
+  /**
+   * Describes the chosen limits without amounts, for a plan that is shown before the amounts are
+   * known.
+   */
   String describe() {
     return isUnlimited
         ? "go without rate limits"
         : "set a rate limit for each token in both directions (see --limit)";
   }
 
-  /** Returns the choice for each token, in order. A wrong option is a usage error. */
+  /**
+   * Returns the chosen limit for each token, in the order of {@code assets}. An invalid option is a
+   * usage error.
+   */
   Map<BridgedAsset, LimitChoice> choose(List<BridgedAsset> assets) {
     require(
         !isUnlimited || (limits.isEmpty() && !isGiven("--limit-refill-hours")),

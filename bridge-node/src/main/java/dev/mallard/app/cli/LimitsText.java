@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The stake floor, the cap on new stake and admission, as validators are told of them. */
+/** Formats the stake floor, the cap on new stake and the admission rule for validator operators. */
 final class LimitsText {
   private static final MathContext SHOWN = new MathContext(6, RoundingMode.DOWN);
 
@@ -26,7 +26,10 @@ final class LimitsText {
     this.isInWei = ValidatorText.isInWei(outlook);
   }
 
-  /** For {@code status}; none on contracts version 1. */
+  /**
+   * Returns the lines that {@code mallard validator status} prints; empty on contracts version 1,
+   * which have no stake limits.
+   */
   List<String> lines() {
     if (outlook.limits().isEmpty()) {
       return List.of();
@@ -71,7 +74,8 @@ final class LimitsText {
   }
 
   /**
-   * Explains a plan that bonds less than was wanted.
+   * Returns lines that explain why a plan bonds less than the wanted amount; empty if it bonds all
+   * of it.
    *
    * @throws IOException if nothing can be bonded
    */
@@ -106,7 +110,10 @@ final class LimitsText {
     };
   }
 
-  /** If no epoch could begin without a validator that wants to leave. */
+  /**
+   * Returns a warning if the validator's exit would put the remaining stake below the floor, so
+   * that no new epoch could begin.
+   */
   Optional<String> leaving(Member own) {
     if (outlook.epoch() == 0 || !own.isListed()) {
       return Optional.empty();
@@ -130,7 +137,7 @@ final class LimitsText {
     return isInWei ? wei + " wei" : Amounts.ofWei(wei, SHOWN) + " native tokens";
   }
 
-  /** In days where they are whole. */
+  /** Formats a duration in days if it is a whole number of days, and otherwise in seconds. */
   static String period(Duration time) {
     if (!time.equals(Duration.ofDays(time.toDays()))) {
       return time.toSeconds() + " s";

@@ -8,7 +8,7 @@ import java.security.SecureRandom;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Where a node that is being set up will listen, and where its files go. */
+/** The options that set a new node's listen address, REST port and folder. */
 final class ListenOptions extends CommandSupport {
   private static final int API_PORT = 8001;
   private static final int PORT_MAX = 65_535;
@@ -43,7 +43,10 @@ final class ListenOptions extends CommandSupport {
     return apiPort;
   }
 
-  /** Reads {@code --endpoint}, and refuses what would give a configuration that cannot run. */
+  /**
+   * Parses {@code --endpoint} and validates it together with the listen options. Values with which
+   * the node could not start are usage errors.
+   */
   Endpoint endpoint(String text) {
     Optional<Endpoint> endpoint = Endpoint.parse(Pasted.trim(text));
     require(

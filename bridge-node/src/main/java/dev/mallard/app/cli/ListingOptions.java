@@ -6,7 +6,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How a chain is presented to wallets and people. */
+/**
+ * The options that describe a chain to wallets and users: public RPC, name, native token and block
+ * explorer.
+ */
 final class ListingOptions {
   @Option(
       names = "--public-rpc",

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import tools.jackson.databind.JsonNode;
 
-/** Tries everything that a node needs, in the order in which one thing depends on another. */
+/**
+ * Runs the checks of {@code mallard check --live}: tests everything that a node depends on, in
+ * dependency order.
+ */
 final class LiveCheck {
   private final NodeConfig config;
   private final NodeParts parts;
@@ -48,7 +51,7 @@ final class LiveCheck {
     rows.addAll(new RemoteChecks(config).run());
     if (local.isPresent()
         && key.isPresent()
-        && config.net().protection().isEncrypted()) { // a visitor speaks TLS
+        && config.net().protection().isEncrypted()) { // The peer probe supports only TLS.
 
       rows.addAll(peers(local.get(), key.get()));
     }
@@ -89,8 +92,9 @@ final class LiveCheck {
   }
 
   /**
-   * Asks the node itself if it runs: it hears from its peers what no file and no chain tells here,
-   * whether {@code remote.inbox} is right above all.
+   * Returns the failing health checks of the node, if it is running. A running node learns facts
+   * from its peers that no local file or chain reveals, above all whether {@code remote.inbox} is
+   * correct.
    */
   private List<CheckRow> runningNode() {
     Optional<JsonNode> status;
@@ -172,7 +176,10 @@ final class LiveCheck {
     return unreadable instanceof NoEpochException ? NoEpochException.REMEDY : usual;
   }
 
-  /** Only a way to find peers: without it they are heard of from others. */
+  /**
+   * Reads a remote chain's registry, or records a failed check. The registry serves only to find
+   * peers; without it, a node learns of them from other peers.
+   */
   private Optional<Registry> remoteRegistry(
       NodeConfig.Remote remote, NodeConfig.RemoteRegistry registry) {
     try {

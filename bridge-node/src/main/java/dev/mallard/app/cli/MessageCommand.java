@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard message}: where one message is. */
+/** {@code mallard message}: shows the status of one message. */
 @Command(
     name = "message",
     description = {
@@ -41,7 +41,10 @@ public final class MessageCommand extends BaseCommand {
   @Mixin private JsonOption json = new JsonOption();
 
   /**
-   * @param message as the nodes or the chains know it
+   * The {@code --json} report.
+   *
+   * @param message the status reported by the nodes or read from the chains; null if the message is
+   *     unknown
    */
   record Report(
       String id,
@@ -78,7 +81,7 @@ public final class MessageCommand extends BaseCommand {
     json.print(new Report(id.toString(), true, message, gateway.toJson(id)));
   }
 
-  /** Shows the message if a node knows it. */
+  /** Prints the message's status if a node knows the message, and returns whether one did. */
   private boolean askNodes(MessageId id) throws IOException {
     try (HttpClient http = NodeApi.newHttpClient()) {
       Map<String, NodeApi> asked = nodes.nodes(bridge.folder(), http);
@@ -91,7 +94,11 @@ public final class MessageCommand extends BaseCommand {
     }
   }
 
-  /** A node without chain files serves no details: then the chain is asked. */
+  /**
+   * Returns the gateway's outcome for an executed message that is not a transfer. Falls back to the
+   * destination chain if no node serves message details, as is the case for a node without chain
+   * files.
+   */
   private GatewayOutcome askGateway(MessageId id, MessageLife life, Collection<NodeApi> asked)
       throws IOException {
     if (!life.field("outcome").equals(Optional.of("executed"))
@@ -107,7 +114,10 @@ public final class MessageCommand extends BaseCommand {
         .orElse(GatewayOutcome.NONE);
   }
 
-  /** Shows the message if its source chain has sent it. */
+  /**
+   * Prints the message's status as read from both chains. Returns false if a chain file is missing
+   * or the source has not sent the message.
+   */
   private boolean askChains(MessageId id) throws IOException {
     List<ChainFile> chains = bridge.found();
     Optional<ChainFile> source = ChainFile.find(chains, id.stream().source());

@@ -126,7 +126,7 @@ public final class MigrateCommand extends BaseCommand {
     }
   }
 
-  /** The chain of {@code --from} first. */
+  /** Reads the successor's two chain files. If {@code --from} is given, its chain comes first. */
   private List<ChainFile> successorFiles() throws IOException {
     require(successors.size() == 2, "give --successor twice: once for each chain");
     ChainFile one = ChainFile.read(successors.getFirst());
@@ -227,7 +227,10 @@ public final class MigrateCommand extends BaseCommand {
     return !wait || hasArrived(migration, bridges) ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  /** The tokens return through the old bridge, and are then deposited into its successor. */
+  /**
+   * Returns the stream warnings for both legs of a migration: the tokens return through the old
+   * bridge, and are then deposited into its successor.
+   */
   private static List<Quote.Warning> streamWarnings(BridgeSuccession bridges) throws IOException {
     List<Quote.Warning> warnings = new ArrayList<>();
     warnings.addAll(

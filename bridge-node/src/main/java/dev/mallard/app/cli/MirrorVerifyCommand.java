@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard mirror verify}. */
+/** {@code mallard mirror verify}: compares an etcd copy with its primary. */
 @Command(
     name = "verify",
     description = {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Where a new keystore goes, and its password. */
+/** The arguments that name a new keystore's file and the source of its password. */
 final class NewKeystore {
   @Parameters(
       paramLabel = "FILE",
@@ -34,7 +34,10 @@ final class NewKeystore {
     return file;
   }
 
-  /** Before any secret is asked for. */
+  /**
+   * Fails if the file exists or would be its own password file. Call this before prompting for any
+   * secret.
+   */
   void requireFree() throws IOException {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new IOException(file + " exists already, and is never replaced: name another file");
@@ -45,10 +48,10 @@ final class NewKeystore {
   }
 
   /**
-   * Encrypts a key into the file.
+   * Encrypts a key and writes it to the keystore file.
    *
-   * @param work scrypt's n
-   * @return the file with its password; empty if that was typed
+   * @param work the scrypt cost parameter N
+   * @return the password file; empty if the user typed the password
    */
   Optional<Path> write(BridgeKey key, Terminal terminal, int work) throws IOException {
     SecureRandom random = new SecureRandom();

@@ -11,7 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard run}: runs one validator's bridge node until it is told to stop. */
+/**
+ * {@code mallard run}: runs one validator's bridge node until the process is asked to shut down.
+ */
 @Command(
     name = "run",
     aliases = "node",
@@ -42,9 +44,6 @@ public final class NodeCommand extends BaseCommand {
       description = "Only prints a configuration with every key, its meaning and its default.")
   private boolean isExample;
 
-  /**
-   * @param starter brings the node up
-   */
   public NodeCommand(NodeStarter starter, ExitHook exitHook) {
     this.starter = starter;
 

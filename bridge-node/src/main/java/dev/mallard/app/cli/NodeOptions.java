@@ -16,12 +16,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
-/** Which running nodes a command asks: one by its configuration, or all of a local network. */
+/**
+ * The option that selects the running nodes to query: those of the given configuration files, or
+ * else the folder's own node or all nodes of a local network.
+ */
 final class NodeOptions {
-  /** What a node's configuration is called. */
+  /** The default file name of a node's configuration. */
   static final String CONFIG = "node.toml";
 
-  /** Where a local network keeps a folder for each node. */
+  /** The sub-folder of a local network that holds one folder per node. */
   private static final String NODES = "nodes";
 
   @Option(
@@ -32,9 +35,9 @@ final class NodeOptions {
   private List<Path> files = List.of();
 
   /**
-   * Nodes by name; none if there is no configuration.
+   * Returns a REST client for each selected node, by node name; empty if no configuration is found.
    *
-   * @param folder of the bridge, which may be a local network's
+   * @param folder the bridge's folder, which may be that of a local network
    */
   Map<String, NodeApi> nodes(Path folder, HttpClient http) throws IOException {
     Map<String, NodeApi> nodes = new TreeMap<>();
@@ -44,7 +47,7 @@ final class NodeOptions {
     return nodes;
   }
 
-  /** The configurations of {@link #nodes}. */
+  /** Returns the configuration of each selected node, by node name. */
   Map<String, NodeConfig> configs(Path folder) throws IOException {
     Map<String, NodeConfig> nodes = new TreeMap<>();
     for (Path file : files.isEmpty() ? found(folder) : files) {

@@ -7,19 +7,19 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 
-/** How the node opens what it needs; a live check opens the same in the same way. */
+/**
+ * Opens a node's external dependencies, so that a live check opens them exactly as the node does.
+ */
 public interface NodeParts {
-  /** The bridge key, after a trial whether it can sign. */
+  /** Opens the bridge key and verifies that it can sign. */
   BridgeSigner bridgeKey(NodeConfig config) throws IOException;
 
-  /** A connector to the local chain; the caller closes it. */
+  /** Opens a connector to the local chain. The caller must close it. */
   ChainConnector connect(NodeConfig config) throws IOException;
 
-  /** The local chain's validators at its newest finalized block. */
+  /** Reads the local chain's validators at its newest finalized block. */
   Registry localRegistry(NodeConfig config) throws IOException;
 
-  /**
-   * What another chain's registry says of its validators; nothing but addresses is taken from it.
-   */
+  /** Reads the validators in a remote chain's registry. Callers use only their addresses. */
   Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry) throws IOException;
 }

@@ -3,13 +3,14 @@ package dev.mallard.app.cli;
 import dev.mallard.config.NodeConfig;
 import java.io.IOException;
 
-/** Starts the node of a configuration. */
+/** Starts a node from its configuration. */
 @FunctionalInterface
 public interface NodeStarter {
   /**
-   * Returns once the node runs; closing what is returned stops it in order.
+   * Starts a node and returns once it is running. Closing the result shuts the node down
+   * gracefully.
    *
-   * @throws IOException whose message an operator can act on
+   * @throws IOException if the node cannot start, with a message that an operator can act on
    */
   AutoCloseable start(NodeConfig config) throws IOException, InterruptedException;
 }

@@ -12,9 +12,12 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Which running nodes a holder's command asks: those at given URLs, or else configured ones. */
+/**
+ * The options that select the nodes which a token holder's command queries: those at the given
+ * URLs, or else the configured ones.
+ */
 final class NodeUrlOptions extends CommandSupport {
-  /** The names of these options. */
+  /** The command-line flags that select nodes. */
   static final List<String> NAMES = List.of("--node", "--config");
 
   @Option(
@@ -26,18 +29,22 @@ final class NodeUrlOptions extends CommandSupport {
 
   @Mixin private NodeOptions configured = new NodeOptions();
 
-  /** A node, and its own chain if it was found by its configuration. */
+  /**
+   * A node's REST client, with the settings of its local chain if the node was found through its
+   * configuration file.
+   */
   record Node(NodeApi api, Optional<NodeConfig.Chain> chain) {}
 
-  /** Whether the command line names nodes. */
+  /** Returns whether the command line selects nodes explicitly. */
   boolean isChosen() {
     return NAMES.stream().anyMatch(this::isGiven);
   }
 
   /**
-   * The nodes; none if there is neither a URL nor a configuration.
+   * Returns a REST client for each selected node; empty if there is neither a URL nor a
+   * configuration.
    *
-   * @param folder of the bridge, which may be a local network's
+   * @param folder the bridge's folder, which may be that of a local network
    */
   List<NodeApi> nodes(Path folder, HttpClient http) throws IOException {
     return nodesWithChains(folder, http).stream().map(Node::api).toList();

@@ -4,7 +4,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code mallard pause}. */
+/** {@code mallard pause}: lets a guardian pause the bridge contracts. */
 @Command(
     name = "pause",
     description = "As guardian, hold transfers and payouts, or messages, for up to 7 days.",

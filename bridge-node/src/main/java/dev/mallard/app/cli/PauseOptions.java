@@ -19,7 +19,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** What {@code pause} and {@code resume} share: which switches are meant, and turning them. */
+/**
+ * The options and logic shared by {@code mallard pause} and {@code mallard resume}: selects the
+ * pause switches and sets them.
+ */
 final class PauseOptions extends CommandSupport {
 
   @Option(
@@ -51,7 +54,7 @@ final class PauseOptions extends CommandSupport {
   private boolean isAnyForeign;
   private boolean hasFailed;
 
-  /** A contract's name, in any case. */
+  /** Parses a contract's name, ignoring case and hyphens. */
   static final class PartReader implements ITypeConverter<Part> {
     @Override
     public Part convert(String text) {
@@ -63,7 +66,10 @@ final class PauseOptions extends CommandSupport {
     }
   }
 
-  /** In an emergency a chain that fails must not keep the others from pausing. The exit code. */
+  /**
+   * Pauses or resumes the selected contracts, and returns the exit code. A failure on one chain
+   * does not stop the others, which matters in an emergency.
+   */
   int turn(boolean pauses) throws IOException {
     require(at == null || !at.equals(with), "--at and --with name the same chain");
     List<ChainFile> files =

@@ -14,18 +14,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Visits peers: whether they are where they should be, and accept this node. */
+/** Probes peers to check that each is at its registered endpoint and accepts this node. */
 record PeerChecks(PeerProbe probe) {
   private static final int VISITS_MAX = 8;
 
   /**
-   * Whom to visit.
+   * A peer to probe.
    *
-   * @param key who should be there; empty for any validator of the chain
-   * @param endpoint empty if what was written there is none
+   * @param key the expected bridge key; empty to accept any validator of the chain
+   * @param endpoint empty if the registry entry has no valid host and port
    */
   record Target(String name, RsmId rsm, Optional<BridgeAddress> key, Optional<Endpoint> endpoint) {
-    /** All validators of a registry but this node. */
+    /** Returns a target for each validator in the registry except this node. */
     static List<Target> of(Registry registry, BridgeAddress self) {
       return registry.entries().stream()
           .filter(entry -> !entry.validator().key().equals(self))

@@ -8,11 +8,15 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The verdict on a probed chain, before a command spends or bonds anything there. */
+/** Checks that a chain can run a bridge, before a command spends or bonds anything on it. */
 final class Preflight {
   private Preflight() {}
 
-  /** Prints the probe's warnings, and throws its problems. */
+  /**
+   * Probes the chain and prints the warnings.
+   *
+   * @throws IOException if the probe fails or finds a problem
+   */
   static void require(ChainClient chain, PrintWriter out) throws IOException {
     ProbeReport report = chain.probe();
     report
@@ -26,7 +30,7 @@ final class Preflight {
     }
   }
 
-  /** Why a bridge cannot run on the chain, each with its remedy. */
+  /** Returns the reasons why a bridge cannot run on the chain, each with its remedy. */
   static List<String> problems(ProbeReport report) {
     List<String> problems = new ArrayList<>(report.problems());
     ChainCapacity.problem(report.profile().transactionGasMax()).ifPresent(problems::add);

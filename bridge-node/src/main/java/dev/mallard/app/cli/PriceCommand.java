@@ -134,7 +134,10 @@ public final class PriceCommand extends BaseCommand {
     return coinValue != null || weiPerGas != null || messageGas != null;
   }
 
-  /** Whether the wanted price follows from the gas prices, and so differs from run to run. */
+  /**
+   * Returns whether the target price is derived from current gas prices, and so differs from run to
+   * run.
+   */
   private boolean isDerived() {
     return coinValue != null && weiPerGas == null;
   }

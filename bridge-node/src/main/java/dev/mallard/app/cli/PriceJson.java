@@ -18,14 +18,15 @@ import java.util.Optional;
 /**
  * The report of {@code mallard price --json}.
  *
- * @param directions as they were before {@code --set}
- * @param calls the state of the steps that were due, after {@code --set}
+ * @param directions the state of each direction before {@code --set} changed anything
+ * @param calls the state, after {@code --set}, of the steps that were due
  */
 record PriceJson(List<Direction> directions, List<TokenChanges.Step> calls) {
   /**
    * The result for one direction.
    *
-   * @param rate native tokens of the destination that one of the source is worth, if it was given
+   * @param rate the value of one native token of the source in native tokens of the destination, if
+   *     the user gave it
    */
   record Findings(StreamPrice stream, Optional<BigDecimal> rate, Optional<PriceChange> change) {}
 

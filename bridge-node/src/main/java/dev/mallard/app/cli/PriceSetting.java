@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Does an account's part of the next price change in each direction, and says who acts next. */
+/**
+ * Sends the transactions that one account can contribute to the next price change in each
+ * direction, and reports which party must act next.
+ */
 final class PriceSetting {
   private final TransactionOptions options;
   private final ChainEnds ends;
@@ -24,10 +27,14 @@ final class PriceSetting {
   private final PrintWriter out;
   private final List<TokenChanges.Step> calls = new ArrayList<>();
 
-  /** A step that the Outbox accepts now. */
+  /** A price step that the Outbox accepts now, with the administrator call that makes it. */
   private record Due(PriceChange change, PriceSchedule.Step step, ChainEnd end, AdminChange call) {}
 
-  /** {@code isDerived} says that the wanted prices follow from the current gas prices. */
+  /**
+   * Creates an updater for one run of the command.
+   *
+   * @param isDerived whether the target prices are derived from the current gas prices
+   */
   PriceSetting(TransactionOptions options, ChainEnds ends, boolean isDerived) {
     this.options = options;
     this.ends = ends;
@@ -40,7 +47,7 @@ final class PriceSetting {
     return List.copyOf(calls);
   }
 
-  /** Shows the plan, asks, sends the transactions, and returns the exit code. */
+  /** Shows the plan, asks for confirmation, sends the transactions, and returns the exit code. */
   int carryOut(List<PriceChange> changes) throws IOException {
     List<Due> due = new ArrayList<>();
     for (PriceChange change : changes) {
@@ -80,7 +87,10 @@ final class PriceSetting {
     return takesPart ? end.exitCode() : ExitCode.FAILED;
   }
 
-  /** Each validator would derive another price, and no proposal would get its majority. */
+  /**
+   * Refuses to propose a derived price while another price proposal is open. Otherwise each
+   * validator would derive a different price, and no proposal would reach a majority.
+   */
   private void refuseRivalProposal(Due due) throws IOException {
     if (!isDerived || !due.call().hasRole() || due.call().status().proposal().isPresent()) {
       return;
@@ -94,7 +104,10 @@ final class PriceSetting {
     }
   }
 
-  /** A call is simulated at the newest block, whose timestamp may be before the step is allowed. */
+  /**
+   * Returns plans that produce a block on each idle chain. A call is simulated at the newest block,
+   * whose timestamp may precede the time from which the step is allowed.
+   */
   private static List<TransactionPlan> blocksOnIdleChains(List<Due> due) throws IOException {
     List<TransactionPlan> plans = new ArrayList<>();
     for (Due one : due) {

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One direction of {@code mallard price}, for a terminal. */
+/**
+ * Formats the report of {@code mallard price} for a terminal. An instance formats one direction.
+ */
 final class PriceText {
   private final List<String> lines = new ArrayList<>();
   private final StreamPrice stream;
@@ -30,7 +32,11 @@ final class PriceText {
     this.destination = "chain " + stream.destination().id();
   }
 
-  /** {@code isSet} says that a plan follows, so no next step is suggested. */
+  /**
+   * Returns the report's lines for all directions.
+   *
+   * @param isSet whether {@code --set} was given; a plan then follows, so no next step is suggested
+   */
   static List<String> lines(List<PriceJson.Findings> directions, boolean isSet) {
     List<String> all = new ArrayList<>();
     for (PriceJson.Findings found : directions) {

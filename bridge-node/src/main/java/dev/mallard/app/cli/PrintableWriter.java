@@ -7,7 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps escape codes in text from a chain or a peer away from the terminal; lines and tabs pass.
+ * A writer that replaces control characters, so that text from a chain or a peer cannot send escape
+ * codes to the terminal. Newlines and tabs pass through.
  */
 public final class PrintableWriter extends Writer {
   private static final Pattern WITHIN_A_LINE = Pattern.compile("[^\\t\\n]+");
@@ -18,7 +19,7 @@ public final class PrintableWriter extends Writer {
     this.out = out;
   }
 
-  /** Writes to {@code out}, and flushes each line. */
+  /** Returns a sanitizing writer that writes to {@code out} and flushes after each line. */
   public static PrintWriter over(PrintWriter out) {
     return new PrintWriter(new PrintableWriter(out), true);
   }

@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code mallard probe}: detects an EVM chain's profile, and says whether a bridge can run there.
+ * {@code mallard probe}: detects an EVM chain's profile, and reports whether a bridge can run on
+ * the chain.
  */
 @Command(
     name = "probe",

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Overrides of a chain's profile on the command line. */
+/** The options that override settings of a chain's profile. */
 final class ProfileOptions extends CommandSupport {
   @Option(
       names = "--finality",
@@ -24,7 +24,10 @@ final class ProfileOptions extends CommandSupport {
       description = "Override a setting that `mallard probe` shows; may be repeated.")
   private Map<String, String> settings = new HashMap<>();
 
-  /** The flags on top of a file's overrides; a wrong one is a usage error. */
+  /**
+   * Returns {@code base} with the command-line overrides applied. An invalid override is a usage
+   * error.
+   */
   ChainProfile over(ChainProfile base) {
     Map<ProfileKey, String> values = new HashMap<>(base.settings());
     settings.forEach((name, value) -> values.put(key(name), value));

@@ -15,7 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard reconcile}: two organisations share keys. */
+/**
+ * {@code mallard reconcile}: synchronizes selected keys between the etcd clusters of two
+ * organisations.
+ */
 @Command(
     name = "reconcile",
     description = "Synchronize selected keys of an etcd cluster with another owner's, both ways.",

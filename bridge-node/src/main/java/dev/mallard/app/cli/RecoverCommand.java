@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard recover}: the steps after a forgery that need no administrator. */
+/** {@code mallard recover}: the recovery steps after a forgery that need no administrator. */
 @Command(
     name = "recover",
     description = "Find a forgery, slash its signers, and finish the rewind of an Inbox.",
@@ -30,13 +30,15 @@ import picocli.CommandLine.Option;
     })
 public final class RecoverCommand extends CommandGroup {
 
-  /** What a subcommand does with one stream; false if the command is to fail. */
+  /**
+   * A subcommand's action on one stream. It returns false to make the command exit with a failure.
+   */
   @FunctionalInterface
   private interface Visit {
     boolean succeeds(DeployedChain source, DeployedChain destination) throws IOException;
   }
 
-  /** Which streams to look at. */
+  /** The options that select the streams to process. */
   static final class Streams {
     @Option(
         names = "--from",

@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard release}: pays what a pause or a rate limit has delayed. */
+/** {@code mallard release}: lists or pays the payouts that a pause or a rate limit has delayed. */
 @Command(
     name = "release",
     description = {
@@ -120,7 +120,7 @@ public final class ReleaseCommand extends BaseCommand {
     return errors.isEmpty() && !isRefused && !isMissing ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  /** Checks the arguments; the chains that may pay. */
+  /** Parses and validates the arguments, and returns the chains that may hold the payouts. */
   private List<ChainFile> chains() throws IOException {
     Optional<String> typed = Optional.ofNullable(text).map(Pasted::trim);
     number = typed.filter(id -> id.matches("[0-9]{1,19}")).map(BigInteger::new);

@@ -21,14 +21,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Compares the local contracts with those of each remote chain that the node can ask. */
+/** Compares the local contracts with those of each remote chain whose RPC the node can reach. */
 final class RemoteChecks {
   private static final String NAME_FILES =
       "name both chain files in api.chain-files, each with an rpc that answers";
 
   private final NodeConfig config;
 
-  /** A set: every comparison repeats the findings of the local deployment. */
+  /**
+   * The results. A set, because every comparison repeats the findings about the local deployment.
+   */
   private final Set<CheckRow> rows = new LinkedHashSet<>();
 
   RemoteChecks(NodeConfig config) {
@@ -69,7 +71,10 @@ final class RemoteChecks {
     }
   }
 
-  /** What the node runs on counts, not what its chain file says. */
+  /**
+   * Connects to the local deployment. The addresses in the node's configuration take precedence
+   * over the chain file, because the node runs with them.
+   */
   private DeployedChain local(EvmChain own, Optional<ChainFile> file) throws IOException {
     BridgeAddress bridge = bridge(own.bridge(), file, config.chain().id());
     return open(
@@ -125,13 +130,13 @@ final class RemoteChecks {
         .orElseThrow(() -> new IOException("this node knows no TokenBridge of chain " + chain));
   }
 
-  /** Makes the chain file for an RPC node that answers. */
+  /** Builds a deployment's chain file for an RPC endpoint that has been connected to. */
   @FunctionalInterface
   private interface Description {
     ChainFile at(URI rpc, ChainClient chain) throws IOException;
   }
 
-  /** Through the first RPC node that answers; the caller closes the client. */
+  /** Connects through the first RPC endpoint that responds. The caller must close the client. */
   private static DeployedChain open(List<URI> rpcs, ChainProfile profile, Description description)
       throws IOException {
     IOException last = new IOException("no RPC node is configured");

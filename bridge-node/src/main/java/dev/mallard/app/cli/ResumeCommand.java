@@ -4,7 +4,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code mallard resume}. */
+/** {@code mallard resume}: lets a guardian end a pause. */
 @Command(
     name = "resume",
     description = "As guardian, end a pause.",

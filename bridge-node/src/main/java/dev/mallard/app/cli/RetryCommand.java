@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard retry}. */
+/** {@code mallard retry}: executes a failed message or response again. */
 @Command(
     name = "retry",
     description = {

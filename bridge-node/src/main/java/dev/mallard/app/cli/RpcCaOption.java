@@ -13,12 +13,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** {@code --rpc-ca-file}, which every command that may call an RPC has. */
+/** The {@code --rpc-ca-file} option, which is added to every command that may call an RPC. */
 public final class RpcCaOption {
   private static final String NAME = "--rpc-ca-file";
   private static final String VARIABLE = "MALLARD_RPC_CA_FILE";
 
-  /** Commands, with their subcommands, that call no RPC. */
+  /** The commands that call no RPC, and neither do their subcommands. */
   private static final Set<String> WITHOUT_RPC =
       Set.of("new", "import", "doctor", "ledger", "mirror", "reconcile", "help", "completion");
 
@@ -41,7 +41,10 @@ public final class RpcCaOption {
     }
   }
 
-  /** Trusts the CAs that the option or its variable names; an unusable file is a usage error. */
+  /**
+   * Trusts the CAs in the file named by the option or its environment variable. An unusable file is
+   * a usage error.
+   */
   public static void apply(CommandLine command, Map<String, String> environment) {
     Optional<String> named = named(command, environment);
     if (named.isEmpty() || command.getCommandSpec().findOption(NAME) == null) {
@@ -55,7 +58,7 @@ public final class RpcCaOption {
     }
   }
 
-  /** The absolute path of the file that the option or its variable names. */
+  /** Returns the absolute path of the CA file named by the option or its environment variable. */
   static Optional<Path> file(CommandLine command, Map<String, String> environment) {
     return named(command, environment).map(RpcCaOption::path);
   }

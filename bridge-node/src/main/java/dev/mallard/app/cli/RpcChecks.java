@@ -16,7 +16,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Tries every RPC URL: reachable, the right chain, fresh, knows finality, and has the contracts.
+ * Checks that each configured RPC endpoint is reachable, serves the right chain, is up to date,
+ * reports finalized blocks and has the contracts.
  */
 record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
 

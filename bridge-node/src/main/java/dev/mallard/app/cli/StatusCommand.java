@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-/** {@code mallard status}: a bridge at a glance. */
+/** {@code mallard status}: shows a bridge's message counts and node health. */
 @Command(
     name = "status",
     description = {"Show message counts and node health.", "Exits with 1 if a node is not ready."})
@@ -68,7 +68,10 @@ public final class StatusCommand extends BaseCommand {
     }
   }
 
-  /** A row for each direction; the counts of an unreachable chain are left open. */
+  /**
+   * Prints and returns the message counts for each direction. Counts that involve an unreachable
+   * chain are printed as question marks.
+   */
   private List<Traffic> showTraffic(List<ChainFile> chains) {
     List<Traffic> streams = new ArrayList<>();
     for (ChainFile from : chains) {
@@ -102,7 +105,7 @@ public final class StatusCommand extends BaseCommand {
     }
   }
 
-  /** What the node itself says. */
+  /** Prints a single node's own status text, and returns the exit code. */
   private int showWhole(NodeApi node) {
     String absent = "no node answers at " + node.url() + ": start it with `mallard run`";
     println(node.statusText().orElse(absent));

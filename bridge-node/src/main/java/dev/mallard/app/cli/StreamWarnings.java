@@ -20,9 +20,15 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Checks both streams of a connection before a command sends tokens over it. Used once. */
+/**
+ * Checks both streams of a connection before a command sends tokens over it. An instance is for a
+ * single use.
+ */
 final class StreamWarnings {
-  /** For all checks together. The last delivery of an idle stream may be many log ranges back. */
+  /**
+   * The timeout for all checks together. It is long because the last delivery of an idle stream may
+   * be many log ranges back.
+   */
   private static final Duration CHAINS_TIMEOUT = Duration.ofSeconds(30);
 
   private static final String UNCHECKED = "stream-unchecked";
@@ -33,7 +39,7 @@ final class StreamWarnings {
   private final Duration timeout;
   private final List<Warning> warnings = new ArrayList<>();
 
-  /** The reads of the chains, which may block. */
+  /** The checks that read the chains. Each may block. */
   record Checks(
       Callable<Optional<Warning>> overdue,
       Callable<Optional<StreamFault>> forward,
@@ -47,9 +53,12 @@ final class StreamWarnings {
 
   /**
    * Returns a warning for an overdue message, and for each fault that the chains show or the nodes
-   * report. A reorg in the outgoing stream is always fatal. For a deposit, so are a reorg in the
-   * reverse stream and entries that differ. Those may be a forgery, and a return arrives after the
-   * recovery from that. A node's halt for another cause may affect only that node.
+   * report.
+   *
+   * <p>A reorg in the outgoing stream is always fatal. For a deposit, a reorg in the reverse stream
+   * and entries that differ between the chains are fatal too. Differing entries may indicate a
+   * forgery; they do not stop a return to the origin chain, because it arrives after the recovery.
+   * A node's halt for any cause but a reorg is not fatal, because it may affect only that node.
    *
    * @param isDeposit false if the tokens return to their origin chain
    */
@@ -65,7 +74,7 @@ final class StreamWarnings {
     return new StreamWarnings(outgoing, isDeposit, CHAINS_TIMEOUT).collect(checks, halts);
   }
 
-  /** Runs the checks at once. One that fails or is too slow gives a warning that is not fatal. */
+  /** Runs the checks concurrently. A check that fails or times out yields a non-fatal warning. */
   List<Warning> collect(Checks checks, HaltReports halts) throws InterruptedIOException {
     long deadline = System.nanoTime() + timeout.toNanos();
     FutureTask<Optional<Warning>> overdue = start(checks.overdue());

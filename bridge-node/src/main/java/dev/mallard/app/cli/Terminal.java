@@ -3,15 +3,18 @@ package dev.mallard.app.cli;
 import java.io.Console;
 import java.util.Optional;
 
-/** Who sits before the program, if anybody does. */
+/** Prompts the user on the interactive terminal, if there is one. */
 public interface Terminal {
-  /** The answer to a question; empty if nobody is there to be asked. */
+  /**
+   * Prints a prompt and returns the line that the user types; empty if there is no terminal or its
+   * input has ended.
+   */
   Optional<String> ask(String question);
 
-  /** The same, and what is typed isn't shown. */
+  /** Like {@link #ask}, but does not echo the input. */
   Optional<String> askSecret(String question);
 
-  /** That of this process. */
+  /** Returns the terminal of this process. */
   static Terminal ofProcess() {
     Optional<Console> console = Optional.ofNullable(System.console()).filter(Console::isTerminal);
     return new Terminal() {

@@ -15,14 +15,19 @@ import java.util.List;
 import java.util.OptionalLong;
 import picocli.CommandLine.Mixin;
 
-/** Does an account's part of the changes to a token, and reports who must act next. */
+/**
+ * Sends the transactions that one account can contribute to a token's changes, and reports which
+ * party must act next.
+ */
 final class TokenChanges {
   @Mixin private JsonOption output = new JsonOption();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
   /**
-   * {@code isComplete} leaves out the first rate limits of a token, and {@code hasAllSteps} counts
-   * them.
+   * The {@code --json} report.
+   *
+   * @param isComplete whether all changes are done, not counting a token's initial rate limits
+   * @param hasAllSteps whether all changes are done, including the initial rate limits
    */
   record Report(
       boolean isComplete,
@@ -44,7 +49,9 @@ final class TokenChanges {
   }
 
   /**
-   * @param done what is printed once all changes are made
+   * Executes this account's part of the changes.
+   *
+   * @param done the message to print once all changes are done
    * @return the exit code
    */
   int carryOut(List<AdminChange> changes, String done) throws IOException {
@@ -52,8 +59,9 @@ final class TokenChanges {
   }
 
   /**
-   * The same, followed by the token's first rate limits. A limit that another party has yet to set
-   * is reported, and does not fail a command whose token is registered.
+   * Executes this account's part of the required changes and then of the token's initial rate
+   * limits, and returns the exit code. A limit that another party has yet to set is reported, but
+   * does not fail the command once the token is registered.
    */
   int carryOut(List<AdminChange> required, LimitSetup limits, String done) throws IOException {
     PrintWriter out = options.dialog();

@@ -9,14 +9,20 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads which token and which chain a user means; a wrong one is a usage error. */
+/** Resolves the tokens and chains named on the command line. An invalid name is a usage error. */
 record TokenChoice(CommandSupport typed) {
   static final String NATIVE = "native";
 
-  /** Also a damaged address, which must not be taken for a symbol. */
+  /**
+   * Matches text that looks like an address, even a malformed one, which must not be mistaken for a
+   * symbol.
+   */
   private static final Pattern ADDRESS = Pattern.compile("(?i)0x|[0-9a-f]{20}");
 
-  /** Zero for the native token; empty if the text is a symbol. */
+  /**
+   * Parses a token address. Returns the zero address for the native token, and empty if the text is
+   * a symbol.
+   */
   Optional<BridgeAddress> address(String option, String text) {
     if (NATIVE.equalsIgnoreCase(text.strip())) {
       return Optional.of(BridgeAddress.ZERO);
@@ -26,7 +32,7 @@ record TokenChoice(CommandSupport typed) {
         : Optional.empty();
   }
 
-  /** The one token that was found for a text. */
+  /** Returns the only token in {@code found}. No match, or more than one, is a usage error. */
   TokenCatalog.Entry only(String option, String text, List<TokenCatalog.Entry> found) {
     String subject = option + " '" + text + "' ";
     typed.require(
@@ -42,7 +48,7 @@ record TokenChoice(CommandSupport typed) {
     return found.getFirst();
   }
 
-  /** The file of the chain that an option names. */
+  /** Returns the file of the chain whose id an option gives. */
   ChainFile chain(String option, long id, List<ChainFile> chains) {
     return chains.stream()
         .filter(chain -> chain.id().value() == id)

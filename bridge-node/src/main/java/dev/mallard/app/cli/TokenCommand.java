@@ -2,14 +2,16 @@ package dev.mallard.app.cli;
 
 import picocli.CommandLine.Command;
 
-/** {@code mallard token}: the tokens that a bridge carries. */
+/** {@code mallard token}: manages the tokens that a bridge carries. */
 @Command(
     name = "token",
     description = "Add tokens to a bridge, list them, and set their rate limits.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {TokenAddCommand.class, TokenListCommand.class, TokenLimitCommand.class})
 public final class TokenCommand extends CommandGroup {
-  /** The end of the help of the subcommands that change something. */
+  /**
+   * The help footer of the subcommands that make changes; it explains which accounts must run them.
+   */
   static final String WHO =
       "Before the hand-over, run it with each chain's administrator key. Afterwards each validator"
           + " runs it with its bridge key: the first proposes, the others approve, and after the"

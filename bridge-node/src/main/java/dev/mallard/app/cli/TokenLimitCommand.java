@@ -124,7 +124,10 @@ final class TokenLimitCommand extends BaseCommand {
     }
   }
 
-  /** A token crosses only between its origin chain and one other chain. */
+  /**
+   * Returns the direction that {@code --from} and {@code --to} select. One end is always the
+   * token's origin chain, because a token moves only between that chain and another.
+   */
   private Direction direction(Entry entry) {
     boolean isReturn =
         isNamed(entry.origin(), to) || (from != null && !isNamed(entry.origin(), from));

@@ -21,7 +21,7 @@ import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code mallard token list}: what the chains have registered. */
+/** {@code mallard token list}: lists the tokens that the chains have registered. */
 @Command(
     name = "list",
     description = "List the tokens that the chains have registered, with their rate limits.",

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * What commands that send transactions have in common: whose account pays, and that they say what
- * they will do and what it costs before they do it.
+ * The options and logic shared by commands that send transactions: selects the paying account, and
+ * shows the planned transactions and their cost before sending them.
  */
 final class TransactionOptions extends CommandSupport {
   private final Terminal terminal = Terminal.ofProcess();
@@ -46,10 +46,12 @@ final class TransactionOptions extends CommandSupport {
   @Option(names = "--dry-run", description = "Only says what would be done, and what it costs.")
   private boolean dryRun;
 
-  /** These options, for a run that sends nothing. */
+  /**
+   * The flags of this mixin, so that a run that sends no transaction can warn that they are unused.
+   */
   static final List<String> NAMES = List.of("--key", "--password-file", "--yes", "--dry-run");
 
-  /** What became of the work. */
+  /** The result of executing a transaction plan. */
   enum End {
     DONE,
     ONLY_SHOWN,
@@ -68,12 +70,12 @@ final class TransactionOptions extends CommandSupport {
     return dryRun;
   }
 
-  /** Opens the keystore. */
+  /** Opens the keystore given with {@code --key}. */
   BridgeKey open() throws IOException {
     return open(Optional.empty());
   }
 
-  /** Opens the keystore, or the given one if none was chosen. */
+  /** Opens the keystore given with {@code --key}, or else the default keystore {@code usual}. */
   BridgeKey open(Optional<Path> usual) throws IOException {
     Path key =
         Optional.ofNullable(chosen)
@@ -84,9 +86,10 @@ final class TransactionOptions extends CommandSupport {
   }
 
   /**
-   * Opens any keystore.
+   * Opens the given keystore.
    *
-   * @param file its password; if missing, it is beside the keystore or asked for
+   * @param file the password file; if null, the password is read from the default file beside the
+   *     keystore, or else prompted for
    */
   static BridgeKey open(Terminal terminal, Path key, @Nullable Path file) throws IOException {
     if (Files.notExists(key)) {
@@ -112,14 +115,17 @@ final class TransactionOptions extends CommandSupport {
     return BridgeKeystore.open(key, password, SignatureSchemes.fastest());
   }
 
-  /** Where a keystore's password is looked for. */
+  /** Returns a keystore's default password file: its path with the extension {@code .password}. */
   static Path beside(Path key) {
     String name = String.valueOf(key.getFileName());
     int dot = name.lastIndexOf('.');
     return key.resolveSibling((dot < 0 ? name : name.substring(0, dot)) + ".password");
   }
 
-  /** For the plan and its progress: standard error if {@code --json} takes standard output. */
+  /**
+   * Returns the writer for the plan and its progress: standard error if {@code --json} occupies
+   * standard output, and otherwise standard output.
+   */
   PrintWriter dialog() {
     return command().getParseResult().matchedOptionValue("--json", false) ? err() : out();
   }
@@ -128,7 +134,7 @@ final class TransactionOptions extends CommandSupport {
     return carryOut(List.of(work));
   }
 
-  /** Shows what is left to do, asks, and does it. */
+  /** Shows the steps that remain in the plans, asks for confirmation, and executes them. */
   End carryOut(List<TransactionPlan> works) throws IOException {
     PrintWriter out = dialog();
     List<TransactionPlan> open = new ArrayList<>();
@@ -145,7 +151,8 @@ final class TransactionOptions extends CommandSupport {
     if (dryRun) {
       return End.ONLY_SHOWN;
     }
-    // Without a key of one's own there is nothing of one's own to spend.
+    // A default key holds none of the user's own funds, so only a key given with --key needs
+    // confirmation.
     if (!yes && chosen != null && !isAgreed()) {
       return End.REFUSED;
     }
@@ -156,7 +163,7 @@ final class TransactionOptions extends CommandSupport {
     return End.DONE;
   }
 
-  /** Shows each line at once. */
+  /** Returns a consumer that prints each progress line immediately, indented. */
   static Consumer<String> progress(PrintWriter out) {
     return line -> out.println("  " + line);
   }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard transfer}: sends value across a bridge, any bridge. */
+/** {@code mallard transfer}: sends native or ERC-20 tokens across a bridge. */
 @Command(
     name = "transfer",
     description = {
@@ -220,7 +220,10 @@ public final class TransferCommand extends BaseCommand {
     }
   }
 
-  /** Prints the transfers; with {@code --wait}, whether all have arrived. */
+  /**
+   * Reports the sent transfers and, with {@code --wait}, waits for each. Returns false if an
+   * awaited transfer did not arrive.
+   */
   private boolean track(
       ChainFile source, List<TransferSent> all, List<ChainFile> chains, TransferReport report)
       throws IOException {
@@ -243,7 +246,10 @@ public final class TransferCommand extends BaseCommand {
     return isWell;
   }
 
-  /** Shows the fee and what the transfer would meet; its calls, or none if it would fail. */
+  /**
+   * Prints the fee and any warnings, and returns the calls that make the transfer; empty if a
+   * warning is fatal.
+   */
   private List<Call> plan(
       List<ChainFile> chains,
       ChainClient source,
@@ -283,13 +289,16 @@ public final class TransferCommand extends BaseCommand {
         HaltReports.read(nodes, bridge.folder(), source.file(), destination));
   }
 
-  /** Prints warnings; whether none of them is fatal. */
+  /** Prints the warnings, and returns true if none of them is fatal. */
   static boolean show(List<Quote.Warning> warnings, PrintWriter out) {
     warnings.forEach(warning -> out.println("  " + warning.text() + " " + warning.remedy()));
     return warnings.stream().noneMatch(Quote.Warning::isFatal);
   }
 
-  /** Source and destination, as {@code --from} and {@code --to} say. */
+  /**
+   * Returns the source and destination chains, in that order, as selected by {@code --from} and
+   * {@code --to}.
+   */
   private List<ChainFile> ordered(List<ChainFile> chains) {
     ChainFile source =
         from != null
@@ -307,7 +316,7 @@ public final class TransferCommand extends BaseCommand {
     return id != null && chain.id().value() == id;
   }
 
-  /** The token's address on the source chain. */
+  /** Returns the address of the selected token on the source chain. */
   private BridgeAddress token(List<ChainFile> chains) throws IOException {
 
     Optional<BridgeAddress> address = choice.address("--token", token);
@@ -323,7 +332,10 @@ public final class TransferCommand extends BaseCommand {
     }
   }
 
-  /** A token that reports none has those that its wrapped token was given. */
+  /**
+   * Returns a token's decimals. If the token reports none, returns those that its wrapped token was
+   * given.
+   */
   private static int decimals(List<ChainFile> chains, ChainClient source, BridgeAddress token)
       throws IOException {
     OptionalInt reported =

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Prints what {@code mallard transfer} finds, and collects it for {@code --json}. */
+/** Prints the progress of {@code mallard transfer}, and collects it for {@code --json}. */
 final class TransferReport {
   private final PrintWriter out;
   private final List<Quote.Warning> warnings = new ArrayList<>();
@@ -43,9 +43,7 @@ final class TransferReport {
       ArrivalWait.State state,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) String delivery) {}
 
-  /**
-   * @param out for people
-   */
+  /** Creates a report that prints its human-readable text to {@code out}. */
   TransferReport(PrintWriter out) {
     this.out = out;
   }
@@ -61,20 +59,20 @@ final class TransferReport {
             + "; twice that is sent, and the excess is returned at once. Gas comes on top.");
   }
 
-  /** Whether none of them is fatal. */
+  /** Records and prints the warnings, and returns true if none of them is fatal. */
   boolean warnings(List<Quote.Warning> found) {
     warnings.addAll(found);
     return TransferCommand.show(found, out);
   }
 
-  /** Only collects them. */
+  /** Records the planned calls for the JSON report, without printing them. */
   void calls(List<Call> planned) {
     for (Call call : planned) {
       calls.add(new PlannedCall(call.what(), call.to(), call.value(), call.data()));
     }
   }
 
-  /** For a wallet that makes them. */
+  /** Prints the calls that an external wallet must make for the transfer. */
   void print(String sender, ChainFile source, List<Call> planned) {
     out.println(
         "On " + ChainText.label(source) + ", have account " + sender + " make, in this order:");
@@ -94,7 +92,7 @@ final class TransferReport {
     ChainText.transactionUrl(source, sent.transaction()).ifPresent(url -> out.println("  " + url));
   }
 
-  /** Only collects it. */
+  /** Records a transfer's final state for the JSON report, without printing it. */
   void ended(TransferSent sent, ArrivalWait.Result result) {
     transfers.add(
         new Transfer(

@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads every path argument. Shells do not expand the {@code ~} in {@code --dir=~/node}. */
+/**
+ * Converts every path argument and expands a leading {@code ~}, which shells do not expand in
+ * {@code --dir=~/node}.
+ */
 public final class UserPath implements ITypeConverter<Path> {
   @Override
   public Path convert(String text) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard validator}: who validates a chain, and how that changes while it runs. */
+/** {@code mallard validator}: shows and changes the validator set of a running chain. */
 @Command(
     name = "validator",
     description =
@@ -105,7 +105,10 @@ public final class ValidatorCommand extends CommandGroup {
         });
   }
 
-  /** As much of a bond as the cap on new stake allows; says so if that is less. */
+  /**
+   * Returns as much of the wanted bond as the cap on new stake allows, and prints an explanation if
+   * that is less.
+   */
   private BigInteger possible(Owned owned, BigInteger wanted) throws IOException {
     EpochOutlook outlook = owned.outlook();
     BondPlan plan = owned.registration().plan(outlook, wanted);
@@ -115,7 +118,7 @@ public final class ValidatorCommand extends CommandGroup {
     return plan instanceof BondPlan.Part part ? part.bond() : wanted;
   }
 
-  /** Refuses to register a key that another deployment could get slashed. */
+  /** Refuses to register a key that could be slashed because it was used in another deployment. */
   private void requireUnused(Owned owned, BridgeAddress key, boolean isVouchedFor)
       throws IOException {
     if (!isVouchedFor && !owned.registration(key).isRegistered()) {
@@ -249,7 +252,10 @@ public final class ValidatorCommand extends CommandGroup {
         });
   }
 
-  /** A node's key at its chain, with the account that owns its bond. */
+  /**
+   * A node's configuration and bridge key, a connection to its chain, and the account that owns its
+   * bond.
+   */
   private record Owned(
       NodeConfig node, EvmChain contracts, ChainClient chain, Wallet owner, BridgeSigner key) {
     Registration registration() {
@@ -265,16 +271,16 @@ public final class ValidatorCommand extends CommandGroup {
     }
   }
 
-  /** What a command does, as transactions. */
+  /** Plans the transactions of a subcommand. */
   @FunctionalInterface
   private interface Change {
     List<TransactionPlan> works(Owned owned) throws IOException;
   }
 
   /**
-   * Carries a change out and says what it means for the node.
+   * Executes a change, prints what it means for the node's operator, and returns the exit code.
    *
-   * @param more lines to say then
+   * @param more additional lines to print after a successful change
    */
   private int change(
       ConfigOptions config, TransactionOptions options, Change change, String... more)

@@ -23,7 +23,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard validator fees}. */
+/**
+ * {@code mallard validator fees}: shows and claims the fees that a validator has earned on remote
+ * chains.
+ */
 @Command(
     name = "fees",
     description = {
@@ -36,7 +39,7 @@ import picocli.CommandLine.Option;
       "If one chain fails, it goes on with the others and exits with 1."
     })
 final class ValidatorFeesCommand extends BaseCommand {
-  /** Epochs that one run reads on each chain. */
+  /** The maximum number of epochs that one run reads on each chain. */
   private static final long EPOCHS_MAX = 1_000;
 
   @Mixin private ConfigOptions config = new ConfigOptions();
@@ -144,7 +147,10 @@ final class ValidatorFeesCommand extends BaseCommand {
     return visit(chains, key, (chain, client) -> List.of(node.chain().id()));
   }
 
-  /** Nothing says which chain the key validates, so all that are connected are tried. */
+  /**
+   * Processes the fees on the chains given by chain files. Without a node configuration the key's
+   * own chain is unknown, so every connected chain is tried.
+   */
   private int ofFiles(BridgeAddress key) throws IOException {
     List<FeeChain> chains = bridge.found().stream().map(FeeChain::of).toList();
     if (chains.isEmpty()) {
@@ -167,7 +173,7 @@ final class ValidatorFeesCommand extends BaseCommand {
         });
   }
 
-  /** The chains as whose validator the key may have earned on a chain. */
+  /** Lists the chains as whose validator the key may have earned fees on a given paying chain. */
   @FunctionalInterface
   private interface Homes {
     List<RsmId> on(FeeChain chain, ChainClient client) throws IOException;
@@ -193,7 +199,10 @@ final class ValidatorFeesCommand extends BaseCommand {
     return isComplete ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  /** Shows an account and claims it if asked; false if the user declined. */
+  /**
+   * Shows a fee account and, with {@code --claim}, claims what is due. Returns false if the user
+   * declined.
+   */
   private boolean settle(ChainClient client, RsmId home, FeeAccount account) throws IOException {
     String title = "On chain " + client.chainId() + ", as a validator of chain " + home;
     long last = toEpoch.isPresent() ? toEpoch.get() : account.newestEpoch();
@@ -264,7 +273,10 @@ final class ValidatorFeesCommand extends BaseCommand {
     notes.add(line);
   }
 
-  /** With {@code --json} a claim still shows its plan and its transactions, on standard error. */
+  /**
+   * Prints a line of the report. With {@code --json} the line is dropped, unless {@code --claim} is
+   * given: a claim still shows its plan and transactions, on standard error.
+   */
   private void report(String line) {
     (claims ? options.dialog() : json.text()).println(line);
   }

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A chain's validator set as {@code --json} shows it. */
+/** The {@code --json} report on a chain's validator set. */
 @JsonPropertyOrder({"chain", "contractsVersion", "epoch", "stake", "hasStakingModule", "started"})
 record ValidatorJson(
     long chain,
@@ -26,7 +26,7 @@ record ValidatorJson(
     List<Validator> formerKeys,
     List<String> warnings) {
 
-  /** From the first epoch on. */
+  /** The fields that are present only once the first epoch has begun. */
   record Started(
       Instant startedAt, boolean isConfirmed, boolean canEnd, Optional<String> obstacle) {}
 

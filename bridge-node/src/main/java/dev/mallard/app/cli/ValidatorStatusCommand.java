@@ -19,7 +19,10 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code mallard validator status}. */
+/**
+ * {@code mallard validator status}: shows a chain's validator set and the changes pending for the
+ * next epoch.
+ */
 @Command(
     name = "status",
     description = {
@@ -40,7 +43,7 @@ final class ValidatorStatusCommand extends BaseCommand {
 
   record Report(List<ValidatorJson> chains, Optional<OwnNode> node) {}
 
-  /** What one node's operator must know. */
+  /** The status of the locally configured node, with advice for its operator. */
   record OwnNode(BridgeAddress bridgeKey, boolean mayStop, List<String> advice) {}
 
   @Override
@@ -96,7 +99,10 @@ final class ValidatorStatusCommand extends BaseCommand {
     }
   }
 
-  /** Bundles at the node that its chain has not executed; none if it doesn't run. */
+  /**
+   * Returns the number of bundles that the node holds and its chain has not executed; 0 if the node
+   * is not running.
+   */
   private static long held(NodeConfig node) throws IOException {
     try (HttpClient http = NodeApi.newHttpClient()) {
       List<NodeFigures.Destination> destinations =

@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Who validates on a chain and who will, and what that means for one node's operator. */
+/**
+ * Formats a chain's current and next validator set, and the resulting advice for one node's
+ * operator.
+ */
 final class ValidatorText {
-  /** Stakes on chains for tests are a few wei. */
+  /** Amounts are shown in wei if all stakes and bonds are below this value, as on test chains. */
   private static final BigInteger COINS_MIN = BigInteger.TEN.pow(12);
 
   private final EpochOutlook outlook;
@@ -30,7 +33,7 @@ final class ValidatorText {
         .allMatch(member -> member.stake().max(member.bonded()).compareTo(COINS_MIN) < 0);
   }
 
-  /** One for each weakness of the contracts' version. */
+  /** Returns a warning for each known weakness of the contracts' version. */
   List<String> warnings() {
     String prefix =
         "Warning: chain " + outlook.chain() + " has contracts version " + outlook.version() + ": ";
@@ -97,7 +100,10 @@ final class ValidatorText {
     return table.lines();
   }
 
-  /** Before the first epoch no node has to say that it runs. */
+  /**
+   * Returns a member's heartbeat state, or a dash if it needs no heartbeat: before the first epoch,
+   * or after it has left.
+   */
   private String node(Member member) {
     boolean isNeeded = outlook.epoch() > 0 && (member.isActive() || member.isListed());
     return isNeeded ? member.isAwake() ? "awake" : "silent" : "-";
@@ -156,16 +162,20 @@ final class ValidatorText {
   }
 
   /**
-   * What the operator of a node should know and do.
+   * Returns the lines that tell a node's operator its status and what to do next.
    *
-   * @param held bundles at the node that its chain has not executed; others may need them
+   * @param held the number of bundles that the node holds and its chain has not executed; other
+   *     nodes may need them
    */
   List<String> advice(BridgeAddress key, long held) {
     Member own = outlook.member(key).orElseThrow();
     return Stream.concat(duty(own, held).stream(), liability(own).stream()).toList();
   }
 
-  /** Of a key that has left or was replaced: how long a false attestation by it still costs. */
+  /**
+   * Returns a warning that says until when a key that has left or was replaced can still be
+   * punished for a false attestation; empty if it no longer can.
+   */
   private Optional<String> liability(Member member) {
     return member
         .freeAt()

@@ -1,4 +1,4 @@
-/** Commands of one node: run it, check its configuration. */
+/** The subcommands of {@code mallard}, with their options and output formats. */
 @NullMarked
 package dev.mallard.app.cli;
 

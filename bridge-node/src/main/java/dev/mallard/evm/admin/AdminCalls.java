@@ -34,8 +34,9 @@ import java.util.function.Consumer;
 import org.web3j.utils.Numeric;
 
 /**
- * Completes an administrator's calls with what the other chain says, and checks them against it.
- * Proposers, approvers and an administrator with a key all go through the same checks.
+ * Completes an administrator's calls with data from the remote chain, and verifies them against
+ * that chain. Council proposers, approvers and an administrator with a single key all go through
+ * the same checks.
  */
 public final class AdminCalls {
   private static final String OPEN = "Outbox.open";
@@ -50,10 +51,10 @@ public final class AdminCalls {
   private final Consumer<String> warnings;
 
   /**
-   * For calls on one chain.
+   * Creates an instance for calls on the given chain.
    *
-   * @param chains finds the file of a chain that a call names, or throws
-   * @param warnings hears of what is unusual, but allowed
+   * @param chains returns the chain file of a chain that a call names, or throws
+   * @param warnings receives warnings about calls that are allowed but unusual
    */
   public AdminCalls(
       DeployedChain here, IoFunction<String, ChainFile> chains, Consumer<String> warnings) {
@@ -63,10 +64,10 @@ public final class AdminCalls {
   }
 
   /**
-   * The call data for what was typed.
+   * Completes and verifies a call, and returns its call data.
    *
-   * @param arguments as {@link CouncilCall#check} has accepted them
-   * @throws IOException if this version of the contracts refuses it, or a check fails
+   * @param arguments the user's arguments, which {@link CouncilCall#check} has accepted
+   * @throws IOException if the deployed contracts version rejects the call, or a check fails
    */
   public String encode(CouncilCall call, List<String> arguments, boolean isByCouncil)
       throws IOException {
@@ -117,9 +118,9 @@ public final class AdminCalls {
   }
 
   /**
-   * Refuses a call that differs from what the chains say.
+   * Throws if a call's arguments contradict the state of the local or remote chain.
    *
-   * @param subject how messages name it
+   * @param subject the name of the call in error messages
    */
   void verify(Given given, String subject, boolean isByCouncil) throws IOException {
     CouncilCall call = given.call();
@@ -152,8 +153,9 @@ public final class AdminCalls {
   }
 
   /**
-   * Neither a remote bridge nor a wrapped token can be corrected later. A council's scripts need
-   * not have the other chain's file.
+   * Verifies a call that binds a remote bridge or registers a wrapped token; neither can be
+   * corrected later. For a council, a missing remote chain file is only a warning, because its
+   * scripts need not have that file.
    */
   private void verifyBinding(Given given, String subject, boolean isByCouncil) throws IOException {
     ChainFile file;
@@ -204,7 +206,10 @@ public final class AdminCalls {
     }
   }
 
-  /** Any epoch will do here: the source's may end while the council votes. */
+  /**
+   * Throws unless the call names a validator set from the remote registry. Any epoch passes this
+   * check, because the source's epoch may end while the council votes.
+   */
   private static void requireGenuineSet(Given given, DeployedChain there, String subject)
       throws IOException {
     BigInteger epoch = given.epoch();
@@ -218,7 +223,10 @@ public final class AdminCalls {
     }
   }
 
-  /** Version 2 takes the first set once, so both streams must be fixed by then. */
+  /**
+   * Throws unless both streams are open and the call names the remote stream's first epoch. Version
+   * 2 contracts accept the first validator set only once, so that epoch must be final.
+   */
   private void requireFirstSet(Given given, DeployedChain there, String subject)
       throws IOException {
     if (!here.version().has(OPENING)) {
@@ -276,7 +284,10 @@ public final class AdminCalls {
     requireTrustworthy(given, there, FalseCertificates.read(divergence), subject);
   }
 
-  /** A genuine set may be the forgers' own, or too old to be of use. */
+  /**
+   * Throws if the named validator set, though genuine, has expired, or more of its stake than may
+   * be Byzantine has signed a forgery or is slashed.
+   */
   private void requireTrustworthy(
       Given given, DeployedChain there, FalseCertificates certificates, String subject)
       throws IOException {
@@ -295,9 +306,9 @@ public final class AdminCalls {
     }
   }
 
-  /** Refuses to connect a chain with bundle limits that do not fit ([OUT-3]). */
+  /** Throws if the bundles of either chain would not fit a transaction on the other ([OUT-3]). */
   private void checkBundleLimits(DeployedChain there) throws IOException {
-    var _ = ChainCapacity.choose(there, here.chain()); // receipts must fit on their way back
+    var _ = ChainCapacity.choose(there, here.chain()); // Receipts must fit the reverse stream too.
     Optional<ChainCapacity.Choice> choice = ChainCapacity.choose(here, there.chain());
     if (choice.isPresent() && !choice.get().isRecorded()) {
       BundleLimits limits = choice.get().fitting();
@@ -314,9 +325,9 @@ public final class AdminCalls {
   }
 
   /**
-   * Makes a call from an account that has the role itself.
+   * Returns a plan that makes the call directly, from an account that holds the required role.
    *
-   * @throws IOException if the contract would refuse it
+   * @throws IOException if the call would revert
    */
   public TransactionPlan calling(Wallet caller, CouncilCall call, String data) throws IOException {
     ChainClient chain = here.chain();

@@ -20,9 +20,9 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
 /**
- * One administrator's call on a TokenBridge or an Outbox. An administrator with a key makes it; a
- * council proposes it, approves it and carries it out. The chain holds all progress, so each party
- * repeats the same command.
+ * One administrator's call on a TokenBridge or an Outbox. An administrator with a key sends it
+ * directly; a council proposes, approves and executes it. All progress is stored on chain, so each
+ * party runs the same command.
  */
 public final class AdminChange {
   private final ChainEnd end;
@@ -32,29 +32,31 @@ public final class AdminChange {
   private final Step step;
   private final Optional<AdminChange> prerequisite;
 
-  /** How far it is. */
+  /** The progress of a change. */
   public enum State {
-    /** The chain has it. */
+    /** The change has taken effect on chain. */
     DONE,
     /** The administrator must make the call, or a validator must propose it. */
     OPEN,
-    /** Too little stake has approved the proposal. */
+    /** The proposal lacks approvals from enough stake. */
     PROPOSED,
-    /** The proposal waits out the council's delay. */
+    /** The proposal is approved, and the council's delay has not yet passed. */
     APPROVED,
-    /** Any account may carry out the proposal. */
+    /** Any account may execute the proposal. */
     READY
   }
 
   /**
-   * Where it stands.
+   * The progress of a change, with its council proposal if there is one.
    *
-   * @param next who must do what; empty if it is done
+   * @param next describes who must act next, and how; empty if the change is done
    */
   public record Status(State state, OptionalLong proposal, String next) {}
 
   /**
-   * @param what the call does, with all its values
+   * Creates a change that calls the TokenBridge.
+   *
+   * @param what a description of the call, with all its values
    */
   AdminChange(
       ChainEnd end, RemoteFunctionCall<?> encoded, String what, long gas, Step.Check isDone) {
@@ -62,7 +64,9 @@ public final class AdminChange {
   }
 
   /**
-   * @param contract its name in {@link DeployedChain#guarded}
+   * Creates a change that calls the named contract.
+   *
+   * @param contract the contract's name in {@link DeployedChain#guarded}
    */
   AdminChange(
       ChainEnd end,
@@ -89,14 +93,14 @@ public final class AdminChange {
   }
 
   /**
-   * Returns the same call for a contract that accepts it only after another one, which must precede
-   * it in the plan. A council votes on both at once, and carries them out in order.
+   * Returns a copy of this change that the contract accepts only after {@code earlier}, which must
+   * precede it in the plan. A council votes on both at once, and executes them in order.
    */
   AdminChange after(AdminChange earlier) {
     return new AdminChange(this, earlier);
   }
 
-  /** Whether the chain has it. */
+  /** Returns whether the change has taken effect on chain. */
   public boolean isDone() throws IOException {
     return step.isDone().holds();
   }
@@ -105,17 +109,17 @@ public final class AdminChange {
     return new IOException("chain " + end.id() + " would refuse to " + what() + ": " + reason);
   }
 
-  /** Where the call is made. */
+  /** Returns the chain on which the call is made. */
   public ChainFile chain() {
     return end.file();
   }
 
-  /** What it does, with all its values. */
+  /** Returns a description of the call, with all its values. */
   public String what() {
     return step.what();
   }
 
-  /** The call data for the contract. */
+  /** Returns the ABI-encoded call data, in hex. */
   public String data() {
     return data;
   }
@@ -124,7 +128,10 @@ public final class AdminChange {
     return ask(target.admin());
   }
 
-  /** Whether the account is the administrator, or a validator on its council. */
+  /**
+   * Returns whether the sending account is the administrator, or a validator on the administering
+   * council.
+   */
   public boolean hasRole() throws IOException {
     Optional<CouncilClient> council = CouncilClient.at(end, admin());
     return council.isPresent()
@@ -133,9 +140,10 @@ public final class AdminChange {
   }
 
   /**
-   * What the account can do now; perhaps nothing.
+   * Returns the transactions by which the sending account can advance this change now; there may be
+   * none.
    *
-   * @throws IOException if the contract would refuse the call
+   * @throws IOException if the call would revert
    */
   public TransactionPlan work() throws IOException {
     if (step.isDone().holds()) {
@@ -169,7 +177,10 @@ public final class AdminChange {
     return described(council.approving(end.admin(), id, true), "approve proposal " + id + ": ");
   }
 
-  /** A council's last step, with amounts and names in place of the raw arguments. */
+  /**
+   * Returns a council plan whose last step is described with amounts and names instead of raw
+   * arguments.
+   */
   private TransactionPlan described(TransactionPlan work, String prefix) {
     List<Step> steps = new ArrayList<>(work.steps());
     Step last = steps.removeLast();
@@ -177,7 +188,7 @@ public final class AdminChange {
     return end.plan(steps);
   }
 
-  /** Asks the chain. */
+  /** Reads the progress of the change from the chain. */
   public Status status() throws IOException {
     if (step.isDone().holds()) {
       return new Status(State.DONE, OptionalLong.empty(), "");

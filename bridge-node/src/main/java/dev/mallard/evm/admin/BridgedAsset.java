@@ -12,8 +12,8 @@ import java.util.Optional;
 /**
  * A token on its origin chain, with the metadata that its wrapped tokens have or will have.
  *
- * @param address zero for the native token
- * @param metadata its decimals are known
+ * @param address the token's address; zero for the native token
+ * @param metadata the metadata, in which the decimals are always present
  */
 public record BridgedAsset(ChainEnd origin, BridgeAddress address, TokenMetadata metadata) {
   /**
@@ -37,7 +37,6 @@ public record BridgedAsset(ChainEnd origin, BridgeAddress address, TokenMetadata
     return assets;
   }
 
-  /** Returns the number of decimals. */
   public int decimals() {
     return metadata.decimals().orElseThrow();
   }

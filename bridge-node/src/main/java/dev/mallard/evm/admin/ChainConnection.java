@@ -32,23 +32,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Registers one chain on another, in three stages that are each the work of that chain's
- * administrator. None can be undone, so each waits until the other chain shows that it is right:
+ * Plans the transactions by which a chain's administrator registers a remote chain. There are three
+ * stages. None can be undone, so each waits until the remote chain's state confirms that it is
+ * safe:
  *
  * <ol>
  *   <li>open the stream, which fixes its first epoch;
- *   <li>once the other stream is open in a final block, register the set of its first epoch;
- *   <li>once both Inboxes have the right set, set the price and bind the bridge and the tokens.
+ *   <li>once the remote stream is open in a finalized block, register the validator set of its
+ *       first epoch;
+ *   <li>once both Inboxes trust the correct set, set the price and bind the bridge and the tokens.
  * </ol>
  *
- * <p>Version 1 contracts open a stream by registering a set. If both chains have them, one must
- * register a provisional set, and replaces it if an epoch ends before the other chain follows.
+ * <p>Version 1 contracts open a stream by registering a set. If both chains have them, one chain
+ * must register a provisional set, and replaces it if an epoch ends before the other chain follows.
  */
 public final class ChainConnection {
-  /** For the recipient of the message whose price is told. */
+  /** The gas limit of the example message whose fee the plan shows. */
   private static final long USUAL_GAS = 100_000;
 
-  /** What the Outbox has for the price of a unit of gas. */
+  /** The number of bits in which the Outbox stores the price of a unit of gas. */
   private static final int PRICE_BITS = 56;
 
   private static final MathContext SHOWN = new MathContext(2);
@@ -58,14 +60,18 @@ public final class ChainConnection {
   private final List<AdminChange> rateLimits;
 
   /**
-   * @param here the chain that is to register the other one
+   * Creates a connection that sets no rate limits.
+   *
+   * @param here the chain that registers the other chain
    */
   public ChainConnection(ChainEnd here, RsmId other) {
     this(here, other, List.of());
   }
 
   /**
-   * @param rateLimits calls on this chain that end the last stage
+   * Creates a connection that also sets rate limits.
+   *
+   * @param rateLimits the calls on the local chain that end the last stage
    */
   public ChainConnection(ChainEnd here, RsmId other, List<AdminChange> rateLimits) {
     this.rateLimits = List.copyOf(rateLimits);
@@ -73,7 +79,7 @@ public final class ChainConnection {
     this.remote = BigInteger.valueOf(other.value());
   }
 
-  /** Whether this chain has registered the other one. */
+  /** Returns whether the local chain has registered the remote chain and bound its TokenBridge. */
   public boolean isMade() throws IOException {
     return isKnown() && isBound();
   }
@@ -87,11 +93,12 @@ public final class ChainConnection {
   }
 
   /**
-   * The steps of the first stage that is not done; none if all are, or if the other chain must act
-   * first. Call it for both chains in turn. This chain's first epoch must have begun.
+   * Returns the steps of the first incomplete stage; none if all stages are complete or the remote
+   * chain must act first. Call it for both chains alternately. The local chain's first epoch must
+   * have begun.
    *
-   * @param weiPerGas wei of this chain that a message pays for a unit of gas, there and here
-   * @throws IOException if the chain files and the chains disagree
+   * @param weiPerGas the price, in local wei, that a message pays for a unit of gas on either chain
+   * @throws IOException if the chain files disagree with the chains
    */
   public TransactionPlan work(ChainEnd there, BigInteger weiPerGas) throws IOException {
     TransactionPlan next = opening(there);
@@ -104,7 +111,10 @@ public final class ChainConnection {
     return next;
   }
 
-  /** What is left of the first stage, which does not need the other chain's first epoch. */
+  /**
+   * Returns the remaining steps of the first stage, which does not need the remote chain's first
+   * epoch.
+   */
   public TransactionPlan opening(ChainEnd there) throws IOException {
     ConnectionComparison.requireNoError(ConnectionComparison.compare(here, there));
     List<Step> steps = new ArrayList<>();
@@ -122,7 +132,10 @@ public final class ChainConnection {
         .orElse("");
   }
 
-  /** Both chains must use one digest: zero unless the other one uses, or can use, version 2's. */
+  /**
+   * Returns the remote Outbox address to open the stream with. Both chains must sign the same kind
+   * of digest, so it is zero unless the remote chain uses, or can use, the version 2 digest.
+   */
   static BridgeAddress namedOutbox(DeployedChain here, DeployedChain there) throws IOException {
     BigInteger own = here.number();
     boolean usesVersion2 =
@@ -148,7 +161,10 @@ public final class ChainConnection {
                 here.outbox(), here.outbox().open(remote, outbox.toHex(), inbox.toHex()))));
   }
 
-  /** Whether only the finality of the other chain's opening keeps this one from the next stage. */
+  /**
+   * Returns whether the next stage is only waiting for the opening of the remote stream to be
+   * finalized.
+   */
   public boolean waitsForFinality(ChainEnd there) throws IOException {
     RemoteSet set = RemoteSet.read(there, here);
     return set.isToBeRegistered()
@@ -192,7 +208,10 @@ public final class ChainConnection {
             here.inbox(), here.inbox().addSource(remote, validators.toUpdate().toArray())));
   }
 
-  /** What is left of the last stage, to show it in advance; both first epochs must be final. */
+  /**
+   * Describes the remaining steps of the last stage, for a preview. Both chains' first epochs must
+   * be finalized.
+   */
   public List<String> lastSteps(ChainEnd there, BigInteger weiPerGas) throws IOException {
     return binding(there, weiPerGas).steps().stream().map(Step::what).toList();
   }
@@ -220,8 +239,8 @@ public final class ChainConnection {
   }
 
   /**
-   * All steps for a chain without contracts, also those that are done. It has no tokens, and cannot
-   * be asked: its file is trusted.
+   * Returns all steps that connect a ledger (a chain without contracts), including completed ones.
+   * A ledger has no tokens and cannot be queried, so the validator set from its file is trusted.
    */
   public TransactionPlan work(NamedTable there, BigInteger weiPerGas) throws IOException {
     RsmId ledger = there.table().rsm();
@@ -240,7 +259,10 @@ public final class ChainConnection {
     return here.plan(steps);
   }
 
-  /** Must precede the opening, which fixes the limits. */
+  /**
+   * Returns the step that lowers the bundle limits. It must precede the opening of the stream,
+   * which fixes them.
+   */
   private Step lowering(BundleLimits limits) {
     BigInteger gas = BigInteger.valueOf(limits.gasMax());
     return new Step(
@@ -269,7 +291,10 @@ public final class ChainConnection {
     return count == 1 ? "the only validator" : "the " + count + " validators";
   }
 
-  /** Says what a message costs, because the price can later change only slowly. */
+  /**
+   * Returns the step that sets the message price. Its description shows an example fee, because the
+   * price can later change only slowly.
+   */
   private Step price(StakeTable there, BigInteger weiPerGas) throws IOException {
     long signers =
         MessageGas.signersMax(here.finalRegistry().table()) + MessageGas.signersMax(there);
@@ -305,10 +330,10 @@ public final class ChainConnection {
   }
 
   /**
-   * Checks the other chain's tokens, before anything is sent.
+   * Checks that the remote chain's tokens can be wrapped, without sending a transaction.
    *
-   * @return a warning if its native token is about to get a placeholder for a name
-   * @throws IOException if one of them cannot be wrapped as it is
+   * @return a warning if the remote native token is about to get a placeholder name
+   * @throws IOException if a token cannot be wrapped with the metadata that it reports
    */
   public Optional<String> checkTokens(ChainEnd there) throws IOException {
     List<Step> _ = arriving(there);
@@ -323,7 +348,7 @@ public final class ChainConnection {
             + ". To name it, stop here and add native-symbol and native-name to that file");
   }
 
-  /** The wrapped tokens that are still to be created. */
+  /** Returns the steps that create the wrapped tokens which do not exist yet. */
   private List<Step> arriving(ChainEnd there) throws IOException {
     List<Step> steps = new ArrayList<>();
     if (!isWrapped(BridgeAddress.ZERO)) {

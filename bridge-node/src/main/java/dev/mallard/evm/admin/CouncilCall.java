@@ -29,19 +29,23 @@ import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
 /**
- * What a chain's council can decide, as people write it: {@code Inbox.renewTable 1002}. The
- * contracts check what is given; here it only has to fit its type.
+ * A contract function that a chain's council can call, with its command-line syntax, as in {@code
+ * Inbox.renewTable 1002}. This class checks only that the arguments fit their types; the contracts
+ * validate the values.
  *
  * @param contract one of {@code Outbox}, {@code Inbox}, {@code TokenBridge}, {@code StakeRegistry}
- * @param parameters type and name of each, as in {@code uint64 chain}
- * @param meaning for people
+ * @param parameters the type and name of each parameter, as in {@code uint64 chain}
+ * @param meaning the help text that describes the call's effect
  */
 public record CouncilCall(
     String contract, String function, List<String> parameters, String meaning) {
-  /** {@code 0x} and four bytes. */
+  /** The length of a function selector in hex: {@code 0x} and four bytes. */
   private static final int SELECTOR_CHARS = 10;
 
-  /** Validators of another chain: read there, and never written by hand. */
+  /**
+   * The parameter that holds a remote validator set. It is read from the remote chain, and never
+   * typed by the user.
+   */
   private static final String TABLE = "bytes table";
 
   private static final List<CouncilCall> ALL =
@@ -90,7 +94,9 @@ public record CouncilCall(
           "StakeRegistry.admit",
           "TokenBridge.cancelRange");
 
-  /** Their arguments after the chain can be read from the two chains. */
+  /**
+   * The calls whose arguments after the chain id can be derived from the state of the two chains.
+   */
   private static final Set<String> COMPLETED = Set.of("Inbox.reanchor", "Outbox.open");
 
   public CouncilCall {
@@ -108,22 +114,22 @@ public record CouncilCall(
         line.substring(meaning + 3));
   }
 
-  /** All that there is to decide. */
+  /** Returns all calls that a council can make. */
   public static List<CouncilCall> all() {
     return ALL;
   }
 
-  /** One of them by its name, as in {@code Inbox.renewTable}. */
+  /** Finds a call by its name, such as {@code Inbox.renewTable}, ignoring case. */
   public static Optional<CouncilCall> named(String name) {
     return ALL.stream().filter(call -> call.name().equalsIgnoreCase(name)).findFirst();
   }
 
-  /** Contract and function. */
+  /** Returns the call's name as {@code Contract.function}. */
   public String name() {
     return contract + "." + function;
   }
 
-  /** How it is written, with what has to be given. */
+  /** Returns the call's command-line syntax: its name and the arguments that the user supplies. */
   public String usage() {
     List<String> names =
         written().stream()
@@ -136,9 +142,10 @@ public record CouncilCall(
   }
 
   /**
-   * Why contracts of a version refuse it; empty if they do not.
+   * Returns the reason why the given contracts version rejects this call, or empty if it accepts
+   * it.
    *
-   * @param isByCouncil whether a council calls, not a key
+   * @param isByCouncil whether the caller is a council rather than a single key
    */
   public Optional<String> refusal(ContractsVersion version, boolean isByCouncil) {
     if (!version.protectsHolders()) {
@@ -158,7 +165,7 @@ public record CouncilCall(
     return Optional.empty();
   }
 
-  /** The contracts that can be called on a chain, by name. */
+  /** Returns the addresses of the contracts that can be called on a chain, by name. */
   private static Map<String, String> contracts(ChainFile file) {
     return Map.of(
         "Outbox", file.outbox().toHex(),
@@ -167,7 +174,7 @@ public record CouncilCall(
         "StakeRegistry", file.registry().toHex());
   }
 
-  /** The address of its contract. */
+  /** Returns the address of this call's contract on the given chain. */
   String target(ChainFile file) {
     return address(file, contract);
   }
@@ -176,7 +183,10 @@ public record CouncilCall(
     return Objects.requireNonNull(contracts(file).get(contract));
   }
 
-  /** The name of the chain file's contract at an address, or else the address. */
+  /**
+   * Returns the name of the chain file's contract at an address, or the address itself if it is
+   * none of them.
+   */
   public static String nameOf(ChainFile file, String target) {
     return contracts(file).entrySet().stream()
         .filter(entry -> isNonZero(target) && isSame(entry.getValue(), target))
@@ -185,20 +195,26 @@ public record CouncilCall(
         .orElse(target);
   }
 
-  /** Whether it names another chain's validators: that chain is its first argument. */
+  /**
+   * Returns whether the call carries a remote validator set. If so, its first argument is the
+   * remote chain's id.
+   */
   public boolean namesTable() {
     return parameters.contains(TABLE);
   }
 
-  /** Whether only the chain is given, and the other arguments are to be read from the chains. */
+  /**
+   * Returns whether the user gave only the chain id, so that the other arguments must be read from
+   * the chains.
+   */
   boolean needsCompletion(List<String> arguments) {
     return COMPLETED.contains(name()) && arguments.size() == 1;
   }
 
   /**
-   * Checks what was typed, without a chain.
+   * Checks the syntax of the user's arguments, without contacting a chain.
    *
-   * @throws IllegalArgumentException as {@link #encode}
+   * @throws IllegalArgumentException if {@link #encode} would reject the arguments
    */
   public void check(List<String> arguments) {
     if (needsCompletion(arguments)) {
@@ -213,13 +229,15 @@ public record CouncilCall(
   }
 
   /**
-   * What the contract is called with.
+   * Returns the ABI-encoded call data, in hex.
    *
-   * @param arguments as people write them
-   * @param table the other chain's validators, as its StakeRegistry says; empty if none are named
-   * @throws IllegalArgumentException naming the argument that doesn't fit, or how it is written
+   * @param arguments the arguments in command-line syntax
+   * @param table the remote validator set as its StakeRegistry encodes it; empty if the call has
+   *     none
+   * @throws IllegalArgumentException naming the invalid argument, or giving the call's syntax if
+   *     the number of arguments is wrong
    */
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes them
+  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   public String encode(List<String> arguments, byte[] table) {
     if (arguments.size() != written().size()) {
       throw new IllegalArgumentException("write it as: " + usage());
@@ -235,7 +253,7 @@ public record CouncilCall(
     return FunctionEncoder.encode(selector(), values);
   }
 
-  @SuppressWarnings("rawtypes") // web3j has no type for just any
+  @SuppressWarnings("rawtypes") // web3j's API uses the raw Type.
   private static Type value(String parameter, String argument) {
     String type = type(parameter);
     String name = parameter.substring(type.length() + 1);
@@ -279,7 +297,7 @@ public record CouncilCall(
     return Hash.sha3String(function + types).substring(0, SELECTOR_CHARS);
   }
 
-  /** A call as people write it; only its data where {@link #read} can't say what it is. */
+  /** Formats call data in command-line syntax, or as hex if {@link #read} cannot decode it. */
   public static String describe(String contract, byte[] data) {
     return read(contract, data)
         .map(Given::text)
@@ -287,34 +305,36 @@ public record CouncilCall(
   }
 
   /**
-   * A call with what it is given.
+   * A call together with its arguments.
    *
-   * @param arguments as people write them
-   * @param table the validators of another chain that it names, as hex; empty bytes if none
+   * @param arguments the arguments in command-line syntax
+   * @param table the remote validator set that the call carries, in hex; {@code 0x} if it has none
    */
   public record Given(CouncilCall call, List<String> arguments, String table) {
     public Given {
       arguments = List.copyOf(arguments);
     }
 
-    /** Of the validators that it names; 0 if that is no stake table. */
+    /** Returns the epoch of the validator set that the call carries, or 0 if it carries none. */
     BigInteger epoch() {
       byte[] head = Arrays.copyOf(Numeric.hexStringToByteArray(table), 1 + Long.BYTES);
       return new BigInteger(1, Arrays.copyOfRange(head, 1, head.length));
     }
 
-    /** What the contract is called with. */
+    /** Returns the ABI-encoded call data, in hex. */
     String data() {
       return call.encode(arguments, Numeric.hexStringToByteArray(table));
     }
 
     String text() {
       String all = arguments.stream().map(Given::word).collect(Collectors.joining(" "));
-      // Somebody else wrote it, and it ends in terminals.
+      // The arguments are untrusted and get printed to terminals, so control characters are masked.
       return (call.name() + " " + all).replaceAll("\\p{C}", "?");
     }
 
-    /** In quotes where an empty name, or one of several words, could be misread. */
+    /**
+     * Quotes an argument that could be misread because it is empty or contains spaces or quotes.
+     */
     private static String word(String argument) {
       return argument.matches("[^\\p{Z}\"]+")
           ? argument
@@ -323,14 +343,15 @@ public record CouncilCall(
   }
 
   /**
-   * Reads a call that somebody has proposed. Empty if it is none of these, or not written as {@link
-   * #encode} does: the contract might read it otherwise than people.
+   * Decodes the call data of a proposal. Returns empty if the function is unknown, or if the
+   * encoding differs from that of {@link #encode}: the contract might then read other values than
+   * users are shown.
    */
   public static Optional<Given> read(String contract, byte[] data) {
     return selected(contract, data).flatMap(call -> call.read(Numeric.toHexString(data)));
   }
 
-  /** The function that call data selects, however its arguments are written. */
+  /** Returns the call whose selector the call data starts with, without checking the arguments. */
   static Optional<CouncilCall> selected(String contract, byte[] data) {
     String hex = Numeric.toHexString(data);
     return ALL.stream()
@@ -342,12 +363,12 @@ public record CouncilCall(
     try {
       Given given = decode(data.substring(SELECTOR_CHARS));
       return given.data().equals(data) ? Optional.of(given) : Optional.empty();
-    } catch (RuntimeException malformed) { // web3j names no special one
+    } catch (RuntimeException malformed) { // web3j throws no specific exception.
       return Optional.empty();
     }
   }
 
-  @SuppressWarnings({"rawtypes", "unchecked"}) // as web3j's decoder takes them
+  @SuppressWarnings({"rawtypes", "unchecked"}) // web3j's decoder takes raw types.
   private Given decode(String encoded) {
     List<TypeReference<Type>> types = new ArrayList<>();
     for (String parameter : parameters) {

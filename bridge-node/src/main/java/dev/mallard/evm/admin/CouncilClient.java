@@ -31,8 +31,8 @@ import org.web3j.abi.datatypes.Address;
 import org.web3j.utils.Numeric;
 
 /**
- * The validators of a chain as its administrator: how they take the place of the one who deployed
- * the contracts, and what they decide from then on.
+ * A client of the Council contract, through which a chain's validators act as its administrator. It
+ * plans the hand-over from the deployer, and reads, proposes, approves and executes proposals.
  */
 public final class CouncilClient {
   private static final BigDecimal PERCENT = BigDecimal.valueOf(100);
@@ -46,14 +46,15 @@ public final class CouncilClient {
   }
 
   /**
-   * Something that was proposed.
+   * The state of a council proposal.
    *
-   * @param text as people write it: see {@link CouncilCall}
-   * @param agreed percent of the present stake
-   * @param needed percent of the present stake
-   * @param readyAt when it may be carried out; empty as long as too few agree
+   * @param text the call in the command-line syntax of {@link CouncilCall}
+   * @param agreed the percentage of the current stake that has approved
+   * @param needed the percentage of the current stake that must approve
+   * @param readyAt the time from which the proposal may be executed; empty while it lacks approvals
    * @param isReady whether that time has come
-   * @param isOver whether it was proposed too long ago
+   * @param isOver whether the proposal has expired
+   * @param isMade whether the proposal has been executed
    */
   public record Proposal(
       long id,
@@ -66,9 +67,9 @@ public final class CouncilClient {
       boolean isMade) {}
 
   /**
-   * The council that administers a chain.
+   * Returns a client of the council that administers a chain.
    *
-   * @throws IOException if a single account does
+   * @throws IOException if the administrator is not a council
    */
   public static CouncilClient open(DeployedChain on) throws IOException {
     String admin = ask(on.outbox().admin());
@@ -83,14 +84,17 @@ public final class CouncilClient {
                     + " `mallard connect --hand-over` lets the validators do it"));
   }
 
-  /** The council at an administrator's address; empty if that is something else. */
+  /**
+   * Returns a client of the council at an administrator's address, or empty if the administrator is
+   * not a council.
+   */
   static Optional<CouncilClient> at(DeployedChain on, String admin) throws IOException {
     return on.council(admin).map(council -> new CouncilClient(on, council));
   }
 
   /**
-   * Makes the validators the administrator, irreversibly: the deployer then decides nothing. What
-   * an earlier run has done stays.
+   * Plans the irreversible transfer of the administrator role from the deployer to a council of the
+   * validators. If an earlier run has handed a contract to a council, that council is reused.
    */
   public static TransactionPlan handOver(ChainEnd end) throws IOException {
     Map<String, TokenBridge> administered = end.guarded().reversed();
@@ -120,7 +124,7 @@ public final class CouncilClient {
     return end.plan(steps);
   }
 
-  /** The proposals of the last weeks, the newest first; older ones are decided or void. */
+  /** Returns the proposals that have not expired, newest first. */
   public List<Proposal> proposals() throws IOException {
     List<Proposal> all = new ArrayList<>();
     for (long id = ask(council.count()).longValueExact(); id > 0; id--) {
@@ -133,7 +137,10 @@ public final class CouncilClient {
     return all;
   }
 
-  /** The open proposal of a call; of several, an approved one, or else the oldest. */
+  /**
+   * Finds the open proposal for a call. Among several, it prefers an approved one, and otherwise
+   * returns the oldest.
+   */
   Optional<Proposal> find(CouncilCall call, String data) throws IOException {
     BigInteger now = now();
     Optional<Proposal> best = Optional.empty();
@@ -152,7 +159,7 @@ public final class CouncilClient {
     return best;
   }
 
-  /** One of them. */
+  /** Reads the proposal with the given id. */
   public Proposal proposal(long id) throws IOException {
     if (id < 1 || id > ask(council.count()).longValueExact()) {
       throw new IOException("there is no proposal " + id + ": see `mallard council show`");
@@ -174,7 +181,10 @@ public final class CouncilClient {
         said.isMade);
   }
 
-  /** The newest block's timestamp, unless the chain may have been idle since. */
+  /**
+   * Returns the chain's time in seconds: the newest block's timestamp, or the wall clock if that is
+   * later and the chain has no empty blocks.
+   */
   private BigInteger now() throws IOException {
     return on.chain().profile().hasEmptyBlocks().orElse(true)
         ? ChainTime.newest(on.chain())
@@ -192,7 +202,8 @@ public final class CouncilClient {
   }
 
   /**
-   * Who agrees to a proposal and validates now: bridge keys, each with its percent of the stake.
+   * Returns the bridge keys of the current validators that approve a proposal, each with its
+   * percentage of the stake.
    */
   public Map<String, BigDecimal> agreeing(long id) throws IOException {
     BigInteger total = total();
@@ -212,13 +223,13 @@ public final class CouncilClient {
   }
 
   /**
-   * Makes sure that a proposal which names another chain's validators names those that it has. Its
-   * text says only which chain: a proposer who named its own keys could forge all that arrives from
-   * there.
+   * Verifies a proposal against the state of the chains, above all that a validator set in it is
+   * the remote chain's own. The proposal's text shows only the chain id, and a proposer that
+   * substituted its own keys could forge every message from that chain.
    *
-   * @param chains finds the file of a chain by its id
-   * @param warnings hears of what is unusual, but allowed
-   * @throws IOException if it names others, or fails another check of {@link AdminCalls}
+   * @param chains returns the chain file for a chain id
+   * @param warnings receives warnings about calls that are allowed but unusual
+   * @throws IOException if the validator set differs, or another check of {@link AdminCalls} fails
    */
   public void checkTable(long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings)
       throws IOException {
@@ -241,8 +252,8 @@ public final class CouncilClient {
   }
 
   /**
-   * Checks a proposal that creates a wrapped token once more before it is carried out: its
-   * approvals may not have come through {@link #checkTable}.
+   * Verifies a proposal again before execution if it creates a wrapped token, because its approvers
+   * may have bypassed {@link #checkTable}.
    */
   public void checkToken(long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings)
       throws IOException {
@@ -254,7 +265,10 @@ public final class CouncilClient {
     }
   }
 
-  /** Proposes something, and agrees to it; says so if it could not be carried out now. */
+  /**
+   * Plans a proposal, which also counts as the proposer's approval. The step's description warns if
+   * the call would revert now.
+   */
   public TransactionPlan proposing(Wallet validator, CouncilCall call, String data)
       throws IOException {
     requireValidator(validator);
@@ -270,7 +284,7 @@ public final class CouncilClient {
     return validator.plan(List.of(new Step(what, 600_000, act)));
   }
 
-  /** Agrees to a proposal, or not any more. */
+  /** Plans the approval of a proposal, or its withdrawal if {@code isAgreed} is false. */
   public TransactionPlan approving(Wallet validator, long id, boolean isAgreed) throws IOException {
     BigInteger number = BigInteger.valueOf(id);
     if (isAgreed) {
@@ -293,7 +307,7 @@ public final class CouncilClient {
     }
   }
 
-  /** Carries out what is decided and has waited. */
+  /** Plans the execution of an approved proposal whose delay has passed. */
   public TransactionPlan making(Wallet payer, long id) throws IOException {
     BigInteger number = BigInteger.valueOf(id);
     Step make =

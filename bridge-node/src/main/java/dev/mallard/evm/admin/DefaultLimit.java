@@ -16,12 +16,12 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The capacity that is proposed if the user chooses none. No chain knows a token's price, so it is
- * a share of an amount in the same token: its supply, or the stake for a native token. It has one
- * significant digit, so that all parties usually compute the same value.
+ * The rate limit capacity that is proposed if the user chooses none. No chain knows a token's
+ * price, so the capacity is a share of an amount in the same token: its supply, or the stake for a
+ * native token. It has one significant digit, so that all parties usually compute the same value.
  *
- * @param capacity in the smallest unit
- * @param basis how a plan explains it
+ * @param capacity the capacity, in the token's smallest unit
+ * @param basis the explanation of the value that a plan shows
  */
 record DefaultLimit(BigInteger capacity, String basis) {
   private static final BigInteger SUPPLY_PARTS = BigInteger.valueOf(100);
@@ -33,7 +33,10 @@ record DefaultLimit(BigInteger capacity, String basis) {
 
   private static final MathContext ONE_DIGIT = new MathContext(1, RoundingMode.DOWN);
 
-  /** Reads the token's origin chain. Address zero is the native token. */
+  /**
+   * Computes the default from the state of the token's origin chain. Address zero is the native
+   * token.
+   */
   static DefaultLimit read(DeployedChain origin, BridgeAddress token, int decimals)
       throws IOException {
     return token.equals(BridgeAddress.ZERO)
@@ -56,8 +59,8 @@ record DefaultLimit(BigInteger capacity, String basis) {
   }
 
   /**
-   * This capacity, then the next lower and the next higher default. The supply or the stake may
-   * cross a rounding boundary while a council votes.
+   * Returns this capacity, then the next lower and the next higher possible default. The supply or
+   * the stake may cross a rounding boundary while a council votes.
    */
   List<BigInteger> withNeighbours() {
     BigInteger step = BigInteger.TEN.pow(capacity.toString().length() - 1);
@@ -75,7 +78,7 @@ record DefaultLimit(BigInteger capacity, String basis) {
     return new BigDecimal(units).round(ONE_DIGIT).toBigInteger().min(CAPACITY_MAX);
   }
 
-  /** Zero if the token does not report one. */
+  /** Returns the token's total supply, or zero if the token does not report it. */
   private static BigInteger supply(DeployedChain origin, BridgeAddress token) throws IOException {
     Bytes response = TokenMetadata.ask(origin.chain(), token, origin.token(token).totalSupply());
     return response.size() < Hash32.HASH_BYTES

@@ -21,8 +21,9 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
- * How a chain's first epoch begins: with all who have registered and whom its administrator does
- * not leave out. Registering is open to anybody, so somebody has to look at them.
+ * Plans the start of a chain's first epoch, with all registered validators that the administrator
+ * does not exclude. Registration is permissionless, so the administrator must review the
+ * candidates.
  */
 public final class FirstEpoch {
   private final ChainEnd end;
@@ -30,10 +31,10 @@ public final class FirstEpoch {
   private final List<Candidate> candidates;
 
   /**
-   * Somebody who has registered.
+   * A validator that has registered for the first epoch.
    *
-   * @param stake bonded, in wei
-   * @param endpoint empty if what was written there is none
+   * @param stake the bonded stake, in wei
+   * @param endpoint the node's address; empty if the registered text is not a valid endpoint
    */
   public record Candidate(
       BridgeAddress key, BigInteger stake, Optional<Endpoint> endpoint, boolean isLeftOut) {}
@@ -45,9 +46,9 @@ public final class FirstEpoch {
   }
 
   /**
-   * Looks at who has registered by now.
+   * Reads the validators that have registered so far.
    *
-   * @param leftOut bridge keys; others than the candidates' change nothing
+   * @param leftOut the bridge keys to exclude; keys that are not candidates are ignored
    */
   public static FirstEpoch look(ChainEnd end, Set<BridgeAddress> leftOut) throws IOException {
     List<Candidate> candidates = new ArrayList<>();
@@ -80,9 +81,11 @@ public final class FirstEpoch {
   }
 
   /**
-   * Finds slips: a wrong key would let in whoever was to be left out.
+   * Checks the keys to exclude for typing errors, because a wrong key would admit the validator
+   * that was meant.
    *
-   * @throws IOException naming a key that nobody has registered, or that is in an epoch already
+   * @throws IOException if a key is not registered on any of the chains, or is already an active
+   *     validator
    */
   public static void checkLeftOut(List<ChainEnd> ends, Set<BridgeAddress> leftOut)
       throws IOException {
@@ -110,17 +113,17 @@ public final class FirstEpoch {
     }
   }
 
-  /** The chain that it is about. */
+  /** Returns the chain's id. */
   public long chain() {
     return end.id().value();
   }
 
-  /** Who has registered; nobody if the epoch has begun. */
+  /** Returns the registered validators; none if the first epoch has already begun. */
   public List<Candidate> candidates() {
     return candidates;
   }
 
-  /** What those who are taken have bonded, in wei. */
+  /** Returns the total stake of the candidates that are not excluded, in wei. */
   public BigInteger total() {
     return taken().stream().map(Candidate::stake).reduce(BigInteger.ZERO, BigInteger::add);
   }
@@ -130,8 +133,9 @@ public final class FirstEpoch {
   }
 
   /**
-   * Begins it. Registration closes before, for an hour: somebody who comes or goes meanwhile makes
-   * this fail once, not for ever; so does stake that was moved in a staking module.
+   * Plans the start of the epoch. Registration first closes for an hour, so a validator that joins
+   * or leaves after the review makes the plan fail once, not repeatedly. The same holds for stake
+   * that was moved in a staking module.
    */
   public TransactionPlan work() throws IOException {
     List<Step> steps = new ArrayList<>();
@@ -162,7 +166,11 @@ public final class FirstEpoch {
     return end.plan(steps);
   }
 
-  /** Stake that has left a validator since it registered may count for another one already. */
+  /**
+   * Returns the step that records stake losses in the staking module, for one batch of candidates
+   * from index {@code place} on. Stake that has left a validator since it registered may already
+   * count for another validator.
+   */
   private Step notingLosses(BigInteger place) {
     RemoteFunctionCall<TransactionReceipt> call = registry.noteLosses(place);
     return new Step(

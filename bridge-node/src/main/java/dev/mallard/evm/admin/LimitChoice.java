@@ -6,10 +6,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The rate limit that a user wants for a token.
+ * The rate limit that a user has chosen for a token.
  *
- * @param capacity in the smallest unit; zero for no limit, and empty for the default
- * @param refill how long a used-up capacity takes to refill
+ * @param capacity the capacity in the token's smallest unit; zero for no limit, and empty for the
+ *     default
+ * @param refill the time in which an exhausted capacity refills
  */
 public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
   /** The number of bits in which the TokenBridge stores a capacity or a rate. */
@@ -18,12 +19,15 @@ public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
   private static final long MINUTE_SECONDS = 60;
   private static final long HOUR_SECONDS = 3_600;
 
-  /** Whether the user wants no limit. */
+  /** Returns whether the user has chosen no limit. */
   boolean isNone() {
     return capacity.filter(units -> units.signum() == 0).isPresent();
   }
 
-  /** Rounds down, but not to zero: the contract refuses a limit that never refills. */
+  /**
+   * Returns the refill rate per second for a capacity. It is rounded down, but to zero only for a
+   * capacity of zero, because the contract rejects a limit that never refills.
+   */
   BigInteger perSecond(BigInteger units) {
     return units.signum() == 0
         ? units

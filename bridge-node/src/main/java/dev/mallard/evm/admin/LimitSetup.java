@@ -18,9 +18,9 @@ import org.apache.tuweni.bytes.Bytes32;
 import org.web3j.utils.Numeric;
 
 /**
- * Plans the first rate limits of tokens. A direction for which {@code setLimit} was ever called is
- * left alone: another call would reset the used capacity, or undo a removal. Going without a limit
- * is therefore a call too, with capacity zero, so that later runs find the decision.
+ * Plans the initial rate limits of tokens. A direction for which {@code setLimit} was ever called
+ * is not changed, because another call would reset the used capacity or undo a removal. Choosing no
+ * limit therefore also makes a call, with capacity zero, so that later runs find the decision.
  */
 public final class LimitSetup {
   private static final String REMEDY = "`mallard token limit`";
@@ -28,7 +28,7 @@ public final class LimitSetup {
   private final List<AdminChange> changes = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
-  /** Transfers of a token that arrive on one chain from another. */
+  /** One direction in which a token is transferred. The chain {@code to} enforces its limit. */
   private record Direction(BridgedAsset asset, ChainEnd from, ChainEnd to) {
     boolean isReturn() {
       return to.id().equals(asset.origin().id());
@@ -58,17 +58,20 @@ public final class LimitSetup {
     return List.copyOf(changes);
   }
 
-  /** Returns those of one chain. */
+  /** Returns the calls that are still to be made on the given chain. */
   public List<AdminChange> changesOn(ChainEnd chain) {
     return changes.stream().filter(change -> change.chain().id().equals(chain.id())).toList();
   }
 
-  /** Returns a sentence for each direction that has no limit, or keeps another than was chosen. */
+  /**
+   * Returns a message for each direction that has no limit, or that keeps a different limit than
+   * the user chose.
+   */
   public List<String> notes() {
     return List.copyOf(notes);
   }
 
-  /** Plans both directions between a token's origin chain and another chain. */
+  /** Plans the limits in both directions between a token's origin chain and another chain. */
   public void add(BridgedAsset asset, ChainEnd other, LimitChoice choice) throws IOException {
     add(new Direction(asset, asset.origin(), other), choice);
     add(new Direction(asset, other, asset.origin()), choice);
@@ -108,7 +111,7 @@ public final class LimitSetup {
     }
   }
 
-  /** All arguments of a {@code setLimit} call but its capacity. */
+  /** All arguments of a {@code setLimit} call except the capacity. */
   private record Call(
       Direction direction,
       BridgeAddress token,
@@ -133,7 +136,10 @@ public final class LimitSetup {
     }
   }
 
-  /** Whether a registered token's limit was decided before, or may have been. Notes the reason. */
+  /**
+   * Returns whether a registered token's limit was decided earlier, or may have been. Adds a note
+   * if there is no limit, or if the limit differs from the user's choice.
+   */
   private boolean isLeftAlone(Direction direction, BridgeAddress token, LimitChoice choice)
       throws IOException {
     String chain = ChainText.label(direction.to().file());
@@ -173,7 +179,10 @@ public final class LimitSetup {
         + direction.label();
   }
 
-  /** An RPC that has the log of a token's registration also has those of its limits. */
+  /**
+   * Returns whether {@code setLimit} was ever called for a direction. It first requires the log of
+   * the token's registration: an RPC that still has that log also has all later ones.
+   */
   private static boolean wasEverSet(Direction direction, BridgeAddress token) throws IOException {
     ChainEnd to = direction.to();
     BigInteger original = Numeric.toBigInt(direction.asset().address().toHex());

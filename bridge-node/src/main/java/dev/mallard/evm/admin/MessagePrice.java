@@ -8,26 +8,30 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 
 /**
- * What messages between two chains pay for a unit of gas: the same value in both directions, each
- * time in the coin of the chain that they leave.
+ * The price that messages between two chains pay for a unit of gas. It has the same value in both
+ * directions, and is paid in the source chain's native token.
  *
- * @param weiPerGas in the first chain's coin
- * @param coinValue coins of the second chain that one of the first is worth; above 0
+ * @param weiPerGas the price in wei of the first chain
+ * @param coinValue the value of one native token of the first chain in native tokens of the second;
+ *     positive
  */
 public record MessagePrice(BigDecimal weiPerGas, BigDecimal coinValue) {
-  /** What gas costs now where it is dearer: a message that fails takes gas on both chains. */
+  /**
+   * Returns the current gas price of the more expensive chain, because a message that fails uses
+   * gas on both chains.
+   */
   public static MessagePrice now(ChainClient first, ChainClient second, BigDecimal coinValue)
       throws IOException {
     BigDecimal there = new BigDecimal(second.feePerGas()).divide(coinValue, MathContext.DECIMAL128);
     return new MessagePrice(new BigDecimal(first.feePerGas()).max(there), coinValue);
   }
 
-  /** For messages that leave the first chain, in wei there. */
+  /** Returns the price for messages from the first chain, in that chain's wei. */
   public BigInteger onFirst() {
     return wei(weiPerGas);
   }
 
-  /** For messages that leave the second chain, in wei there. */
+  /** Returns the price for messages from the second chain, in that chain's wei. */
   public BigInteger onSecond() {
     return wei(weiPerGas.multiply(coinValue, MathContext.DECIMAL64));
   }

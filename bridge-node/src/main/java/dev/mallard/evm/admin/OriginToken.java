@@ -18,14 +18,17 @@ import java.util.stream.Collectors;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * A token on its origin chain: what every wrapped token is checked against, whichever command
- * registers it.
+ * A token on its origin chain. Every command that registers a wrapped token checks the metadata
+ * against it.
  *
- * @param address zero for the native token
+ * @param address the token's address; zero for the native token
+ * @param reported the metadata that the token itself reports
  */
 record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported) {
   /**
-   * @throws IOException if no ERC-20 token is there, or a wrapped one
+   * Reads a token from its origin chain.
+   *
+   * @throws IOException if the address holds no ERC-20 token, or a wrapped token
    */
   static OriginToken read(DeployedChain origin, BridgeAddress address) throws IOException {
     if (!address.equals(BridgeAddress.ZERO)) {
@@ -58,9 +61,10 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
   }
 
   /**
-   * Refuses values that differ from the token's own, or that leave one out.
+   * Throws if the given metadata differs from the token's own, is incomplete, or cannot be
+   * registered as it is.
    *
-   * @param subject how messages name what gives them
+   * @param subject the source of the metadata, as error messages name it
    */
   void verify(TokenMetadata given, String subject) throws IOException {
     Optional<String> mismatch = reported.mismatch(given, label());
@@ -79,7 +83,10 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
     }
   }
 
-  /** The same, but another name or symbol only gives a warning: no amount depends on them. */
+  /**
+   * Checks like {@link #verify}, but returns a warning for a different name or symbol instead of
+   * throwing, because no amount depends on them.
+   */
   Optional<String> verifyAllowingRename(TokenMetadata given, String subject) throws IOException {
     new OriginToken(file, address, new TokenMetadata("", "", reported.decimals()))
         .verify(given, subject);
@@ -88,7 +95,10 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
         .map(mismatch -> subject + " permanently gives " + mismatch);
   }
 
-  /** The token's own values, with the given ones for those that it does not report. */
+  /**
+   * Returns the token's own metadata, completed with the given values for fields that it does not
+   * report. Throws if the two conflict or a field is still missing.
+   */
   TokenMetadata complete(TokenMetadata given) throws IOException {
     TokenMetadata all = given.or(reported);
     List<String> missing = all.missing();
@@ -105,7 +115,9 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
     return all;
   }
 
-  /** For a plan: the step that makes these values permanent. */
+  /**
+   * Describes, for a plan, the step that creates the wrapped token with this permanent metadata.
+   */
   String wrapping(TokenMetadata metadata) {
     List<String> unchecked = reported.missing();
     return "create the wrapped token for "
@@ -117,7 +129,7 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
             : " (not from the token: " + String.join(", ", unchecked) + ")");
   }
 
-  /** The call of that step, on the destination's TokenBridge. */
+  /** Returns the call that creates the wrapped token on the destination's TokenBridge. */
   RemoteFunctionCall<?> registration(TokenBridge bridge, TokenMetadata metadata) {
     BigInteger decimals = BigInteger.valueOf(metadata.decimals().orElseThrow());
     return bridge.registerWrapped(

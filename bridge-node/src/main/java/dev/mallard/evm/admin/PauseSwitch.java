@@ -18,15 +18,19 @@ import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
-/** The guardian's switch in one contract, for the traffic with one remote chain. */
+/** The guardian's pause switch in one contract, for the traffic with one remote chain. */
 public final class PauseSwitch {
-  /** On version 2 a pause also sends an entry to the remote chain. */
+  /**
+   * The gas estimate for a pause, which on version 2 contracts also sends an entry to the remote
+   * chain.
+   */
   private static final long PAUSE_GAS = 250_000;
 
   private static final long RESUME_GAS = 60_000;
 
   /**
-   * A chain whose newest block is older may show a pause, or the rest after one, that has ended.
+   * The age of the newest block beyond which the chain counts as idle. An idle chain may still show
+   * a pause, or the cooldown after one, that has ended.
    */
   private static final BigInteger IDLE_SECONDS = BigInteger.valueOf(600);
 
@@ -34,10 +38,13 @@ public final class PauseSwitch {
   private final Part part;
   private final BigInteger remote;
 
-  /** All three contracts inherit the functions that are used here. */
+  /**
+   * The contract to pause. The TokenBridge wrapper serves all three contracts, because they inherit
+   * the same pause functions.
+   */
   private final TokenBridge guarded;
 
-  /** The contracts that have a switch. */
+  /** The contracts that can be paused. */
   public enum Part {
     TOKEN_BRIDGE("TokenBridge", "transfers to it are refused, and payouts from it wait"),
     INBOX("Inbox", "no message from it is delivered or retried"),
@@ -51,7 +58,7 @@ public final class PauseSwitch {
       this.effect = effect;
     }
 
-    /** The contract's name. */
+    /** Returns the contract's name. */
     @Override
     public String toString() {
       return contract;
@@ -66,7 +73,7 @@ public final class PauseSwitch {
         end.chain().load(TokenBridge::load, CouncilCall.address(end.file(), part.contract));
   }
 
-  /** Those of some contracts, for each chain that is connected. */
+  /** Returns the switches of the given contracts for each connected chain. */
   public static List<PauseSwitch> of(ChainEnd end, List<Part> parts) throws IOException {
     List<PauseSwitch> switches = new ArrayList<>();
     for (BigInteger remote : ContractViews.destinations(end.outbox())) {
@@ -75,17 +82,17 @@ public final class PauseSwitch {
     return switches;
   }
 
-  /** The id of the remote chain. */
+  /** Returns the id of the remote chain. */
   public long remote() {
     return remote.longValueExact();
   }
 
-  /** Whether the newest block shows a pause. */
+  /** Returns whether the contract is paused as of the newest block. */
   public boolean isOn() throws IOException {
     return ask(guarded.isPaused(remote));
   }
 
-  /** A sentence about its present state. */
+  /** Describes the switch's current state in a sentence. */
   public String state() throws IOException {
     String subject = "The " + part + " of chain " + end.id();
     if (!isOn()) {
@@ -98,14 +105,20 @@ public final class PauseSwitch {
         + ".";
   }
 
-  /** Version 1 does not tell it. */
+  /**
+   * Returns the end of the pause in seconds, or empty for version 1 contracts, which do not expose
+   * it.
+   */
   private Optional<BigInteger> until() throws IOException {
     return end.version().has(NOTICE)
         ? Optional.of(ask(guarded.pausedUntil(remote)))
         : Optional.empty();
   }
 
-  /** Who must turn it, if not the paying account. */
+  /**
+   * Returns a message that names the guardian and how to act as it, or empty if the sending account
+   * is the guardian.
+   */
   public Optional<String> otherGuardian(boolean pauses) throws IOException {
     String guardian = ask(guarded.guardian());
     if (isSame(guardian, end.admin().address())) {
@@ -127,9 +140,9 @@ public final class PauseSwitch {
   }
 
   /**
-   * What begins a pause; nothing during one.
+   * Returns the steps that start a pause; none if the contract is already paused.
    *
-   * @throws IOException if the contract refuses
+   * @throws IOException if the contract rejects the pause
    */
   public List<Step> pausing() throws IOException {
     ChainClient chain = end.chain();
@@ -170,7 +183,8 @@ public final class PauseSwitch {
     if (until.isPresent() || !isOn()) {
       return until.filter(seconds -> seconds.compareTo(time) > 0).isPresent();
     }
-    // On version 1 a pause lasts equally long from its newest event, prolonged or not.
+    // On version 1, a pause lasts a fixed time from its newest event, whether or not it was
+    // prolonged.
     Optional<Log> begun = end.events(guarded, TokenBridge.PAUSED_EVENT, remote).newest();
     if (begun.isEmpty()) {
       return false;
@@ -180,7 +194,7 @@ public final class PauseSwitch {
     return start.add(ask(guarded.PAUSE_SECONDS_MAX())).compareTo(time) > 0;
   }
 
-  /** What ends a pause, also one that the administrator has prolonged. */
+  /** Returns the step that ends a pause, including one that the administrator has prolonged. */
   public List<Step> resuming() {
     return List.of(
         new Step(

@@ -19,16 +19,20 @@ import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * The steps from a stream's price to a wanted one, and the administrator's call for the first step.
+ * The schedule of steps from a stream's current price to a target price, and the administrator's
+ * call for the first step.
  *
- * @param isRangeHeld whether a pause or a cancellation delays the next move of the range. The
- *     Outbox does not say until when, so the schedule assumes that the disturbance ends now
+ * @param isRangeHeld whether a pause or a cancellation delays the next move of the price range. The
+ *     Outbox does not expose until when, so the schedule assumes that the cause ends now
  */
 public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean isRangeHeld) {
   private static final long GAS = 100_000;
   private static final long MOVING_GAS = 200_000;
 
-  /** Plans the change, and asks the Outbox whether a move of the range that is due would pass. */
+  /**
+   * Plans the change. If a move of the price range is due, simulates it to learn whether the Outbox
+   * would accept it.
+   */
   public static PriceChange plan(StreamPrice stream, Price wanted) throws IOException {
     PriceSchedule schedule = schedule(stream, stream.bounds(), wanted);
     if (schedule.steps().isEmpty() || !isMoveRefused(stream, schedule.steps().getFirst())) {
@@ -65,14 +69,14 @@ public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean is
             BigInteger.valueOf(price.messageGas()));
   }
 
-  /** Returns the first step, if the Outbox accepts it now and the wanted price can be reached. */
+  /** Returns the first step, if the Outbox accepts it now and the target price is reachable. */
   public Optional<PriceSchedule.Step> dueStep() {
     return schedule.steps().stream()
         .findFirst()
         .filter(step -> schedule.isReachable() && !step.notBefore().isAfter(stream.now()));
   }
 
-  /** Returns the call that makes a step, for an account on the source chain. */
+  /** Returns the administrator's call that performs a step, to be sent on the source chain. */
   public AdminChange call(ChainEnd end, PriceSchedule.Step step) {
     EventQuery later =
         end.events(end.outbox(), Outbox.PRICESET_EVENT, stream.destination().number())

@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** How far a stream is through the runbook of docs/SECURITY.md, and its next step. */
+/**
+ * Reports a stream's progress through the forgery recovery runbook in docs/SECURITY.md, and the
+ * next step to take.
+ */
 public final class RecoveryStatus {
   private static final int LISTED_MAX = 50;
 
@@ -44,7 +47,10 @@ public final class RecoveryStatus {
   private final ReplacementNotice notice;
   private final boolean isLapsed;
 
-  /** Reads what the comparison leaves open. */
+  /**
+   * Reads from both chains the recovery state that the divergence does not cover: payouts, refunds,
+   * slashable signers and the notice.
+   */
   public RecoveryStatus(Divergence divergence) throws IOException {
     this.divergence = divergence;
     this.source = divergence.source();
@@ -60,7 +66,7 @@ public final class RecoveryStatus {
     this.isLapsed = notice.isLapsed(ChainTime.now(destination.chain()));
   }
 
-  /** Whether nothing is left to do. */
+  /** Returns whether no recovery step remains. */
   public boolean isSound() {
     return !needsAnchor()
         && rewind.isEmpty()
@@ -74,7 +80,7 @@ public final class RecoveryStatus {
     return divergence.hasDiverged() || hasForgedSet;
   }
 
-  /** The status for programs. Lists are whole. */
+  /** The machine-readable status. Unlike in the text output, lists are not truncated. */
   public record Report(
       RsmId source,
       RsmId destination,
@@ -110,7 +116,7 @@ public final class RecoveryStatus {
     }
   }
 
-  /** For programs. */
+  /** Returns the machine-readable status. */
   public Report report() throws IOException {
     AcceptedHistory.State state = divergence.accepted().state();
     return new Report(
@@ -135,7 +141,7 @@ public final class RecoveryStatus {
         isSound() ? Optional.empty() : Optional.of(next()));
   }
 
-  /** For people. */
+  /** Returns the status as lines of text for the operator. */
   public List<String> lines() throws IOException {
     AcceptedHistory.State state = divergence.accepted().state();
     List<String> lines = new ArrayList<>();
@@ -263,7 +269,10 @@ public final class RecoveryStatus {
             + notice.lapsesAt().map(last -> "; it must execute by " + time(last)).orElse("");
   }
 
-  /** Such payouts become void in time, and cancelling them now would restart the notice. */
+  /**
+   * Returns whether all forged payouts are delayed beyond the end of a running notice. The rewind
+   * then voids them in time, and cancelling them now would restart the notice.
+   */
   private boolean outwaitNotice(boolean isAnnounced, boolean isPaused) throws IOException {
     if (!isAnnounced || isPaused) {
       return false;
@@ -272,7 +281,10 @@ public final class RecoveryStatus {
     return payouts.stream().allMatch(payout -> payout.readyAt().compareTo(end) > 0);
   }
 
-  /** The first run of consecutive ids, so that no genuine payout is among them. */
+  /**
+   * Returns the call that cancels the first run of forged payouts with consecutive ids, so that the
+   * range contains no genuine payout.
+   */
   private String cancellation() throws IOException {
     BigInteger first = payouts.getFirst().number();
     BigInteger last = first;
@@ -288,7 +300,10 @@ public final class RecoveryStatus {
     return notice.readyAt().orElseThrow();
   }
 
-  /** Not during a pause, nor in the rest after one. */
+  /**
+   * Returns whether the guardian can pause the TokenBridge now, which it cannot during a pause or
+   * the cooldown after one.
+   */
   private static boolean canPause(DeployedChain on, DeployedChain other) throws IOException {
     TokenBridge bridge = on.bridge();
     String data = bridge.setPaused(other.number(), true).encodeFunctionCall();

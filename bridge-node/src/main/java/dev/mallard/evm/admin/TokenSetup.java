@@ -19,9 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The calls that register a token, and that set its rate limit. */
+/** Builds the administrator's calls that register a token and set its rate limit. */
 public final class TokenSetup {
-  /** Limits are stored per second, and shown per day. */
+  /** The seconds in a day. Refill rates are stored per second, and shown per day. */
   public static final BigInteger DAY_SECONDS = BigInteger.valueOf(Duration.ofDays(1).toSeconds());
 
   private static final MathContext REFILL_DIGITS = new MathContext(6);
@@ -31,15 +31,16 @@ public final class TokenSetup {
 
   private TokenSetup() {}
 
-  /** Whether a chain has bound another one's TokenBridge. */
+  /** Returns whether {@code origin} has bound the other chain's TokenBridge. */
   public static boolean isConnected(ChainEnd origin, ChainEnd other) throws IOException {
     return !origin.peer(other.number()).equals(BridgeAddress.ZERO);
   }
 
   /**
-   * A token that is to be added.
+   * The planned registration of a token.
    *
-   * @param changes the wrapped token on each destination, then the registration on the origin chain
+   * @param changes the calls that create the wrapped token on each destination, then the call that
+   *     registers the token on its origin chain
    */
   public record Addition(BridgedAsset asset, List<AdminChange> changes) {
     public Addition {
@@ -50,8 +51,10 @@ public final class TokenSetup {
   /**
    * Plans the registration of a token.
    *
-   * @param given must agree with what the token reports, and complete it
-   * @throws IOException if they do not, or the chain files and the chains disagree
+   * @param given the user's metadata, which must agree with the token's own and supply any missing
+   *     fields
+   * @throws IOException if the metadata conflicts or is incomplete, or the chain files disagree
+   *     with the chains
    */
   public static Addition adding(
       ChainEnd origin, BridgeAddress address, List<ChainEnd> destinations, TokenMetadata given)
@@ -95,7 +98,10 @@ public final class TokenSetup {
         () -> ask(bridge.isHome(address)));
   }
 
-  /** Of a wrapped token that is there already; it cannot be changed, so it must fit. */
+  /**
+   * Returns the metadata of the wrapped token on a destination, if it already exists. It cannot be
+   * changed, so this throws if it conflicts with the original's decimals or the given metadata.
+   */
   private static Optional<TokenMetadata> existing(
       OriginToken token, TokenMetadata given, ChainEnd there) throws IOException {
     Optional<BridgeAddress> wrapped = there.wrapped(token.file().number(), token.address());
@@ -116,10 +122,11 @@ public final class TokenSetup {
   }
 
   /**
-   * Sets the limit on transfers from one chain, where they arrive.
+   * Returns the call that sets a token's rate limit on chain {@code to}, for transfers from chain
+   * {@code from}.
    *
-   * @param token which must be on both chains
-   * @param capacity in the smallest unit; zero for no limit
+   * @param token the token, which must exist on both chains
+   * @param capacity the capacity in the token's smallest unit; zero for no limit
    */
   public static AdminChange limiting(
       TokenCatalog.Entry token,

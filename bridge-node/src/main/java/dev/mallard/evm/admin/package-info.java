@@ -1,5 +1,6 @@
 /**
- * The calls of administrators, councils and guardians: connect, register tokens, pause, recover.
+ * Builds and checks the contract calls of administrators, councils and guardians: connecting
+ * chains, registering tokens, pausing and recovery.
  */
 @NullMarked
 package dev.mallard.evm.admin;

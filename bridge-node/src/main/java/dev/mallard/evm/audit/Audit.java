@@ -25,7 +25,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Audits the connection between two chains. It only reads, and trusts both RPCs. */
+/**
+ * Audits the connection between two chains. It sends no transaction, and trusts both RPC endpoints.
+ */
 public final class Audit {
   private static final int ATTEMPTS_MAX = 3;
   private static final int PROPOSALS_MAX = 1_000;
@@ -40,10 +42,11 @@ public final class Audit {
   }
 
   /**
-   * Reads both chains.
+   * Runs the audit, and repeats it if a reorg interrupts it.
    *
-   * @param coinValue native tokens of the second chain that one of the first is worth, if given
-   * @throws IOException if a chain cannot be read, or a file does not describe its chain
+   * @param coinValue the value of one native token of the first chain in native tokens of the
+   *     second, if the user gave it
+   * @throws IOException if a chain cannot be read, or a chain file does not match its chain
    */
   public static AuditReport run(ChainFile first, ChainFile second, Optional<BigDecimal> coinValue)
       throws IOException {
@@ -61,7 +64,7 @@ public final class Audit {
     }
   }
 
-  /** Empty if a reorg has replaced a block that was read. */
+  /** Runs the audit once; returns empty if a reorg has replaced a block that was read. */
   private Optional<AuditReport> attempt(DeployedChain a, DeployedChain b) throws IOException {
     PinnedChain earlyA = PinnedChain.newest(a.file(), a.chain(), a.version());
     PinnedChain earlyB = PinnedChain.newest(b.file(), b.chain(), b.version());
@@ -88,7 +91,7 @@ public final class Audit {
       }
     }
     if (cut.first().block() < earlyA.block() || cut.second().block() < earlyB.block()) {
-      return Optional.empty(); // the history has blocks that the cut lacks
+      return Optional.empty(); // The history includes blocks beyond the cut.
     }
     return Optional.of(new AuditReport(chains, streams, tokens, covers, mismatches, warnings));
   }

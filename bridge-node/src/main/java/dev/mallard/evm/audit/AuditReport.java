@@ -17,9 +17,10 @@ import java.util.stream.Stream;
 /**
  * The solvency and governance of one connection. Amounts are in each token's smallest unit.
  *
- * @param covers the escrow on each chain, beside the stake that can be slashed for it
- * @param mismatches one sentence each; empty if the bridge is solvent and its streams are genuine
- * @param warnings weaknesses of the deployment, which are no mismatch
+ * @param covers the escrow on each chain, compared with the stake that can be slashed for it
+ * @param mismatches one sentence for each inconsistency; empty if the bridge is solvent and its
+ *     streams are genuine
+ * @param warnings weaknesses of the deployment that are not inconsistencies
  */
 public record AuditReport(
     List<Chain> chains,
@@ -37,7 +38,10 @@ public record AuditReport(
     warnings = List.copyOf(warnings);
   }
 
-  /** The same report with findings from another source than the chains. */
+  /**
+   * Returns a copy of this report with additional faults and warnings that were not read from the
+   * chains.
+   */
   public AuditReport with(List<StreamFault> faults, List<String> moreWarnings) {
     return new AuditReport(
         chains,
@@ -49,11 +53,11 @@ public record AuditReport(
   }
 
   /**
-   * One side, at the block that was read.
+   * The state of one chain of the connection at the audited block.
    *
-   * @param stake of the current validator set, in wei; from version 2 on without slashed stake
-   * @param stakeFloor below which no epoch starts; empty in version 1
-   * @param remoteSetExpiry when the Inbox stops trusting the other chain's set; empty if it has
+   * @param stake the current validator set's stake, in wei; from version 2 on without slashed stake
+   * @param stakeFloor the stake below which no epoch starts; empty in version 1
+   * @param remoteSetExpiry when the Inbox stops trusting the remote validator set; empty if it has
    *     none
    */
   public record Chain(
@@ -72,7 +76,9 @@ public record AuditReport(
     }
   }
 
-  /** Who administers and guards a contract; the zero address if the role has ended. */
+  /**
+   * The administrator and the guardian of a contract. An address is zero if that role has ended.
+   */
   public record Roles(
       String contract, BridgeAddress admin, boolean isCouncil, BridgeAddress guardian) {}
 
@@ -91,14 +97,16 @@ public record AuditReport(
   }
 
   /**
-   * A token on its origin chain.
+   * The balances of a token on its origin chain.
    *
-   * @param address zero for the native token
-   * @param escrow held for the other chain of this connection
-   * @param voidPayouts forged payouts that are void, and return to the escrow when cancelled
-   * @param delayed payouts that have left the escrow and still wait, from any chain
-   * @param otherEscrow held for other chains
-   * @param balance what the TokenBridge holds; zero if the token does not say
+   * @param address the token's address; zero for the native token
+   * @param escrow the amount held for the other chain of this connection
+   * @param voidPayouts the amount of forged payouts that are void, and return to the escrow when
+   *     cancelled
+   * @param delayed the amount of delayed payouts, from any chain, that have left the escrow and are
+   *     not yet paid
+   * @param otherEscrow the amount held for third chains
+   * @param balance the TokenBridge's balance; zero if the token does not report it
    */
   public record Origin(
       RsmId chain,
@@ -109,26 +117,26 @@ public record AuditReport(
       BigInteger otherEscrow,
       BigInteger balance,
       Optional<RateLimit> limit) {
-    /** What the TokenBridge must hold at least. */
+    /** Returns the minimum balance that the TokenBridge must hold. */
     public BigInteger owed() {
       return escrow.add(voidPayouts).add(delayed).add(otherEscrow);
     }
   }
 
   /**
-   * The same token on the other chain.
+   * The wrapped form of a token on the other chain of the connection.
    *
-   * @param address empty if no wrapped token is registered
+   * @param address the wrapped token's address; empty if none is registered
    */
   public record Wrapped(
       RsmId chain, Optional<BridgeAddress> address, BigInteger supply, Optional<RateLimit> limit) {}
 
   /**
-   * The balance of one token over both directions.
+   * The balance sheet of one token over both directions.
    *
-   * @param symbol as the wrapped token has it, or else the origin address
-   * @param decimals 0 if there is no wrapped token
-   * @param inFlight a kind that is absent is zero
+   * @param symbol the wrapped token's symbol, or the origin address if there is no wrapped token
+   * @param decimals the wrapped token's decimals, or 0 if there is no wrapped token
+   * @param inFlight the amounts in flight by kind; an absent kind is zero
    */
   public record Token(
       String symbol,
@@ -140,17 +148,19 @@ public record AuditReport(
       inFlight = Map.copyOf(inFlight);
     }
 
-    /** The amount of one kind. */
+    /** Returns the amount in flight of one kind. */
     public BigInteger inFlight(InFlight kind) {
       return inFlight.getOrDefault(kind, BigInteger.ZERO);
     }
 
-    /** The amount of all kinds. */
     public BigInteger inFlightTotal() {
       return inFlight.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** The escrow less all that it backs: negative after a forgery, positive after a loss. */
+    /**
+     * Returns the escrow minus everything that it backs. The result is negative after a forgery,
+     * and positive after a lost transfer.
+     */
     public BigInteger difference() {
       return origin
           .escrow()
@@ -159,7 +169,7 @@ public record AuditReport(
           .subtract(inFlightTotal());
     }
 
-    /** An amount in whole tokens, exactly. */
+    /** Formats an amount in whole tokens, without rounding. */
     public String format(BigInteger amount) {
       return Amounts.format(amount, decimals);
     }

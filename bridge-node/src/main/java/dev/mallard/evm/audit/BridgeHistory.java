@@ -22,26 +22,36 @@ import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.tx.Contract;
 
 /**
- * What only a chain's logs can enumerate. It is read ahead and then extended, because a long search
- * would outlast the state that an RPC keeps of a pinned block.
+ * The tokens, payouts and claims of a bridge that can only be enumerated from a chain's logs. The
+ * audit scans the logs in advance and then extends the scan to its pinned block, because a long
+ * scan would outlast the RPC's retention of that block's state.
  */
 final class BridgeHistory {
-  /** Tokens of this chain that may leave it. */
+  /** The tokens of this chain that are registered for deposits. */
   final Set<BridgeAddress> originTokens = new LinkedHashSet<>();
 
-  /** Tokens of the other chain that are wrapped here, by their origin address. */
+  /** The origin addresses of the other chain's tokens that are wrapped on this chain. */
   final Set<BridgeAddress> wrappedTokens = new LinkedHashSet<>();
 
-  /** Ids of delayed payouts that were paid. */
+  /** The ids of delayed payouts that have been paid. */
   final Set<BigInteger> released = new HashSet<>();
 
-  /** Indexes of the other chain's entries whose answer an application did not take. */
+  /**
+   * The indexes of the other chain's answer entries (receipts) that the receiving application
+   * failed to handle.
+   */
   final Set<Long> refusedAnswers = new TreeSet<>();
 
-  /** Causes, in hex, for which a claim was opened towards the other chain. */
+  /**
+   * The causes (entry hashes, in hex) for which a claim was opened on the connection with the other
+   * chain.
+   */
   final Set<String> claims = new LinkedHashSet<>();
 
-  /** Causes, in hex, of the cancellations that were not sent to the other chain at once. */
+  /**
+   * The causes (entry hashes, in hex) of cancellations that were deferred instead of being sent to
+   * the other chain at once.
+   */
   final Set<String> deferredCancellations = new LinkedHashSet<>();
 
   private final BigInteger other;
@@ -52,7 +62,7 @@ final class BridgeHistory {
     this.next = file.deploymentBlock();
   }
 
-  /** Adds the blocks up to a pinned one. */
+  /** Scans the logs that have not been read yet, up to the pinned block. */
   void extend(PinnedChain at) throws IOException {
     if (at.block() < next) {
       return;
@@ -92,7 +102,10 @@ final class BridgeHistory {
     next = at.block() + 1;
   }
 
-  /** Without old logs no token would be listed, and the audit would pass for having seen none. */
+  /**
+   * Throws if the RPC lacks the logs of the deployment. Without old logs no token would be found,
+   * and the audit would pass vacuously.
+   */
   private void requireOldestLogs(PinnedChain at) throws IOException {
     if (logs(at, at.outbox(), Outbox.WRITERSSET_EVENT).isEmpty()) {
       throw new IOException(

@@ -30,19 +30,23 @@ import org.web3j.utils.Numeric;
  * any earlier one.
  */
 record CertifiedBlock(PinnedChain source, PinnedChain destination) {
-  /** The most entries of a bundle ([OUT-3]). */
+  /** The maximum number of entries in a bundle ([OUT-3]). */
   private static final int BUNDLE_ENTRIES_MAX = 64;
 
-  /** A re-signed bundle keeps the epoch in its header ([EPOCH-8]), so earlier epochs are tried. */
+  /**
+   * The number of earlier epochs to try, because a re-signed bundle keeps its original epoch in its
+   * header ([EPOCH-8]).
+   */
   private static final int EPOCHS_MAX = 1_024;
 
-  /** The fields of a certificate that name a bundle. */
+  /** The fields of a certificate that identify a bundle. */
   private record Certified(long epoch, long sequence, Hash32 header) {}
 
   /**
-   * Empty if the block is unchanged, or no certificate names one. The stream's entries must match.
+   * Returns a fault if the certified block has been replaced; empty if it is unchanged or no
+   * certificate names a block. The caller must have checked that the stream's entries match.
    *
-   * @throws IOException also if an RPC lacks the logs or the transaction
+   * @throws IOException if a chain cannot be read, or an RPC lacks the logs or the transaction
    */
   Optional<StreamFault> fault() throws IOException {
     var inbox = ask(destination.inbox().stream(source.number()));
@@ -52,11 +56,11 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
     }
     Log delivery = lastDelivery();
     if (!Arrays.equals(Inbox.getDeliveredEventFromLog(delivery).acc, inbox.component4())) {
-      return Optional.empty(); // a rewind has voided that delivery ([EPOCH-9])
+      return Optional.empty(); // A rewind has voided that delivery ([EPOCH-9]).
     }
     Certified certified = certificateOf(delivery);
     if (certified.header().equals(Hash32.ZERO)) {
-      return Optional.empty(); // the Inbox accepts a certificate that names no header
+      return Optional.empty(); // The Inbox accepts a certificate that names no header.
     }
     List<Sent> entries = entriesBackFrom(count);
     Sent last = entries.getFirst();
@@ -72,7 +76,10 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
         .orElseThrow(() -> missing(destination, "the log of the last delivery"));
   }
 
-  /** The Inbox neither stores nor logs the header hash: only the call data has it. */
+  /**
+   * Reads a delivery's certificate from its transaction's call data, because the Inbox neither
+   * stores nor logs the header hash.
+   */
   private Certified certificateOf(Log delivery) throws IOException {
     String hash = delivery.getTransactionHash();
     Transaction transaction =
@@ -89,7 +96,10 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
         Hash32.of(call.header()));
   }
 
-  /** Newest first: the entries that may share a bundle with one entry, and the one before them. */
+  /**
+   * Returns, newest first, the entries up to {@code index} that may share a bundle with that entry,
+   * followed by the entry that precedes them, if any.
+   */
   private List<Sent> entriesBackFrom(long index) throws IOException {
     List<Sent> entries = new ArrayList<>();
     Optional<Sent> oldest =
@@ -109,7 +119,10 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
     return entries;
   }
 
-  /** A certificate does not say where its bundle begins, so each possible first entry is tried. */
+  /**
+   * Returns whether a header rebuilt from the entries matches the certified hash. A certificate
+   * does not say where its bundle begins, so each possible first entry is tried.
+   */
   private static boolean isRebuilt(Certified certified, List<Sent> entries, Hash32 blockHash) {
     if (certified.sequence() < 1 || certified.epoch() < 1) {
       return false;

@@ -6,19 +6,24 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 
 /**
- * One block of each chain, such that neither has executed an entry that the other has not yet sent.
- * Only a forgery, a reorg of finalized blocks, or an RPC that has stopped following its chain,
- * leaves no such pair: then it is the newest pair.
+ * One block of each chain, such that neither chain has executed an entry that the other has not yet
+ * sent. No such pair exists after a forgery, after a reorg of finalized blocks, or if an RPC has
+ * stopped following its chain. The cut then uses the newest block of the chain that is behind.
  */
 record ConsistentCut(PinnedChain first, PinnedChain second) {
   private static final int ROUNDS_MAX = 8;
 
-  /** An RPC that lags is polled so often before its chain counts as not having sent an entry. */
+  /**
+   * The number of polls of a lagging RPC after which its chain is considered not to have sent an
+   * entry.
+   */
   private static final int POLLS_MAX = 20;
 
   private static final Duration POLL = Duration.ofMillis(250);
 
-  /** At these blocks or later ones. Only a chain that is behind the other moves. */
+  /**
+   * Finds a cut at or after the given blocks. Only a chain that is behind the other is advanced.
+   */
   static ConsistentCut from(PinnedChain first, PinnedChain second) throws IOException {
     PinnedChain[] sides = {first, second};
     boolean[] isStuck = {false, false};
@@ -41,7 +46,8 @@ record ConsistentCut(PinnedChain first, PinnedChain second) {
   }
 
   /**
-   * The source at its newest block, after a short wait if it has sent fewer entries than needed.
+   * Returns the source at its newest block, after waiting briefly for it to show at least {@code
+   * needed} sent entries.
    */
   static PinnedChain catchUp(PinnedChain source, PinnedChain destination, long needed)
       throws IOException {

@@ -22,7 +22,7 @@ public final class Exposure {
    * A direction in which a token has no rate limit.
    *
    * @param origin the token's origin chain
-   * @param address on the origin chain; zero for the native token
+   * @param address the token's address on its origin chain; zero for the native token
    * @param to the chain that would enforce the limit
    */
   public record MissingLimit(
@@ -35,7 +35,10 @@ public final class Exposure {
     }
   }
 
-  /** Lists both directions of each token; without a wrapped token, only returns can be paid. */
+  /**
+   * Returns the directions in which the tokens have no rate limit. For a token without a wrapped
+   * form, only returns to the origin chain can be paid, so only that direction is checked.
+   */
   public static List<MissingLimit> missingLimits(List<Token> tokens) {
     List<MissingLimit> missing = new ArrayList<>();
     for (Token token : tokens) {
@@ -52,7 +55,10 @@ public final class Exposure {
     return missing;
   }
 
-  /** Reads the stake for those of the tokens whose origin is the first chain. */
+  /**
+   * Compares the escrow of the tokens that originate on {@code here} with the remote stake that can
+   * be slashed for it.
+   */
   static EscrowCover cover(
       PinnedChain here, PinnedChain remote, List<Token> tokens, Optional<BigDecimal> rate)
       throws IOException {
@@ -69,7 +75,10 @@ public final class Exposure {
     return new EscrowCoverReader(here, remote).read(escrow, rate);
   }
 
-  /** Warns if a forgery would cost nothing, or less than the native token's escrow is worth. */
+  /**
+   * Returns a warning if a forgery would cost the signers nothing, or less than the native token's
+   * escrow is worth.
+   */
   static Optional<String> warning(EscrowCover cover) {
     boolean isFree = cover.slashableStake().filter(stake -> stake.signum() == 0).isPresent();
     if (isFree && cover.escrow().stream().anyMatch(held -> held.amount().signum() > 0)) {
@@ -88,7 +97,7 @@ public final class Exposure {
                 + (" can be slashed for it, at a rate of " + rate(comparison)));
   }
 
-  /** Returns the rate of a comparison with its source. */
+  /** Formats a comparison's exchange rate and where the rate comes from. */
   public static String rate(EscrowCover.Comparison comparison) {
     return comparison.rate().toPlainString()
         + switch (comparison.rateSource()) {

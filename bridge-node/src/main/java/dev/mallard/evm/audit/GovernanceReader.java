@@ -24,9 +24,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a chain's pending governance with a bounded number of calls. One use. */
+/**
+ * Reads a chain's pending governance actions with a bounded number of RPC calls. Each instance
+ * serves a single read.
+ */
 final class GovernanceReader {
-  /** A healthy stream renews its set long before this much time is left. */
+  /**
+   * The remaining trusting period below which a notice is raised. A healthy stream renews its
+   * validator set much earlier.
+   */
   private static final Duration EXPIRY_WARNING = Duration.ofDays(3);
 
   private static final int CALL_CHARS_MAX = 240;
@@ -40,18 +46,24 @@ final class GovernanceReader {
   private GovernanceReader(PinnedChain at) {
     this.at = at;
     Instant wall = Instant.now();
-    this.now = wall.isAfter(at.time()) ? wall : at.time(); // an idle chain's newest block is old
+    // An idle chain's newest block may be old.
+    this.now = wall.isAfter(at.time()) ? wall : at.time();
   }
 
   /**
-   * @param remotes the connections to look at
-   * @param proposalsMax how many of each council's newest proposals are read
+   * Reads the governance notices at the pinned block.
+   *
+   * @param remotes the connected chains to check
+   * @param proposalsMax the maximum number of each council's newest proposals to read
    */
   static Governance read(PinnedChain at, List<RsmId> remotes, int proposalsMax) throws IOException {
     return read(at, remotes, proposalsMax, new PriceNotices());
   }
 
-  /** The same for repeated reads: {@code prices} remembers what has not changed. */
+  /**
+   * Reads the governance notices at the pinned block, for repeated polls: {@code prices} caches
+   * price data that has not changed.
+   */
   static Governance read(PinnedChain at, List<RsmId> remotes, int proposalsMax, PriceNotices prices)
       throws IOException {
     GovernanceReader reader = new GovernanceReader(at);
@@ -161,7 +173,10 @@ final class GovernanceReader {
     }
   }
 
-  /** Neither an oversized proposal nor an administrator's own code may hide the other notices. */
+  /**
+   * Reads an administrator's proposals if it is a council. A failure becomes a notice, so that
+   * neither an oversized proposal nor the administrator's own code can hide the other notices.
+   */
   private void readCouncil(String admin, int proposalsMax) {
     try {
       Optional<Council> council = at.council(admin);
@@ -173,7 +188,10 @@ final class GovernanceReader {
     }
   }
 
-  /** Proposals close in the order of their ids, so the first closed one ends the search. */
+  /**
+   * Adds a notice for each open proposal, newest first. Proposals expire in the order of their ids,
+   * so the first expired one ends the search.
+   */
   private void readProposals(Council council, int proposalsMax) throws IOException {
     long count = ask(council.count()).longValueExact();
     for (long id = count; id > 0; id--) {

@@ -27,11 +27,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chain whose governance a node displays. It trusts the first RPC that answers: nothing that the
- * node signs depends on it. One thread.
+ * Reads the governance of one chain for a node to display. It trusts the first RPC that responds,
+ * because nothing that the node signs depends on the result. Not thread-safe.
  */
 public final class GovernanceSource implements AutoCloseable {
-  /** Of a council's newest proposals, at each poll. */
+  /** The maximum number of a council's newest proposals that each poll reads. */
   static final int PROPOSALS_MAX = 32;
 
   private final RsmId id;
@@ -43,13 +43,13 @@ public final class GovernanceSource implements AutoCloseable {
   private final PriceNotices prices = new PriceNotices();
   private @Nullable Deployment deployment;
 
-  /** What never changes, and is read once. */
+  /** The contract addresses and version, which never change and are read once. */
   private record Deployment(ChainFile file, ContractsVersion version) {}
 
   /**
-   * Asks nothing yet.
+   * Creates a source without contacting the chain.
    *
-   * @param remotes the connections to look at
+   * @param remotes the connected chains to check
    */
   public GovernanceSource(
       RsmId id,
@@ -64,7 +64,10 @@ public final class GovernanceSource implements AutoCloseable {
     this.remotes = List.copyOf(remotes);
   }
 
-  /** The node's own chain if it has contracts, then each remote chain whose RPC the node knows. */
+  /**
+   * Returns a source for the node's own chain if it has contracts, then one for each remote chain
+   * with a known RPC.
+   */
   public static List<GovernanceSource> of(NodeConfig config, List<ChainFile> files) {
     RsmId own = config.chain().id();
     Map<RsmId, BridgeAddress> bridges = new HashMap<>(config.tokenBridges());
@@ -92,21 +95,20 @@ public final class GovernanceSource implements AutoCloseable {
     return sources;
   }
 
-  /** The chain. */
   public RsmId id() {
     return id;
   }
 
   /**
-   * Reads the newest block. Blocks.
+   * Reads the governance at the newest block. This call blocks.
    *
-   * @throws IOException if none of the RPCs answers
+   * @throws IOException if no RPC responds
    */
   public Governance read() throws IOException {
     return read(at -> GovernanceReader.read(at, remotes, PROPOSALS_MAX, prices));
   }
 
-  /** Applies another reader to the newest block of the first RPC that answers. Blocks. */
+  /** Applies a reader to the newest block, trying each RPC until one succeeds. This call blocks. */
   public <T> T read(IoFunction<PinnedChain, T> reader) throws IOException {
     IOException failure = new IOException("no RPC is configured");
     for (URI rpc : rpcs) {

@@ -28,22 +28,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that the two TokenBridges of a connection will still pay, at a {@link ConsistentCut}.
- * It counts what the contracts would pay, whether genuine or forged: that is what makes a forgery a
- * mismatch.
+ * All amounts that the two TokenBridges of a connection will still pay, at a {@link ConsistentCut}.
+ * It counts whatever the contracts would pay, genuine or forged, so that a forgery shows up as a
+ * mismatch with the escrow.
  */
 final class Obligations {
   private final Side first;
   private final Side second;
   private final Map<Asset, Map<InFlight, BigInteger>> inFlight = new HashMap<>();
 
-  /** A token, by its origin. */
+  /** A token, identified by its origin chain and its address on that chain. */
   private record Asset(long chain, BridgeAddress address) {}
 
-  /** The refund of a transfer, which its sender's chain pays at most once. */
+  /** The refund of a transfer, which the sender's chain pays at most once. */
   private record Refund(Side payer, Hash32 name, TokenTransfer tokens) {}
 
-  /** One chain, with the stream that leaves it. */
+  /** One chain of the connection, with its outgoing stream. */
   private static final class Side {
     final PinnedChain at;
     final BridgeHistory history;
@@ -54,7 +54,10 @@ final class Obligations {
 
     final Set<Hash32> refundsCounted = new HashSet<>();
 
-    /** Delayed payouts by local token: from the other chain, void ones, and from third chains. */
+    /**
+     * The sums of payable delayed payouts from the other chain, by local token. The next two maps
+     * hold the void payouts and those from third chains.
+     */
     final Map<BridgeAddress, BigInteger> delayed = new HashMap<>();
 
     final Map<BridgeAddress, BigInteger> delayedVoid = new HashMap<>();
@@ -76,7 +79,7 @@ final class Obligations {
     this.second = second;
   }
 
-  /** Each history reaches up to its chain's block in the cut. */
+  /** Reads the obligations at a cut. Each history must extend to its chain's block in the cut. */
   static Obligations read(ConsistentCut cut, BridgeHistory ofFirst, BridgeHistory ofSecond)
       throws IOException {
     Obligations all =
@@ -85,7 +88,7 @@ final class Obligations {
             new Side(cut.second(), ofSecond, cut.first()));
     List<Side> sides = List.of(all.first, all.second);
     for (Side side : sides) {
-      all.readDelayed(side); // first: a refund that waits here is not counted again
+      all.readDelayed(side); // This runs first, so that a delayed refund is not counted again.
     }
     for (Side side : sides) {
       all.readUndelivered(side);
@@ -100,22 +103,30 @@ final class Obligations {
     return List.of(first.sent.compare(), second.sent.compare());
   }
 
-  /** Of a token by its origin; without delayed payouts. */
+  /**
+   * Returns the amounts in flight, without delayed payouts, of the token with the given origin
+   * chain and address.
+   */
   Map<InFlight, BigInteger> inFlight(RsmId chain, BridgeAddress token) {
     return inFlight.getOrDefault(new Asset(chain.value(), token), Map.of());
   }
 
-  /** Delayed payouts of a local token that will be paid, from the connection's other chain. */
+  /**
+   * Returns the sum of a local token's payable delayed payouts from the connection's other chain.
+   */
   BigInteger delayed(RsmId chain, BridgeAddress token) {
     return side(chain).delayed.getOrDefault(token, BigInteger.ZERO);
   }
 
-  /** The same that will never be paid. */
+  /**
+   * Returns the sum of a local token's void delayed payouts from the connection's other chain,
+   * which will never be paid.
+   */
   BigInteger delayedVoid(RsmId chain, BridgeAddress token) {
     return side(chain).delayedVoid.getOrDefault(token, BigInteger.ZERO);
   }
 
-  /** The same from third chains. */
+  /** Returns the sum of a local token's delayed payouts from third chains. */
   BigInteger delayedElsewhere(RsmId chain, BridgeAddress token) {
     return side(chain).delayedElsewhere.getOrDefault(token, BigInteger.ZERO);
   }
@@ -147,7 +158,10 @@ final class Obligations {
     }
   }
 
-  /** Only a rewind makes a payout void, or repeats a refund. */
+  /**
+   * Returns whether a delayed payout will be paid. Only a rewind can void a payout or duplicate a
+   * refund.
+   */
   private boolean isPayable(Side side, BigInteger id) throws IOException {
     if (!side.at.version().has(REWIND) || first.voidUntil + second.voidUntil == 0) {
       return true;
@@ -169,7 +183,7 @@ final class Obligations {
     for (Entry entry : source.sent.undelivered()) {
       boolean isRewound = entry.index() <= destination.voidUntil;
       if (isRewound && isVoid(destination, entry.hash())) {
-        continue; // it ran before the rewind, and what it left behind is counted
+        continue; // The entry ran before the rewind, and its effects are already counted.
       }
       if (!(entry instanceof Transfer transfer)) {
         add(entry instanceof Answer ? InFlight.REFUNDS : InFlight.CLAIMS, refundOf(source, entry));
@@ -202,7 +216,7 @@ final class Obligations {
       if (cancelled.isPresent() && (brought.isPresent() || !isVoid(side, cause))) {
         add(InFlight.CLAIMS, refundOf(side, cancelled.get()));
       } else if (brought.isPresent() && side.sent.hasTransfer(subject)) {
-        add(InFlight.CLAIMS, refundOf(other, brought.get())); // a refund was cancelled here
+        add(InFlight.CLAIMS, refundOf(other, brought.get())); // This chain has cancelled a refund.
       }
     }
   }
@@ -220,7 +234,10 @@ final class Obligations {
     }
   }
 
-  /** The refund that an entry leads to; empty if it rests on an entry that was never sent. */
+  /**
+   * Returns the refund that an entry leads to, following cancellations back to their cause; empty
+   * if a cause was never sent.
+   */
   private Optional<Refund> refundOf(Side source, Entry entry) throws IOException {
     Side from = source;
     Optional<Entry> next = Optional.of(entry);
@@ -241,16 +258,19 @@ final class Obligations {
         && ask(side.at.inbox().isVoid(other(side).at.number(), cause.toBytes()));
   }
 
-  /** Whether the refund is due, and neither paid nor counted; from now on it is counted. */
+  /**
+   * Returns whether the refund is due and has been neither paid nor counted, and marks it as
+   * counted.
+   */
   private boolean countOnce(Refund refund) throws IOException {
     PinnedChain payer = refund.payer().at;
     if (!payer.version().has(CLAIMS)) {
-      return true; // it pays as often as it is told
+      return true; // These contracts do not deduplicate refunds.
     }
     BigInteger other = other(refund.payer()).at.number();
     if (payer.version().has(RECORDED_TRANSFERS)
         && !ask(payer.bridge().isSent(other, refund.name().toBytes()))) {
-      return false; // the answer to a forged transfer pays nothing
+      return false; // The answer to a forged transfer pays nothing.
     }
     return refund.payer().refundsCounted.add(refund.name())
         && !ask(payer.bridge().isRefunded(other, refund.name().toBytes()));

@@ -8,7 +8,9 @@ import dev.mallard.evm.message.StreamProgress;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The part of an {@link Audit} that concerns one stream, without the tokens' history. */
+/**
+ * Runs the part of an {@link Audit} that checks one stream, without scanning the tokens' history.
+ */
 public final class StreamCheck {
   private StreamCheck() {}
 

@@ -6,14 +6,17 @@ import dev.mallard.stake.StreamId;
 /**
  * A reason why a stream cannot deliver new messages.
  *
- * @param text one sentence, without a capital letter or a full stop
+ * @param text one sentence, without an initial capital or a full stop
  * @param isReorg whether the source has replaced finalized blocks; false if that is not known
  */
 public record StreamFault(StreamId stream, String text, boolean isReorg) {
   private static final String REORG_RUNBOOK =
       "\"A finalized block was replaced\" in docs/OPERATORS.md";
 
-  /** The Inbox has executed entries that the Outbox does not have. */
+  /**
+   * Returns the fault for an Inbox that has executed entries which the source's Outbox does not
+   * have.
+   */
   static StreamFault ofEntries(StreamProgress stream) {
     return new StreamFault(
         new StreamId(stream.source(), stream.destination()),
@@ -25,7 +28,10 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
         /* isReorg= */ false);
   }
 
-  /** The entries match, but validators certified them in another block than the source has now. */
+  /**
+   * Returns the fault for entries that match, but were certified in a different block than the
+   * source now has.
+   */
   static StreamFault ofBlock(StreamId stream, long index, long block) {
     return new StreamFault(
         stream,

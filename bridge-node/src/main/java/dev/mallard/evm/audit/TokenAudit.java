@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Draws up the balance of each token whose origin is one chain of a connection. */
+/** Computes the balance sheet of each token that originates on one chain of a connection. */
 final class TokenAudit {
   private final PinnedChain origin;
   private final PinnedChain remote;
@@ -36,7 +36,7 @@ final class TokenAudit {
             .toList();
   }
 
-  /** What is wrong with a balance; one sentence each. */
+  /** Returns one sentence for each inconsistency in a token's balances. */
   static List<String> mismatches(Token token) {
     List<String> found = new ArrayList<>();
     String name = token.symbol() + " of chain " + token.origin().chain();
@@ -66,7 +66,7 @@ final class TokenAudit {
     return found;
   }
 
-  /** Of a token by its origin address. */
+  /** Reads the balances of the token with the given origin address. */
   Token read(BridgeAddress token) throws IOException {
     Map<InFlight, BigInteger> inFlight = new EnumMap<>(InFlight.class);
     inFlight.putAll(obligations.inFlight(origin.id(), token));

@@ -5,7 +5,10 @@ import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** An answer as SystemPayload.sol lays it out. Only an Outbox writes it, so it is well formed. */
+/**
+ * The payload of an answer entry (a receipt), in the layout of SystemPayload.sol. Only an Outbox
+ * writes such payloads, so they are not validated.
+ */
 public record AnswerPayload(Bytes payload) {
   private static final int KIND = 2;
   private static final int OUTCOME_AT = 9;
@@ -14,34 +17,34 @@ public record AnswerPayload(Bytes payload) {
   private static final int LENGTH_AT = 30;
   private static final int HEAD_BYTES = 32;
 
-  /** Empty for any other entry. */
+  /** Returns an entry's answer payload, or empty if the entry is not an answer. */
   public static Optional<AnswerPayload> of(OutboxEntry entry) {
     return entry.has(OutboxEntry.SYSTEM) && entry.payload().get(0) == KIND
         ? Optional.of(new AnswerPayload(entry.payload()))
         : Optional.empty();
   }
 
-  /** Of the message that it answers. */
+  /** Returns the index of the answered message. */
   public long index() {
     return payload.getLong(1);
   }
 
-  /** Whether that message succeeded. */
+  /** Returns whether the answered message executed successfully. */
   public boolean isExecuted() {
     return payload.get(OUTCOME_AT) == EXECUTED;
   }
 
-  /** Of that message. */
+  /** Returns the sender of the answered message. */
   public BridgeAddress sender() {
     return BridgeAddress.of(payload.toArrayUnsafe(), SENDER_AT);
   }
 
-  /** What the recipient returned. */
+  /** Returns the data that the message's recipient returned. */
   public Bytes result() {
     return payload.slice(HEAD_BYTES, payload.slice(LENGTH_AT, 2).toInt());
   }
 
-  /** The message's own payload, if it travels back. */
+  /** Returns the answered message's own payload, or no bytes if the answer does not include it. */
   public Bytes echo() {
     return payload.slice(HEAD_BYTES + result().size());
   }

@@ -49,26 +49,32 @@ import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /**
- * A chain as its users see it: transactions, calls, logs. Trusts the node that it asks, which is
- * the user's own or one that the user trusts.
+ * A JSON-RPC client of an EVM chain for transactions, calls and logs. It trusts the RPC node, which
+ * the user either runs or has chosen.
  */
 public final class ChainClient implements AutoCloseable {
   private static final Pattern REVERT_DATA = Pattern.compile("0x((?:[0-9a-f]{2}){4,})");
 
-  /** Contracts from before the REVERT opcode refuse with an invalid opcode or jump. */
+  /**
+   * Matches RPC error messages that mean a contract rejected a call. Contracts older than the
+   * REVERT opcode fail with an invalid opcode or jump.
+   */
   private static final Pattern REFUSED =
       Pattern.compile("(?i)revert|out ?of ?gas|invalid ?(fe)?opcode|invalid ?jump");
 
   private static final ContractErrors ERRORS = new ContractErrors();
   private static final Duration RECEIPT_TIMEOUT = Duration.ofMinutes(3);
 
-  /** A validator's key shares its nonces with its node. */
+  /**
+   * The maximum number of nonces to try for one transaction. A validator's running node uses the
+   * same key, and may take a nonce first.
+   */
   private static final int NONCES_TRIED_MAX = 8;
 
   private static final Duration THIRD_PARTY_TIMEOUT = Duration.ofSeconds(3);
   private static final int THIRD_PARTY_BYTES_MAX = 1 << 20;
 
-  /** The code of an account that lets a contract act for it, and stays an account (EIP-7702). */
+  /** The code prefix of an externally owned account that delegates to a contract (EIP-7702). */
   private static final String DELEGATION = "0xef0100";
 
   private static final String NOBODY = "0x0000000000000000000000000000000000000000";
@@ -76,7 +82,10 @@ public final class ChainClient implements AutoCloseable {
   private final long chainId;
   private final Web3j web3j;
 
-  /** Batched requests drop the logs of receipts, so receipts are requested singly. */
+  /**
+   * The client for receipts, which must be requested singly because batched requests drop their
+   * logs.
+   */
   private final Web3j unbatched;
 
   private final EvmNode node;
@@ -92,12 +101,17 @@ public final class ChainClient implements AutoCloseable {
     this.transactions = node.transactions(new RsmId(chainId));
   }
 
-  /** The chain of a chain file, with the file's overrides. */
+  /** Connects to the chain of a chain file, with the file's profile overrides. */
   public static ChainClient connect(ChainFile file) throws IOException {
     return connect(file.rpc(), file.profile(), file.outbox());
   }
 
-  /** The chain of a deployment; IOException also if its contracts are newer than this program. */
+  /**
+   * Connects to a chain on which the given Outbox is deployed.
+   *
+   * @throws IOException if the node does not respond, or the contracts are newer than this program
+   *     supports
+   */
   public static ChainClient connect(URI rpc, ChainProfile overrides, BridgeAddress outbox)
       throws IOException {
     ChainClient chain = connect(rpc, overrides);
@@ -114,15 +128,18 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /**
-   * The chain that a node serves.
+   * Connects to an RPC node and reads its chain id.
    *
-   * @throws IOException if it doesn't answer
+   * @throws IOException if the node does not respond
    */
   public static ChainClient connect(URI rpc) throws IOException {
     return connect(rpc, ChainProfile.NONE);
   }
 
-  /** The same with overrides. */
+  /**
+   * Connects to an RPC node and reads its chain id. The overrides take precedence over the probed
+   * profile.
+   */
   public static ChainClient connect(URI rpc, ChainProfile overrides) throws IOException {
     EvmNode node = new EvmNode(rpc, overrides);
     try {
@@ -134,23 +151,29 @@ public final class ChainClient implements AutoCloseable {
     }
   }
 
-  /** The chain at an RPC address. */
+  /** Creates a client for a known chain id, without contacting the node. */
   public static ChainClient open(long chainId, String rpcUrl) {
     return new ChainClient(chainId, new EvmNode(URI.create(rpcUrl)), /* isBatched= */ false);
   }
 
-  /** The same, with a short timeout and small responses: third parties cause the requests. */
+  /**
+   * Creates a client for requests that third parties trigger. It batches requests, and has a short
+   * timeout and a small limit on the response size.
+   */
   public static ChainClient openForStrangers(long chainId, URI rpc) {
     EvmNode node = new EvmNode(rpc, THIRD_PARTY_TIMEOUT, THIRD_PARTY_BYTES_MAX);
     return new ChainClient(chainId, node, /* isBatched= */ true);
   }
 
-  /** From now on tells the hash of each transaction before it is sent, and what is waited for. */
+  /**
+   * Sets the listener for progress lines: each transaction's hash before it is sent, and the reason
+   * for each wait.
+   */
   public void reportTo(Consumer<String> lines) {
     progress = lines;
   }
 
-  /** Probes the chain, the first time only. */
+  /** Probes the chain on the first call, and returns the cached report afterwards. */
   public synchronized ProbeReport probe() throws IOException {
     if (probed == null) {
       try {
@@ -163,28 +186,27 @@ public final class ChainClient implements AutoCloseable {
     return probed;
   }
 
-  /** As probed, with the overrides on top. */
+  /** Returns the probed chain profile with the overrides applied. */
   public ChainProfile profile() throws IOException {
     return probe().profile();
   }
 
-  /** For generated wrappers. */
+  /** Returns the web3j client, for use with generated contract wrappers. */
   public Web3j web3j() {
     return web3j;
   }
 
-  /** Its id. */
   public long chainId() {
     return chainId;
   }
 
-  /** The next nonce of an account, with what waits in the pool. */
+  /** Returns an account's next nonce, counting its pending transactions. */
   public BigInteger nonce(String address) throws IOException {
     return ok(web3j.ethGetTransactionCount(address, DefaultBlockParameterName.PENDING).send())
         .getTransactionCount();
   }
 
-  /** Sends a transaction and does not wait for it; its hash. */
+  /** Sends a transaction and returns its hash, without waiting for it to be mined. */
   public String send(Wallet from, String to, BigInteger valueWei, String data, long gas)
       throws IOException {
     Hash32 hash =
@@ -196,8 +218,10 @@ public final class ChainClient implements AutoCloseable {
     return hash.toHex();
   }
 
-  /** Deploys a contract and waits until it is there; its address. */
-  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types
+  /**
+   * Deploys a contract, waits until the transaction is mined, and returns the contract's address.
+   */
+  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   public String deploy(Wallet from, String binary, List<Type> arguments) throws IOException {
     String code =
         ContractBuild.code(profile().evmVersion(), binary)
@@ -206,9 +230,10 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /**
-   * Calls a contract and waits until it is done.
+   * Sends a transaction and waits for its receipt. If another program takes the nonce, retries with
+   * a later one, except for a deployment.
    *
-   * @throws UnconfirmedException if it may still be mined
+   * @throws UnconfirmedException if the wait ends while the transaction may still be mined
    */
   public TransactionReceipt transact(Wallet from, String to, BigInteger valueWei, String data)
       throws IOException {
@@ -226,7 +251,7 @@ public final class ChainClient implements AutoCloseable {
         from.onSent();
         return awaitReceipt(mined.transaction().toHex());
       } catch (NonceTakenException taken) {
-        // A new contract's address depends on the nonce, and was planned.
+        // A deployment cannot change its nonce, because the planned contract address depends on it.
         if (to.isEmpty() || attempt == NONCES_TRIED_MAX) {
           throw taken;
         }
@@ -240,7 +265,10 @@ public final class ChainClient implements AutoCloseable {
     return new TimedWait(RECEIPT_TIMEOUT, progress, InstantSource.system());
   }
 
-  /** What the chain says that it takes, and a quarter more: the next block may differ. */
+  /**
+   * Returns the estimated gas plus a margin of 25 %, because the state may change before the
+   * transaction is mined. The margin is capped at the chain's gas limit.
+   */
   private long gasFor(Wallet from, String to, BigInteger valueWei, String data) throws IOException {
     Transaction call =
         new Transaction(from.address(), null, null, null, to.isEmpty() ? null : to, valueWei, data);
@@ -252,17 +280,20 @@ public final class ChainClient implements AutoCloseable {
     return Math.max(needed, Math.min(needed / 4 * 5, transactions.gasMax()));
   }
 
-  /** Wei for a unit of gas at the most, at present. */
+  /** Returns the maximum fee that a transaction would currently offer, in wei per unit of gas. */
   public BigInteger feePerGas() throws IOException {
     return transactions.feePerGas();
   }
 
-  /** The most gas that a transaction may have. */
+  /** Returns the maximum gas limit of a transaction. */
   public long gasMax() throws IOException {
     return transactions.gasMax();
   }
 
-  /** A contract on this chain, as in {@code load(Outbox::load, address)}. It sends nothing. */
+  /**
+   * Returns a read-only wrapper of a contract on this chain, as in {@code load(Outbox::load,
+   * address)}.
+   */
   public <T> T load(WrapperLoader<T> wrapper, String address) {
     return wrapper.load(address, web3j, reader(), new DefaultGasProvider());
   }
@@ -270,16 +301,18 @@ public final class ChainClient implements AutoCloseable {
   /** The {@code load} method of a generated contract wrapper. */
   @FunctionalInterface
   public interface WrapperLoader<T> {
-    /** As web3j generates it. */
     T load(String address, Web3j web3j, TransactionManager manager, ContractGasProvider gas);
   }
 
-  /** Sends native tokens and waits until that is mined; the transaction's hash. */
+  /** Sends native tokens, waits until the transaction is mined, and returns its hash. */
   public String transfer(Wallet from, String to, BigInteger wei) throws IOException {
     return transact(from, to, wei, "0x").getTransactionHash();
   }
 
-  /** For generated wrappers, which then encode and read but don't send. */
+  /**
+   * Returns a transaction manager with which generated wrappers can encode calls and read views,
+   * but cannot send.
+   */
   public TransactionManager reader() {
     return new ReadonlyTransactionManager(web3j, "0x0000000000000000000000000000000000000001") {
       @Override
@@ -290,16 +323,17 @@ public final class ChainClient implements AutoCloseable {
     };
   }
 
-  /** The receipt, if the transaction is in a block. */
+  /** Returns a transaction's receipt, or empty if it is not mined. */
   public Optional<TransactionReceipt> receipt(String hash) throws IOException {
     return ok(unbatched.ethGetTransactionReceipt(hash).send()).getTransactionReceipt();
   }
 
   /**
-   * Waits until a transaction is in a block, also while the node doesn't answer: it is sent, and a
-   * user who thinks that it is not would send it twice.
+   * Waits until a transaction is mined. It keeps waiting through RPC errors, because a user who
+   * thought that the transaction had failed would send it twice.
    *
-   * @throws IOException if it is in no block after {@link #RECEIPT_TIMEOUT}, or reverted
+   * @throws IOException if the transaction reverted, or is not mined within {@link
+   *     #RECEIPT_TIMEOUT}
    */
   public TransactionReceipt awaitReceipt(String hash) throws IOException {
     TimedWait wait = receiptWait();
@@ -322,7 +356,10 @@ public final class ChainClient implements AutoCloseable {
     return found.get();
   }
 
-  /** In words, where a contract gave a reason. */
+  /**
+   * Explains the contract's revert reason in an error response, or returns the node's message if
+   * there is no revert data.
+   */
   private static String reason(Response<?> answer) {
     return reason(answer, ERRORS::explain);
   }
@@ -336,12 +373,18 @@ public final class ChainClient implements AutoCloseable {
     return data.find() ? Optional.of(HexFormat.of().parseHex(data.group(1))) : Optional.empty();
   }
 
-  /** The name of the error with which a transaction reverted, or else the chain node's text. */
+  /**
+   * Returns the name of the error with which a transaction reverted, or else the RPC node's
+   * message.
+   */
   public String revertError(String hash) throws IOException {
     return replayFailure(hash).map(answer -> reason(answer, ERRORS::nameOf)).orElse("unknown");
   }
 
-  /** Repeats a transaction as a call at the end of its block; empty if that succeeds. */
+  /**
+   * Replays a transaction as a call on the state after its block, and returns the error response;
+   * empty if the call succeeds or the transaction is unknown.
+   */
   private Optional<EthCall> replayFailure(String hash) throws IOException {
     var transaction = ok(web3j.ethGetTransactionByHash(hash).send()).getTransaction();
     if (transaction.isEmpty()) {
@@ -362,12 +405,12 @@ public final class ChainClient implements AutoCloseable {
     return Optional.of(answer).filter(EthCall::hasError);
   }
 
-  /** Calls a view function in the newest block. */
+  /** Calls a view function at the newest block, and returns the result in hex. */
   public String call(String to, String data) throws IOException {
     return call(NOBODY, to, data);
   }
 
-  /** The same as an account. */
+  /** Simulates a call from the given account at the newest block, and returns the result in hex. */
   public String call(String from, String to, String data) throws IOException {
     return view(
         Transaction.createEthCallTransaction(from, to, data), DefaultBlockParameterName.LATEST);
@@ -381,23 +424,35 @@ public final class ChainClient implements AutoCloseable {
     return ok(answer).getValue();
   }
 
-  /** Whether the contract said no. Otherwise the node could not answer: too busy, for example. */
+  /**
+   * Returns whether an error response means that the contract reverted, rather than that the node
+   * failed, for example from overload.
+   */
   private static boolean isRefusal(Response<?> answer) {
     return revertData(answer).isPresent()
         || REFUSED.matcher(String.valueOf(answer.getError().getMessage())).find();
   }
 
-  /** Why a transaction of any account would fail now, in words; empty if it would not. */
+  /**
+   * Simulates a call from the zero address, and returns why it would revert; empty if it would
+   * succeed.
+   */
   public Optional<String> refusal(String to, String data) throws IOException {
     return refusal(NOBODY, to, data);
   }
 
-  /** The same for one account's. */
+  /**
+   * Simulates a call from the given account, and returns why it would revert; empty if it would
+   * succeed.
+   */
   public Optional<String> refusal(String from, String to, String data) throws IOException {
     return refusal(Transaction.createEthCallTransaction(from, to, data));
   }
 
-  /** The same with so much gas: third-party code may run, and would use all that there is. */
+  /**
+   * Simulates a call with a gas limit, and returns why it would revert; empty if it would succeed.
+   * The limit matters when third-party code may run and consume all gas.
+   */
   public Optional<String> refusal(String from, String to, String data, BigInteger gas)
       throws IOException {
     return refusal(new Transaction(from, null, null, gas, to, null, data));
@@ -412,29 +467,32 @@ public final class ChainClient implements AutoCloseable {
     }
   }
 
-  /** Whether there is a contract at an address. */
+  /** Returns whether an address has code, which may be an EIP-7702 delegation. */
   public boolean hasCode(String address) throws IOException {
     return code(address).length() > 2;
   }
 
-  /** Whether nothing but a contract is there: no key opens it. */
+  /**
+   * Returns whether an address is a contract, as opposed to an externally owned account with or
+   * without a delegation.
+   */
   public boolean isContract(String address) throws IOException {
     String code = code(address);
     return code.length() > 2 && !code.startsWith(DELEGATION);
   }
 
-  /** The code that a deployment would leave; nothing is sent. */
+  /** Simulates a deployment and returns the runtime code that it would leave, in hex. */
   public String simulateCreation(String creationCode) throws IOException {
     Transaction creation = new Transaction(NOBODY, null, null, null, null, null, creationCode);
     return view(creation, DefaultBlockParameterName.LATEST);
   }
 
-  /** The code at an address, in hex. */
+  /** Returns the code at an address, in hex. */
   public String code(String address) throws IOException {
     return ok(web3j.ethGetCode(address, DefaultBlockParameterName.LATEST).send()).getCode();
   }
 
-  /** Wei of an account in the newest block. */
+  /** Returns an account's balance at the newest block, in wei. */
   public BigInteger balance(String address) throws IOException {
     return balance(address, DefaultBlockParameterName.LATEST);
   }
@@ -443,12 +501,12 @@ public final class ChainClient implements AutoCloseable {
     return ok(web3j.ethGetBalance(address, block).send()).getBalance();
   }
 
-  /** Number of the newest block. */
+  /** Returns the number of the newest block. */
   public long latestBlock() throws IOException {
     return ok(web3j.ethBlockNumber().send()).getBlockNumber().longValueExact();
   }
 
-  /** A block with its transactions. */
+  /** Returns a block with its full transactions. */
   public EthBlock.Block block(long number) throws IOException {
     return ok(web3j
             .ethGetBlockByNumber(DefaultBlockParameter.valueOf(BigInteger.valueOf(number)), true)
@@ -456,20 +514,20 @@ public final class ChainClient implements AutoCloseable {
         .getBlock();
   }
 
-  /** All logs of one kind that a contract has written, in order. */
+  /** Returns a contract's logs of one event from the given block on, oldest first. */
   public List<Log> logs(String contract, Event event, long fromBlock) throws IOException {
     return logs(contract, EventEncoder.encode(event), fromBlock);
   }
 
-  /** All logs of a contract with a first topic, in order. */
+  /** Returns a contract's logs with the given first topic from the given block on, oldest first. */
   public List<Log> logs(String contract, String topic, long fromBlock) throws IOException {
     return node.logs(BridgeAddress.fromHex(contract), List.of(topic)).all(fromBlock, latestBlock());
   }
 
   /**
-   * The logs of one event of a contract.
+   * Returns a query for a contract's logs of one event.
    *
-   * @param topics its first indexed arguments, as numbers
+   * @param topics the required values of the event's leading indexed arguments
    */
   public EventQuery events(String contract, Event event, List<BigInteger> topics) {
     List<String> words = new ArrayList<>(List.of(EventEncoder.encode(event)));
@@ -477,7 +535,10 @@ public final class ChainClient implements AutoCloseable {
     return new EventQuery(this, node.logs(BridgeAddress.fromHex(contract), words), 0);
   }
 
-  /** See {@link EvmNode#logsAnywhere}. */
+  /**
+   * Returns a search for any contract's logs of the given events, by their second indexed argument.
+   * See {@link EvmNode#logsAnywhere}.
+   */
   public LogSearch logsAnywhere(List<String> kinds, String secondArgument) {
     return node.logsAnywhere(kinds, secondArgument);
   }

@@ -14,11 +14,14 @@ import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 
-/** A deployment with the account that sends transactions there. */
+/** A deployment together with the wallet that sends transactions to it. */
 public final class ChainEnd extends DeployedChain {
   private final Wallet admin;
 
-  /** Kept because each reading downloads the Outbox's code, which never changes once deployed. */
+  /**
+   * The cached contracts version. Each read downloads the Outbox's code, which never changes once
+   * deployed.
+   */
   private volatile Optional<ContractsVersion> version = Optional.empty();
 
   public ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
@@ -33,38 +36,43 @@ public final class ChainEnd extends DeployedChain {
       return known.get();
     }
     ContractsVersion read = super.version();
-    if (!read.equals(ContractsVersion.UNVERSIONED)) { // also the result before the deployment
+    if (!read.equals(ContractsVersion.UNVERSIONED)) {
+      // This value is not cached, because an undeployed Outbox also yields it.
       version = Optional.of(read);
     }
     return read;
   }
 
-  /** The account; perhaps not the administrator. */
+  /** Returns the wallet that sends transactions, which need not be the administrator's. */
   public Wallet admin() {
     return admin;
   }
 
-  /** Whether the account has deployed the contracts, and so may set them up. */
+  /**
+   * Returns whether the wallet's account is the Outbox's administrator, and so may configure the
+   * contracts.
+   */
   public boolean isAdmin() throws IOException {
     return isSame(ask(outbox().admin()), admin.address());
   }
 
-  /** The decimals of a token; address zero is the native token. */
+  /** Returns the decimals of a token; address zero is the native token. */
   public int decimals(BridgeAddress token) throws IOException {
     return token.equals(BridgeAddress.ZERO)
         ? Amounts.NATIVE_DECIMALS
         : ask(token(token).decimals()).intValueExact();
   }
 
-  /** Whether the first epoch has begun. */
+  /** Returns whether the first epoch has begun. */
   public boolean hasEpoch() throws IOException {
     return ask(registry().epoch()).signum() > 0;
   }
 
   /**
-   * Waits until the first epoch has begun in a final block, from where other chains register it.
+   * Waits until the start of the first epoch is finalized, so that other chains can register its
+   * validator set.
    *
-   * @throws IOException at the timeout, with the last response
+   * @throws IOException on timeout, with the last error
    */
   public void awaitFinalEpoch(TimedWait wait) throws IOException {
     while (true) {
@@ -83,23 +91,26 @@ public final class ChainEnd extends DeployedChain {
     }
   }
 
-  /** Whether it has begun in a final block, from where other chains register it. */
+  /**
+   * Returns whether the start of the first epoch is finalized, so that other chains can register
+   * its validator set.
+   */
   public boolean hasFinalEpoch() throws IOException {
     try {
       finalRegistry();
       return true;
     } catch (IOException notYet) {
-      chain().latestBlock(); // throws if the chain is unreachable
+      chain().latestBlock(); // This throws if the chain is unreachable.
       return false;
     }
   }
 
-  /** Steps that the account pays for, and that send no native tokens. */
+  /** Returns a plan of steps that the wallet pays for and that transfer no native tokens. */
   public TransactionPlan plan(List<Step> steps) {
     return admin.plan(steps);
   }
 
-  /** The account sends a call and waits for it. */
+  /** Returns a task that sends a call from the wallet and waits for its receipt. */
   public Step.Act transaction(Contract to, RemoteFunctionCall<?> call) {
     return admin.transaction(to, call);
   }

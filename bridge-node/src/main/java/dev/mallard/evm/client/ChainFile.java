@@ -29,14 +29,15 @@ import org.apache.tuweni.toml.TomlArray;
 import org.apache.tuweni.toml.TomlParseResult;
 
 /**
- * Mallard's contracts on one chain, as a file that its administrator hands to validators, dapps and
- * the other chain's administrator. Nothing in it is secret, and nothing of it is believed: who
- * reads it asks the chain.
+ * The chain file: the description of Mallard's contracts on one chain, which its administrator
+ * gives to validators, dapps and the other chain's administrator. The file holds no secret and is
+ * not trusted: readers verify it against the chain.
  *
- * @param rpc the node that this machine asks; it may hold secrets, unlike {@link #publicRpc}
- * @param deploymentBlock in which the Outbox was deployed
- * @param tokens of this chain that may leave it, beside its coin
- * @param profile overrides what a probe detects
+ * @param rpc the RPC URL that this machine uses; unlike {@link #publicRpc}, it may hold secrets
+ * @param deploymentBlock the block in which the Outbox was deployed
+ * @param tokens the ERC-20 tokens of this chain that may be bridged, in addition to its native
+ *     token
+ * @param profile the settings that override the probed chain profile
  * @param gateway the ERC-7786 gateway, if one is installed
  */
 public record ChainFile(
@@ -77,7 +78,7 @@ public record ChainFile(
             listing.publicRpc().filter(url -> !url.equals(Urls.withoutSecrets(rpc))));
   }
 
-  /** Without overrides, listing and gateway. */
+  /** Creates a chain file without profile overrides, listing or gateway. */
   public ChainFile(
       RsmId id,
       URI rpc,
@@ -101,28 +102,27 @@ public record ChainFile(
         Optional.empty());
   }
 
-  /** The same by way of another node. */
+  /** Returns a copy with another RPC URL. */
   public ChainFile at(URI otherRpc) {
     return copy(otherRpc, tokens, profile, listing, gateway);
   }
 
-  /** The same with other overrides. */
+  /** Returns a copy with other profile overrides. */
   public ChainFile with(ChainProfile overrides) {
     return copy(rpc, tokens, overrides, listing, gateway);
   }
 
-  /** The same with another listing. */
+  /** Returns a copy with another listing. */
   public ChainFile with(ChainListing other) {
     return copy(rpc, tokens, profile, other, gateway);
   }
 
-  /** The same with these tokens too. */
+  /** Returns a copy with the given tokens added. */
   public ChainFile withTokens(List<BridgeAddress> more) {
     List<BridgeAddress> all = Stream.concat(tokens.stream(), more.stream()).distinct().toList();
     return copy(rpc, all, profile, listing, gateway);
   }
 
-  /** The same with this gateway. */
   public ChainFile withGateway(BridgeAddress address) {
     return copy(rpc, tokens, profile, listing, Optional.of(address));
   }
@@ -147,35 +147,37 @@ public record ChainFile(
         installed);
   }
 
-  /** The first of some files that describes a chain. */
+  /** Returns the first of the files that describes the given chain. */
   public static Optional<ChainFile> find(List<ChainFile> files, RsmId chain) {
     return files.stream().filter(file -> file.id.equals(chain)).findFirst();
   }
 
-  /** Its id as contracts take it. */
+  /** Returns the chain id as a {@code BigInteger}, as contract wrappers take it. */
   public BigInteger number() {
     return BigInteger.valueOf(id.value());
   }
 
-  /** The same by way of a private node; the public URL stays. */
+  /** Returns a copy that uses a private RPC URL and keeps the current public URL. */
   public ChainFile privatelyAt(URI privateRpc) {
     return at(privateRpc).with(listing.withPublicRpc(Optional.of(publicRpc())));
   }
 
-  /** What others are told: the listing's URL, or else {@link #rpc} without its secrets. */
+  /**
+   * Returns the RPC URL to publish: the listing's URL, or else {@link #rpc} without its secrets.
+   */
   public URI publicRpc() {
     return listing.publicRpc().orElseGet(() -> Urls.withoutSecrets(rpc));
   }
 
-  /** The listing's name, or one made of the id. */
+  /** Returns the chain's name from the listing, or a default made from its id. */
   public String name() {
     return listing.name().orElse("Chain " + id);
   }
 
   /**
-   * Reads a file, and the {@link PrivateRpcFile} beside it.
+   * Reads a chain file, and the {@link PrivateRpcFile} beside it if there is one.
    *
-   * @throws IOException with all that is wrong with it
+   * @throws IOException if the file is unreadable or invalid; the message lists all errors
    */
   public static ChainFile read(Path file) throws IOException {
     String text;
@@ -197,7 +199,10 @@ public record ChainFile(
     return PrivateRpcFile.beside(file).read().map(read.get()::privatelyAt).orElse(read.get());
   }
 
-  /** Replaces a file at once; a private {@link #rpc} goes into the {@link PrivateRpcFile}. */
+  /**
+   * Replaces a chain file atomically. A private {@link #rpc} is written to the {@link
+   * PrivateRpcFile} instead.
+   */
   public void write(Path file) throws IOException {
     PrivateRpcFile secret = PrivateRpcFile.beside(file);
     if (rpc.equals(publicRpc())) {
@@ -264,7 +269,7 @@ public record ChainFile(
     return List.of();
   }
 
-  /** The text that {@link #read} reads, with the public URL only. */
+  /** Returns the TOML text that {@link #read} parses. It contains only the public RPC URL. */
   public String toToml() {
     String listed = at(publicRpc()).listing().toToml();
     return String.format(

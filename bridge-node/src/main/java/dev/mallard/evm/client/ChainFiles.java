@@ -12,7 +12,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The chain files that a node's configuration names, which must be those of its own bridge. */
+/**
+ * Loads the chain files that a node's configuration lists, and checks that they describe the node's
+ * own bridge.
+ */
 public final class ChainFiles {
   private static final String KEY = "api.chain-files";
 
@@ -34,9 +37,9 @@ public final class ChainFiles {
   }
 
   /**
-   * Reads them all.
+   * Reads all configured chain files.
    *
-   * @throws IOException with all that is wrong
+   * @throws IOException if any file is invalid; the message lists all errors
    */
   public static List<ChainFile> read(NodeConfig config) throws IOException {
     ChainFiles files = new ChainFiles(config);
@@ -47,7 +50,7 @@ public final class ChainFiles {
     return List.copyOf(files.chains);
   }
 
-  /** All that is wrong with them. */
+  /** Returns all errors in the configured chain files. */
   public static List<Mistake> mistakes(NodeConfig config) {
     return List.copyOf(new ChainFiles(config).mistakes);
   }
@@ -74,7 +77,10 @@ public final class ChainFiles {
     return chain.id().equals(config.chain().id());
   }
 
-  /** Who is told of other contracts sends to where nobody fetches it. */
+  /**
+   * Returns the remedy if a chain file is a duplicate or contradicts the node's configuration. A
+   * user who is given other contracts would send messages that no node relays.
+   */
   private Optional<String> remedy(ChainFile chain) {
     if (chains.stream().anyMatch(other -> other.id().equals(chain.id()))) {
       return Optional.of("remove it: chain " + chain.id() + " is there already");

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a chain is presented to wallets, dapps and people. All of it is public.
+ * The public details with which a chain is presented to wallets, dapps and users.
  *
- * @param publicRpc a URL that anybody may use, path and query included
- * @param nativeSymbol of the native token, as in ETH
- * @param nativeName of the native token, as in Ether
- * @param explorer the base URL of a block explorer, below which /tx/ and /address/ lie (EIP-3091)
+ * @param publicRpc an RPC URL that may be published in full, including its path and query
+ * @param nativeSymbol the native token's symbol, such as ETH
+ * @param nativeName the native token's name, such as Ether
+ * @param explorer the base URL of a block explorer that serves /tx/ and /address/ (EIP-3091)
  */
 public record ChainListing(
     Optional<URI> publicRpc,
@@ -22,18 +22,22 @@ public record ChainListing(
     Optional<String> nativeSymbol,
     Optional<String> nativeName,
     Optional<URI> explorer) {
-  /** Says nothing. */
+  /** The listing with no values set. */
   public static final ChainListing NONE =
       new ChainListing(
           Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-  /** In a chain file. */
+  /** The listing's keys in a chain file, in the order of the record's components. */
   static final List<String> KEYS =
       List.of("public-rpc", "name", "native-symbol", "native-name", "explorer");
 
   private static final int NAME_CHARS_MAX = 64;
 
-  /** A name of a chain or a token; throws IllegalArgumentException with the cause. */
+  /**
+   * Parses the name of a chain or a token.
+   *
+   * @throws IllegalArgumentException if the name is empty, too long or has invisible characters
+   */
   public static String parseName(String text) {
     String name = text.strip();
     if (name.isEmpty() || name.length() > NAME_CHARS_MAX || !Printable.of(name).equals(name)) {
@@ -43,7 +47,11 @@ public record ChainListing(
     return name;
   }
 
-  /** A token's symbol; throws IllegalArgumentException with the cause. */
+  /**
+   * Parses a token's symbol.
+   *
+   * @throws IllegalArgumentException if the symbol is empty, too long or has unsupported characters
+   */
   public static String parseSymbol(String text) {
     if (!text.strip().matches("[A-Za-z0-9.+_-]{1,11}")) {
       throw new IllegalArgumentException("it must have 1 to 11 letters or digits");
@@ -51,7 +59,11 @@ public record ChainListing(
     return text.strip();
   }
 
-  /** A URL to be published; throws IllegalArgumentException with the cause. */
+  /**
+   * Parses an HTTP URL that is to be published.
+   *
+   * @throws IllegalArgumentException if the URL is invalid, or holds a user or password
+   */
   public static URI parseUrl(String text) {
     URI url = Urls.parse(text, Urls.HTTP);
     if (url.getRawUserInfo() != null) {
@@ -70,7 +82,7 @@ public record ChainListing(
         fields.parsedIfAny("explorer", "write a block explorer's URL", ChainListing::parseUrl));
   }
 
-  /** The settings of both; those of this one win. */
+  /** Merges two listings; this listing's values take precedence over those of {@code base}. */
   public ChainListing over(ChainListing base) {
     return new ChainListing(
         publicRpc.or(base::publicRpc),
@@ -84,7 +96,7 @@ public record ChainListing(
     return new ChainListing(url, name, nativeSymbol, nativeName, explorer);
   }
 
-  /** A line for each setting that is present. */
+  /** Returns one TOML line for each value that is set. */
   String toToml() {
     List<Optional<?>> values = List.of(publicRpc, name, nativeSymbol, nativeName, explorer);
     StringBuilder toml = new StringBuilder();

@@ -4,30 +4,36 @@ import dev.mallard.stake.BridgeAddress;
 import java.net.URI;
 import java.util.Optional;
 
-/** How commands name a chain, its tokens and its transactions. */
+/** Formats references to a chain, its tokens and its transactions for command output. */
 public final class ChainText {
   private ChainText() {}
 
-  /** "Ethereum (chain 1)", or "chain 1" if its file has no name. */
+  /** Returns a label such as "Ethereum (chain 1)", or "chain 1" if the chain file has no name. */
   public static String label(ChainFile file) {
     String id = "chain " + file.id();
     return file.listing().name().map(name -> name + " (" + id + ")").orElse(id);
   }
 
-  /** What follows an amount of the native token: "ETH", or "native tokens". */
+  /**
+   * Returns the unit for amounts of the native token: its symbol, or "native tokens" if that is
+   * unknown.
+   */
   public static String nativeUnit(ChainFile file) {
     String symbol = NativeToken.declared(file).symbol();
     return symbol.isEmpty() ? "native tokens" : symbol;
   }
 
-  /** "token 0x… of chain 1", or "the native token of chain 1". */
+  /** Returns a label such as "token 0x… of chain 1" or "the native token of chain 1". */
   public static String token(ChainFile file, BridgeAddress token) {
     return (token.equals(BridgeAddress.ZERO) ? "the native token" : "token " + token.toHex())
         + " of "
         + label(file);
   }
 
-  /** A transaction's page in the chain's block explorer (EIP-3091), if it has one. */
+  /**
+   * Returns the URL of a transaction in the chain's block explorer (EIP-3091), if the chain file
+   * names one.
+   */
   public static Optional<String> transactionUrl(ChainFile file, String hash) {
     return file.listing().explorer().map(base -> below(base, "/tx/" + hash));
   }

@@ -43,9 +43,9 @@ public final class ContractBuild {
   private ContractBuild() {}
 
   /**
-   * The creation code to deploy, in hex.
+   * Returns the creation code to deploy on the given EVM version, in hex.
    *
-   * @param currentBinary a wrapper's {@code BINARY}; any other code is returned unchanged
+   * @param currentBinary a generated wrapper's {@code BINARY}; any other code is returned unchanged
    */
   public static String code(EvmVersion version, String currentBinary) throws IOException {
     String name = NAMES_BY_BINARY.get(currentBinary);

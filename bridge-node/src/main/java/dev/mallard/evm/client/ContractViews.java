@@ -9,33 +9,37 @@ import java.util.List;
 import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
-/** Reads the views of contracts through their generated wrappers. */
+/** Calls the view functions of contracts through their generated wrappers. */
 public final class ContractViews {
   /** The Outbox's {@code DESTINATIONS_MAX}. */
   private static final int DESTINATIONS_MAX = 31;
 
   private ContractViews() {}
 
-  /** What a view returns. */
+  /**
+   * Calls a view function and returns its result. Every failure is thrown as an {@code
+   * IOException}.
+   */
   public static <T> T ask(RemoteFunctionCall<T> view) throws IOException {
     try {
       return view.send();
     } catch (IOException e) {
       throw e;
-    } catch (Exception refused) { // web3j declares no less
+    } catch (Exception refused) { // web3j declares the general Exception.
       throw new IOException(String.valueOf(refused.getMessage()), refused);
     }
   }
 
-  /** The address that a view returns. */
+  /** Calls a view function that returns an address. */
   public static BridgeAddress askAddress(RemoteFunctionCall<String> view) throws IOException {
     return BridgeAddress.fromHex(ask(view));
   }
 
   /**
-   * A view of a contract that need not implement it; empty if it reverts or returns something else.
+   * Calls a view function that the contract may not implement. Returns empty if the call reverts or
+   * its result cannot be decoded.
    *
-   * @throws IOException if the chain does not answer
+   * @throws IOException if the RPC request fails
    */
   public static <T> Optional<T> askIfImplemented(RemoteFunctionCall<T> view) throws IOException {
     try {
@@ -43,7 +47,7 @@ public final class ContractViews {
     } catch (RefusedException reverted) {
       return Optional.empty();
     } catch (IOException failed) {
-      if (failed.getCause() instanceof RuntimeException) { // web3j could not decode the result
+      if (failed.getCause() instanceof RuntimeException) { // web3j could not decode the result.
         return Optional.empty();
       }
       throw failed;
@@ -51,8 +55,8 @@ public final class ContractViews {
   }
 
   /**
-   * The ids of the connected chains. The list has no length getter: the read behind its end
-   * reverts.
+   * Returns the ids of the connected chains. The Outbox has no getter for the list's length, so
+   * this reads elements until a call reverts.
    */
   public static List<BigInteger> destinations(Outbox outbox) throws IOException {
     List<BigInteger> chains = new ArrayList<>();
@@ -66,17 +70,19 @@ public final class ContractViews {
     }
   }
 
-  /** Whether an address is not zero. */
   public static boolean isNonZero(String address) {
     return !BridgeAddress.fromHex(address).equals(BridgeAddress.ZERO);
   }
 
-  /** Compares addresses in either letter case. */
+  /** Returns whether two hex addresses are equal, ignoring letter case. */
   public static boolean isSame(String one, String other) {
     return BridgeAddress.fromHex(one).equals(BridgeAddress.fromHex(other));
   }
 
-  /** What a getter of an unverified contract returns; empty unless that is an address. */
+  /**
+   * Calls a getter of an unverified contract. Returns empty if it reverts or does not return an
+   * address.
+   */
   public static Optional<BridgeAddress> address(
       ChainClient chain, String contract, RemoteFunctionCall<String> getter) throws IOException {
     try {

@@ -33,8 +33,8 @@ import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.tx.Contract;
 
 /**
- * The contracts of a chain file with a client of their chain, to read their views and logs and to
- * encode calls. Closing it closes the client.
+ * Mallard's contracts on one chain, as a chain file names them, with a client for that chain. It
+ * reads their views and logs and encodes calls. Closing it closes the client.
  */
 public sealed class DeployedChain implements AutoCloseable permits ChainEnd, PinnedChain {
   private final ChainFile file;
@@ -45,7 +45,7 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
   private final StakeRegistry registry;
   private final TokenBridge bridge;
 
-  /** Views read the newest block. */
+  /** Creates an instance whose views read the newest block. */
   public DeployedChain(ChainFile file, ChainClient chain) {
     this(file, chain, DefaultBlockParameterName.LATEST);
   }
@@ -60,58 +60,54 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
     this.bridge = load(TokenBridge::load, file.bridge());
   }
 
-  /** With a client of its own; see {@link ChainClient#connect(ChainFile)}. */
+  /** Connects to the file's chain with a new client; see {@link ChainClient#connect(ChainFile)}. */
   public static DeployedChain connect(ChainFile file) throws IOException {
     return new DeployedChain(file, ChainClient.connect(file));
   }
 
-  /** The Outbox that a StakeRegistry belongs to. */
+  /** Returns the address of the Outbox that a StakeRegistry belongs to. */
   public static BridgeAddress outboxOf(BridgeAddress registry, ChainClient chain)
       throws IOException {
     return askAddress(chain.load(StakeRegistry::load, registry.toHex()).outbox());
   }
 
-  /** Where the contracts are. */
   public ChainFile file() {
     return file;
   }
 
-  /** The client. */
   public ChainClient chain() {
     return chain;
   }
 
-  /** The chain's id. */
   public RsmId id() {
     return file.id();
   }
 
-  /** The same as contracts take it. */
+  /** Returns the chain id as a {@code BigInteger}, as contract wrappers take it. */
   public BigInteger number() {
     return file.number();
   }
 
-  /** Its Outbox. */
   public Outbox outbox() {
     return outbox;
   }
 
-  /** Its Inbox. */
   public Inbox inbox() {
     return inbox;
   }
 
-  /** Its StakeRegistry. */
   public StakeRegistry registry() {
     return registry;
   }
 
-  /** Its TokenBridge. */
   public TokenBridge bridge() {
     return bridge;
   }
 
-  /** Any ERC-20 token: the wrapped token's wrapper has all their functions. */
+  /**
+   * Returns a wrapper for any ERC-20 token. The wrapped token's wrapper class has all ERC-20
+   * functions.
+   */
   public BridgedToken token(BridgeAddress address) {
     return load(BridgedToken::load, address);
   }
@@ -123,8 +119,9 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
   }
 
   /**
-   * The Outbox, the Inbox and, unless the file names none, the TokenBridge, by name. All inherit
-   * the functions of the administrator and the guardian, so one wrapper serves them.
+   * Returns the Outbox, the Inbox and, if the file names one, the TokenBridge, by name. All three
+   * inherit the administrator's and guardian's functions, so the TokenBridge wrapper serves for
+   * each.
    */
   public SequencedMap<String, TokenBridge> guarded() {
     SequencedMap<String, TokenBridge> guarded = new LinkedHashMap<>();
@@ -136,7 +133,7 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
     return guarded;
   }
 
-  /** The administrators of those contracts. */
+  /** Returns the distinct administrators of the Outbox, the Inbox and the TokenBridge. */
   public Set<String> admins() throws IOException {
     Set<String> admins = new LinkedHashSet<>();
     for (TokenBridge contract : guarded().values()) {
@@ -145,7 +142,10 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
     return admins;
   }
 
-  /** An administrator, if it is a council of this chain's validators. */
+  /**
+   * Returns the Council at an administrator's address, or empty if it is not a council of this
+   * chain's validators.
+   */
   public Optional<Council> council(String admin) throws IOException {
     Council council = load(Council::load, BridgeAddress.fromHex(admin));
     return askIfImplemented(council.registry())
@@ -153,51 +153,62 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
         .map(named -> council);
   }
 
-  /** An account's balance of a token; address zero is the native token. */
+  /** Returns an account's balance of a token; address zero is the native token. */
   public BigInteger balance(BridgeAddress token, BridgeAddress account) throws IOException {
     return token.equals(BridgeAddress.ZERO)
         ? chain.balance(account.toHex(), viewBlock)
         : ask(token(token).balanceOf(account.toHex()));
   }
 
-  /** The wrapped token that this chain has for a token of another one. */
+  /**
+   * Returns this chain's wrapped token for a token of another chain, or empty if none is
+   * registered.
+   */
   public Optional<BridgeAddress> wrapped(BigInteger origin, BridgeAddress token)
       throws IOException {
     return Optional.of(askAddress(bridge.bridged(origin, token.toHex())))
         .filter(address -> !address.equals(BridgeAddress.ZERO));
   }
 
-  /** Whether a token of this chain is the wrapped form of another chain's token. */
+  /** Returns whether a token on this chain is the wrapped form of a token of the given chain. */
   public boolean isWrappedFrom(ChainFile origin, BridgeAddress token) throws IOException {
     return ask(bridge.homeOf(token.toHex())).component1().equals(origin.number());
   }
 
-  /** How many entries the Outbox has sent to a chain. */
+  /** Returns the number of entries that the Outbox has sent to a chain. */
   public long sentTo(DeployedChain destination) throws IOException {
     return ask(outbox.stream(destination.number())).component1().longValueExact();
   }
 
-  /** How many entries the Inbox has accepted from a chain. */
+  /** Returns the number of entries that the Inbox has accepted from a chain. */
   public long acceptedFrom(DeployedChain source) throws IOException {
     return ask(inbox.stream(source.number())).component1().longValueExact();
   }
 
-  /** The version of its contracts. */
+  /** Returns the version of the deployed contracts. */
   public ContractsVersion version() throws IOException {
     return ContractsVersion.read(chain.web3j(), file.outbox().toHex());
   }
 
-  /** The epoch in which the stream to a chain begins; zero while that stream is not open. */
+  /**
+   * Returns the epoch in which the stream to a chain begins, or zero while that stream is not open.
+   */
   public BigInteger firstEpoch(BigInteger remote) throws IOException {
     return ask(outbox.firstEpoch(remote));
   }
 
-  /** The set that certifies the start of the stream to a chain; empty while it is not open. */
+  /**
+   * Returns the validator set that certifies the start of the stream to a chain, or empty while
+   * that stream is not open.
+   */
   public Optional<NamedTable> firstSet(RsmId remote) throws IOException {
     return RemoteSet.of(this, firstEpoch(BigInteger.valueOf(remote.value())));
   }
 
-  /** Whether a final block has that epoch, so that no reorganisation can change it. */
+  /**
+   * Returns whether the stream to a chain is open in a finalized block, so that no reorg can change
+   * its first epoch.
+   */
   public boolean isOpenInFinalBlock(BigInteger remote) throws IOException {
     var head = new EvmNode(file.rpc(), chain.profile()).block("finalized");
     if (head.isEmpty() || head.get().ref().number() < file.deploymentBlock()) {
@@ -207,45 +218,56 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
     return new DeployedChain(file, chain, block).firstEpoch(remote).signum() > 0;
   }
 
-  /** The remote Outbox that attestations name; zero if they have the digest of version 1. */
+  /**
+   * Returns the remote Outbox that the connection's attestations name, or zero if they use the
+   * version 1 digest.
+   */
   public BridgeAddress outboxAt(BigInteger remote) throws IOException {
     return version().has(OPENING) ? askAddress(outbox.outboxAt(remote)) : BridgeAddress.ZERO;
   }
 
-  /** The remote TokenBridge that is bound; zero if none is. */
+  /**
+   * Returns the address of the TokenBridge that is bound for a remote chain, or zero if none is.
+   */
   public BridgeAddress peer(BigInteger remote) throws IOException {
     return askAddress(bridge.peers(remote));
   }
 
-  /** Whether its Inbox accepts entries from another chain. */
+  /** Returns whether the Inbox has registered a validator set for the given chain. */
   public boolean receivesFrom(DeployedChain source) throws IOException {
     return ask(inbox.tableEnd(source.number())).signum() != 0;
   }
 
-  /** The present epoch in the last final block. */
+  /**
+   * Reads the current epoch and its validator set from the StakeRegistry at the newest finalized
+   * block.
+   */
   public Registry finalRegistry() throws IOException {
     return new RegistryReader(file.id(), file.registry(), List.of(file.rpc()), chain.profile())
         .read();
   }
 
-  /** Its number. */
+  /** Returns the current epoch's number as of the newest finalized block. */
   public BigInteger finalEpoch() throws IOException {
     return BigInteger.valueOf(finalRegistry().table().epoch().number());
   }
 
-  /** A contract's logs of one event since the deployment, by their first indexed arguments. */
+  /**
+   * Returns a query for a contract's logs of one event since the deployment, filtered by their
+   * leading indexed arguments.
+   */
   public EventQuery events(Contract contract, Event event, BigInteger... topics) {
     return chain
         .events(contract.getContractAddress(), event, List.of(topics))
         .since(file.deploymentBlock());
   }
 
-  /** Whether a contract has been deployed. */
+  /** Returns whether the contract has been deployed. */
   public boolean has(Contract contract) throws IOException {
     return chain.hasCode(contract.getContractAddress());
   }
 
-  /** An epoch's validator set, as other chains register it. */
+  /** Returns an epoch's validator set, in the encoding with which other chains register it. */
   public byte[] tableUpdate(BigInteger epoch) throws IOException {
     return ask(registry.tableUpdate(epoch));
   }

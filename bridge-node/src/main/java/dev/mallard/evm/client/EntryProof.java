@@ -12,9 +12,10 @@ import java.util.List;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Proves to the StakeRegistry that an entry was sent, from a user's account: it notes the present
- * accumulator, then entry hashes lead back in steps. Unlike a node's report, it reaches entries of
- * any age, and its steps end at fixed counts, so that a later run resumes.
+ * Proves to the StakeRegistry, from a user's account, that an entry was sent. It records the
+ * Outbox's current accumulator in the registry, then walks back to the entry by submitting entry
+ * hashes in batches. Unlike a node's report, it reaches entries of any age. Batches end at fixed
+ * counts, so that a later run can resume.
  */
 public final class EntryProof {
   private static final int STEP_ENTRIES = 1_024;
@@ -33,7 +34,7 @@ public final class EntryProof {
     this.destination = BigInteger.valueOf(sent.stream().destination().value());
   }
 
-  /** The transactions of the proof, as one step. */
+  /** Returns one step that sends all transactions of the proof. */
   public Step step() throws IOException {
     long index = sent.entry().index();
     long later = count() - index;
@@ -64,7 +65,10 @@ public final class EntryProof {
     }
   }
 
-  /** Where an earlier run stopped; otherwise notes the present accumulator. */
+  /**
+   * Returns the count at which an earlier run stopped. If there is none, records the current
+   * accumulator and returns its count.
+   */
   private long lowestNoted(long index) throws IOException {
     long before = count();
     for (long at = index; at <= before; at += STEP_ENTRIES) {
@@ -82,7 +86,10 @@ public final class EntryProof {
     throw new IOException("the chain's node does not show the note yet: repeat this command");
   }
 
-  /** The entries {@code first..last}. */
+  /**
+   * Returns the entries with indexes {@code first} to {@code last}, inclusive, from the Outbox's
+   * logs.
+   */
   private List<Sent> way(long first, long last) throws IOException {
     List<Log> logs = end.events(end.outbox(), Outbox.SENT_EVENT).since(sent.block()).all();
     List<Sent> way =

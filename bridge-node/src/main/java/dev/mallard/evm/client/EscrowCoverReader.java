@@ -21,7 +21,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the stake that can be slashed for an escrow, from views alone. */
+/** Computes the stake that can be slashed for an escrow, using only view functions. */
 public final class EscrowCoverReader {
   /** The owner that version 1 registries report for a slashed key. */
   private static final String TOMBSTONE = "0x" + "f".repeat(40);
@@ -38,6 +38,8 @@ public final class EscrowCoverReader {
   }
 
   /**
+   * Creates a reader for one direction of a connection.
+   *
    * @param here the chain that holds the escrow
    */
   public EscrowCoverReader(DeployedChain here, DeployedChain remote) {
@@ -45,7 +47,9 @@ public final class EscrowCoverReader {
     this.remote = remote;
   }
 
-  /** For a connected chain that has no chain file: a ledger, or an unknown chain. */
+  /**
+   * Returns the cover for a connected chain that has no chain file: a ledger, or an unknown chain.
+   */
   public static EscrowCover withoutFile(DeployedChain here, RsmId remote, List<Holding> escrow)
       throws IOException {
     String inbox = ask(here.outbox().inboxAt(BigInteger.valueOf(remote.value())));
@@ -58,10 +62,10 @@ public final class EscrowCoverReader {
   }
 
   /**
-   * Reads both chains.
+   * Reads both chains, and compares the escrow with the slashable stake.
    *
-   * @param givenRate native tokens of the remote chain that one of this chain is worth; if empty,
-   *     the message prices give it
+   * @param givenRate the value of one local native token in remote native tokens; if empty, it is
+   *     derived from the message prices
    */
   public EscrowCover read(List<Holding> escrow, Optional<BigDecimal> givenRate) throws IOException {
     Slashable slashable = slashable();
@@ -89,8 +93,9 @@ public final class EscrowCoverReader {
   }
 
   /**
-   * Both directions charge the same value for a unit of gas, each in its own native token. The
-   * centre of each price range is used, which a passing change of one price does not move.
+   * Derives the exchange rate from the message prices: both directions charge the same value for a
+   * unit of gas, each in its own native token. It uses the centre of each price range, which a
+   * temporary price change does not move.
    */
   private Optional<BigDecimal> rateOfPrices() throws IOException {
     BigInteger weiHere = ask(here.outbox().priceBounds(remote.number())).component2();
@@ -100,7 +105,10 @@ public final class EscrowCoverReader {
         : Optional.of(new BigDecimal(weiThere).divide(new BigDecimal(weiHere), RATE_DIGITS));
   }
 
-  /** Forgers need a quorum of the set that the Inbox trusts, which may be of an earlier epoch. */
+  /**
+   * Returns the stake that a forgery would put at risk. Forgers need a quorum of the validator set
+   * that the Inbox trusts, which may be of an earlier epoch.
+   */
   private Slashable slashable() throws IOException {
     BigInteger epoch = ask(here.inbox().stream(remote.number())).component3();
     BigInteger end = ask(here.inbox().tableEnd(remote.number()));
@@ -128,7 +136,10 @@ public final class EscrowCoverReader {
     return new Slashable(Basis.BONDS, Optional.of(left.max(BigInteger.ZERO)));
   }
 
-  /** Slashed keys still count towards a quorum of their set, and have nothing more to lose. */
+  /**
+   * Returns the stake in a validator set that is already slashed. Slashed keys still count towards
+   * a quorum of their set, but have nothing left to lose.
+   */
   private BigInteger slashed(List<StakeRegistry.Validator> set, boolean isCurrent)
       throws IOException {
     StakeRegistry registry = remote.registry();

@@ -8,16 +8,24 @@ import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
-/** Picks one contract's events from a transaction's logs: any contract can emit the same shape. */
+/**
+ * Filters logs by contract and event. The address must be checked, because any contract can emit an
+ * event with the same signature.
+ */
 public final class EventLogs {
   private EventLogs() {}
 
-  /** Those of one kind whose first indexed arguments are these numbers, in order. */
+  /**
+   * Returns the contract's logs of one event whose leading indexed arguments equal {@code topics}.
+   */
   public static List<Log> of(List<Log> logs, BridgeAddress contract, Event event, long... topics) {
     return logs.stream().filter(log -> isOf(log, contract, event, topics)).toList();
   }
 
-  /** Whether {@link #of} would pick a log. */
+  /**
+   * Returns whether a log is the given event of the given contract, with leading indexed arguments
+   * equal to {@code topics}.
+   */
   public static boolean isOf(Log log, BridgeAddress contract, Event event, long... topics) {
     boolean fits =
         BridgeAddress.fromHex(log.getAddress()).equals(contract)

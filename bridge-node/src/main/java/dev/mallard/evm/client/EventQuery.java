@@ -13,42 +13,48 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.web3j.protocol.core.methods.response.Log;
 
-/** The logs of one event of one contract from a block on, read in ranges that the node serves. */
+/**
+ * A query for one contract's logs of one event from a given block on. It reads them in block ranges
+ * that the RPC node accepts.
+ */
 public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
   private static final Logger LOG = LoggerFactory.getLogger(EventQuery.class);
   private static final Duration SEARCH_TIMEOUT = Duration.ofMinutes(10);
 
-  /** Blocks whose logs {@link #forEach} holds in memory at once. */
+  /** The number of blocks whose logs {@link #forEach} holds in memory at once. */
   private static final long WINDOW_BLOCKS = 10_000;
 
-  /** The same from another block on. */
+  /** Returns a copy of this query that starts at the given block. */
   public EventQuery since(long block) {
     return new EventQuery(chain, search, block);
   }
 
-  /** All, in order. */
+  /** Returns all matching logs, oldest first. */
   public List<Log> all() throws IOException {
     return upTo(chain.latestBlock());
   }
 
-  /** Those up to and including a block, in order. */
+  /** Returns the matching logs up to and including a block, oldest first. */
   public List<Log> upTo(long block) throws IOException {
     return search.all(fromBlock, block);
   }
 
-  /** The same for more logs than fit in memory. */
+  /**
+   * Passes the matching logs up to and including {@code lastBlock} to a consumer, oldest first,
+   * without holding them all in memory.
+   */
   public void forEach(long lastBlock, Consumer<Log> each) throws IOException {
     for (long first = fromBlock; first <= lastBlock; first += WINDOW_BLOCKS) {
       search.all(first, Math.min(lastBlock, first + WINDOW_BLOCKS - 1)).forEach(each);
     }
   }
 
-  /** The newest one. */
+  /** Returns the newest matching log. */
   public Optional<Log> newest() throws IOException {
     return newest(log -> true);
   }
 
-  /** The newest one that fits, searched backwards. */
+  /** Searches backwards for the newest log that satisfies the predicate. */
   public Optional<Log> newest(Predicate<Log> fits) throws IOException {
     TimedWait wait = new TimedWait(SEARCH_TIMEOUT, LOG::info, InstantSource.system());
     return search.newest(fromBlock, chain.latestBlock(), fits, wait);

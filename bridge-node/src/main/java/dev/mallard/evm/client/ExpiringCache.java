@@ -7,7 +7,10 @@ import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Answers of chains that are good for a short time: the newest ones, up to a number ([G-4]). */
+/**
+ * A cache of chain reads that expire after a fixed time. It is bounded ([G-4]): when full, it
+ * evicts the entry that was loaded first.
+ */
 public final class ExpiringCache<K, V> {
   private final long goodNanos;
   private final int entriesMax;
@@ -16,9 +19,9 @@ public final class ExpiringCache<K, V> {
 
   private record Entry<V>(V value, long atNanos) {}
 
-  /** Asks a chain. */
+  /** Loads a value from a chain. */
   public interface Question<V> {
-    /** Blocks. */
+    /** Loads the value. This call blocks. */
     V ask() throws IOException;
   }
 
@@ -28,7 +31,7 @@ public final class ExpiringCache<K, V> {
     this.nanoClock = nanoClock;
   }
 
-  /** What is remembered, or else what the chain says. */
+  /** Returns the cached value if it has not expired; otherwise loads, caches and returns it. */
   public V get(K key, Question<V> question) throws IOException {
     Entry<V> known = find(key);
     if (known != null) {

@@ -5,6 +5,6 @@ import java.io.IOException;
 /** A function that may read a chain or a file. */
 @FunctionalInterface
 public interface IoFunction<A, T> {
-  /** Blocks. */
+  /** Applies the function. This call may block. */
   T apply(A argument) throws IOException;
 }

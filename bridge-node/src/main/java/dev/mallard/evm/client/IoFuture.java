@@ -7,7 +7,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
-/** A read of a chain that runs concurrently with others, and whose failure is an IOException. */
+/**
+ * The result of a chain read that runs concurrently with others, and fails with an {@code
+ * IOException}.
+ */
 public final class IoFuture<T> {
   private final FutureTask<T> question;
 
@@ -15,25 +18,27 @@ public final class IoFuture<T> {
     this.question = question;
   }
 
-  /** Asks on a virtual thread. */
+  /** Starts a read on a virtual thread. */
   public static <T> IoFuture<T> ask(ExpiringCache.Question<T> question) {
     FutureTask<T> task = new FutureTask<>(question::ask);
     Thread.startVirtualThread(task);
     return new IoFuture<>(task);
   }
 
-  /** Asks on a virtual thread. */
+  /** Starts a view call on a virtual thread. */
   public static <T> IoFuture<T> ask(RemoteFunctionCall<T> view) {
     return ask(() -> ContractViews.ask(view));
   }
 
-  /** The same if there is an argument; otherwise the result is empty. */
+  /**
+   * Starts a read on a virtual thread if the argument is present; otherwise the result is empty.
+   */
   public static <A, T> IoFuture<Optional<T>> ask(Optional<A> argument, IoFunction<A, T> read) {
     return ask(
         () -> argument.isEmpty() ? Optional.empty() : Optional.of(read.apply(argument.get())));
   }
 
-  /** Waits for it. */
+  /** Waits for the read to finish, and returns its result. */
   public T get() throws IOException {
     try {
       return question.get();

@@ -4,11 +4,11 @@ import dev.mallard.config.Amounts;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** What a chain's native token is called; no RPC method tells. */
+/** Determines the name and symbol of a chain's native token, which no RPC method reports. */
 public final class NativeToken {
   private static final TokenMetadata ETHER = named("Ether", "ETH");
 
-  /** By chain id, as wallets name them. */
+  /** The native tokens of well-known chains by chain id, named as wallets name them. */
   private static final Map<Long, TokenMetadata> WELL_KNOWN =
       Map.ofEntries(
           Map.entry(1L, ETHER),
@@ -29,7 +29,10 @@ public final class NativeToken {
     return new TokenMetadata(name, symbol, OptionalInt.of(Amounts.NATIVE_DECIMALS));
   }
 
-  /** From the chain file, or else of a well-known chain; name and symbol may be unknown. */
+  /**
+   * Returns the native token's metadata from the chain file, or else from the list of well-known
+   * chains. The name and symbol are empty if unknown.
+   */
   public static TokenMetadata declared(ChainFile file) {
     ChainListing listing = file.listing();
     TokenMetadata listed =
@@ -41,7 +44,10 @@ public final class NativeToken {
         : listed.or(named(listed.symbol(), ""));
   }
 
-  /** The same, with placeholders made of the chain id for what is unknown. */
+  /**
+   * Returns the native token's metadata, with placeholders made from the chain id for an unknown
+   * name or symbol.
+   */
   public static TokenMetadata orPlaceholder(ChainFile file) {
     return declared(file).or(named("Coin of chain " + file.id(), "C" + file.id()));
   }

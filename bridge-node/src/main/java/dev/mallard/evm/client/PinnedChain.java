@@ -10,7 +10,8 @@ import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.methods.response.EthBlock;
 
 /**
- * A deployment at one block: views of its contracts read that block. Logs are not limited to it.
+ * A deployment whose contract views all read one fixed block. Log queries are not limited to that
+ * block.
  */
 public final class PinnedChain extends DeployedChain {
   private final ContractsVersion version;
@@ -23,13 +24,13 @@ public final class PinnedChain extends DeployedChain {
     this.header = header;
   }
 
-  /** At the chain's newest block. */
+  /** Returns the deployment pinned at the chain's newest block. */
   public static PinnedChain newest(ChainFile file, ChainClient chain, ContractsVersion version)
       throws IOException {
     return new PinnedChain(file, chain, version, header(chain, DefaultBlockParameterName.LATEST));
   }
 
-  /** The same deployment at the chain's newest block. */
+  /** Returns a copy pinned at the chain's newest block. */
   public PinnedChain advance() throws IOException {
     return newest(file(), chain(), version);
   }
@@ -39,23 +40,23 @@ public final class PinnedChain extends DeployedChain {
     return version;
   }
 
-  /** The block's number. */
+  /** Returns the pinned block's number. */
   public long block() {
     return header.getNumber().longValueExact();
   }
 
-  /** The block's timestamp. */
+  /** Returns the pinned block's timestamp. */
   public Instant time() {
     return ChainTime.instant(header.getTimestamp());
   }
 
-  /** Whether the block has not been lost in a reorg. */
+  /** Returns whether the pinned block is still on the canonical chain. */
   public boolean isCanonical() throws IOException {
     var number = DefaultBlockParameter.valueOf(header.getNumber());
     return header(chain(), number).getHash().equals(header.getHash());
   }
 
-  /** The hash of the block that the chain has at a height now. */
+  /** Returns the hash of the block that is currently canonical at a height. */
   public Hash32 hashOf(long block) throws IOException {
     var number = DefaultBlockParameter.valueOf(BigInteger.valueOf(block));
     return Hash32.fromHex(header(chain(), number).getHash());

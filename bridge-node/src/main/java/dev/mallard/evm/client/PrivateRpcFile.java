@@ -15,7 +15,7 @@ import java.util.Optional;
  * {@code a.rpc} for {@code a.toml}.
  */
 public record PrivateRpcFile(Path path) {
-  /** The one that belongs to a chain file. */
+  /** Returns the private RPC file that belongs to a chain file; it need not exist. */
   public static PrivateRpcFile beside(Path chainFile) {
     String name = String.valueOf(chainFile.getFileName()).replaceFirst("\\.toml$", "");
     return new PrivateRpcFile(chainFile.resolveSibling(name + ".rpc"));

@@ -7,9 +7,15 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** A rate limit on payouts; {@code room} can be paid at once. */
+/**
+ * A rate limit on a token's payouts. Amounts are in the token's smallest unit.
+ *
+ * @param capacity the maximum amount that can be paid at once
+ * @param perSecond the rate at which used capacity refills
+ * @param room the unused capacity, which can be paid now
+ */
 public record RateLimit(BigInteger capacity, BigInteger perSecond, BigInteger room) {
-  /** On a token's payouts from one chain; empty if there is none. */
+  /** Reads the limit on a token's payouts from one chain; returns empty if there is none. */
   public static Optional<RateLimit> read(DeployedChain at, BridgeAddress token, BigInteger from)
       throws IOException {
     var limit = ask(at.bridge().limitOf(token.toHex(), from));

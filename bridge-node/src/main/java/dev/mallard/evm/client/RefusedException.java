@@ -2,7 +2,10 @@ package dev.mallard.evm.client;
 
 import java.io.IOException;
 
-/** A contract said no to a call; its message says why. Any other failure is the node's. */
+/**
+ * Signals that a contract reverted a call, as opposed to a failure of the RPC node. The message
+ * gives the revert reason.
+ */
 public final class RefusedException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -13,7 +16,7 @@ public final class RefusedException extends IOException {
     this.revertData = revertData.clone();
   }
 
-  /** The ABI-encoded error; empty if the RPC gave none. */
+  /** Returns the ABI-encoded error, or an empty array if the RPC returned none. */
   public byte[] revertData() {
     return revertData.clone();
   }

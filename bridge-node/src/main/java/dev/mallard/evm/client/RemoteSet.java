@@ -16,46 +16,57 @@ import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * The validator set that a destination's Inbox holds for a source, judged by the source's own
+ * The validator set that a destination's Inbox holds for a source, checked against the source's own
  * contracts.
  *
- * @param epoch of the set in the Inbox; zero if it has none
- * @param firstEpoch in which the source's stream begins; zero while it is not open
+ * @param epoch the epoch of the set in the Inbox; zero if the Inbox has none
+ * @param firstEpoch the epoch in which the source's stream begins; zero while the stream is not
+ *     open
  */
 public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
-  /** How the set relates to the source's. */
+  /** How the Inbox's validator set relates to the source's registry. */
   public enum State {
-    /** The Inbox has none. */
+    /** The Inbox has no validator set for the source. */
     MISSING,
     /** The source has not opened its stream, so an epoch may still end before the stream begins. */
     PROVISIONAL,
-    /** Nothing was delivered, and the stream begins in another epoch. */
+    /**
+     * Nothing has been delivered, and the stream begins in a different epoch than that of the
+     * Inbox's set.
+     */
     STALE,
     /** The source's registry has no such set: keys, stakes or the expiry differ. */
     FOREIGN,
-    /** The source's set, past its trusting period. */
+    /** The set is genuine, but its trusting period has ended. */
     EXPIRED,
-    /** The source's set, which certifies its next entries. */
+    /** The set is genuine, and certifies the source's next entries. */
     RIGHT
   }
 
-  /** Whether the Inbox still needs the stream's first set. */
+  /** Returns whether the stream's first validator set must still be registered in the Inbox. */
   public boolean isToBeRegistered() {
     return state == State.MISSING || state == State.STALE;
   }
 
-  /** Whether both Inboxes trust the other chain's own set, so that tokens could return. */
+  /**
+   * Returns whether each Inbox trusts the other chain's genuine, unexpired set, so that bridged
+   * tokens could return.
+   */
   public static boolean areRight(DeployedChain one, DeployedChain other) throws IOException {
     return read(other, one).state() == State.RIGHT && read(one, other).state() == State.RIGHT;
   }
 
-  /** Reads the destination first: what it has learnt exists on the source by then. */
+  /**
+   * Reads the Inbox's set and checks it against the source. The destination is read first, so that
+   * any set that it holds already exists on the source.
+   */
   public static RemoteSet read(DeployedChain source, DeployedChain destination) throws IOException {
     var stream = ask(destination.inbox().stream(source.number()));
     BigInteger epoch = stream.component3();
     BigInteger end = ask(destination.inbox().tableEnd(source.number()));
     if (!ask(destination.inbox().stream(source.number())).component3().equals(epoch)) {
-      return read(source, destination); // the expiry may be the next set's
+      // The epoch has changed, so the expiry may be the next set's.
+      return read(source, destination);
     }
     BigInteger first = source.firstEpoch(destination.number());
     State state;
@@ -75,7 +86,7 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
     return new RemoteSet(state, epoch, first);
   }
 
-  /** The set of an epoch in the source's registry; empty if there is none. */
+  /** Returns an epoch's validator set from the source's registry, or empty if there is none. */
   public static Optional<NamedTable> of(DeployedChain source, BigInteger epoch) throws IOException {
     if (epoch.signum() == 0 || epoch.compareTo(ask(source.registry().epoch())) > 0) {
       return Optional.empty();
@@ -103,8 +114,10 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
   }
 
   /**
-   * A later expiry trusts keys that have unbonded. An earlier one lets the administrator replace
-   * the set while holders cannot leave; only the Inbox's own cut on arrival is no fault.
+   * Returns whether the expiry in the Inbox is legitimate. A later expiry than the source's would
+   * trust keys that have unbonded. An earlier one would let the administrator replace the set while
+   * holders cannot leave; it is accepted only if the Inbox itself shortened the trusting period
+   * when the set arrived.
    */
   private static boolean isGenuineEnd(
       DeployedChain source, DeployedChain destination, BigInteger held, BigInteger genuine)
@@ -127,7 +140,10 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
     return held.equals(arrivedAt.add(longest));
   }
 
-  /** A later set that took the place of the first one certifies the whole stream ([EPOCH-8]). */
+  /**
+   * Returns whether the Inbox's set is a later one that replaced the stream's first set. Such a set
+   * certifies the whole stream ([EPOCH-8]).
+   */
   private static boolean isReplacement(
       DeployedChain source, DeployedChain destination, BigInteger epoch, BigInteger first)
       throws IOException {

@@ -6,11 +6,12 @@ import java.math.BigInteger;
 import java.time.Instant;
 
 /**
- * How one chain stands to the validator set of another.
+ * The trusting period and replacement notice that one chain holds for a remote chain's validator
+ * set.
  *
- * @param version of the contracts on {@code chain}
- * @param end of the trusting period, in seconds; 0 if the chains are not connected
- * @param isLapsed whether the announcement of {@code notice} can no longer be used
+ * @param version the version of the contracts on {@code chain}
+ * @param end the end of the trusting period, in seconds; 0 if the chains are not connected
+ * @param isLapsed whether the replacement announced in {@code notice} can no longer be executed
  */
 public record RemoteSetStatus(
     long chain,
@@ -21,7 +22,7 @@ public record RemoteSetStatus(
     ReplacementNotice notice,
     boolean isLapsed) {
 
-  /** Asks the chain. */
+  /** Reads the status of a remote chain's validator set from the given deployment. */
   public static RemoteSetStatus read(DeployedChain on, BigInteger remote) throws IOException {
     IoFuture<BigInteger> now = IoFuture.ask(() -> ChainTime.now(on.chain()));
     IoFuture<BigInteger> asked = IoFuture.ask(on.inbox().tableEnd(remote));
@@ -33,7 +34,7 @@ public record RemoteSetStatus(
         on.chain().chainId(), remote, version, end, isExpired, notice, notice.isLapsed(now.get()));
   }
 
-  /** A clause that says when it expired. */
+  /** Returns a clause that says when the validator set expired. */
   public String expiry() {
     return "the validator set of chain "
         + remote
@@ -43,7 +44,7 @@ public record RemoteSetStatus(
         + time(end);
   }
 
-  /** A timestamp of a chain, for people. */
+  /** Formats a chain timestamp in seconds as an ISO-8601 instant. */
   public static String time(BigInteger seconds) {
     BigInteger latest = BigInteger.valueOf(Instant.MAX.getEpochSecond());
     return Instant.ofEpochSecond(seconds.min(latest).longValueExact()).toString();

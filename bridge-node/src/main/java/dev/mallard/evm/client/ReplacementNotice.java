@@ -14,9 +14,10 @@ import java.util.Optional;
  * One Outbox's record of the announced replacements of validator sets on one connection. Times are
  * in seconds.
  *
- * @param readyAt from when this chain's administrator may replace the remote set; empty if it has
- *     announced nothing
- * @param lapsesAt the last moment for that; empty if the contracts set no limit
+ * @param readyAt the time from which this chain's administrator may replace the remote set; empty
+ *     if it has announced no replacement
+ * @param lapsesAt the last time at which the replacement is allowed; empty if the contracts set no
+ *     limit
  * @param isOnlyRemote whether the remote chain has reported an announcement, and this chain has
  *     none
  */
@@ -27,10 +28,13 @@ public record ReplacementNotice(
     Optional<BigInteger> lapsesAt,
     boolean isOnlyRemote) {
 
-  /** Asks the chain, and calls only functions that the given version of its contracts has. */
+  /**
+   * Reads the notice from the Outbox, calling only functions that the given contracts version has.
+   */
   public static ReplacementNotice read(
       DeployedChain on, ContractsVersion version, BigInteger remote) throws IOException {
-    // Read first, so that a local announcement between the two calls is not taken for a remote one.
+    // This flag is read first, so that a local announcement between the two calls does not appear
+    // to be a remote one.
     boolean isUnderNotice = version.has(SHARED_NOTICE) && ask(on.outbox().isUnderNotice(remote));
     BigInteger ready =
         version.has(NOTICE) ? ask(on.outbox().replacementOf(remote)).component2() : BigInteger.ZERO;
@@ -46,7 +50,7 @@ public record ReplacementNotice(
     return new ReplacementNotice(chain, remote, Optional.of(ready), lapsesAt, false);
   }
 
-  /** Whether this chain's announcement can no longer be used at the given time. */
+  /** Returns whether this chain's announcement has lapsed by the given time. */
   public boolean isLapsed(BigInteger now) {
     return lapsesAt.filter(last -> now.compareTo(last) > 0).isPresent();
   }

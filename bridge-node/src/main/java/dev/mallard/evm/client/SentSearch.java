@@ -24,62 +24,68 @@ import org.web3j.crypto.Hash;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
-/** Finds entries of one stream in the {@code Sent} logs of its Outbox; keeps none. */
+/** Finds the entries of one stream in its Outbox's {@code Sent} logs. It caches nothing. */
 public record SentSearch(DeployedChain source, BigInteger destination) {
   private static final KeccakAccumulator ACCUMULATOR = new KeccakAccumulator();
 
   /**
-   * One entry.
+   * An entry that the Outbox has sent.
    *
-   * @param acc the accumulator after it
+   * @param acc the stream's accumulator after this entry
+   * @param block the number of the block in which the entry was sent
    */
   public record Sent(StreamId stream, OutboxEntry entry, Hash32 acc, long block) {
-    /** As in [OUT-1]. */
+    /** Returns the entry hash that [OUT-1] defines. */
     public Hash32 hash() {
       return ACCUMULATOR.entryHash(stream, entry);
     }
 
-    /** What it carries, if the source's TokenBridge sent it. */
+    /** Returns the token transfer that the entry carries, if the source's TokenBridge sent it. */
     public Optional<TokenTransfer> transfer(ChainFile source) {
       boolean isOfBridge = entry.sender().equals(Bytes.wrap(source.bridge().toBytes()));
       return isOfBridge ? TokenTransfer.read(entry.payload()) : Optional.empty();
     }
 
-    /** As the Inbox takes it. */
+    /** Converts the entry to the struct that the Inbox's functions take. */
     public Inbox.Entry forInbox() {
       return InboxCalls.entry(entry);
     }
 
-    /** Until when an Inbox keeps it for a retry, in seconds; zero if it does not. */
+    /**
+     * Returns the time, in seconds, until which an Inbox keeps this entry for a retry; zero if it
+     * does not keep it.
+     */
     public BigInteger keptUntil(Inbox inbox) throws IOException {
-      // The key is the hash of the arguments of `retry`.
+      // The key is the hash of the ABI-encoded arguments of the Inbox's retry function.
       String arguments =
           FunctionEncoder.encodeConstructor(
               List.of(new Uint64(stream.source().value()), forInbox()));
       return ask(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
     }
 
-    /** As users name it. */
+    /** Returns the message ID by which users refer to the entry. */
     public MessageId id() {
       return new MessageId(stream, entry.index());
     }
   }
 
-  /** The entry of an ID that a user typed. */
+  /** Finds the entry with a user-supplied message ID, or throws if it has not been sent. */
   public static Sent of(MessageId id, DeployedChain source) throws IOException {
     return new SentSearch(source, BigInteger.valueOf(id.stream().destination().value()))
         .at(id.index())
         .orElseThrow(() -> new IOException("message " + id + " has not been sent: check the ID"));
   }
 
-  /** Those among any logs, such as a transaction's. */
+  /**
+   * Extracts the entries for one destination from arbitrary logs, such as those of a transaction.
+   */
   public static List<Sent> in(List<Log> logs, ChainFile file, BigInteger destination) {
     return EventLogs.of(logs, file.outbox(), Outbox.SENT_EVENT, destination.longValue()).stream()
         .map(log -> read(file, log))
         .toList();
   }
 
-  /** The entry with an index. */
+  /** Finds the entry with the given index. */
   public Optional<Sent> at(long index) throws IOException {
     return source
         .events(source.outbox(), Outbox.SENT_EVENT, destination, BigInteger.valueOf(index))
@@ -87,7 +93,7 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
         .map(this::read);
   }
 
-  /** The newest entry that fits. */
+  /** Finds the newest entry that satisfies the predicate. */
   public Optional<Sent> newest(Predicate<Sent> fits) throws IOException {
     return source
         .events(source.outbox(), Outbox.SENT_EVENT, destination)
@@ -99,7 +105,7 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
     return read(source.file(), log);
   }
 
-  /** The entry in a {@code Sent} log of a chain. */
+  /** Decodes a {@code Sent} log of the given chain. */
   public static Sent read(ChainFile file, Log log) {
     Outbox.SentEventResponse sent = Outbox.getSentEventFromLog(log);
     return new Sent(

@@ -4,33 +4,37 @@ import dev.mallard.chain.evm.UnconfirmedException;
 import java.io.IOException;
 
 /**
- * One transaction of a piece of work.
+ * One step of a {@code TransactionPlan}, usually a single transaction.
  *
- * @param what it does, as a command: "deploy the Outbox"
- * @param gas about what it takes
- * @param isDone asks the chain, so that an earlier run's work is not done again
- * @param act sends it and waits until it is in a block
+ * @param what the step's description in the imperative, such as "deploy the Outbox"
+ * @param gas an estimate of the gas that the step uses
+ * @param isDone checks the chain for the step's effect, so that a repeated command skips completed
+ *     steps
+ * @param act sends the transaction and waits until it is mined
  */
 public record Step(String what, long gas, Check isDone, Act act) {
-  /** One that no earlier run can have done. */
+  /** Creates a step that is never skipped, because no earlier run can have completed it. */
   public Step(String what, long gas, Act act) {
     this(what, gas, () -> false, act);
   }
 
-  /** Looks at the chain. */
+  /** Checks on chain whether a step is complete. */
   @FunctionalInterface
   public interface Check {
-    /** Whether there is nothing left to do. */
+    /** Returns whether the step has nothing left to do. */
     boolean holds() throws IOException;
   }
 
-  /** Changes the chain. */
+  /** Sends the transactions of a step. */
   @FunctionalInterface
   public interface Act {
-    /** Returns when it is done. */
+    /** Sends the transactions and waits until they are mined. */
     void carryOut() throws IOException;
 
-    /** The same, but a failure is ignored if another account was faster. */
+    /**
+     * Returns a task that ignores a failure of this task if another account has already completed
+     * the step. An unconfirmed transaction is still reported.
+     */
     default Act unlessPreempted(Check isDoneByOther) {
       return () -> {
         try {

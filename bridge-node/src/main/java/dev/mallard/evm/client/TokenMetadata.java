@@ -18,27 +18,30 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * A token's name, symbol and decimals. ERC-20 makes all three optional; a wrapped token has all
  * three, permanently.
  *
- * @param name empty if unknown
- * @param symbol empty if unknown
+ * @param name the name, or an empty string if it is unknown
+ * @param symbol the symbol, or an empty string if it is unknown
  */
 public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
-  /** The most that {@code decimals()} can return. */
+  /** The largest value that ERC-20's {@code decimals()} can return. */
   public static final int DECIMALS_MAX = 255;
 
-  /** {@code TokenBridge.NAME_BYTES_MAX}. */
+  /**
+   * The maximum length of a name or symbol in bytes, equal to {@code TokenBridge.NAME_BYTES_MAX}.
+   */
   private static final int TEXT_BYTES_MAX = 64;
 
   private static final int LETTERS_MAX = 64;
 
-  /** Control and format characters, and ends of lines. */
+  /** Matches control and format characters, and line and paragraph separators. */
   private static final Pattern UNSEEN = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
   private static final int WORD = 32;
 
   /**
-   * What a token reports; for address zero, what is known of the chain's native token.
+   * Reads the metadata that a token reports. For address zero, returns what is known about the
+   * chain's native token.
    *
-   * @throws IOException if the chain does not answer
+   * @throws IOException if the RPC request fails
    */
   public static TokenMetadata read(DeployedChain on, BridgeAddress address) throws IOException {
     if (address.equals(BridgeAddress.ZERO)) {
@@ -51,7 +54,10 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
         number(ask(on.chain(), address, token.decimals()), 0, DECIMALS_MAX));
   }
 
-  /** What a view returns, undecoded; empty if it reverts. */
+  /**
+   * Calls a token's view function and returns the undecoded result, or no bytes if the call
+   * reverts.
+   */
   public static Bytes ask(ChainClient chain, BridgeAddress token, RemoteFunctionCall<?> view)
       throws IOException {
     try {
@@ -63,7 +69,10 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
     }
   }
 
-  /** Decodes a {@code string}, or a {@code bytes32} as MKR returns it; empty if it is neither. */
+  /**
+   * Decodes a {@code string}, or a {@code bytes32} as MKR returns it. Returns an empty string if
+   * the data is neither.
+   */
   static String text(Bytes answer) {
     Bytes content = answer;
     if (answer.size() != WORD) {
@@ -81,7 +90,10 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
     return fit(new String(content.toArray(), StandardCharsets.UTF_8));
   }
 
-  /** The word at a position; empty if there is none, or it is above {@code max}. */
+  /**
+   * Decodes the ABI word at a byte offset. Returns empty if the data is too short or the value
+   * exceeds {@code max}.
+   */
   private static OptionalInt number(Bytes answer, int at, int max) {
     if (answer.size() - at < WORD) {
       return OptionalInt.empty();
@@ -92,7 +104,10 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
         : OptionalInt.empty();
   }
 
-  /** The visible characters of a text, as many as a wrapped token can have. */
+  /**
+   * Removes invisible characters and outer spaces from a text, and truncates it to the length that
+   * a wrapped token allows.
+   */
   static String fit(String text) {
     String fitted = legible(text).strip();
     while (fitted.getBytes(StandardCharsets.UTF_8).length > TEXT_BYTES_MAX) {
@@ -101,7 +116,7 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
     return fitted.strip();
   }
 
-  /** These values, and the other's where one is unknown. */
+  /** Returns this metadata with unknown fields taken from {@code other}. */
   public TokenMetadata or(TokenMetadata other) {
     return new TokenMetadata(
         name.isEmpty() ? other.name : name,
@@ -109,7 +124,7 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
         decimals.isEmpty() ? other.decimals : decimals);
   }
 
-  /** Those of "name", "symbol" and "decimals" that are unknown. */
+  /** Returns the names of the unknown fields, out of "name", "symbol" and "decimals". */
   public List<String> missing() {
     List<String> missing = new ArrayList<>();
     if (name.isEmpty()) {
@@ -125,9 +140,10 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
   }
 
   /**
-   * The first value that both know and that differs, as in "18 decimals, but X has 6".
+   * Describes the first field that both sides know and that differs, as in "18 decimals, but X has
+   * 6". Returns empty if there is none.
    *
-   * @param owner how the text names the token that these values are of
+   * @param owner the name that the text uses for the owner of this metadata
    */
   public Optional<String> mismatch(TokenMetadata given, String owner) {
     String but = ", but " + owner + " has ";
@@ -146,12 +162,12 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
     return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
   }
 
-  /** Whether name and symbol can be registered as they are. */
+  /** Returns whether the name and symbol can be registered unchanged. */
   public boolean isLegible() {
     return fit(name).equals(name) && fit(symbol).equals(symbol);
   }
 
-  /** All three, for a plan. */
+  /** Describes the name, symbol and decimals for a transaction plan. */
   public String describe() {
     return "name "
         + quoted(name)
@@ -166,7 +182,10 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
     return '"' + legible(text) + '"';
   }
 
-  /** An amount in the smallest unit as people read it, without rounding: "1.5 USDT". */
+  /**
+   * Formats an amount, given in the smallest unit, in whole tokens without rounding, as in "1.5
+   * USDT".
+   */
   public String format(BigInteger units) {
     if (decimals.isEmpty()) {
       return units + " smallest units" + (symbol.isEmpty() ? "" : " of " + symbol);
@@ -176,7 +195,10 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
         + (symbol.isEmpty() ? "tokens" : symbol);
   }
 
-  /** Whoever made the token chose it: short, and without marks that turn or hide what is near. */
+  /**
+   * Makes an untrusted name safe to display: truncates it, and removes invisible characters that
+   * could reorder or hide adjacent text.
+   */
   public static String legible(String name) {
     StringBuilder letters = new StringBuilder();
     UNSEEN

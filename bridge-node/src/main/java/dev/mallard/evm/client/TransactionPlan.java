@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Steps on one chain that one account pays for, in order.
+ * An ordered list of steps on one chain that one account pays for.
  *
- * @param value wei that go with them, beside the gas
+ * @param value the wei that the steps transfer in total, excluding gas
  */
 public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) {
   public TransactionPlan {
     steps = List.copyOf(steps);
   }
 
-  /** Where they are sent. */
+  /** Returns the chain to which the transactions are sent. */
   public ChainClient chain() {
     return payer.chain();
   }
 
-  /** The steps that no earlier run has done. */
+  /** Returns a plan with only the steps that are not yet complete on chain. */
   public TransactionPlan open() throws IOException {
     List<Step> open = new ArrayList<>();
     for (Step step : steps) {
@@ -33,24 +33,26 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
     return new TransactionPlan(payer, open.isEmpty() ? BigInteger.ZERO : value, open);
   }
 
-  /** What all steps take at the chain's present price, in wei, with their value. */
+  /**
+   * Estimates the cost of all steps in wei: their gas at the chain's current price, plus the value.
+   */
   public BigInteger cost() throws IOException {
     long gas = steps.stream().mapToLong(Step::gas).sum();
     return chain().feePerGas().multiply(BigInteger.valueOf(gas)).add(value);
   }
 
   /**
-   * Does one after the other.
+   * Executes the steps in order.
    *
-   * @param progress hears of each that is done
-   * @throws IOException naming the step that failed; those before it need not be done again
+   * @param progress receives each step once it is complete
+   * @throws IOException naming the step that failed; the steps before it need not be repeated
    */
   public void carryOut(Consumer<Step> progress) throws IOException {
     for (Step step : steps) {
       try {
         step.act().carryOut();
       } catch (UnconfirmedException pending) {
-        throw pending; // "could not" would invite a second payment
+        throw pending; // Reporting "could not" would invite a second payment.
       } catch (IOException failure) {
         throw new IOException("could not " + step.what() + ": " + failure.getMessage(), failure);
       }

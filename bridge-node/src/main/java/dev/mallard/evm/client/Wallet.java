@@ -21,11 +21,11 @@ import org.web3j.tx.Contract;
 import org.web3j.utils.Numeric;
 
 /**
- * An account on one chain that this program signs for. It counts its own nonces, so that many
- * transactions can be on their way; one thread at a time.
+ * An account on one chain for which this program signs transactions. It tracks nonces locally, so
+ * that many transactions can be pending at once. Not thread-safe.
  */
 public final class Wallet {
-  /** Every development chain funds the accounts of this phrase; it is no secret. */
+  /** The public test mnemonic, whose accounts development chains fund. It is not a secret. */
   private static final String MNEMONIC =
       "test test test test test test test test test test test junk";
 
@@ -58,21 +58,21 @@ public final class Wallet {
     this.nonce = nonce;
   }
 
-  /** The account of a key. */
+  /** Opens the account of a key, and reads its next nonce from the chain. */
   public static Wallet open(ChainClient chain, BridgeKey key) throws IOException {
     return new Wallet(chain, key, chain.nonce(key.address().toHex()));
   }
 
   /**
-   * The test accounts of a chain.
+   * Opens one of the well-known test accounts.
    *
-   * @param index 0 is the administrator of the contracts
+   * @param index the account's index; 0 is the administrator of the contracts
    */
   public static Wallet open(ChainClient chain, int index) throws IOException {
     return open(chain, BridgeKey.of(SignatureSchemes.fastest(), testKey(index)));
   }
 
-  /** The key of a test account. */
+  /** Returns the web3j credentials of a test account. */
   public static Credentials testCredentials(int index) {
     return TestAccounts.KNOWN.computeIfAbsent(
         index,
@@ -81,7 +81,7 @@ public final class Wallet {
                 Bip32ECKeyPair.deriveKeyPair(TestAccounts.PARENT, new int[] {unknown})));
   }
 
-  /** Derived on first use, because that is slow. */
+  /** Holds the test accounts' keys, which are derived on first use because derivation is slow. */
   private static final class TestAccounts {
     static final Bip32ECKeyPair PARENT =
         Bip32ECKeyPair.deriveKeyPair(
@@ -89,39 +89,39 @@ public final class Wallet {
     static final Map<Integer, Credentials> KNOWN = new ConcurrentHashMap<>();
   }
 
-  /** The private key of a test account. */
+  /** Returns the private key of a test account. */
   public static byte[] testKey(int index) {
     return Numeric.toBytesPadded(
         testCredentials(index).getEcKeyPair().getPrivateKey(), BridgeKey.BYTES);
   }
 
-  /** The account's address. */
   public String address() {
     return signer.address().toHex();
   }
 
-  /** The chain that it was opened on. */
   public ChainClient chain() {
     return chain;
   }
 
-  /** Sends a call with so many wei, and waits for its receipt. */
+  /** Sends a contract call with the given value in wei, and waits for its receipt. */
   public TransactionReceipt send(Contract to, BigInteger wei, RemoteFunctionCall<?> call)
       throws IOException {
     return chain.transact(this, to.getContractAddress(), wei, call.encodeFunctionCall());
   }
 
-  /** The same without native tokens, as the act of a step. */
+  /** Returns a step's task that sends a contract call without value, and waits for its receipt. */
   public Step.Act transaction(Contract to, RemoteFunctionCall<?> call) {
     return () -> send(to, BigInteger.ZERO, call);
   }
 
-  /** Why that would fail now, in words; empty if it would not. */
+  /**
+   * Simulates a call from this account, and returns why it would revert; empty if it would succeed.
+   */
   public Optional<String> refusal(Contract to, RemoteFunctionCall<?> call) throws IOException {
     return chain.refusal(address(), to.getContractAddress(), call.encodeFunctionCall());
   }
 
-  /** Steps that it pays for, and that send no native tokens. */
+  /** Returns a plan of steps that this account pays for and that transfer no native tokens. */
   public TransactionPlan plan(List<Step> steps) {
     return new TransactionPlan(this, BigInteger.ZERO, steps);
   }
@@ -130,12 +130,12 @@ public final class Wallet {
     return signer;
   }
 
-  /** Of its next transaction. */
+  /** Returns the nonce of the account's next transaction. */
   public BigInteger nonce() {
     return nonce;
   }
 
-  /** The address of the contract that its transaction with a nonce deploys. */
+  /** Returns the address of the contract that this account would deploy with the given nonce. */
   public BridgeAddress contractAt(BigInteger deploymentNonce) {
     return BridgeAddress.fromHex(ContractUtils.generateContractAddress(address(), deploymentNonce));
   }
@@ -144,7 +144,7 @@ public final class Wallet {
     nonce = nonce.add(BigInteger.ONE);
   }
 
-  /** Gives up the current nonce, and any others below {@code firstFree}. */
+  /** Skips the current nonce, and any others below {@code firstFree}. */
   void skipTo(BigInteger firstFree) {
     nonce = firstFree.max(nonce.add(BigInteger.ONE));
   }

@@ -1,5 +1,5 @@
 /**
- * Reads and writes an EVM chain as a user does: chain files, calls, logs, wallets and transaction
+ * Client-side access to an EVM chain: chain files, contract calls, logs, wallets and transaction
  * plans.
  */
 @NullMarked

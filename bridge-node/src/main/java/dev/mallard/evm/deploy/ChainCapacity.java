@@ -14,13 +14,14 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * Refuses, before anything is spent, a chain whose transactions are too small for the contracts or
- * for a stream's bundles ([OUT-3]).
+ * Checks that a chain's transactions are large enough for deploying the contracts and for
+ * delivering a stream's bundles ([OUT-3]), so that an unsuitable chain is refused before any gas is
+ * spent.
  */
 public final class ChainCapacity {
   /**
-   * The least transaction gas limit of a usable chain. Deploying the TokenBridge needs the most;
-   * the largest entry with a certificate of 100 validators needs less.
+   * The lowest transaction gas limit that a supported chain may have. Deploying the TokenBridge
+   * needs the most gas; the largest entry with a certificate of 100 validators needs less.
    */
   public static final long TRANSACTION_GAS_MIN = 6_000_000;
 
@@ -34,18 +35,24 @@ public final class ChainCapacity {
   /**
    * The bundle limits of a stream that is not connected yet.
    *
-   * @param recorded the limits that connecting it now would fix
-   * @param fitting the same, lowered if its destination needs that
+   * @param recorded the limits in the source's Outbox, which become permanent when the stream is
+   *     connected
+   * @param fitting the recorded limits, lowered as far as the destination's transaction limits
+   *     require
    */
   public record Choice(BundleLimits recorded, BundleLimits fitting) {
-    /** Whether nothing needs to be lowered. */
+    /**
+     * Returns whether the recorded limits already fit the destination, so that they need not be
+     * lowered.
+     */
     public boolean isRecorded() {
       return recorded.equals(fitting);
     }
   }
 
   /**
-   * Why the contracts cannot be deployed within this gas limit, with the remedy; empty if they can.
+   * Returns an error message with a remedy if the contracts cannot be deployed within the given
+   * transaction gas limit, or empty if they can.
    */
   public static Optional<String> problem(long transactionGasMax) {
     return transactionGasMax >= TRANSACTION_GAS_MIN
@@ -59,8 +66,10 @@ public final class ChainCapacity {
   }
 
   /**
-   * Throws, with the remedy, if a bundle could block the stream in either direction. A stream that
-   * is already connected passes: its limits are fixed.
+   * Checks that every possible bundle fits into a transaction on its destination, in both
+   * directions. A stream that is already connected passes, because its limits can no longer change.
+   *
+   * @throws IOException with a remedy, if an oversized bundle could block a stream
    */
   public static void requireConnectable(ChainEnd left, ChainEnd right) throws IOException {
     var _ = choose(left, right.chain());
@@ -68,8 +77,10 @@ public final class ChainCapacity {
   }
 
   /**
-   * The same for the stream from a ledger, which has the limits of version 1 and no registry that
-   * caps its validator set: it may grow to {@link #LEDGER_VALIDATORS}, or keep a larger size.
+   * Checks that every possible bundle from a ledger fits into a transaction on the given chain,
+   * unless the stream is already connected. A ledger has the bundle limits of version 1, and no
+   * registry caps its validator set. The check therefore assumes {@link #LEDGER_VALIDATORS}
+   * validators, or the current number if that is higher.
    */
   public static void requireConnectable(ChainEnd here, RsmId ledger, int validators)
       throws IOException {
@@ -82,7 +93,10 @@ public final class ChainCapacity {
   }
 
   /**
-   * Empty if the stream is already connected; throws if its source cannot record limits that fit.
+   * Returns bundle limits that fit the destination's transactions, or empty if the stream is
+   * already connected.
+   *
+   * @throws IOException if the source cannot record any limits that fit
    */
   public static Optional<Choice> choose(DeployedChain source, ChainClient destination)
       throws IOException {
@@ -113,13 +127,19 @@ public final class ChainCapacity {
     return Optional.of(new Choice(recorded, fitting));
   }
 
-  /** Whether the Outbox predates recorded limits. */
+  /**
+   * Returns whether the Outbox is of version 1, which has fixed bundle limits and records none per
+   * stream.
+   */
   public static boolean hasVersion1Limits(DeployedChain on) throws IOException {
     return BundleLimitsReader.isVersion1(
         String.valueOf(on.chain().code(on.file().outbox().toHex())));
   }
 
-  /** The limits that an Outbox, later than version 1, has for a stream. */
+  /**
+   * Returns the bundle limits that the Outbox has recorded for the stream to a remote chain. The
+   * Outbox must be newer than version 1.
+   */
   public static BundleLimits recorded(DeployedChain on, BigInteger remote) throws IOException {
     var limits = ask(on.outbox().limits(remote));
     return new BundleLimits(
@@ -148,7 +168,10 @@ public final class ChainCapacity {
             + " needs more: raise the chain's limit to 128 KiB, and transaction-bytes-max with it");
   }
 
-  /** Adding a source to the Inbox also connects the Outbox's stream to that chain. */
+  /**
+   * Returns whether the Inbox has registered the remote chain as a source. That step also connects
+   * the Outbox's stream to the remote chain.
+   */
   public static boolean isConnected(DeployedChain on, BigInteger remote) throws IOException {
     return ask(on.inbox().stream(remote)).component3().signum() > 0;
   }

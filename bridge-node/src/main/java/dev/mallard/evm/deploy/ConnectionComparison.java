@@ -19,11 +19,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares what two chains hold about each other with what each holds about itself: contract
- * addresses, validator sets and accumulators. It only reads, and trusts both RPC nodes.
+ * Verifies the connection between two chains. It compares each chain's record of the other
+ * (contract addresses, validator set and accumulator) with the other chain's own state. It sends no
+ * transaction, and trusts both RPC nodes.
  */
 public final class ConnectionComparison {
-  /** The remedy for everything that is only not done yet. */
+  /** The remedy for every finding that only means that the connection is not finished yet. */
   public static final String CONNECT = "the administrators run `mallard connect` in turn";
 
   private static final String WRONG_ADDRESS =
@@ -31,23 +32,23 @@ public final class ConnectionComparison {
   private static final String FORGED =
       "check that both RPC nodes are in sync; if they are, see the runbook in docs/SECURITY.md";
 
-  /** In ascending order. */
+  /** The severity of a finding, from the least to the most severe. */
   public enum Severity {
-    /** Compared, and found equal. */
+    /** The compared values match. */
     OK,
-    /** The bridge may work, but holders should know. */
+    /** The bridge may work, but has a weakness that holders should know about. */
     WARNING,
     /** Messages cannot pass until {@code mallard connect} has finished. */
     INCOMPLETE,
-    /** The two sides, or a file and its chain, disagree. */
+    /** The two chains disagree, or a chain file disagrees with its chain. */
     ERROR
   }
 
   /**
    * The result of one comparison.
    *
-   * @param part what was compared
-   * @param remedy empty when ok
+   * @param part the stream, contracts or files that were compared
+   * @param remedy the action that resolves the finding; empty if the severity is {@code OK}
    */
   public record Finding(Severity severity, String part, String detail, String remedy) {}
 
@@ -63,15 +64,19 @@ public final class ConnectionComparison {
   }
 
   /**
-   * Checks each deployment ({@link DeploymentCheck}) and, unless that finds an error, both streams.
+   * Checks each deployment with {@link DeploymentCheck} and, unless that finds an error, compares
+   * the streams in both directions.
    *
-   * @throws IOException if a chain does not answer
+   * @throws IOException if a chain is unreachable
    */
   public static List<Finding> compare(DeployedChain one, DeployedChain other) throws IOException {
     return compare(one, other, true);
   }
 
-  /** The same without the accumulators, for a caller that compares them at blocks of its own. */
+  /**
+   * Checks both deployments and both streams, but leaves out the accumulators. It serves callers
+   * that compare the accumulators at blocks of their own choice.
+   */
   public static List<Finding> compareBindings(DeployedChain one, DeployedChain other)
       throws IOException {
     return compare(one, other, false);
@@ -96,7 +101,10 @@ public final class ConnectionComparison {
     return List.copyOf(findings);
   }
 
-  /** Throws the first error among the findings, with its remedy. */
+  /**
+   * Throws an {@code IOException} that describes the first error among the findings, with its
+   * remedy, if there is one.
+   */
   public static void requireNoError(List<Finding> findings) throws IOException {
     for (Finding finding : findings) {
       if (finding.severity() == Severity.ERROR) {
@@ -155,7 +163,10 @@ public final class ConnectionComparison {
     requireSame("TokenBridge", peer, destination.file().bridge());
   }
 
-  /** Zero is an address that is not bound yet. */
+  /**
+   * Adds an error if the bound address differs from the actual address. The zero address means that
+   * the contract is not bound yet, and passes.
+   */
   private void requireSame(String contract, BridgeAddress bound, BridgeAddress actual) {
     if (!bound.equals(BridgeAddress.ZERO) && !bound.equals(actual)) {
       add(
@@ -190,7 +201,10 @@ public final class ConnectionComparison {
         });
   }
 
-  /** A first set with a late expiry raises the bound for all later ones, also once it is gone. */
+  /**
+   * Warns if the Inbox accepts an unusually long trusting period. A first validator set with a late
+   * expiry raises that limit for all later sets, even after it has been replaced.
+   */
   private void compareTrustingPeriod() throws IOException {
     if (!destination.version().has(REWIND)) {
       return;
@@ -242,7 +256,8 @@ public final class ConnectionComparison {
           .at(count.longValue())
           .map(sent -> sent.acc().toBytes());
     } catch (IOException pruned) {
-      long _ = source.chain().latestBlock(); // throws if the chain is unreachable
+      // This call throws if the chain is unreachable rather than pruned.
+      long _ = source.chain().latestBlock();
       return Optional.empty();
     }
   }

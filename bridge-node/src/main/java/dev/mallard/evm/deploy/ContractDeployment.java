@@ -30,19 +30,23 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 
 /**
- * Deploys Mallard's contracts on a chain. Where they will be follows from the account's next
- * transactions, so their {@link ChainFile} is there before the first of them, and an interrupted
- * run resumes from it.
+ * Deploys Mallard's contracts on a chain. Their addresses follow from the account's next nonces, so
+ * the {@link ChainFile} can be written before the first transaction, and an interrupted run resumes
+ * from that file.
  *
- * @param end with a file made by {@link #plan}, now or in an earlier run
- * @param guardian who may pause the bridge for a while
- * @param rules of the StakeRegistry
+ * @param end the chain and the deploying account, with a file that {@link #plan} made in this or an
+ *     earlier run
+ * @param guardian the address of the account that may pause the bridge temporarily
+ * @param rules the permanent parameters of the StakeRegistry
  */
 public record ContractDeployment(
     ChainEnd end, String guardian, RegistryRules rules, Safeguards safeguards) {
   private static final int CONTRACTS = 4;
 
-  /** Where the contracts will be if this account deploys them next. */
+  /**
+   * Returns a chain file with the addresses that the contracts will have if the account deploys
+   * them with its next transactions.
+   */
   public static ChainFile plan(ChainClient chain, URI rpc, Wallet admin, List<BridgeAddress> tokens)
       throws IOException {
     List<BridgeAddress> places = new ArrayList<>();
@@ -61,9 +65,10 @@ public record ContractDeployment(
   }
 
   /**
-   * Whether an earlier release stopped this account's deployment before its last contract. Such a
-   * deployment was never usable, and versions cannot be mixed, so it must begin again. If it holds
-   * a bond, its chain file must be kept.
+   * Returns whether this account began the deployment with an earlier release, and stopped before
+   * the last contract. Such a deployment was never usable, and versions cannot be mixed, so it must
+   * be started again. The result is false if the registry holds a bond, because the chain file must
+   * then be kept.
    */
   public static boolean isAbandoned(ChainEnd end) throws IOException {
     return end.has(end.outbox())
@@ -78,7 +83,10 @@ public record ContractDeployment(
     return end.has(end.outbox()) && !end.version().protectsHolders();
   }
 
-  /** What the contracts that are not there yet will keep permanently, in words. */
+  /**
+   * Returns one line of text for each permanent parameter of the contracts that are not deployed
+   * yet.
+   */
   public List<String> describePermanent() throws IOException {
     List<String> lines = new ArrayList<>();
     if (!end.has(end.bridge())) {
@@ -97,14 +105,17 @@ public record ContractDeployment(
     return lines;
   }
 
-  /** The safeguards in words, while no earlier run can have set others. */
+  /**
+   * Returns descriptions of the safeguards, or an empty list once the Outbox exists, because an
+   * earlier run may then have set different values.
+   */
   public List<String> describeSafeguards() throws IOException {
     return end.has(end.outbox())
         ? List.of()
         : List.of(safeguards.describeNotice(), safeguards.describeStakeRules(rules.stakePlace()));
   }
 
-  /** All steps, also those that are done. */
+  /** Returns all steps of the deployment, including those that an earlier run has completed. */
   public TransactionPlan work() throws IOException {
     if (end.has(end.outbox()) && !end.has(end.bridge()) && end.version().isOutdated()) {
       throw new IOException(
@@ -164,7 +175,11 @@ public record ContractDeployment(
     return end.plan(steps);
   }
 
-  /** They precede the writers, without which no epoch begins and no chain is connected. */
+  /**
+   * Returns the steps that set the safeguards and register the TokenBridge with the Outbox. They
+   * must run before {@code setWriters}, without which no epoch can begin and no chain can be
+   * connected.
+   */
   private List<Step> settings() {
     Outbox outbox = end.outbox();
     StakeRegistry registry = end.registry();
@@ -199,7 +214,10 @@ public record ContractDeployment(
     return steps;
   }
 
-  /** From the first epoch on the floor may have risen. */
+  /**
+   * Returns whether the registry has the configured stake floor. A higher floor also counts once
+   * the first epoch has begun, because epochs raise it.
+   */
   private boolean hasFloor(StakeRegistry registry) throws IOException {
     int order = ask(registry.stakeFloor()).compareTo(safeguards.stakeFloor());
     return order == 0 || (order > 0 && ask(registry.epoch()).signum() > 0);
@@ -210,7 +228,8 @@ public record ContractDeployment(
   }
 
   /**
-   * Where the contract is that follows those of the file; it follows from where the first one is.
+   * Returns the address of the CosmosStaking contract, which is deployed after the four contracts
+   * in the chain file. The address is derived from the nonce that created the Outbox.
    */
   private BridgeAddress fifthPlace() throws IOException {
     for (BigInteger nonce = end.admin().nonce();
@@ -223,7 +242,7 @@ public record ContractDeployment(
     throw otherAccount();
   }
 
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes them
+  @SuppressWarnings("rawtypes") // web3j's encoder takes a list of raw Type.
   private Step deploy(
       String name, long gas, BridgeAddress place, String binary, List<Type> arguments) {
     return new Step(

@@ -11,13 +11,14 @@ import java.io.IOException;
 import java.math.BigInteger;
 
 /**
- * Compares the options of a repeated {@code deploy} with what earlier runs gave the contracts. Each
- * method throws if they differ, and passes while the contract is not there.
+ * Compares the options of a repeated {@code mallard deploy} with the values that earlier runs
+ * stored in the contracts. Each method throws an {@code IOException} if they differ, and passes if
+ * the contract is not deployed yet.
  */
 public record DeployedSettings(DeployedChain on) {
   private static final String AGAIN = ": leave the option out, or deploy again with another file";
 
-  /** The Outbox's guardian. */
+  /** Checks that the Outbox has the given guardian. */
   public void requireGuardian(BridgeAddress guardian) throws IOException {
     if (on.has(on.outbox())) {
       String present = ask(on.outbox().guardian());
@@ -27,7 +28,7 @@ public record DeployedSettings(DeployedChain on) {
     }
   }
 
-  /** The registry's least stake, in wei. */
+  /** Checks that the StakeRegistry has the given minimum bond, in wei. */
   public void requireBondMin(BigInteger bondMin) throws IOException {
     if (on.has(on.registry())) {
       BigInteger present = ask(on.registry().bondMin());
@@ -40,7 +41,10 @@ public record DeployedSettings(DeployedChain on) {
     }
   }
 
-  /** Where the stake is, and the trusting period that follows from the unbonding time. */
+  /**
+   * Checks that the StakeRegistry has the given stake location, and the trusting period that
+   * follows from the given unbonding period.
+   */
   public void requireStakeRules(RegistryRules rules) throws IOException {
     if (on.has(on.registry())) {
       boolean hasModule = isNonZero(ask(on.registry().stakeModule()));

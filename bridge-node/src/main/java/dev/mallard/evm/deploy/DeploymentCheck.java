@@ -25,8 +25,8 @@ import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * Verifies one chain file against its chain: the chain id, that the four contracts point at each
- * other, and what the deployment leaves unprotected.
+ * Verifies a chain file against its chain. It checks the chain ID and that the four contracts point
+ * at each other, and warns of protections that the deployment lacks.
  */
 public final class DeploymentCheck {
   private static final String CORRECT =
@@ -42,9 +42,10 @@ public final class DeploymentCheck {
   }
 
   /**
-   * Errors, or else one finding that all is in place and the warnings.
+   * Returns the errors in the deployment. If there are none, it returns one {@code OK} finding,
+   * followed by any warnings.
    *
-   * @throws IOException if the chain does not answer
+   * @throws IOException if the chain is unreachable
    */
   public static List<Finding> run(DeployedChain side) throws IOException {
     DeploymentCheck check = new DeploymentCheck(side);
@@ -100,7 +101,10 @@ public final class DeploymentCheck {
     }
   }
 
-  /** Each of these three views exists in one contract only, which tells the contracts apart. */
+  /**
+   * Checks that each address holds the right kind of contract, and that the contracts point at each
+   * other. The kind is recognised by a view function that only that contract has.
+   */
   private void checkPointers() throws IOException {
     requireKind("outbox", file.outbox(), "Outbox", side.outbox().source());
     requireKind("inbox", file.inbox(), "Inbox", side.inbox().destination());

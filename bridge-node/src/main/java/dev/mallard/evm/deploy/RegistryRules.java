@@ -8,15 +8,17 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * What a chain's StakeRegistry keeps to permanently.
+ * The permanent parameters of a chain's StakeRegistry. All durations are stored in whole seconds.
  *
- * @param stakePlace where the validators' stake is
- * @param bondMin least stake that counts, in wei
- * @param validatorsMax places in a stake table: each other chain must store it in one transaction
- * @param epochMin how long an epoch lasts at the least; to a second
- * @param epochMax after which one may end though nothing has changed; to a second
- * @param table how long other chains trust an epoch's validators ([EPOCH-5]); to a second
- * @param evidence how long a bond is kept once no other chain trusts its key; to a second
+ * @param stakePlace where the validators' stake is held
+ * @param bondMin the minimum stake of a validator, in wei
+ * @param validatorsMax the maximum size of a validator set; every connected chain must be able to
+ *     store a set in one transaction
+ * @param epochMin the minimum length of an epoch
+ * @param epochMax the age at which an epoch may end even if the validator set has not changed
+ * @param table the trusting period: how long other chains trust an epoch's validator set
+ *     ([EPOCH-5])
+ * @param evidence how long a bond stays slashable once no other chain trusts its key
  */
 public record RegistryRules(
     StakePlace stakePlace,
@@ -26,28 +28,31 @@ public record RegistryRules(
     Duration epochMax,
     Duration table,
     Duration evidence) {
-  /** In most staking modules stake is free so long after it was undelegated. */
+  /** The unbonding period of most staking modules. */
   public static final Duration UNBONDING_USUAL = Duration.ofDays(21);
 
-  /** With less, a pause of a week would outlast a stake table. */
+  /**
+   * The shortest supported unbonding period. With a shorter period, a one-week pause could outlast
+   * a validator set's trusting period.
+   */
   public static final Duration UNBONDING_MIN = Duration.ofDays(14);
 
-  /** The registry takes no more. */
+  /** The longest trusting period that the StakeRegistry accepts. */
   static final Duration TABLE_MAX = Duration.ofDays(30);
 
   private static final Duration EVIDENCE_MAX = Duration.ofDays(7);
   private static final int PLACES = 100;
   private static final Duration EPOCH_MIN = Duration.ofHours(6);
 
-  /** Where stake may be. */
+  /** The contract or module that holds the validators' stake. */
   public enum StakePlace {
     /** Validators bond native tokens in the StakeRegistry. */
     REGISTRY,
-    /** A Cosmos chain's staking module holds it. */
+    /** The staking module of a Cosmos chain holds the stake. */
     STAKING_MODULE
   }
 
-  /** For chains with real value, where validators bond. */
+  /** Returns the production defaults for a chain whose validators bond in the StakeRegistry. */
   public static RegistryRules usual(BigInteger bondMin) {
     return new RegistryRules(
         StakePlace.REGISTRY,
@@ -60,11 +65,12 @@ public record RegistryRules(
   }
 
   /**
-   * For chains with a staking module. No chain may trust keys that have unbonded: a table's life
-   * and the time for evidence are together a twelfth shorter than the unbonding, because the
-   * registry hears of it an hour late.
+   * Returns the rules for a chain with a staking module. No chain may trust keys whose stake has
+   * unbonded. The trusting period and the evidence period therefore total at most 11/12 of the
+   * unbonding period; the margin covers the hour by which the registry learns late of an
+   * undelegation.
    *
-   * @param unbonding how long the module holds stake that was undelegated
+   * @param unbonding how long the module holds stake after it was undelegated
    */
   public static RegistryRules withStakingModule(BigInteger bondMin, Duration unbonding) {
     if (unbonding.compareTo(UNBONDING_MIN) < 0) {
@@ -86,7 +92,7 @@ public record RegistryRules(
         Collections.min(List.of(unbonding.dividedBy(4), EVIDENCE_MAX)));
   }
 
-  /** All of them, in words. */
+  /** Returns the rules as lines of text for the operator. */
   List<String> describe() {
     return List.of(
         (stakePlace == StakePlace.REGISTRY
@@ -105,7 +111,10 @@ public record RegistryRules(
             + " more");
   }
 
-  /** Which of a registry's delays are shorter than {@code mallard deploy} sets; a sentence each. */
+  /**
+   * Returns one warning for each of a registry's delays that is shorter than the value that {@code
+   * mallard deploy} sets.
+   */
   static List<String> shortened(StakePlace place, Duration epochMin, Duration evidence) {
     List<String> lines = new ArrayList<>();
     if (epochMin.compareTo(EPOCH_MIN) < 0) {

@@ -9,20 +9,24 @@ import java.util.List;
 /**
  * The deployment parameters that protect holders from administrators and from new stake.
  *
- * @param notice between announcing and replacing a remote validator set; to a second
- * @param stakeFloor least total stake of an epoch, in wei; zero for half of the first epoch's
- * @param growth in which new bonds may add a tenth to the stake; zero for no cap
- * @param needsAdmission whether only admitted owners may join after the first epoch began
+ * @param notice the delay between announcing and replacing a remote validator set, in whole seconds
+ * @param stakeFloor the minimum total stake of an epoch, in wei; zero means half of the first
+ *     epoch's stake
+ * @param growth the period in which new bonds may increase the stake by a tenth; zero means no cap
+ * @param needsAdmission whether only admitted owners may join after the first epoch has begun
  */
 public record Safeguards(
     Duration notice, BigInteger stakeFloor, Duration growth, boolean needsAdmission) {
-  /** What the contracts have unless told otherwise. */
+  /** The values that the contracts have unless the deployer sets others. */
   public static final Safeguards DEFAULT =
       new Safeguards(Duration.ofDays(30), BigInteger.ZERO, Duration.ofDays(7), false);
 
   static final String TESTS_ONLY = " (for test networks only)";
 
-  /** Stake may come and go at once. */
+  /**
+   * Returns safeguards with no cap on new stake and a floor of 1 wei, so that stake can enter and
+   * leave at once.
+   */
   public static Safeguards forTestNetwork(Duration notice) {
     return new Safeguards(notice, BigInteger.ONE, Duration.ZERO, false);
   }
@@ -55,7 +59,7 @@ public record Safeguards(
         + (isGrowthFast() ? TESTS_ONLY : "");
   }
 
-  /** The delays that are shorter than the default, one sentence each. */
+  /** Returns one warning for each delay that is shorter than its default. */
   List<String> shortened(RegistryRules.StakePlace place) {
     List<String> lines = new ArrayList<>();
     if (isNoticeShort()) {

@@ -1,4 +1,7 @@
-/** Deploys the contracts, and checks a deployment against its chain file and its peer. */
+/**
+ * Deploys the contracts, and checks a deployment against its chain file and against the deployment
+ * on a connected chain.
+ */
 @NullMarked
 package dev.mallard.evm.deploy;
 

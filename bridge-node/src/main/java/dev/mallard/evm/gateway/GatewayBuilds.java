@@ -15,7 +15,7 @@ import java.util.List;
 final class GatewayBuilds {
   private GatewayBuilds() {}
 
-  /** Returns the code in hex, without constructor arguments. */
+  /** Returns the creation code of each known build, in hex and without constructor arguments. */
   static List<String> all() throws IOException {
     return List.of(
         ContractBuild.code(EvmVersion.CANCUN, Gateway.BINARY),

@@ -30,8 +30,8 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
 /**
- * A chain's ERC-7786 gateway, verified: its CREATE2 address shows that a release's creation code
- * made it, for the chain file's Outbox.
+ * A chain's verified ERC-7786 gateway. Its CREATE2 address proves that it was deployed from the
+ * creation code of a Mallard release, for the Outbox in the chain file.
  */
 public final class GatewayContract {
   private static final long DEPLOY_GAS = 2_900_000;
@@ -42,10 +42,10 @@ public final class GatewayContract {
   private final Gateway contract;
   private final BridgeAddress admin;
 
-  /** Learns where a new gateway is. */
+  /** A callback that stores the address of a newly deployed gateway. */
   @FunctionalInterface
   public interface Recorder {
-    /** Keeps the chain file that names it. */
+    /** Saves the updated chain file, which names the new gateway. */
     void record(ChainFile file) throws IOException;
   }
 
@@ -56,15 +56,18 @@ public final class GatewayContract {
   }
 
   /**
-   * The gateway that a chain file names.
+   * Returns the verified gateway that the chain file names.
    *
-   * @throws IOException if it names none, or another contract
+   * @throws IOException if the file names no gateway, or a contract that fails verification
    */
   public static GatewayContract open(DeployedChain side) throws IOException {
     return find(side).orElseThrow(() -> new IOException(absence(side.file())));
   }
 
-  /** The same; empty if the file names none, or another contract. */
+  /**
+   * Returns the verified gateway that the chain file names, or empty if the file names no gateway,
+   * or a contract that fails verification.
+   */
   public static Optional<GatewayContract> find(DeployedChain side) throws IOException {
     Optional<BridgeAddress> address = side.file().gateway();
     if (address.isEmpty()) {
@@ -87,7 +90,7 @@ public final class GatewayContract {
     return Optional.empty();
   }
 
-  /** Why {@link #find} found none, with the remedy. */
+  /** Returns an error message, with a remedy, that explains why {@link #find} found no gateway. */
   static String absence(ChainFile file) {
     return file.gateway()
         .map(address ->
@@ -103,14 +106,17 @@ public final class GatewayContract {
   }
 
   /**
-   * Deploys a gateway that the account administers. The recorder hears of it only once it exists,
-   * so an interrupted run leaves at most an unused contract.
+   * Returns a step that deploys a gateway with the account as its administrator. The recorder is
+   * called only once the gateway exists, so an interrupted run leaves at most an unused contract.
    */
   public static Step installation(ChainEnd end, Recorder recorder) {
     return new Step("deploy the ERC-7786 gateway", DEPLOY_GAS, () -> recorder.record(install(end)));
   }
 
-  /** The same at once; the chain file that names it. */
+  /**
+   * Deploys a gateway with the account as its administrator, and returns the chain file with the
+   * gateway's address added.
+   */
   public static ChainFile install(ChainEnd end) throws IOException {
     ChainClient chain = end.chain();
     String build = ContractBuild.code(chain.profile().evmVersion(), Gateway.BINARY);
@@ -120,7 +126,10 @@ public final class GatewayContract {
     return end.file().withGateway(place(installer, code));
   }
 
-  /** What an installation fixes, in words. */
+  /**
+   * Returns a description of the administrator's role, which deploying the gateway assigns
+   * permanently.
+   */
   public static String describePermanent(ChainEnd end) {
     return "the gateway's administrator is "
         + Eip55.checksummed(BridgeAddress.fromHex(end.admin().address()))
@@ -139,41 +148,42 @@ public final class GatewayContract {
         ContractUtils.generateCreate2ContractAddress(installer, SALT, code));
   }
 
-  /** Its chain. */
   public RsmId chain() {
     return side.id();
   }
 
-  /** Where it is. */
   public BridgeAddress address() {
     return BridgeAddress.fromHex(contract.getContractAddress());
   }
 
-  /** The account that may link further chains; empty once the gateway is sealed. */
+  /** Returns the account that may link further chains, or empty once the gateway is sealed. */
   public Optional<BridgeAddress> admin() throws IOException {
     return ask(contract.isSealed()) ? Optional.empty() : Optional.of(admin);
   }
 
-  /** Whether the account may link further chains. */
+  /** Returns whether the account may link further chains. */
   public boolean isAdministeredBy(Wallet account) throws IOException {
     return admin().equals(Optional.of(BridgeAddress.fromHex(account.address())));
   }
 
-  /** The gateway that is linked for another chain. */
+  /**
+   * Returns the address of the gateway on another chain that this gateway is linked with, or empty
+   * if there is no link.
+   */
   Optional<BridgeAddress> linked(RsmId other) throws IOException {
     BridgeAddress linked = askAddress(contract.links(BigInteger.valueOf(other.value())));
     return Optional.of(linked).filter(address -> !address.equals(BridgeAddress.ZERO));
   }
 
-  /** An account's credit for an application, in wei. */
+  /** Returns an account's prepaid credit for an application's messages, in wei. */
   public BigInteger credit(BridgeAddress account, BridgeAddress app) throws IOException {
     return ask(contract.credit(account.toHex(), app.toHex()));
   }
 
   /**
-   * Adds to the payer's credit for an application.
+   * Returns a plan that adds to the payer's credit for an application.
    *
-   * @throws IOException if that is neither a contract nor the payer
+   * @throws IOException if {@code app} is neither a contract nor the payer's own address
    */
   public TransactionPlan deposit(Wallet payer, BridgeAddress app, BigInteger wei)
       throws IOException {
@@ -192,9 +202,9 @@ public final class GatewayContract {
   }
 
   /**
-   * Pays the account its credit for an application.
+   * Returns a plan that pays out the payer's whole credit for an application.
    *
-   * @throws IOException if it has none
+   * @throws IOException if the payer has no credit
    */
   public TransactionPlan withdrawal(Wallet payer, BridgeAddress app) throws IOException {
     BigInteger wei = credit(BridgeAddress.fromHex(payer.address()), app);
@@ -210,7 +220,7 @@ public final class GatewayContract {
         contract.withdraw(app.toHex()));
   }
 
-  /** Ends the administrator's role. */
+  /** Returns a plan that seals the gateway, which permanently ends the administrator's role. */
   public TransactionPlan sealing(Wallet payer) {
     return work(
         payer,
@@ -219,7 +229,10 @@ public final class GatewayContract {
         contract.seal());
   }
 
-  /** Only after {@link GatewayLink} has verified the other one. */
+  /**
+   * Returns a plan that permanently links this gateway with another chain's gateway. Call it only
+   * after {@link GatewayLink} has verified the other gateway.
+   */
   TransactionPlan linking(Wallet payer, GatewayContract other) {
     return work(
         payer,

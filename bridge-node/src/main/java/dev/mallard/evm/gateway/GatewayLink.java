@@ -15,18 +15,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The link between two chains' gateways, compared with both chains. It trusts both RPC nodes. */
+/**
+ * The state of the link between two chains' gateways, as read from both chains. The check trusts
+ * both RPC nodes.
+ */
 public final class GatewayLink {
   private static final String AGAIN =
       "; links are permanent, so check both chain files, or run `mallard gateway deploy FILE --replace` for both";
 
-  /** How far it is. */
+  /** The outcome of checking a link. */
   public enum State {
-    /** Each gateway is genuine, and names the other. */
+    /** Both gateways are verified, and each is linked with the other. */
     LINKED,
     /** A gateway, the chains' connection or a link is still missing. */
     INCOMPLETE,
-    /** No application may use these gateways between these chains. */
+    /**
+     * The connection, a gateway or a link is wrong. Applications must not use these gateways
+     * between these chains.
+     */
     BROKEN
   }
 
@@ -37,7 +43,10 @@ public final class GatewayLink {
   /** The links that are missing, including those that must wait for the chains' connection. */
   private final List<Half> missing;
 
-  /** A link from one verified gateway to the other, which its administrator makes. */
+  /**
+   * One direction of the link, from a verified gateway to the other. The administrator of the first
+   * gateway creates it.
+   */
   private record Half(GatewayContract here, GatewayContract there) {}
 
   private GatewayLink(State state, String detail, List<Half> open, List<Half> missing) {
@@ -54,7 +63,7 @@ public final class GatewayLink {
   /**
    * Verifies the chains' connection, both gateways' code and both links.
    *
-   * @throws IOException if a chain does not answer
+   * @throws IOException if a chain is unreachable
    */
   public static GatewayLink check(DeployedChain one, DeployedChain other) throws IOException {
     for (Finding finding : ConnectionComparison.compareBindings(one, other)) {
@@ -130,22 +139,30 @@ public final class GatewayLink {
             State.INCOMPLETE, steps.getFirst(), List.copyOf(open), List.copyOf(missing));
   }
 
-  /** How far it is. */
   public State state() {
     return state;
   }
 
-  /** One sentence, with the next step unless it is linked. */
+  /**
+   * Returns one sentence that describes the state, with the next step unless the gateways are
+   * linked.
+   */
   public String detail() {
     return detail;
   }
 
-  /** The links that the accounts of these ends can make now. */
+  /**
+   * Returns a plan for each missing link that one of the given accounts administers and can create
+   * now.
+   */
   public List<TransactionPlan> works(List<ChainEnd> ends) throws IOException {
     return plans(open, ends);
   }
 
-  /** Describes the links that an end's account can make once the chains are connected. */
+  /**
+   * Returns descriptions of the missing links that the given account can create once the chains are
+   * connected.
+   */
   public List<String> stepsAfterConnection(ChainEnd end) throws IOException {
     return plans(missing, List.of(end)).stream()
         .flatMap(plan -> plan.steps().stream())

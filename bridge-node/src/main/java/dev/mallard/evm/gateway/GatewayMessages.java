@@ -29,10 +29,13 @@ import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
- * The messages that wait in a gateway, for their fee or for a retry. Its logs hold their content.
+ * Lists, pays for and retries the messages that wait in a gateway for their fee or for a retry.
+ * Their content is read from the gateway's logs.
  */
 public final class GatewayMessages {
-  /** Of each kind, in one listing. */
+  /**
+   * The maximum number of messages in a list of unpaid messages, and in a list of failed messages.
+   */
   public static final int LISTED_MAX = 50;
 
   private static final long PAY_GAS = 120_000;
@@ -44,7 +47,7 @@ public final class GatewayMessages {
   private final Gateway contract;
   private final DeployedChain side;
 
-  /** The two applications of a message. */
+  /** The sending and the receiving application of a message. */
   public record Parties(BridgeAddress sender, BridgeAddress recipient) {
     static Parties of(byte[] envelope) {
       return new Parties(
@@ -65,14 +68,13 @@ public final class GatewayMessages {
   public record Unpaid(Hash32 sendId, RsmId destination, Parties parties, String transaction) {}
 
   /**
-   * A message that is stored on its destination.
+   * A failed message that the destination's gateway stores for a retry.
    *
-   * @param reason of its first failure
+   * @param reason why its first execution failed
    * @param isVoid whether a rewind has undone its entry, so that it cannot run
    */
   public record Failed(MessageId id, Parties parties, String reason, boolean isVoid) {}
 
-  /** Of one gateway. */
   public GatewayMessages(GatewayContract gateway) {
     this.gateway = gateway;
     this.contract = gateway.wrapper();
@@ -80,9 +82,9 @@ public final class GatewayMessages {
   }
 
   /**
-   * The unpaid messages of the last blocks, newest first.
+   * Returns the unpaid messages of the last {@code blocks} blocks, newest first.
    *
-   * @param app only those from or to this contract
+   * @param app if present, only messages from or to this contract are returned
    */
   public List<Unpaid> unpaid(long blocks, Optional<BridgeAddress> app) throws IOException {
     return newest(
@@ -104,7 +106,11 @@ public final class GatewayMessages {
         });
   }
 
-  /** The same for failed messages. */
+  /**
+   * Returns the stored failed messages of the last {@code blocks} blocks, newest first.
+   *
+   * @param app if present, only messages from or to this contract are returned
+   */
   public List<Failed> failed(long blocks, Optional<BridgeAddress> app) throws IOException {
     return newest(
         recent(Gateway.MESSAGEFAILED_EVENT, blocks),
@@ -123,11 +129,11 @@ public final class GatewayMessages {
   }
 
   /**
-   * Pays for waiting messages.
+   * Returns a plan that pays the fees of unpaid messages.
    *
-   * @param id a send ID, or the hash of a transaction with any number of messages
-   * @param sent hears each message's ID once it has left
-   * @return without steps if none of them waits in this gateway
+   * @param id a send ID, or the hash of a transaction that sent any number of messages
+   * @param sent receives each message's ID once the message has been dispatched
+   * @return a plan without steps if none of the messages is unpaid in this gateway
    */
   public TransactionPlan payment(Wallet payer, Hash32 id, Consumer<MessageId> sent)
       throws IOException {
@@ -157,9 +163,9 @@ public final class GatewayMessages {
   }
 
   /**
-   * Runs a failed message again.
+   * Returns a plan that executes a failed message again.
    *
-   * @throws IOException if it is not stored, or would fail again
+   * @throws IOException if the gateway does not store the message, or the message would fail again
    */
   public TransactionPlan retry(Wallet payer, MessageId id) throws IOException {
     List<Gateway.MessageFailedEventResponse> stored = stored(id, side.file().deploymentBlock());
@@ -183,15 +189,19 @@ public final class GatewayMessages {
   }
 
   /**
-   * Why a message failed; empty unless it is stored for a retry.
+   * Returns the reason why a message failed, or empty unless the gateway stores it for a retry.
    *
-   * @param fromBlock no later than its delivery
+   * @param fromBlock the first block to search, which must not be later than the message's delivery
    */
   public Optional<String> failure(MessageId id, long fromBlock) throws IOException {
     return stored(id, fromBlock).stream().findFirst().map(one -> ERRORS.explain(one.reason));
   }
 
-  /** At most one. After a rewind, forged entries share the genuine one's ID. */
+  /**
+   * Returns the failure event of a message that can be retried, as a list of at most one element.
+   * Void entries are skipped, because after a rewind forged entries have the same ID as the genuine
+   * entry.
+   */
   private List<Gateway.MessageFailedEventResponse> stored(MessageId id, long fromBlock)
       throws IOException {
     BigInteger source = BigInteger.valueOf(id.stream().source().value());
@@ -235,7 +245,8 @@ public final class GatewayMessages {
   }
 
   /**
-   * One that arrived before the link, from another sender than the linked gateway, can never run.
+   * Returns whether the gateway still stores a failed message. A message that arrived before the
+   * link was made, from a sender other than the linked gateway, can never run and does not count.
    */
   private boolean isStored(Gateway.MessageFailedEventResponse failure) throws IOException {
     BridgeAddress sender = BridgeAddress.fromHex(failure.gateway);
@@ -248,7 +259,10 @@ public final class GatewayMessages {
         && ask(side.inbox().isVoid(failure.source, failure.entryHash));
   }
 
-  /** What a reader makes of the newest logs; it returns empty for one that does not count. */
+  /**
+   * Applies the reader to the logs, newest first, and returns up to {@code count} results. The
+   * reader returns empty for a log that it skips.
+   */
   private static <T> List<T> newest(EventQuery logs, int count, IoFunction<Log, Optional<T>> reader)
       throws IOException {
     List<T> found = new ArrayList<>();
@@ -273,7 +287,10 @@ public final class GatewayMessages {
     return side.events(contract, event).since(Math.max(side.file().deploymentBlock(), first));
   }
 
-  /** The contracts take ids that no node serves. */
+  /**
+   * Returns whether the number is a chain ID that nodes support. The contracts also accept IDs
+   * outside that range.
+   */
   private static boolean isChain(BigInteger id) {
     return id.longValue() > 0;
   }

@@ -17,9 +17,15 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects the bundles of one delivery transaction from one untrusted node. One use. */
+/**
+ * Fetches the bundles for one delivery transaction from one untrusted node. An instance is used
+ * once.
+ */
 final class BundleFetch {
-  /** Only the number of entries matters here; gas limits a transaction long before. */
+  /**
+   * The limits for assembling a delivery. Only the number of entries applies here, and the gas
+   * limit normally ends a transaction long before that number is reached.
+   */
   private static final DeliveryLimits LIMITS = new DeliveryLimits(256, 1, 1);
 
   private final BundleSource node;
@@ -32,8 +38,11 @@ final class BundleFetch {
   private long entriesGas;
 
   /**
-   * @param count of the Inbox before the transaction, and {@code sequence} its last bundle
-   * @param gasMax of a transaction
+   * Creates a fetch that continues from the Inbox's position.
+   *
+   * @param count the Inbox's entry count before the transaction
+   * @param sequence the number of the last bundle that the Inbox has accepted
+   * @param gasMax the destination's transaction gas limit
    */
   BundleFetch(BundleSource node, MessageId target, long count, long sequence, long gasMax) {
     this.node = node;
@@ -44,9 +53,10 @@ final class BundleFetch {
   }
 
   /**
-   * As many bundles as fit, up to the one with the target.
+   * Returns a delivery with as many bundles as fit into a transaction, up to the bundle that
+   * contains the target message.
    *
-   * @throws IOException with why the node has not even one
+   * @throws IOException with the reason, if the node does not supply the next bundle
    */
   Delivery delivery() throws IOException {
     BundlePage page = node.bundles(target.stream(), sequence + 1);
@@ -64,7 +74,9 @@ final class BundleFetch {
     return assembly.delivery(assembly.last().orElseThrow().proof());
   }
 
-  /** Whether the next page is wanted. */
+  /**
+   * Adds the page's bundles to the delivery, and returns whether another page should be fetched.
+   */
   private boolean addAll(BundlePage page) throws IOException {
     for (CertifiedBundle bundle : page.bundles()) {
       if (!add(bundle) || count >= target.index()) {

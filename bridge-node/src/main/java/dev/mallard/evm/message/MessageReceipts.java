@@ -33,7 +33,7 @@ import org.web3j.utils.Numeric;
 
 /**
  * Reads a message's details from the receipts of its transactions, with at most four RPC requests.
- * The node therefore stores no payloads.
+ * The node therefore does not need to store payloads.
  */
 public final class MessageReceipts {
   private static final BigInteger NEVER = BigInteger.valueOf(Long.MAX_VALUE);
@@ -46,14 +46,17 @@ public final class MessageReceipts {
   private final Function<RsmId, DeployedChain> chains;
 
   /**
-   * The clients of the chains must bound responses: third parties choose how much a transaction
-   * logs ([G-4]).
+   * Creates a reader. The chains' clients must limit the size of responses, because third parties
+   * control how much a transaction logs ([G-4]).
    */
   public MessageReceipts(Function<RsmId, DeployedChain> chains) {
     this.chains = chains;
   }
 
-  /** Empty if the source chain does not show the message in that transaction. */
+  /**
+   * Returns the details of a message, or empty if the source chain does not show the message in the
+   * transaction {@code sentIn}.
+   */
   public Optional<MessageDetails> read(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
       throws IOException {
     try {
@@ -127,7 +130,10 @@ public final class MessageReceipts {
         messages);
   }
 
-  /** A retry has no such event, and runs one message. */
+  /**
+   * Returns the number of entries that a transaction delivered. A retry emits no {@code Delivered}
+   * event, and counts as one.
+   */
   private static int delivered(TransactionReceipt receipt, DeployedChain destination) {
     return Math.max(
         1,
@@ -136,7 +142,10 @@ public final class MessageReceipts {
             .sum());
   }
 
-  /** The delivery sends the return data back in a system entry, which is well formed. */
+  /**
+   * Returns the recipient's return data, which the delivery sends back to the source in a system
+   * entry. The contracts write that entry, so it is well formed.
+   */
   private static Optional<Bytes> result(
       MessageId id, TransactionReceipt delivery, DeployedChain destination) {
     BigInteger back = BigInteger.valueOf(id.stream().source().value());
@@ -167,7 +176,11 @@ public final class MessageReceipts {
         : Optional.empty();
   }
 
-  /** The Inbox's own deadline, or the message's if that is earlier. */
+  /**
+   * Returns the time, in seconds, until which the message can be retried: the Inbox's deadline, or
+   * the message's own deadline if that is earlier. The result is empty if the Inbox does not keep
+   * the message.
+   */
   private static OptionalLong keptUntil(Sent sent, DeployedChain destination) throws IOException {
     BigInteger until = sent.keptUntil(destination.inbox());
     BigInteger deadline = sent.entry().deadlineSeconds() == 0 ? NEVER : sent.forInbox().deadline;

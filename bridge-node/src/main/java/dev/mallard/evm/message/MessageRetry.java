@@ -17,11 +17,11 @@ import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * Runs again what an Inbox has kept: a failed message whose sender asked for that, or a response
- * that the sender's contract did not take.
+ * Retries an entry that an Inbox has kept: a failed message whose sender asked for it to be kept,
+ * or a response that the sender's contract failed to handle.
  */
 public final class MessageRetry {
-  /** {@code Inbox.RETRY_GAS} must be at hand. */
+  /** The gas estimate for a retry, which must have {@code Inbox.RETRY_GAS} available. */
   private static final long GAS = 2_300_000;
 
   private final ChainEnd end;
@@ -37,16 +37,16 @@ public final class MessageRetry {
   }
 
   /**
-   * The retry of a message, or else of its response.
+   * Returns a plan that retries the message or, if the message cannot be retried, its response.
    *
-   * @return empty if it was executed, and nothing of it is left to run
-   * @throws IOException if it cannot run, with the cause
+   * @return empty if the message was executed and nothing is left to retry
+   * @throws IOException with the reason, if no retry is possible
    */
   public static Optional<TransactionPlan> plan(MessageId id, ChainEnd source, ChainEnd destination)
       throws IOException {
     Sent sent = SentSearch.of(id, source);
     MessageRetry message = new MessageRetry(sent, destination);
-    // A message that can run no more may still have a response that can.
+    // A message that can no longer be retried may still have a response that can be.
     Optional<String> obstacle = Optional.empty();
     if (message.isKept()) {
       obstacle = message.obstacle();

@@ -15,16 +15,17 @@ import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * What two chains themselves say of the messages from one to the other; no bridge node is asked.
+ * Tracks the messages from one chain to another by reading both chains directly, without a bridge
+ * node.
  */
 public record MessageTracker(DeployedChain source, DeployedChain destination)
     implements AutoCloseable {
   private static final ContractErrors ERRORS = new ContractErrors();
 
   /**
-   * Opens both chains.
+   * Connects to both chains.
    *
-   * @throws IOException if one doesn't answer
+   * @throws IOException if a chain is unreachable
    */
   public static MessageTracker open(ChainFile source, ChainFile destination) throws IOException {
     DeployedChain here = DeployedChain.connect(source);
@@ -37,22 +38,25 @@ public record MessageTracker(DeployedChain source, DeployedChain destination)
   }
 
   /**
-   * How far the messages are, receipts among them.
+   * The entry counts of a stream, including system entries such as receipts.
    *
-   * @param sent have left the source
-   * @param arrived were accepted by the destination, whatever became of them
+   * @param sent the number of entries that the source's Outbox has sent
+   * @param arrived the number of entries that the destination's Inbox has accepted, whatever their
+   *     outcome
    */
   public record Count(long sent, long arrived) {}
 
-  /** Counts messages. */
   public Count count() throws IOException {
     return new Count(source.sentTo(destination), destination.acceptedFrom(source));
   }
 
-  /** Where a chain has something on record. */
+  /** The time, block and transaction in which a chain recorded an event. */
   public record Mark(Instant at, long block, String transaction) {}
 
-  /** Where a message left the source; empty if none has that number yet. */
+  /**
+   * Returns when and in which transaction the source sent a message, or empty if no message has
+   * that index yet.
+   */
   public Optional<Mark> departure(MessageId id) throws IOException {
     if (id.index() > source.sentTo(destination)) {
       return Optional.empty();
@@ -64,13 +68,15 @@ public record MessageTracker(DeployedChain source, DeployedChain destination)
   }
 
   /**
-   * What became of a message.
+   * The result of a message on its destination.
    *
-   * @param reason in words if it failed, else empty
+   * @param reason a description of the failure, or an empty string if the message did not fail
    */
   public record Arrival(Mark mark, Outcome outcome, String reason) {}
 
-  /** What became of a message on the destination; empty as long as it is on its way. */
+  /**
+   * Returns the result of a message on the destination, or empty while the message is in flight.
+   */
   public Optional<Arrival> arrival(MessageId id) throws IOException {
     if (id.index() > destination.acceptedFrom(source)) {
       return Optional.empty();
@@ -103,7 +109,10 @@ public record MessageTracker(DeployedChain source, DeployedChain destination)
     return new Arrival(mark(destination, delivered), outcome, reason);
   }
 
-  /** What the Inbox has said of a message since it was delivered. */
+  /**
+   * Returns the newest Inbox event of the given type for a message, searching from the block of its
+   * delivery.
+   */
   private Optional<Log> since(Log delivered, Event event, MessageId id) throws IOException {
     return destination
         .events(destination.inbox(), event, source.number(), BigInteger.valueOf(id.index()))

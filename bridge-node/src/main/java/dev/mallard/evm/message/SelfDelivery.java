@@ -24,9 +24,9 @@ import java.util.Optional;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
- * Delivers a stream up to one message from a user's account ([DLV-1]). Nodes supply the bundles and
- * are not trusted: each transaction is simulated first, and a node whose bundles the Inbox refuses
- * is passed over.
+ * Delivers a stream's entries up to a target message from a user's account ([DLV-1]). Bridge nodes
+ * supply the bundles but are not trusted: each transaction is simulated first, and a node whose
+ * bundles the Inbox refuses is skipped.
  */
 public final class SelfDelivery {
   private final ChainEnd destination;
@@ -37,11 +37,16 @@ public final class SelfDelivery {
   private final List<BundleSource> nodes;
   private long lastReply;
 
-  /** The Inbox's count, last bundle and trusted epoch. */
+  /**
+   * The Inbox's entry count, the number of its last bundle, and the epoch of the validator set that
+   * it trusts.
+   */
   private record Position(long count, long sequence, long epoch) {}
 
   /**
-   * @param nodes of either chain, asked in this order
+   * Creates a delivery up to the target message.
+   *
+   * @param nodes bridge nodes of either chain, in the order in which they are asked for bundles
    */
   public SelfDelivery(ChainEnd destination, MessageId target, List<? extends BundleSource> nodes) {
     this.destination = destination;
@@ -52,15 +57,17 @@ public final class SelfDelivery {
     this.nodes = new ArrayList<>(nodes);
   }
 
-  /** Whether the Inbox has accepted the message. */
+  /** Returns whether the Inbox has accepted the target message. */
   public boolean isDone() throws IOException {
     return position().count() >= target.index();
   }
 
   /**
-   * The one step that delivers all that is missing.
+   * Returns a plan whose single step delivers all missing entries up to the target, in as many
+   * transactions as needed.
    *
-   * @throws IOException if the Inbox would refuse, or no node has one of the bundles
+   * @throws IOException if the Inbox would refuse the delivery, or no node supplies one of the
+   *     bundles
    */
   public TransactionPlan work() throws IOException {
     Position start = position();
@@ -69,7 +76,7 @@ public final class SelfDelivery {
     Position at = start;
     try {
       while (at.count() < target.index()) {
-        // Only the first can be simulated before anything is sent.
+        // Only the first transaction can be simulated before anything is sent.
         Delivery delivery = transactions == 0 ? accepted(at) : fetch(at, /* isSimulated= */ false);
         gas += Math.min(DeliveryCost.gas(delivery), chain.gasMax());
         transactions++;
@@ -79,7 +86,7 @@ public final class SelfDelivery {
       if (position().equals(start)) {
         throw failure;
       }
-      return work(); // another account delivered meanwhile
+      return work(); // Another account has delivered in the meantime.
     }
     String what =
         "deliver "
@@ -92,7 +99,10 @@ public final class SelfDelivery {
     return destination.plan(List.of(new Step(what, gas, this::isDone, this::deliverAll)));
   }
 
-  /** The last entry that this account's deliveries sent back: receipts, refunds. */
+  /**
+   * Returns the last entry, such as a receipt or refund, that this account's deliveries sent back
+   * to the source, or empty if they sent none.
+   */
   public Optional<MessageId> reply() {
     StreamId back = target.stream().reverse();
     return lastReply == 0 ? Optional.empty() : Optional.of(new MessageId(back, lastReply));
@@ -114,13 +124,13 @@ public final class SelfDelivery {
         .forEach(reply -> lastReply = reply.entry().index());
   }
 
-  /** The next delivery, which the Inbox accepts in a simulation. */
+  /** Returns the next delivery, after a simulation has shown that the Inbox accepts it. */
   private Delivery accepted(Position at) throws IOException {
     requireOpenInbox(at);
     return fetch(at, /* isSimulated= */ true);
   }
 
-  /** Throws if a node's delivery is of no use. */
+  /** Simulates a delivery that a node supplied, and throws if the Inbox would refuse it. */
   private void simulate(Delivery delivery, Position at) throws IOException {
     if (delivery.epoch().number() != at.epoch()) {
       throw new IOException(

@@ -25,39 +25,43 @@ import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The entries of one stream that move tokens, up to a pinned block. Logs are read backwards, and no
- * further than a question needs.
+ * An index of the entries of one stream that move tokens, up to a pinned block. Logs are read
+ * lazily from the newest entry backwards, and only as far as a query needs.
  */
 public final class SentEntries {
-  /** Its kind in SystemPayload.sol. */
+  /** The first payload byte of a cancellation entry, as defined in SystemPayload.sol. */
   public static final int CANCELLATION = 6;
 
   /** An entry that moves tokens. */
   public sealed interface Entry {
-    /** In its stream. */
+    /** Returns the entry's index in its stream. */
     long index();
 
-    /** As in [OUT-1]. */
+    /** Returns the entry hash that the accumulator covers ([OUT-1]). */
     Hash32 hash();
   }
 
   /**
-   * A transfer of the source's TokenBridge.
+   * A transfer that the source's TokenBridge sent.
    *
-   * @param refund names its refund, as {@code SystemPayload.refundOf} does
+   * @param refund the ID of its refund, as {@code SystemPayload.refundOf} computes it
    */
   public record Transfer(long index, Hash32 hash, Hash32 refund, TokenTransfer tokens)
       implements Entry {}
 
   /**
-   * The refund of a transfer that came the other way.
+   * A response that refunds a transfer of the reverse stream.
    *
-   * @param whole the entry itself
+   * @param whole the complete entry, as the Outbox logged it
    */
   public record Answer(long index, Hash32 hash, Hash32 refund, TokenTransfer tokens, Sent whole)
       implements Entry {}
 
-  /** The source has cancelled the payout that {@code cause}, an entry of the other way, brought. */
+  /**
+   * A report that the source has cancelled a payout.
+   *
+   * @param cause the hash of the entry of the reverse stream that caused the payout
+   */
   public record Cancellation(long index, Hash32 hash, Hash32 cause) implements Entry {}
 
   private final PinnedChain source;
@@ -70,10 +74,10 @@ public final class SentEntries {
   private final Set<Hash32> transfers = new HashSet<>();
   private final Set<Hash32> answers = new HashSet<>();
 
-  /** The Outbox's accumulator at {@link #executed}, once that is known. */
+  /** The Outbox's accumulator after {@link #executed} entries; empty until it is known. */
   private Optional<Hash32> genuineAcc = Optional.empty();
 
-  /** The lowest index that was read. */
+  /** The lowest entry index that has been read so far. */
   private long lowest;
 
   public SentEntries(PinnedChain source, PinnedChain destination) throws IOException {
@@ -92,7 +96,10 @@ public final class SentEntries {
     }
   }
 
-  /** Both counts, and whether the Inbox has executed exactly what the Outbox sent first. */
+  /**
+   * Returns the Outbox's and the Inbox's entry counts, and whether the Inbox's entries are a prefix
+   * of those that the Outbox sent.
+   */
   public StreamProgress compare() throws IOException {
     if (genuineAcc.isEmpty()) {
       readDownTo(executed);
@@ -101,19 +108,22 @@ public final class SentEntries {
     return new StreamProgress(source.id(), destination.id(), sent, executed, isGenuine);
   }
 
-  /** Those that the Inbox has not reached. */
+  /** Returns the token-moving entries that the Inbox has not accepted yet. */
   public Collection<Entry> undelivered() throws IOException {
     readDownTo(executed + 1);
     return List.copyOf(byIndex.tailMap(executed, false).values());
   }
 
-  /** The entry with an index, if it moves tokens. */
+  /** Returns the entry at the given index, or empty if there is none or it moves no tokens. */
   public Optional<Entry> at(long index) throws IOException {
     readDownTo(index);
     return Optional.ofNullable(byIndex.get(index));
   }
 
-  /** Empty if the source never sent it, which takes the whole stream to find out. */
+  /**
+   * Returns the token-moving entry with the given hash, or empty if the source never sent it. A
+   * hash that is not indexed yet causes the whole stream to be read.
+   */
   public Optional<Entry> withHash(Hash32 hash) throws IOException {
     if (!byHash.containsKey(hash)) {
       readDownTo(1);
@@ -121,13 +131,13 @@ public final class SentEntries {
     return Optional.ofNullable(byHash.get(hash));
   }
 
-  /** Whether the stream has the transfer that a refund names. */
+  /** Returns whether the stream contains the transfer with the given refund ID. */
   public boolean hasTransfer(Hash32 refund) throws IOException {
     readDownTo(1);
     return transfers.contains(refund);
   }
 
-  /** Whether the stream has that refund. */
+  /** Returns whether the stream contains the refund with the given ID. */
   public boolean hasAnswer(Hash32 refund) throws IOException {
     readDownTo(1);
     return answers.contains(refund);
@@ -149,7 +159,10 @@ public final class SentEntries {
     }
   }
 
-  /** Takes only the next lower entry, so that a gap shows. The lowest index. */
+  /**
+   * Indexes an entry only if it directly precedes the lowest entry read so far, so that a gap in
+   * the logs is detected. Returns the lowest index read.
+   */
   private long take(Sent next) {
     if (next.entry().index() == lowest - 1) {
       lowest--;
@@ -187,14 +200,15 @@ public final class SentEntries {
       return Optional.empty();
     }
     if (answer.isExecuted() && destination.version().has(CLAIMS)) {
-      return Optional.empty(); // it answers a forged message, and only version 1 pays for that
+      // Such a response answers a forged message, and only version 1 contracts pay for it.
+      return Optional.empty();
     }
     Hash32 refund = refundOf(answer.index(), answer.echo());
     return TokenTransfer.read(answer.echo())
         .map(tokens -> new Answer(index, one.hash(), refund, tokens, one));
   }
 
-  /** The name of a transfer's refund, as {@code SystemPayload.refundOf} computes it. */
+  /** Returns the ID of a transfer's refund, as {@code SystemPayload.refundOf} computes it. */
   public static Hash32 refundOf(long index, Bytes payload) {
     byte[] words = new byte[2 * Hash32.HASH_BYTES];
     ByteBuffer.wrap(words).putLong(Hash32.HASH_BYTES - Long.BYTES, index);

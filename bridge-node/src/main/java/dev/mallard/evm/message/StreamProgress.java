@@ -3,9 +3,10 @@ package dev.mallard.evm.message;
 import dev.mallard.stake.RsmId;
 
 /**
- * One direction of a connection, in entries.
+ * The progress of one stream, in entries sent by the Outbox and executed by the Inbox.
  *
- * @param isGenuine whether the Inbox's accumulator is the Outbox's at the executed count
+ * @param isGenuine whether the Inbox's accumulator equals the Outbox's accumulator at the executed
+ *     count
  */
 public record StreamProgress(
     RsmId source, RsmId destination, long sent, long executed, boolean isGenuine) {}

@@ -13,7 +13,10 @@ import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.util.List;
 
-/** Reads the contracts of EVM chains. */
+/**
+ * The {@code ContractServices} for EVM chains, which read quotes, governance, fees and remote
+ * validator sets from the contracts.
+ */
 public final class EvmServices implements ContractServices {
   @Override
   public BridgeGuide guide(NodeConfig config) throws IOException {
@@ -37,7 +40,8 @@ public final class EvmServices implements ContractServices {
   @Override
   public Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
       throws IOException {
-    // A hint needs no finality, so the newest block serves under any rule.
+    // This validator set is only a hint and needs no finality, so the newest block is read whatever
+    // the chain's finality rule.
     return new RegistryReader(chain, registry.address(), registry.rpcUrls(), ChainProfile.INSTANT)
         .read();
   }

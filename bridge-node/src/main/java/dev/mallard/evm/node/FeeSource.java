@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares the fees of the deliveries to a node's chain with their cost. It has its own RPC
- * clients, which no delivery uses. For one thread.
+ * Compares the fees of one incoming stream's recent deliveries with their cost. It has its own RPC
+ * clients, which deliveries do not share. Not thread-safe.
  */
 public final class FeeSource implements AutoCloseable {
   private static final int DELIVERIES_MAX = 16;
@@ -33,9 +33,9 @@ public final class FeeSource implements AutoCloseable {
   private Optional<LossNote.Side> lastSource = Optional.empty();
 
   /**
-   * Sends no request yet.
+   * Creates an instance without sending a request.
    *
-   * @param source empty if the node knows no RPC of that chain
+   * @param source the reader of the source chain; empty if the node knows no RPC of that chain
    */
   public FeeSource(RsmId remote, Optional<GovernanceSource> source, GovernanceSource destination) {
     this.stream = new StreamId(remote, destination.id());
@@ -44,7 +44,10 @@ public final class FeeSource implements AutoCloseable {
     this.recent = new RecentDeliveries(remote, DELIVERIES_MAX, BLOCKS_MAX);
   }
 
-  /** Returns one for each incoming stream between chains with contracts: a ledger has no fees. */
+  /**
+   * Returns an instance for each incoming stream between chains with contracts. Ledgers are left
+   * out, because they have no fees.
+   */
   static List<FeeSource> of(NodeConfig config, List<ChainFile> files) {
     List<GovernanceSource> chains = GovernanceSource.of(config, files);
     Optional<GovernanceSource> own = find(chains, config.chain().id());
@@ -65,7 +68,10 @@ public final class FeeSource implements AutoCloseable {
     return stream;
   }
 
-  /** Reads the deliveries since the last call, and compares the newest ones. Blocks. */
+  /**
+   * Reads the deliveries since the last call, and compares the fees of the most recent deliveries
+   * with their cost. Blocks on RPC requests.
+   */
   public FeeReport read() throws IOException {
     LossNote.Side here =
         destination.read(chain -> {
@@ -76,7 +82,10 @@ public final class FeeSource implements AutoCloseable {
     return LossNote.of(stream, cost, cost.deliveries() == 0 ? Optional.empty() : there(), here);
   }
 
-  /** While the source is unreachable, what was last read of it stands. */
+  /**
+   * Returns the source chain's version and price centre. While the source is unreachable, it
+   * returns the values that were last read.
+   */
   private Optional<LossNote.Side> there() {
     try {
       if (source.isPresent()) {
@@ -84,7 +93,7 @@ public final class FeeSource implements AutoCloseable {
       }
       return lastSource;
     } catch (IOException unreachable) {
-      return lastSource; // its governance check reports the failure
+      return lastSource; // The source's governance health check reports the failure.
     }
   }
 

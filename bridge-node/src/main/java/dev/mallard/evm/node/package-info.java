@@ -1,4 +1,7 @@
-/** What a node reads from EVM contracts, registered as a provider. */
+/**
+ * Provides a running node with the data that it reads from EVM contracts. The implementation is
+ * registered as a service provider.
+ */
 @NullMarked
 package dev.mallard.evm.node;
 

@@ -7,16 +7,20 @@ import java.math.RoundingMode;
 import java.util.Optional;
 
 /**
- * An income and a cost in the native tokens of two chains. A rate is the number of the
- * destination's native tokens that one of the source's is worth.
+ * Fee income and delivery cost, which are in the native tokens of different chains. They are
+ * compared at an exchange rate: the value of one native token of the source in native tokens of the
+ * destination.
  *
- * @param earnedWei in wei of the source
- * @param costWei in wei of the destination
+ * @param earnedWei the income, in wei of the source
+ * @param costWei the cost, in wei of the destination
  */
 public record Coverage(BigInteger earnedWei, BigInteger costWei) {
   private static final MathContext SHOWN = new MathContext(3, RoundingMode.UP);
 
-  /** Whether the income covers the cost; empty if that depends on a rate and none is given. */
+  /**
+   * Returns whether the income covers the cost, or empty if that depends on the exchange rate and
+   * none is given.
+   */
   public Optional<Boolean> isCovered(Optional<BigDecimal> rate) {
     if (costWei.signum() == 0 || earnedWei.signum() == 0) {
       return Optional.of(costWei.signum() == 0);
@@ -26,7 +30,8 @@ public record Coverage(BigInteger earnedWei, BigInteger costWei) {
   }
 
   /**
-   * Returns the lowest rate that covers the cost, rounded up; empty if the rate does not matter.
+   * Returns the lowest exchange rate at which the income covers the cost, rounded up, or empty if
+   * the rate does not matter.
    */
   public Optional<String> breakEvenRate() {
     if (isCovered(Optional.empty()).isPresent()) {
@@ -35,7 +40,7 @@ public record Coverage(BigInteger earnedWei, BigInteger costWei) {
     return Optional.of(shown(new BigDecimal(costWei).divide(new BigDecimal(earnedWei), SHOWN)));
   }
 
-  /** Returns a rate with three significant digits. */
+  /** Formats an exchange rate with three significant digits. */
   public static String shown(BigDecimal rate) {
     return rate.round(new MathContext(SHOWN.getPrecision())).stripTrailingZeros().toPlainString();
   }

@@ -10,10 +10,13 @@ final class DeliveryInput {
   private static final int SELECTOR_BYTES = 4;
   private static final int WORD = 32;
 
-  /** The contract's {@code ANSWER_BYTES_MAX}: a message that asks for an answer pays for it. */
+  /**
+   * The Outbox's {@code ANSWER_BYTES_MAX}. A message that requests a response pays for this many
+   * extra bytes.
+   */
   private static final int ANSWER_BYTES = 1_024;
 
-  // Offsets in the ABI encoding of the struct Entry.
+  // These are byte offsets in the ABI encoding of the struct Entry.
   private static final int GAS_LIMIT = 3 * WORD;
   private static final int FLAGS = 4 * WORD;
   private static final int FEE = 6 * WORD;
@@ -26,10 +29,12 @@ final class DeliveryInput {
   }
 
   /**
-   * Returns the messages of a call, without the cost of its transaction.
+   * Returns the totals of the messages in a {@code deliver} call. The fields for the transaction's
+   * cost are zero.
    *
-   * @param executed how many entries the Inbox executed; it had accepted the earlier ones before
-   * @throws IOException if the data is not the call of such a delivery
+   * @param executed how many entries at the end of the call the Inbox executed; it had already
+   *     accepted the earlier entries
+   * @throws IOException if the data is not a well-formed call with that many entries
    */
   static DeliveryTotals messages(String input, int executed) throws IOException {
     try {

@@ -7,11 +7,13 @@ import java.util.Collection;
  * The cost of deliveries on the destination, and the fees that their messages paid on the source.
  *
  * @param gas the gas that the transactions used
- * @param costWei what that gas cost, in wei of the destination
- * @param messages the entries that paid a fee or could have; receipts are not counted
+ * @param costWei the cost of that gas, in wei of the destination
+ * @param messages the number of application messages; system entries such as receipts are not
+ *     counted
  * @param feesWei the fees of those messages, in wei of the source
- * @param gasLimits the sum of their gas limits
- * @param chargedBytes the payload bytes that they paid for, including room for answers
+ * @param gasLimits the sum of the messages' gas limits
+ * @param chargedBytes the payload bytes that the messages paid for, including the bytes reserved
+ *     for responses
  */
 public record DeliveryTotals(
     int deliveries,
@@ -21,7 +23,7 @@ public record DeliveryTotals(
     BigInteger feesWei,
     long gasLimits,
     long chargedBytes) {
-  /** No delivery. */
+  /** The totals of zero deliveries. */
   public static final DeliveryTotals NONE =
       new DeliveryTotals(0, 0, BigInteger.ZERO, 0, BigInteger.ZERO, 0, 0);
 

@@ -5,15 +5,21 @@ import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
 import dev.mallard.chain.evm.ContractsVersion;
 import java.math.BigInteger;
 
-/** The part of a fee that is compared with the cost of its delivery. */
+/**
+ * The share of a message's fee that pays for its delivery, which depends on the contracts'
+ * versions.
+ */
 public enum FeeShare {
-  /** Version 1 on either chain: the validator that delivers gets no part of its own. */
+  /**
+   * The whole fee, which all validators share by stake. This applies if either chain has version 1,
+   * where the delivering validator gets no share of its own.
+   */
   BY_STAKE(1, 1, "all validators together"),
 
-  /** Version 2.0 on the source. */
+  /** Half of the fee, if the source has contracts of version 2.0. */
   HALF(1, 2, "the delivering validators (1/2 of the fees)"),
 
-  /** Version 2.1 or later on the source. */
+  /** 15/16 of the fee, if the source has contracts of version 2.1 or later. */
   MOST(15, 16, "the delivering validators (15/16 of the fees)");
 
   private final int numerator;
@@ -26,7 +32,10 @@ public enum FeeShare {
     this.earners = earners;
   }
 
-  /** The source's Outbox splits a fee if the destination's receipt names the submitter. */
+  /**
+   * Returns the share for a stream. The source's Outbox rewards the submitter only if the
+   * destination's receipts name it, so both chains must support delivery fees.
+   */
   public static FeeShare of(ContractsVersion source, ContractsVersion destination) {
     if (!source.has(DELIVERY_FEES) || !destination.has(DELIVERY_FEES)) {
       return BY_STAKE;
@@ -38,17 +47,17 @@ public enum FeeShare {
     return version.major() > 2 || (version.major() == 2 && version.minor() > 0);
   }
 
-  /** Returns this part of an amount, rounded down. */
+  /** Returns this share of the given fees, rounded down. */
   public BigInteger apply(BigInteger fees) {
     return fees.multiply(BigInteger.valueOf(numerator)).divide(BigInteger.valueOf(denominator));
   }
 
-  /** Names the recipients of this part, for a sentence. */
+  /** Returns a phrase that names the recipients of this share, for use in a sentence. */
   public String earners() {
     return earners;
   }
 
-  /** Returns the part as in {@code 15/16}. */
+  /** Returns this share as text, such as {@code 15/16}. */
   public String fraction() {
     return numerator + "/" + denominator;
   }

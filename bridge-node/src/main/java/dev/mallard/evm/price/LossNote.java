@@ -10,8 +10,9 @@ import java.math.MathContext;
 import java.util.Optional;
 
 /**
- * Says whether the recent deliveries of a stream ran at a loss. A node knows no market rate between
- * the two native tokens, so the text names the rate that it assumes, and the break-even rate.
+ * Reports whether the recent deliveries of a stream ran at a loss. A node knows no market rate
+ * between the two native tokens, so the report names the rate that it assumes, and the break-even
+ * rate.
  */
 public final class LossNote {
   private LossNote() {}
@@ -24,9 +25,9 @@ public final class LossNote {
   public record Side(ContractsVersion version, BigInteger centreWei) {}
 
   /**
-   * Compares the fees with the cost.
+   * Returns a report that compares the deliveries' fees with their cost.
    *
-   * @param source empty if the node cannot read the source chain
+   * @param source the source chain's inputs; empty if the node cannot read that chain
    */
   public static FeeReport of(
       StreamId stream, DeliveryTotals cost, Optional<Side> source, Side destination) {
@@ -38,8 +39,8 @@ public final class LossNote {
     Coverage coverage =
         new Coverage(
             share.map(part -> part.apply(cost.feesWei())).orElse(cost.feesWei()), cost.costWei());
-    // `connect` gives both directions the same value, so their centres record the rate it was
-    // given.
+    // `connect` gives both directions prices of equal value, so the ratio of their centres is the
+    // exchange rate that it was given.
     Optional<BigDecimal> implied =
         source
             .map(Side::centreWei)

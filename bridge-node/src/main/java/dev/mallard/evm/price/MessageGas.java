@@ -12,13 +12,19 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/** The {@code messageGas} that fits the validator sets of two chains. */
+/**
+ * Computes the {@code messageGas} that fits the validator sets of two chains. This fixed part of a
+ * message's price covers its certificates and its receipt.
+ */
 public final class MessageGas {
   private static final int UNUSUAL_FACTOR = 2;
 
   private MessageGas() {}
 
-  /** Returns the most signatures that a certificate needs: those of the smallest stakes. */
+  /**
+   * Returns the largest number of signatures that a certificate can need, which is the case when
+   * the validators with the smallest stakes sign.
+   */
   public static long signersMax(StakeTable table) {
     return signersMax(
         table.stakes().stream().map(Stake::units).toList(), table.faultModel().u().units());
@@ -35,8 +41,8 @@ public final class MessageGas {
   }
 
   /**
-   * Returns {@code messageGasFor} of the source's current set and of the remote set that its Inbox
-   * trusts; empty if one of them is missing.
+   * Returns the Outbox's {@code messageGasFor} for the source's current validator set and the
+   * remote set that its Inbox trusts, or empty if either set is missing.
    */
   static Optional<Long> usual(DeployedChain source, BigInteger destination) throws IOException {
     Optional<NamedTable> own = RemoteSet.of(source, ask(source.registry().epoch()));
@@ -51,7 +57,9 @@ public final class MessageGas {
         ask(source.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact());
   }
 
-  /** Whether a value is more than twice the usual one, or less than half of it. */
+  /**
+   * Returns whether {@code messageGas} is more than twice the usual value, or less than half of it.
+   */
   static boolean isUnusual(long messageGas, long usual) {
     return messageGas > UNUSUAL_FACTOR * usual || UNUSUAL_FACTOR * messageGas < usual;
   }

@@ -3,27 +3,30 @@ package dev.mallard.evm.price;
 import java.math.BigInteger;
 
 /**
- * The arguments of {@code Outbox.setPrice}.
+ * The price of a stream's messages, as passed to {@code Outbox.setPrice}.
  *
- * @param weiPerGas wei of the source chain that a message pays for a unit of gas
- * @param messageGas gas that each message pays for in addition to its own and that of its payload
+ * @param weiPerGas the price of a unit of gas, in wei of the source chain
+ * @param messageGas the gas that each message pays for in addition to its gas limit and its payload
  */
 public record Price(BigInteger weiPerGas, long messageGas) {
-  /** The contract's {@code LONE_GAS}. */
+  /** The lowest {@code messageGas} that the Outbox accepts, its constant {@code LONE_GAS}. */
   public static final long MESSAGE_GAS_MIN = 550_000;
 
-  /** The contract stores 32 bits. */
+  /** The highest {@code messageGas}, which the Outbox stores in 32 bits. */
   public static final long MESSAGE_GAS_MAX = 0xffff_ffffL;
 
-  /** The contract stores 56 bits. */
+  /** The highest {@code weiPerGas}, which the Outbox stores in 56 bits. */
   public static final BigInteger WEI_PER_GAS_MAX = BigInteger.TWO.pow(56).subtract(BigInteger.ONE);
 
-  /** Returns the fee of a message without gas or payload. The contract bounds this fee too. */
+  /**
+   * Returns the fee of a message without gas or payload. The Outbox limits changes of this fee as
+   * well as of {@code weiPerGas}.
+   */
   BigInteger messageWei() {
     return weiPerGas.multiply(BigInteger.valueOf(messageGas));
   }
 
-  /** Returns both values for a sentence. */
+  /** Returns both values as a phrase for use in a sentence. */
   public String text() {
     return weiPerGas + " wei per gas with a messageGas of " + messageGas;
   }

@@ -18,13 +18,18 @@ import java.util.Optional;
  * @param rangeSetAt when the range was set or last moved; empty on version 1, whose range is fixed
  */
 public record PriceBounds(PriceRange range, Instant setAt, Optional<Instant> rangeSetAt) {
-  /** The contract's {@code PRICE_SECONDS_MIN}. */
+  /** The minimum time between two price changes, the Outbox's {@code PRICE_SECONDS_MIN}. */
   static final Duration PRICE_INTERVAL = Duration.ofDays(1);
 
-  /** The contract's {@code PRICE_RANGE_SECONDS}. */
+  /**
+   * The minimum time between two moves of the price range, the Outbox's {@code
+   * PRICE_RANGE_SECONDS}.
+   */
   static final Duration RANGE_INTERVAL = Duration.ofDays(30);
 
-  /** Reads the bounds with two calls; empty if the stream has no price yet. */
+  /**
+   * Reads a stream's bounds with two contract calls. Returns empty if the stream has no price yet.
+   */
   public static Optional<PriceBounds> read(PinnedChain source, BigInteger destination)
       throws IOException {
     var bounds = ask(source.outbox().priceBounds(destination));

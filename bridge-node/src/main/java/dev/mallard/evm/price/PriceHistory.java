@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Finds the prices that were set for one stream. The Outbox has no view for its price, but it
- * stores when the price was set, so only the logs of the blocks with that timestamp are read.
+ * Finds the prices that were set for one stream. The Outbox has no view function for its price, but
+ * it stores when the price was set, so only the logs of the blocks with that timestamp are read.
  */
 public final class PriceHistory {
   private static final Logger LOG = LoggerFactory.getLogger(PriceHistory.class);
@@ -39,13 +39,19 @@ public final class PriceHistory {
     return new Price(set.weiPerGas, set.messageGas.longValueExact());
   }
 
-  /** Returns the present price; empty if neither a log nor the quotes show it. */
+  /**
+   * Returns the current price, or empty if it can be derived neither from a log nor from the
+   * Outbox's quotes.
+   */
   Optional<Price> present(PriceBounds bounds) throws IOException {
     List<Price> set = setAt(bounds.setAt());
     return set.isEmpty() ? fromQuotes() : Optional.of(set.getLast());
   }
 
-  /** Returns the prices that were set in one second, in order; none if the RPC lacks those logs. */
+  /**
+   * Returns the prices that were set in the given second, in order. The list is empty if the RPC
+   * lacks those logs.
+   */
   List<Price> setAt(Instant time) {
     return prices.computeIfAbsent(time, this::search);
   }
@@ -67,7 +73,10 @@ public final class PriceHistory {
     }
   }
 
-  /** Searches backwards from the newest block, so a recent time needs no old block. */
+  /**
+   * Returns the last block whose timestamp is before the given time. The search runs backwards from
+   * the newest block, so a recent time needs no old blocks.
+   */
   private long lastBlockBefore(Instant time) throws IOException {
     long floor = source.file().deploymentBlock() - 1;
     long notBefore = source.block() + 1;
@@ -97,8 +106,8 @@ public final class PriceHistory {
   }
 
   /**
-   * Derives the price from two quotes that differ by one unit of gas. That fails at price zero, and
-   * when the backlog is large enough that the quotes may include a surcharge.
+   * Derives the price from two quotes that differ by one unit of gas. Returns empty at price zero,
+   * and when the backlog is so large that the quotes may include a surcharge or are refused.
    */
   private Optional<Price> fromQuotes() throws IOException {
     BigInteger empty;

@@ -16,14 +16,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the notices about one chain's prices: a moved range and an unusual {@code messageGas}.
- * While a stream's bounds are unchanged, a repeated read costs two calls. For one thread.
+ * Reads the governance notices about one chain's prices: a moved price range and an unusual {@code
+ * messageGas}. Results are cached, so a repeated read costs two contract calls while a stream's
+ * bounds are unchanged. Not thread-safe.
  */
 public final class PriceNotices {
-  /** Validator sets and the age of a move change without a change of the bounds. */
+  /**
+   * How long a result is cached. It must expire because the validator sets and the age of a range
+   * move change even if the bounds do not.
+   */
   private static final Duration REFRESH = Duration.ofHours(1);
 
-  /** After the RPC did not return a log. */
+  /** How long a result is cached after the RPC failed to return a log. */
   private static final Duration RETRY = Duration.ofMinutes(10);
 
   private final Map<RsmId, Result> results = new HashMap<>();
@@ -37,8 +41,9 @@ public final class PriceNotices {
 
   /**
    * Returns the notices about the stream to a remote chain. A failed log search is not an error, so
-   * that it does not hide the other governance notices. While the range is less than 30 days old
-   * and the bounds are unchanged, it keeps the last notices, so that it raises no false warning.
+   * that it does not hide the other governance notices. After such a failure the previous notices
+   * are kept, provided that the bounds are unchanged and the range is less than 30 days old. This
+   * avoids a false warning.
    */
   public List<Notice> read(PinnedChain source, RsmId remote, Instant now) throws IOException {
     Optional<PriceBounds> bounds = PriceBounds.read(source, BigInteger.valueOf(remote.value()));
@@ -55,7 +60,10 @@ public final class PriceNotices {
     return next.notices();
   }
 
-  /** Chooses between the last result and an uncertain new result. */
+  /**
+   * Returns the result to cache after a failed log search: the previous result if it still holds,
+   * or else the uncertain new result.
+   */
   private static Result afterFailedSearch(@Nullable Result last, Result uncertain, Instant now) {
     if (last == null) {
       return uncertain.until(now); // A failure of the first search is retried without a delay.

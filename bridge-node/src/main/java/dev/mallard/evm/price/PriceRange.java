@@ -3,14 +3,18 @@ package dev.mallard.evm.price;
 import java.math.BigInteger;
 
 /**
- * The prices that the Outbox allows around a centre. This repeats the arithmetic of {@code
- * Prices.sol}, which bounds both the wei per gas and the fee of an empty message.
+ * The range of prices that the Outbox allows around a centre price. This class mirrors the
+ * arithmetic of {@code Prices.sol}, which bounds both the wei per gas and the fee of an empty
+ * message.
  */
 public record PriceRange(Price centre) {
-  /** The contract's {@code PRICE_TIMES_MAX}. */
+  /**
+   * The largest factor by which a price may differ from the centre, the Outbox's {@code
+   * PRICE_TIMES_MAX}.
+   */
   private static final BigInteger TIMES_MAX = BigInteger.TEN;
 
-  /** The contract's {@code PRICE_SMALL}: a rise up to 1 gwei per gas is always allowed. */
+  /** The Outbox's {@code PRICE_SMALL}: a rise up to 1 gwei per gas is always allowed. */
   private static final BigInteger SMALL = BigInteger.TEN.pow(9);
 
   /** An interval of wei that includes both ends. */
@@ -19,7 +23,7 @@ public record PriceRange(Price centre) {
       return value.compareTo(min) >= 0 && value.compareTo(max) <= 0;
     }
 
-    /** Returns the part that one change can reach from the present value. */
+    /** Returns the part of this interval that one price change can reach from the current value. */
     private Interval around(BigInteger present, BigInteger small) {
       BigInteger lowest = min.max(present.shiftRight(1));
       BigInteger highest = max.min(present.shiftLeft(1).max(small));
@@ -27,7 +31,7 @@ public record PriceRange(Price centre) {
     }
   }
 
-  /** Returns the range of the wei per gas. */
+  /** Returns the allowed interval of the wei per gas. */
   public Interval weiPerGas() {
     return range(centre.weiPerGas(), SMALL);
   }
@@ -48,7 +52,10 @@ public record PriceRange(Price centre) {
     return weiPerGas().contains(price.weiPerGas()) && messageWei().contains(price.messageWei());
   }
 
-  /** Returns the range after its centre has moved towards the present price. */
+  /**
+   * Returns the range after its centre has moved towards the current price, as far as one move
+   * allows.
+   */
   PriceRange movedTowards(Price present) {
     BigInteger old = centre.weiPerGas();
     BigInteger highest = old.max(SMALL.divide(TIMES_MAX)).shiftLeft(1);
@@ -57,8 +64,9 @@ public record PriceRange(Price centre) {
   }
 
   /**
-   * Returns the allowed change that comes closest to a wanted price, or else the present price.
-   * Neither value moves away from its target.
+   * Returns the price closest to the wanted price that one change can reach, or the current price
+   * if no change is allowed. Neither the wei per gas nor the message gas moves away from its
+   * target.
    */
   Price step(Price present, Price wanted) {
     Interval perGas = weiPerGas().around(present.weiPerGas(), SMALL);

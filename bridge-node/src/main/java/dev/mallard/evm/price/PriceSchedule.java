@@ -6,12 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The changes that lead from the present price to a wanted one, each as early as the Outbox allows.
+ * The price changes that lead from the current price to a wanted price, each as early as the Outbox
+ * allows.
  *
- * @param reached the price after the last step; not the wanted one if the bounds prevent that
+ * @param reached the price after the last step, which differs from the wanted price if the bounds
+ *     prevent reaching it
  */
 public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
-  /** More than any route needs: each step doubles or halves one of 56 + 32 bits. */
+  /**
+   * A limit on the steps that no schedule reaches: each step doubles or halves a 56-bit or a 32-bit
+   * value.
+   */
   private static final int STEPS_MAX = 400;
 
   public PriceSchedule {
@@ -21,27 +26,35 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
   /**
    * One call of {@code setPrice}.
    *
-   * @param notBefore the first timestamp at which the contract accepts it; may be in the past
+   * @param notBefore the first timestamp at which the contract accepts the call; may be in the past
    * @param movesRange whether the call also moves the price range
    */
   public record Step(Price price, Instant notBefore, boolean movesRange) {}
 
-  /** How far a stream has come. That decides which bounds apply. */
+  /** The stage of a stream's setup, which determines the limits on a price change. */
   public enum Stage {
-    /** Any price can be set at once. */
+    /** The stream is unused and tokens cannot arrive yet, so any price can be set at once. */
     UNBOUND,
-    /** Tokens can arrive, but nothing was sent: the bounds apply without the daily wait. */
+    /**
+     * Tokens can arrive, but the stream has sent nothing. The bounds apply, but without the wait of
+     * a day between changes.
+     */
     BOUND,
-    /** All rules apply. */
+    /**
+     * The stream has sent an entry. Both the bounds and the wait of a day between changes apply.
+     */
     STARTED
   }
 
-  /** Whether the steps end at the wanted price. */
+  /** Returns whether the steps end at the wanted price. */
   public boolean isReachable() {
     return reached.equals(wanted);
   }
 
-  /** Plans the steps. It assumes that no pause or cancellation delays a move of the range. */
+  /**
+   * Plans the steps to the wanted price, assuming that no pause or cancellation delays a move of
+   * the range.
+   */
   public static PriceSchedule plan(
       Price present, PriceBounds bounds, Stage stage, Price wanted, Instant now) {
     if (stage == Stage.UNBOUND && !present.equals(wanted)) {
@@ -63,14 +76,17 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
           step.movesRange()
               ? new PriceBounds(state.range().movedTowards(price), time, Optional.of(time))
               : new PriceBounds(state.range(), time, state.rangeSetAt());
-      waits |= step.movesRange(); // a move sends an entry, which starts the stream
+      waits |= step.movesRange(); // A range move sends an entry, which starts the stream.
       price = step.price();
       steps.add(step);
     }
     return new PriceSchedule(wanted, steps, price);
   }
 
-  /** Returns the next step. It waits for a range move only when no step fits the present range. */
+  /**
+   * Returns the next step, or empty if no change is possible. It waits for a range move only when
+   * no step fits the current range.
+   */
   private static Optional<Step> next(
       Price present, PriceBounds bounds, Price wanted, Instant allowed, Instant now) {
     PriceRange range = bounds.range();

@@ -21,30 +21,37 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.utils.Numeric;
 
 /**
- * The newest successful deliveries of one stream by validators; any other account could pad its
- * own. An update reads only the logs of new blocks, and the transaction and receipt of each
- * delivery that it keeps. For one thread.
+ * Tracks the cost and fees of one stream's most recent successful deliveries. Only deliveries by
+ * validators count, because any other account could inflate the cost of its own. An update reads
+ * only the logs of new blocks, and the transaction and receipt of each delivery that it keeps. Not
+ * thread-safe.
  */
 public final class RecentDeliveries {
   private final BigInteger source;
   private final int deliveriesMax;
   private final long blocksMax;
 
-  /** The newest first. */
+  /** The measured deliveries, newest first. */
   private List<Measured> measured = List.of();
 
   private long nextBlock;
 
   private record Measured(long block, DeliveryTotals cost) {}
 
-  /** Keeps at most {@code deliveriesMax} deliveries of the newest {@code blocksMax} blocks. */
+  /**
+   * Creates a tracker that keeps at most {@code deliveriesMax} deliveries from the newest {@code
+   * blocksMax} blocks.
+   */
   public RecentDeliveries(RsmId source, int deliveriesMax, long blocksMax) {
     this.source = BigInteger.valueOf(source.value());
     this.deliveriesMax = deliveriesMax;
     this.blocksMax = blocksMax;
   }
 
-  /** Reads up to the destination's block. A failure changes nothing. */
+  /**
+   * Reads the new deliveries up to the destination's pinned block. A failure leaves the state
+   * unchanged.
+   */
   public void update(PinnedChain destination) throws IOException {
     long last = destination.block();
     long oldest = Math.max(destination.file().deploymentBlock(), last - blocksMax + 1);
@@ -69,12 +76,15 @@ public final class RecentDeliveries {
     nextBlock = last + 1;
   }
 
-  /** Returns the sum of the deliveries that carried at least one message. */
+  /** Returns the totals of the deliveries that carried at least one message. */
   public DeliveryTotals withMessages() {
     return sum(true);
   }
 
-  /** Returns the sum of those with only system entries, such as receipts, which pay no fee. */
+  /**
+   * Returns the totals of the deliveries that carried only system entries, such as receipts, which
+   * pay no fee.
+   */
   public DeliveryTotals withoutMessages() {
     return sum(false);
   }
@@ -91,7 +101,7 @@ public final class RecentDeliveries {
     List<?> candidates = ask(chain.registry().candidates());
     List<Object> all = new ArrayList<>(candidates);
     BigInteger epoch = ask(chain.registry().epoch());
-    if (epoch.signum() > 0) { // a key that has left validates until the epoch ends
+    if (epoch.signum() > 0) { // A key that has resigned still validates until the epoch ends.
       all.addAll(ask(chain.registry().table(epoch)).component1());
     }
     return all.stream()
@@ -103,7 +113,10 @@ public final class RecentDeliveries {
     return log.getBlockNumber().longValueExact();
   }
 
-  /** Empty if the transaction was pruned, was lost in a reorg, or cannot be decoded. */
+  /**
+   * Returns the cost and fees of one delivery, or empty if its transaction was pruned, was lost in
+   * a reorg, or cannot be decoded.
+   */
   private static Optional<Measured> measure(ChainClient chain, Log log) throws IOException {
     String hash = log.getTransactionHash();
     EthTransaction response = chain.web3j().ethGetTransactionByHash(hash).send();
@@ -116,7 +129,8 @@ public final class RecentDeliveries {
       return Optional.empty();
     }
     Transaction sent = response.getTransaction().get();
-    String effective = receipt.get().getEffectiveGasPrice(); // absent before EIP-1559
+    // Receipts lack this field before EIP-1559.
+    String effective = receipt.get().getEffectiveGasPrice();
     BigInteger price = effective == null ? sent.getGasPrice() : Numeric.decodeQuantity(effective);
     BigInteger gas = receipt.get().getGasUsed();
     DeliveryTotals paid =

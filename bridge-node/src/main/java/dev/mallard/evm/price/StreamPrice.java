@@ -17,14 +17,15 @@ import java.util.List;
 import org.web3j.protocol.core.methods.response.EthGasPrice;
 
 /**
- * The price of one direction, with what its deliveries cost.
+ * The message price of one stream, together with the cost of its recent deliveries.
  *
- * @param now by the source's clock
- * @param usualMessageGas what the two validator sets need
+ * @param now the time by the source chain's clock
+ * @param usualMessageGas the {@code messageGas} that the two validator sets need
  * @param gasPrice the destination's current gas price, in its wei
- * @param measured the recent deliveries with messages
- * @param receipts the recent deliveries without messages
- * @param hasLowestPrice whether a notice of replacement may let transfers pay less than the price
+ * @param measured the totals of the recent deliveries with messages
+ * @param receipts the totals of the recent deliveries without messages
+ * @param hasLowestPrice whether an announced validator set replacement may let transfers pay the
+ *     stream's lowest past price instead of the current price
  */
 public record StreamPrice(
     PinnedChain source,
@@ -48,10 +49,10 @@ public record StreamPrice(
   }
 
   /**
-   * Reads both chains.
+   * Reads the price from the source, and the recent deliveries from the destination.
    *
    * @param blocks how many of the destination's newest blocks are searched for deliveries
-   * @throws IOException also if the direction has no price
+   * @throws IOException if a chain cannot be read, or the stream has no price
    */
   public static StreamPrice read(PinnedChain source, PinnedChain destination, long blocks)
       throws IOException {
@@ -114,14 +115,14 @@ public record StreamPrice(
     return response.getGasPrice();
   }
 
-  /** Compares the fees that the recent deliveries carried with what they cost. */
+  /** Compares the fees that the recent deliveries earned with their actual cost. */
   public Coverage past() {
     return new Coverage(share.apply(measured.feesWei()), measured.costWei());
   }
 
   /**
-   * Compares the same deliveries at the present price and gas price. Without deliveries, it
-   * compares the two prices of one unit of gas.
+   * Compares the fees and cost that the recent deliveries would have at the current message price
+   * and gas price. Without deliveries, it compares the fee and the cost of one unit of gas.
    */
   public Coverage current() {
     if (measured.deliveries() == 0) {
@@ -132,10 +133,11 @@ public record StreamPrice(
   }
 
   /**
-   * Returns the wei per gas at which the recent deliveries would break even; zero without any.
+   * Returns the wei per gas at which the recent deliveries would break even, or zero if there are
+   * none.
    *
-   * @param rate native tokens of the destination that one of the source is worth
-   * @param destinationWei what a unit of gas costs on the destination
+   * @param rate the value of one native token of the source, in native tokens of the destination
+   * @param destinationWei the cost of a unit of gas on the destination
    */
   public BigInteger breakEvenWei(long messageGas, BigDecimal rate, BigInteger destinationWei) {
     if (measured.deliveries() == 0) {

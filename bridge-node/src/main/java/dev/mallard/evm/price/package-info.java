@@ -1,4 +1,7 @@
-/** Reads the price of messages, and compares it with what deliveries cost. Sends nothing. */
+/**
+ * Reads the price of messages, and compares it with the cost of deliveries. This package sends no
+ * transactions.
+ */
 @NullMarked
 package dev.mallard.evm.price;
 

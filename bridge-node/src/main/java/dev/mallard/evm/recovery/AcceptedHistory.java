@@ -14,7 +14,10 @@ import java.util.List;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
-/** What an Inbox has accepted from one chain, from its logs and its deliveries' call data. */
+/**
+ * The history of the entries that an Inbox has accepted from one chain, reconstructed from its logs
+ * and from the call data of its deliveries.
+ */
 public final class AcceptedHistory {
   private final DeployedChain destination;
   private final StreamId stream;
@@ -22,14 +25,22 @@ public final class AcceptedHistory {
   private final List<Delivery> all = new ArrayList<>();
   private final List<Delivery> standing = new ArrayList<>();
 
-  /** Where the Inbox stands. */
+  /**
+   * The Inbox's state for the stream: entry count, last bundle number, trusted epoch and
+   * accumulator.
+   */
   public record State(long count, long sequence, long epoch, Hash32 acc) {}
 
-  /** One transaction, with the entries {@code firstIndex..count} that were new in it. */
+  /**
+   * One delivery transaction, in which the Inbox accepted the entries {@code firstIndex..count}.
+   */
   public record Delivery(
       String transaction, long block, long firstIndex, long count, long sequence, Hash32 acc) {}
 
-  /** An entry that the Inbox holds, with the accumulator before it. */
+  /**
+   * An entry that is part of the Inbox's current accumulator, with the accumulator before the
+   * entry.
+   */
   public record Held(DeliveryCall.Entry entry, Hash32 accBefore, Delivery delivery) {}
 
   private AcceptedHistory(DeployedChain source, DeployedChain destination) throws IOException {
@@ -82,40 +93,53 @@ public final class AcceptedHistory {
     standing.add(delivery);
   }
 
-  /** An index is only delivered again after a rewind. */
+  /**
+   * Drops the deliveries that begin at or after the given index. A rewind must have undone them,
+   * because otherwise no index is delivered twice.
+   */
   private void dropFrom(long index) {
     while (!standing.isEmpty() && standing.getLast().firstIndex() >= index) {
       standing.removeLast();
     }
   }
 
-  /** Where the Inbox stood when it was read. */
+  /** Returns the Inbox's state at the time when this history was read. */
   public State state() {
     return state;
   }
 
-  /** Every delivery, also those that a rewind has undone. */
+  /** Returns every delivery, including those that a rewind has undone. */
   List<Delivery> all() {
     return List.copyOf(all);
   }
 
-  /** The deliveries behind the Inbox's present accumulator; a rewind may have cut some short. */
+  /**
+   * Returns the deliveries that make up the Inbox's current accumulator. A rewind may have undone
+   * the last entries of some of them.
+   */
   List<Delivery> standing() {
     return List.copyOf(standing);
   }
 
-  /** The last entry of a standing delivery that the Inbox still holds. */
+  /**
+   * Returns the index of the last entry that no rewind has undone, for the delivery at the given
+   * position in {@link #standing()}.
+   */
   long heldUpTo(int place) {
     return place + 1 < standing.size() ? standing.get(place + 1).firstIndex() - 1 : state.count();
   }
 
-  /** The entries that the Inbox holds after a count, checked against its accumulator. */
+  /**
+   * Returns the Inbox's current entries with an index above {@code count}, verified against its
+   * accumulator.
+   */
   List<Held> after(long count) throws IOException {
     int first = standing.size();
     while (first > 0 && heldUpTo(first - 1) > count) {
       first--;
     }
-    // The accumulator before a delivery is only logged if the previous one was not cut short.
+    // The logs give the accumulator before a delivery only if no rewind has truncated the previous
+    // delivery.
     while (first > 0 && heldUpTo(first - 1) != standing.get(first - 1).count()) {
       first--;
     }
@@ -141,7 +165,7 @@ public final class AcceptedHistory {
     return held;
   }
 
-  /** Those that were new in a delivery. */
+  /** Returns the entries that the Inbox newly accepted in a delivery. */
   List<DeliveryCall.Entry> entries(Delivery delivery) throws IOException {
     int size = Math.toIntExact(delivery.count() - delivery.firstIndex() + 1);
     return call(delivery).entries(stream, delivery.firstIndex(), size);

@@ -12,9 +12,10 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The call data of {@code Inbox.deliver}, read as the Inbox reads it: offsets wrap around, zeros
- * follow the end, and words are hashed uncut. A forger may use any encoding that the Inbox accepts,
- * so a strict ABI decoder would let it block the recovery.
+ * Decodes the call data of {@code Inbox.deliver} exactly as the Inbox does: offsets wrap around,
+ * data past the end reads as zeros, and words are hashed without truncation to their types. A
+ * forger may use any encoding that the Inbox accepts, so a strict ABI decoder would let the forger
+ * block the recovery.
  */
 public final class DeliveryCall {
   private static final int WORD = 32;
@@ -22,10 +23,12 @@ public final class DeliveryCall {
   private static final BigInteger ARGUMENTS = BigInteger.valueOf(SELECTOR);
   private static final BigInteger WRAP = BigInteger.TWO.pow(256);
 
-  /** More memory than a transaction can pay for. */
+  /**
+   * The size limit for a dynamic field, which exceeds the memory that any transaction can pay for.
+   */
   private static final int BYTES_MAX = 1 << 25;
 
-  /** The words of an entry before its payload's offset. */
+  /** The number of words in an encoded entry before the offset of its payload. */
   private static final int ENTRY_WORDS = 7;
 
   private static final int FLAGS_WORD = 4;
@@ -34,7 +37,7 @@ public final class DeliveryCall {
 
   private final byte[] data;
 
-  /** Reads the input of a transaction that called the Inbox. */
+  /** Wraps the input data of a transaction that called the Inbox. */
   public DeliveryCall(byte[] data) {
     this.data = data.clone();
   }
@@ -42,11 +45,15 @@ public final class DeliveryCall {
   /**
    * An entry that the Inbox accepted.
    *
-   * @param subject the index that a delayed payout names: its own, or for an answer the message's
+   * @param subject the index by which a delayed payout refers to this entry: the entry's own index
+   *     or, for a response, the index of the message that it answers
    */
   public record Entry(long index, Hash32 hash, long subject) {}
 
-  /** The entries that were new: the last {@code count} of the call. */
+  /**
+   * Returns the last {@code count} entries of the call, which are those that the Inbox newly
+   * accepted.
+   */
   List<Entry> entries(StreamId stream, long firstIndex, int count) throws IOException {
     BigInteger array = follow(ARGUMENTS, 1);
     BigInteger offsets = plus(array, 1);
@@ -76,17 +83,20 @@ public final class DeliveryCall {
         isAnswer ? ByteBuffer.wrap(payload).getLong(1) : index);
   }
 
-  /** The certificate's epoch. */
+  /** Returns the certificate's epoch. */
   public BigInteger epoch() {
     return number(certificate());
   }
 
-  /** The certificate's header hash. */
+  /** Returns the certificate's bundle header hash. */
   public byte[] header() {
     return copy(plus(certificate(), 2), WORD);
   }
 
-  /** The certificate's signatures, each with its parity (EIP-2098). */
+  /**
+   * Returns the certificate's signatures in compact form, each with its parity bit restored
+   * (EIP-2098).
+   */
   List<Signature> signatures() throws IOException {
     byte[] codes = dynamic(follow(certificate(), 3));
     BigInteger next = plus(follow(certificate(), 4), 1);

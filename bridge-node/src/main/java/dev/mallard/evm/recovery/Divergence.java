@@ -8,26 +8,37 @@ import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Compares what an Inbox has accepted with what the source's Outbox has sent. */
+/**
+ * Compares the entries that an Inbox has accepted with the entries that the source's Outbox has
+ * sent.
+ */
 public record Divergence(
     DeployedChain source, DeployedChain destination, AcceptedHistory accepted, SentHistory sent) {
-  /** The last delivery that honest validators could have certified; zeros if there is none. */
+  /**
+   * The entry count and bundle number of the last delivery that honest validators could have
+   * certified. Both are zero if there is no such delivery.
+   */
   public record Anchor(long count, long sequence) {}
 
-  /** Reads the Inbox first: whatever it had by then was sent before the source is read. */
+  /**
+   * Reads both histories. The Inbox is read first, so that every genuine entry in it is already in
+   * the source's logs when those are read.
+   */
   public static Divergence read(DeployedChain source, DeployedChain destination)
       throws IOException {
     AcceptedHistory accepted = AcceptedHistory.read(source, destination);
     return new Divergence(source, destination, accepted, new SentHistory(source, destination));
   }
 
-  /** Whether the Inbox stands where no genuine bundle ends. */
+  /**
+   * Returns whether the Inbox's state differs from the state at the end of every genuine bundle.
+   */
   public boolean hasDiverged() {
     AcceptedHistory.State state = accepted.state();
     return !sent.endsBundle(state.count(), state.sequence(), state.acc());
   }
 
-  /** Where a rewind must end. */
+  /** Returns the last genuine state of the Inbox, to which a rewind must go back. */
   public Anchor anchor() {
     if (!hasDiverged()) {
       return new Anchor(accepted.state().count(), accepted.state().sequence());
@@ -43,7 +54,7 @@ public record Divergence(
     return new Anchor(0, 0);
   }
 
-  /** The entries that the Inbox holds and the source did not send. */
+  /** Returns the Inbox's current entries that the source did not send. */
   public List<Held> forged() throws IOException {
     return hasDiverged()
         ? accepted.after(anchor().count()).stream()
@@ -52,7 +63,10 @@ public record Divergence(
         : List.of();
   }
 
-  /** The block of the first delivery that was not genuine, also if a rewind has undone it. */
+  /**
+   * Returns the block of the first delivery that was not genuine, even if a rewind has undone it,
+   * or empty if all were genuine.
+   */
   public OptionalLong firstFalseBlock() {
     return accepted.all().stream()
         .filter(one -> !sent.endsBundle(one.count(), one.sequence(), one.acc()))
@@ -61,7 +75,8 @@ public record Divergence(
   }
 
   /**
-   * The deliveries whose certificates the source's StakeRegistry takes as misbehaviour ([EPOCH-7]).
+   * Returns the deliveries whose certificates the source's StakeRegistry accepts as evidence of
+   * misbehaviour ([EPOCH-7]).
    */
   public List<Delivery> falseDeliveries() {
     return accepted.all().stream()
@@ -69,7 +84,7 @@ public record Divergence(
         .toList();
   }
 
-  /** Whether the Inbox trusts a validator set that the source never had in that epoch. */
+  /** Returns whether the Inbox trusts a validator set that the source never had in that epoch. */
   public boolean hasForgedSet() throws IOException {
     return RemoteSet.read(source, destination).state() == RemoteSet.State.FOREIGN;
   }

@@ -33,7 +33,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
-/** The false certificates that an Inbox accepted, as evidence for the source ([EPOCH-7]). */
+/**
+ * The false certificates that an Inbox accepted, as evidence for slashing their signers on the
+ * source ([EPOCH-7]).
+ */
 public final class FalseCertificates {
   private static final int SIGNERS_A_STEP = 16;
   private static final long SIGNER_GAS = 200_000;
@@ -45,7 +48,10 @@ public final class FalseCertificates {
   private final List<Forgery> forgeries = new ArrayList<>();
   private final Set<BridgeAddress> signers = new HashSet<>();
 
-  /** A false certificate, with the signers that no earlier one has. */
+  /**
+   * A false certificate, with the signatures of only those signers that appear in no earlier false
+   * certificate.
+   */
   private record Forgery(
       Delivery delivery,
       StakeRegistry.Attestation attestation,
@@ -58,7 +64,7 @@ public final class FalseCertificates {
     this.registry = source.registry();
   }
 
-  /** Takes them from the delivery transactions. */
+  /** Extracts the false certificates from the call data of the delivery transactions. */
   public static FalseCertificates read(Divergence divergence) throws IOException {
     FalseCertificates found = new FalseCertificates(divergence);
     for (Delivery delivery : divergence.falseDeliveries()) {
@@ -96,7 +102,10 @@ public final class FalseCertificates {
     }
   }
 
-  /** Whether more of an epoch's stake than may be Byzantine has signed one, or is slashed. */
+  /**
+   * Returns whether the validators that signed a false certificate or are slashed hold more than
+   * {@code r} of the given epoch's stake, the most that may be Byzantine.
+   */
   public boolean taint(BigInteger epoch) throws IOException {
     var table = ask(registry.table(epoch));
     BigInteger faulty = BigInteger.ZERO;
@@ -109,7 +118,7 @@ public final class FalseCertificates {
     return faulty.compareTo(table.component3()) > 0;
   }
 
-  /** The signers that still have a bond to lose. */
+  /** Returns the signers whose bonds can still be slashed. */
   public List<BridgeAddress> slashable() throws IOException {
     List<BridgeAddress> keys = new ArrayList<>();
     for (Forgery forgery : forgeries) {
@@ -135,7 +144,10 @@ public final class FalseCertificates {
         : askAddress(registry.ownerOf(key.toHex())).equals(RegistryReader.NOBODY);
   }
 
-  /** Whether the source knows the Inbox that they were signed for; it cannot judge them before. */
+  /**
+   * Returns whether the source's Outbox knows the Inbox for which the certificates were signed.
+   * Until it does, the source cannot verify them as evidence.
+   */
   public boolean canBeJudged() throws IOException {
     DeployedChain destination = divergence.destination();
     return isSame(
@@ -143,9 +155,9 @@ public final class FalseCertificates {
   }
 
   /**
-   * Slashes the signers; no steps if none has a bond.
+   * Returns a plan that slashes the signers. The plan has no steps if no signer is slashable.
    *
-   * @param reporter an account on the source, which gets the reward
+   * @param reporter an account on the source, which receives the reward
    */
   public TransactionPlan reporting(Wallet reporter) throws IOException {
     List<Step> steps = new ArrayList<>();
@@ -188,7 +200,11 @@ public final class FalseCertificates {
             registry, registry.report(forgery.attestation(), signatures.toArray())));
   }
 
-  /** A count that was not reached, or an impossible sequence, needs no note. */
+  /**
+   * Returns a step that records the genuine accumulator at the delivery's count in the
+   * StakeRegistry. No such proof is needed, and the result is empty, if the stream has not reached
+   * that count or the certificate has more bundles than entries.
+   */
   private Optional<Step> noting(Wallet reporter, Delivery delivery) throws IOException {
     if (delivery.count() > divergence.sent().count() || delivery.sequence() > delivery.count()) {
       return Optional.empty();

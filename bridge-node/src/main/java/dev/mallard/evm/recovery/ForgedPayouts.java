@@ -16,11 +16,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the payouts that still wait, and rest on an entry that was never sent. */
+/** Finds the pending delayed payouts that were caused by an entry that the source never sent. */
 public final class ForgedPayouts {
   private ForgedPayouts() {}
 
-  /** All of a stream, in order; also those whose entries a rewind has made void. */
+  /**
+   * Returns a stream's pending forged payouts in order, including those whose entries a rewind has
+   * made void.
+   */
   public static List<Payout> find(Divergence divergence, List<Held> forged) throws IOException {
     OptionalLong since = divergence.firstFalseBlock();
     if (since.isEmpty()) {
@@ -38,7 +41,10 @@ public final class ForgedPayouts {
                 hasCauses ? hasForgedCause(divergence, hashes, event.id) : cameWith(forged, event));
   }
 
-  /** A void entry that the source did send becomes valid when it is delivered again. */
+  /**
+   * Returns whether a forged entry caused the payout. A void entry that the source did send does
+   * not count, because it becomes valid when it is delivered again.
+   */
   private static boolean hasForgedCause(Divergence divergence, Set<Hash32> forged, BigInteger id)
       throws IOException {
     DeployedChain destination = divergence.destination();
@@ -48,7 +54,10 @@ public final class ForgedPayouts {
             && !divergence.sent().contains(Hash32.of(cause)));
   }
 
-  /** Version 1 records no cause. */
+  /**
+   * Returns whether a forged entry caused the payout, by matching the transaction and the index.
+   * This serves version 1 contracts, which do not record a payout's cause.
+   */
   private static boolean cameWith(
       List<Held> forged, TokenBridge.TransferDelayedEventResponse event) {
     return forged.stream()

@@ -24,17 +24,19 @@ import java.util.stream.Collectors;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * A forged transfer that fails is answered like any other, so a source before version 2.1 refunds
- * what was never paid. A later one refunds it only if it copies a genuine transfer's index and
- * payload. The answer is genuine: no rewind voids it, and only the source's administrator can
- * cancel it.
+ * The refunds that forged transfers have triggered on the source. The destination responds to a
+ * failed forged transfer as to any other, so a source before version 2.1 refunds tokens that were
+ * never deposited. A later version refunds only a forgery that copies a genuine transfer's index
+ * and payload. The response itself is genuine: no rewind voids it, and only the source's
+ * administrator can cancel the refund.
  *
- * @param inFlight answers that the source has not received
- * @param waiting refunds that wait on the source; version 1 does not record which they are
+ * @param inFlight the number of such responses that the source has not received yet
+ * @param waiting the refunds that are delayed payouts on the source; empty on version 1, which does
+ *     not record a payout's cause
  */
 public record ProvokedRefunds(int inFlight, List<Payout> waiting) {
 
-  /** Those of one stream. */
+  /** Finds the refunds that the forged transfers of one stream have triggered. */
   public static ProvokedRefunds find(Divergence divergence) throws IOException {
     Map<Hash32, OutboxEntry> answers = new HashMap<>();
     for (Delivery delivery : divergence.falseDeliveries()) {

@@ -17,9 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Finishes what {@code Inbox.reanchor} began: makes the later entries void, newest first. */
+/**
+ * Completes the rewind that {@code Inbox.reanchor} began, by voiding the entries after the anchor,
+ * newest first.
+ */
 public final class Rewind {
-  /** Each takes a storage slot; a step fits the smallest supported transaction. */
+  /**
+   * The number of entries that one transaction unwinds. Each entry writes a storage slot, and this
+   * many fit into the lowest supported transaction gas limit.
+   */
   private static final int ENTRIES_A_STEP = 128;
 
   private static final long ENTRY_GAS = 30_000;
@@ -27,7 +33,9 @@ public final class Rewind {
 
   private Rewind() {}
 
-  /** The count that a pending rewind goes back to. */
+  /**
+   * Returns the entry count to which a pending rewind goes back, or empty if no rewind is pending.
+   */
   public static OptionalLong target(Divergence divergence) throws IOException {
     DeployedChain destination = divergence.destination();
     if (!destination.version().has(REWIND)) {
@@ -40,7 +48,8 @@ public final class Rewind {
   }
 
   /**
-   * What is left of a rewind, then the cancellation of the forged payouts that it made void.
+   * Returns a plan that completes a pending rewind, and then cancels the forged payouts that the
+   * rewind made void.
    *
    * @param payer any account on the destination
    * @throws IOException if the Inbox has diverged and no rewind has begun

@@ -19,8 +19,9 @@ import java.util.List;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * What an Outbox has really sent to one chain, from its logs: each entry's hash and accumulator,
- * and the bundles that honest nodes cut ([OUT-3]). It holds about 100 bytes an entry.
+ * The history of the entries that an Outbox has sent to one chain, reconstructed from its logs:
+ * each entry's hash and accumulator, and the bundle boundaries that honest nodes compute ([OUT-3]).
+ * It needs about 100 bytes of memory per entry.
  */
 public final class SentHistory {
   private final DeployedChain source;
@@ -29,16 +30,16 @@ public final class SentHistory {
   private final List<Hash32> hashes = new ArrayList<>();
   private final List<Hash32> accs = new ArrayList<>(List.of(Hash32.ZERO));
 
-  /** The count at the end of each bundle, by sequence. */
+  /** The entry count at the end of each bundle, indexed by bundle number. */
   private final List<Long> bundleEnds = new ArrayList<>(List.of(0L));
 
-  /** The entries of the block being read. */
+  /** The entries of the block that is being read, which are not yet split into bundles. */
   private final List<OutboxEntry> uncut = new ArrayList<>();
 
   private long uncutBlock = -1;
   private long lastBlock;
 
-  /** Reads the source. */
+  /** Reads the whole stream from the source's logs. */
   SentHistory(DeployedChain source, DeployedChain destination) throws IOException {
     this.source = source;
     this.stream = new StreamId(source.id(), destination.id());
@@ -49,7 +50,7 @@ public final class SentHistory {
     replay();
   }
 
-  /** Reads all logs, and checks them against the Outbox's accumulator. */
+  /** Reads all of the stream's logs, and checks them against the Outbox's accumulator. */
   private void replay() throws IOException {
     BigInteger to = BigInteger.valueOf(stream.destination().value());
     var state = ask(source.outbox().stream(to));
@@ -87,32 +88,35 @@ public final class SentHistory {
     uncut.clear();
   }
 
-  /** How many entries were sent. */
+  /** Returns the number of entries that were sent. */
   public long count() {
     return hashes.size();
   }
 
-  /** The newest block that was read. */
+  /** Returns the number of the newest block that was read. */
   public long lastBlock() {
     return lastBlock;
   }
 
-  /** Whether the stream had this accumulator at this count. */
+  /** Returns whether the stream had the given accumulator after {@code count} entries. */
   boolean has(long count, Hash32 acc) {
     return count <= count() && accs.get(Math.toIntExact(count)).equals(acc);
   }
 
-  /** Whether honest validators sign this: the bundle of that sequence ends there. */
+  /**
+   * Returns whether the genuine bundle with the given number ends at this count and accumulator, so
+   * that honest validators would attest to these values.
+   */
   boolean endsBundle(long count, long sequence, Hash32 acc) {
     return has(count, acc) && Collections.binarySearch(bundleEnds, count) == sequence;
   }
 
-  /** Whether this entry was sent at this index. */
+  /** Returns whether the entry with the given hash was sent at the given index. */
   boolean isSent(long index, Hash32 hash) {
     return index <= count() && hashes.get(Math.toIntExact(index - 1)).equals(hash);
   }
 
-  /** Whether this entry was sent at all. */
+  /** Returns whether the entry with the given hash was sent at any index. */
   boolean contains(Hash32 hash) {
     return hashes.reversed().contains(hash);
   }

@@ -14,7 +14,7 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * A bridge and its successor between the same two chains, seen from the holder of a wrapped token.
+ * A bridge and its successor between the same two chains, as seen by the holder of a wrapped token.
  *
  * @param holder the old bridge on the chain where the wrapped token is held
  * @param origin the old bridge on the token's origin chain
@@ -22,7 +22,10 @@ import java.util.Optional;
 public record BridgeSuccession(
     ChainEnd holder, ChainEnd origin, ChainFile newHolder, ChainFile newOrigin) {
 
-  /** Throws unless both bridges are connected, and the successor has current contracts. */
+  /**
+   * Checks that each of the two bridges is connected in both directions, and that the successor has
+   * suitable contracts: version 2 or later, and outdated only if the old bridge's are too.
+   */
   public void verify() throws IOException {
     requireSuccessor(holder, newHolder);
     requireSuccessor(origin, newOrigin);
@@ -32,15 +35,16 @@ public record BridgeSuccession(
     requirePeer(origin.chain(), newOrigin, newHolder);
   }
 
-  /** The same with the chains' roles swapped. */
+  /** Returns this pair of bridges with the holder's chain and the origin chain swapped. */
   public BridgeSuccession reversed() {
     return new BridgeSuccession(origin, holder, newOrigin, newHolder);
   }
 
   /**
-   * The old bridge's wrapped token; empty if the holder's chain has no such token.
+   * Returns the old bridge's wrapped token, or empty if the holder's chain has no such token.
    *
-   * @param token its own address, or that of its original; zero for the native token
+   * @param token the address of the wrapped token or of the original token; zero for the origin
+   *     chain's native token
    */
   public Optional<BridgeAddress> wrapped(BridgeAddress token) throws IOException {
     if (originOf(token).isPresent()) {
@@ -49,12 +53,15 @@ public record BridgeSuccession(
     return holder.wrapped(origin.number(), token);
   }
 
-  /** The account's balance of a token on the holder's chain. */
+  /** Returns the account's balance of a token on the holder's chain. */
   public BigInteger balance(BridgeAddress token) throws IOException {
     return holder.balance(token, BridgeAddress.fromHex(holder.admin().address()));
   }
 
-  /** The original of one of the old bridge's wrapped tokens. */
+  /**
+   * Returns the original token of one of the old bridge's wrapped tokens, or empty if the token
+   * does not come from the origin chain.
+   */
   Optional<BridgeAddress> originOf(BridgeAddress wrapped) throws IOException {
     var home = ask(holder.bridge().homeOf(wrapped.toHex()));
     return home.component1().equals(origin.number())

@@ -16,9 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
-/** One open claim for a cancelled payout, with the entry that proves it ([DLV-6]). One use. */
+/**
+ * Settles one open claim for a cancelled payout, using the sent entry that proves the claim
+ * ([DLV-6]). An instance is used once.
+ */
 final class Claim {
-  /** {@code Inbox.RETRY_GAS} must be at hand; a tenth of it is spent. */
+  /**
+   * The gas estimate for settling a claim. The call must have {@code Inbox.RETRY_GAS} available,
+   * but spends about a tenth of it.
+   */
   private static final long GAS = 2_300_000;
 
   private final ChainEnd end;
@@ -29,6 +35,8 @@ final class Claim {
   private List<String> next = List.of();
 
   /**
+   * Creates a claim that the entry {@code sent} proves.
+   *
    * @param isOfRefund whether this chain cancelled the refund of {@code sent}
    */
   Claim(ChainEnd end, byte[] cause, Sent sent, boolean isOfRefund) {

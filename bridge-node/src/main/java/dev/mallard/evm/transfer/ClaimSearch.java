@@ -24,7 +24,9 @@ import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 
-/** Finds the open claims of one chain towards another, and the entries that prove them. */
+/**
+ * Finds one chain's open claims that concern a remote chain, and the sent entries that prove them.
+ */
 final class ClaimSearch {
   private final ChainEnd end;
   private final BigInteger other;
@@ -35,7 +37,10 @@ final class ClaimSearch {
   }
 
   /**
-   * @param only the transfer whose claims are wanted, sent by either chain
+   * Returns the open claims. A claim that no sent entry proves is listed as forged, unless {@code
+   * only} is present.
+   *
+   * @param only if present, the transfer, sent by either chain, to which the result is restricted
    */
   List<Claimable> find(Optional<Sent> only) throws IOException {
     Map<Hash32, List<byte[]>> causes = openCausesBySubject();
@@ -80,7 +85,10 @@ final class ClaimSearch {
     return causes;
   }
 
-  /** The entry of each subject that has one, newest first; one pass over the logs. */
+  /**
+   * Returns the sent entry for each claim subject that has one, newest first. The logs are read in
+   * one pass.
+   */
   private Map<Hash32, Sent> proofs(Set<Hash32> subjects) throws IOException {
     Map<Hash32, Sent> proofs = new LinkedHashMap<>();
     if (!subjects.isEmpty()) {
@@ -96,7 +104,11 @@ final class ClaimSearch {
     return proofs;
   }
 
-  /** Only transfers, answers and cancellations cause payouts; a claim for another is forged. */
+  /**
+   * Returns the claim subjects that an entry can prove: its hash and, for a transfer, its refund
+   * ID. Only transfers, responses and cancellations cause payouts, so a claim for any other entry
+   * is forged.
+   */
   private List<Hash32> subjectsOf(Sent sent) {
     OutboxEntry entry = sent.entry();
     if (entry.has(OutboxEntry.SYSTEM)) {
@@ -111,7 +123,10 @@ final class ClaimSearch {
     return List.of(sent.hash(), SentEntries.refundOf(entry.index(), entry.payload()));
   }
 
-  /** Whether an entry is the transfer, or the other chain's answer to it or cancellation of it. */
+  /**
+   * Returns whether an entry is the given transfer, or the other chain's response to it or
+   * cancellation of it.
+   */
   private static boolean isAbout(Sent sent, Sent transfer) {
     if (sent.stream().equals(transfer.stream())) {
       return sent.id().equals(transfer.id());

@@ -4,18 +4,23 @@ import dev.mallard.evm.client.TransactionPlan;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Something that the bridge may owe a holder: a claim, or a delayed payout. */
+/** An amount that the bridge may owe a holder: an open claim or a delayed payout. */
 public sealed interface Claimable {
   /**
-   * It can be collected now.
+   * A claim or payout that can be collected now.
    *
-   * @param next what follows, once the work is done; a line each
+   * @param next supplies lines of text that tell the user the next steps, once the plan has been
+   *     executed
    */
   record Due(TransactionPlan work, Supplier<List<String>> next) implements Claimable {}
 
-  /** It cannot, for a reason that is a sentence. */
+  /**
+   * A claim or payout that cannot be collected now.
+   *
+   * @param why a sentence that gives the reason
+   */
   record Left(String why) implements Claimable {}
 
-  /** A search failed, so more may be owed than was found. */
+  /** A marker for a failed search: the bridge may owe more than was found. */
   record Unknown(String why) implements Claimable {}
 }

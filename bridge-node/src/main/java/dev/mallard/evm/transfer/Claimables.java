@@ -14,12 +14,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What a holder can collect on the chains of a bridge: claims and delayed payouts. */
+/** Finds the claims and delayed payouts that a holder can collect on a bridge's chains. */
 public final class Claimables {
 
   private Claimables() {}
 
-  /** All open claims between the chains, and the delayed payouts to the paying account. */
+  /**
+   * Returns all open claims and deferred cancellations between the chains, and the delayed payouts
+   * to the paying account.
+   */
   public static List<Claimable> all(List<ChainEnd> ends) throws IOException {
     List<Claimable> found = new ArrayList<>();
     for (ChainEnd here : ends) {
@@ -33,7 +36,10 @@ public final class Claimables {
     return found;
   }
 
-  /** Those of one transfer, for any recipient. */
+  /**
+   * Returns the claims, delayed payouts and deferred cancellation of one transfer, even if they
+   * benefit another account.
+   */
   public static List<Claimable> of(MessageId id, ChainEnd source, ChainEnd destination)
       throws IOException {
     Sent sent = SentSearch.of(id, source);
@@ -45,7 +51,10 @@ public final class Claimables {
     return found;
   }
 
-  /** The delayed payout of one transfer on its destination, or its delayed refund on its source. */
+  /**
+   * Returns one transfer's delayed payouts on the chain {@code on}: its refund if that chain is the
+   * source, or else the payout to its recipient.
+   */
   public static List<DelayedPayouts.Payout> payouts(
       MessageId id, DeployedChain source, DeployedChain on) throws IOException {
     TokenTransfer transfer = transfer(SentSearch.of(id, source), source);
@@ -63,7 +72,10 @@ public final class Claimables {
                 "message " + sent.id() + " is no token transfer: give the transfer's ID"));
   }
 
-  /** The last entry of each stream that has not arrived: a claim opens only on delivery. */
+  /**
+   * Returns the last sent entry of each stream that has undelivered entries. These matter because a
+   * claim opens only when its cancellation is delivered.
+   */
   public static List<MessageId> inFlight(List<ChainEnd> ends) throws IOException {
     List<MessageId> last = new ArrayList<>();
     for (ChainEnd from : ends) {
@@ -77,7 +89,10 @@ public final class Claimables {
     return last;
   }
 
-  /** Version 1 contracts open no claims, so that their logs show none. */
+  /**
+   * Returns one chain's open claims and delayed payouts that concern a remote chain. No version
+   * check is needed: version 1 contracts open no claims, so their logs show none.
+   */
   private static List<Claimable> on(
       ChainEnd here, ChainEnd there, Optional<Sent> only, String recipient) throws IOException {
     RsmId other = there.id();

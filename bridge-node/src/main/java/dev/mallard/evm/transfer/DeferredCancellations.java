@@ -18,13 +18,16 @@ import java.util.Set;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * The cancelled payouts of one chain that their source has not been told of, because the rate of
- * governance entries was used up ([DLV-6]).
+ * Finds the cancelled payouts that the destination has not reported to the source yet, because the
+ * rate limit on governance entries was exhausted ([DLV-6]).
  */
 record DeferredCancellations(ChainEnd source, ChainEnd destination) {
   private static final long GAS = 200_000;
 
-  /** Those of transfers that the source really sent. A forged one has no holder. */
+  /**
+   * Returns the deferred cancellations of transfers that the source really sent. Forged transfers
+   * are left out, because no holder is owed a refund.
+   */
   List<Claimable> all() throws IOException {
     if (!canDefer()) {
       return List.of();
@@ -67,7 +70,7 @@ record DeferredCancellations(ChainEnd source, ChainEnd destination) {
     return causes;
   }
 
-  /** That of one transfer, if it still waits. */
+  /** Returns the deferred cancellation of one transfer, or empty if none is waiting to be sent. */
   Optional<Claimable> of(Sent sent) throws IOException {
     Outbox outbox = destination.outbox();
     byte[] cause = sent.hash().toBytes();

@@ -30,26 +30,31 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * The payouts that wait in one chain's TokenBridge, for transfers and refunds from other chains.
+ * Lists and releases the delayed payouts in one chain's TokenBridge, which result from other
+ * chains' transfers and from refunds.
  */
 public final class DelayedPayouts {
-  /** {@code TokenBridge.RELEASE_GAS} must be at hand. */
+  /** The gas estimate for a release, which must have {@code TokenBridge.RELEASE_GAS} available. */
   private static final long GAS = 250_000;
 
-  /** A recipient's code runs at the payer's expense, so a payout that nobody named gets no more. */
+  /**
+   * The gas limit for a payout that the user did not select by its number. The recipient's code
+   * runs at the payer's expense, so its cost must be bounded.
+   */
   private static final BigInteger UNNAMED_GAS_MAX = BigInteger.valueOf(1_000_000);
 
   private final DeployedChain on;
   private final TokenBridge bridge;
 
   /**
-   * One of them.
+   * A delayed payout.
    *
-   * @param number by which the TokenBridge knows it
-   * @param remote the chain from which it came
-   * @param index of its transfer: from that chain, or for a refund to that chain
-   * @param token zero for the native token
-   * @param readyAt when its rate limit lets it go, in seconds
+   * @param number the payout's ID in the TokenBridge
+   * @param remote the ID of the chain whose entry caused the payout
+   * @param index the index of the transfer in the stream from that chain or, for a refund, in the
+   *     stream to that chain
+   * @param token the token's address; zero for the native token
+   * @param readyAt the time from which the rate limit allows the release, in seconds since 1970
    */
   public record Payout(
       BigInteger number,
@@ -59,30 +64,29 @@ public final class DelayedPayouts {
       BigInteger amount,
       String recipient,
       BigInteger readyAt) {
-    /** Empty if no rate limit held it. */
+    /** Returns when the rate limit's delay ends, or empty if no rate limit delayed the payout. */
     public Optional<Instant> limitEnd() {
       return readyAt.signum() == 0 ? Optional.empty() : Optional.of(ChainTime.instant(readyAt));
     }
   }
 
-  /** Selects payouts by the event that announced them. */
+  /** A predicate that selects payouts by their {@code TransferDelayed} event. */
   public interface Filter extends IoFunction<TokenBridge.TransferDelayedEventResponse, Boolean> {}
 
-  /** Those of a chain. */
   public DelayedPayouts(DeployedChain on) {
     this.on = on;
     this.bridge = on.bridge();
   }
 
-  /** All, the oldest first. */
+  /** Returns all pending payouts, oldest first. */
   public List<Payout> waiting() throws IOException {
     return waiting(on.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT), delayed -> true);
   }
 
   /**
-   * Those from one chain for one recipient.
+   * Returns the pending payouts that one remote chain caused for one recipient.
    *
-   * @param index of the transfer, if only its payout is wanted
+   * @param index if present, the index of the only transfer whose payout is returned
    */
   List<Payout> waiting(RsmId remote, String recipient, OptionalLong index) throws IOException {
     long first = on.file().deploymentBlock();
@@ -93,7 +97,10 @@ public final class DelayedPayouts {
         .toList();
   }
 
-  /** Those from one chain that were delayed since a block, and that a filter accepts. */
+  /**
+   * Returns the pending payouts that one remote chain caused, that were delayed in or after {@code
+   * fromBlock}, and that the filter accepts.
+   */
   public List<Payout> waiting(RsmId remote, long fromBlock, Filter filter) throws IOException {
     BigInteger source = BigInteger.valueOf(remote.value());
     return waiting(
@@ -112,7 +119,7 @@ public final class DelayedPayouts {
         continue;
       }
       var stored = ask(bridge.delayed(delayed.id));
-      if (stored.component5().signum() != 0) { // else it was cancelled
+      if (stored.component5().signum() != 0) { // A zero amount means that the payout was cancelled.
         found.add(
             new Payout(
                 delayed.id,
@@ -127,7 +134,10 @@ public final class DelayedPayouts {
     return found;
   }
 
-  /** Its amount and token, in whole tokens if the token tells its decimals. */
+  /**
+   * Returns the payout's amount and token as text. The amount is in whole tokens if the token
+   * reports its decimals.
+   */
   public String amount(Payout payout) throws IOException {
     if (!isNonZero(payout.token())) {
       return Amounts.format(payout.amount(), Amounts.NATIVE_DECIMALS) + " native tokens";
@@ -140,7 +150,10 @@ public final class DelayedPayouts {
         + payout.token();
   }
 
-  /** Why a third party cannot release it now, in words; empty if one can. */
+  /**
+   * Returns why a third party cannot release the payout now within {@link #UNNAMED_GAS_MAX} gas, or
+   * empty if it can.
+   */
   public Optional<String> obstacle(Payout payout) throws IOException {
     String data = call(payout, Optional.empty()).encodeFunctionCall();
     String nobody = BridgeAddress.ZERO.toHex();
@@ -155,9 +168,9 @@ public final class DelayedPayouts {
   }
 
   /**
-   * Why an account cannot release it now, with any amount of gas.
+   * Returns why the payer cannot release the payout now with any amount of gas, or empty if it can.
    *
-   * @param to the account that the recipient names in its place
+   * @param to if present, the account to which the recipient redirects the payout
    */
   public Optional<String> obstacle(Payout payout, String payer, Optional<BridgeAddress> to)
       throws IOException {
@@ -171,14 +184,20 @@ public final class DelayedPayouts {
         .refusal(payer, bridge.getContractAddress(), call(payout, to).encodeFunctionCall());
   }
 
-  /** Its time has come, and the chain is idle. */
+  /**
+   * Returns whether the payout's delay has passed, but the chain is idle and has no block with a
+   * late enough timestamp.
+   */
   private boolean awaitsBlock(Payout payout) throws IOException {
     return payout.readyAt().signum() > 0
         && ChainTime.newest(on.chain()).compareTo(payout.readyAt()) < 0
         && ChainTime.now(on.chain()).compareTo(payout.readyAt()) >= 0;
   }
 
-  /** One transaction for each. */
+  /**
+   * Returns a plan with one transaction for each payout. On an idle chain, a first step produces a
+   * block with a late enough timestamp.
+   */
   public TransactionPlan releasing(List<Payout> payouts, Wallet payer, Optional<BridgeAddress> to)
       throws IOException {
     List<Step> steps = new ArrayList<>();
@@ -209,12 +228,14 @@ public final class DelayedPayouts {
     return isGone(payout) && releases(payout.number()).newest().isPresent();
   }
 
-  /** The releases of all payouts, or of the one with a number. */
+  /**
+   * Returns a query for the release events of all payouts, or of the payout with the given number.
+   */
   EventQuery releases(BigInteger... number) {
     return on.events(bridge, TokenBridge.DELAYEDRELEASED_EVENT, number);
   }
 
-  /** Whether it has been released or cancelled. */
+  /** Returns whether the payout has been released or cancelled. */
   public boolean isGone(Payout payout) throws IOException {
     return ask(bridge.delayed(payout.number())).component5().signum() == 0;
   }
@@ -225,7 +246,7 @@ public final class DelayedPayouts {
         : bridge.release(payout.number());
   }
 
-  /** The sentence for a payout with an obstacle. */
+  /** Returns a sentence that tells the user that the obstacle prevents the payout's release. */
   public String refusal(Payout payout, String obstacle) {
     return "Payout "
         + payout.number()

@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the escrow of each connection, and the stake that can be slashed for it. One use. */
+/**
+ * Reads the escrow of each connection, and the stake that can be slashed for stealing it. An
+ * instance is used once.
+ */
 final class EscrowList {
   private final List<DeployedChain> chains;
   private final BridgeDirectory directory;
@@ -27,7 +30,10 @@ final class EscrowList {
     this.isComplete = directory.isComplete();
   }
 
-  /** Leaves out the connections of a chain that is unreachable. */
+  /**
+   * Returns the escrow of all connections. Connections that cannot be read are left out, and the
+   * result is then marked incomplete.
+   */
   EscrowCover.Overview read() {
     List<IoFuture<List<EscrowCover>>> reads =
         chains.stream().map(chain -> IoFuture.ask(() -> read(chain))).toList();
@@ -63,7 +69,10 @@ final class EscrowList {
         : EscrowCoverReader.withoutFile(here, remote, escrow);
   }
 
-  /** Lists each token that is wrapped on the remote chain, or held for it. */
+  /**
+   * Returns the escrow of each local token that is wrapped on the remote chain, or of which an
+   * amount is held for that chain.
+   */
   private List<Holding> escrow(DeployedChain here, RsmId remote) throws IOException {
     BigInteger number = BigInteger.valueOf(remote.value());
     List<Token> tokens =

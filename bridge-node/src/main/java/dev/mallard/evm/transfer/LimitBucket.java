@@ -16,26 +16,31 @@ import org.web3j.protocol.core.methods.response.EthGetStorageAt;
 import org.web3j.utils.Numeric;
 
 /**
- * The leaky bucket of a rate limit, with the arithmetic of {@code RateLimit.sol}. The view {@code
- * limitOf} omits the amount above the capacity, which is what delayed payouts have taken, so the
- * level is read from the TokenBridge's storage.
+ * The leaky bucket of a rate limit, which mirrors the arithmetic of {@code RateLimit.sol}. The view
+ * function {@code limitOf} omits the amount by which delayed payouts exceed the capacity, so the
+ * level is read directly from the TokenBridge's storage.
  *
- * @param used the amount that has been paid or promised and has not drained yet
+ * @param used the bucket's level: the amount that has been paid or promised and has not drained yet
  * @param isExact false if the RPC did not return the level, so that {@code used} is a lower bound
  */
 record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, boolean isExact) {
-  /** The contract's {@code WAIT_SECONDS_MAX}. */
+  /** The longest delay that a rate limit can impose, the contract's {@code WAIT_SECONDS_MAX}. */
   private static final BigInteger WAIT_SECONDS_MAX =
       BigInteger.valueOf(Duration.ofDays(7).toSeconds());
 
-  /** The slot of the mapping {@code limits}, in contracts of versions 1 and 2. */
+  /**
+   * The storage slot of the TokenBridge's mapping {@code limits}, in contracts of versions 1 and 2.
+   */
   private static final BigInteger LIMITS_SLOT = BigInteger.valueOf(6);
 
   private static final int CAPACITY_BITS = 128;
   private static final int USED_BITS = 192;
   private static final int WORD_DIGITS = 64;
 
-  /** Reads the bucket for a token's payouts from one chain; empty if they have no limit. */
+  /**
+   * Reads the bucket for a token's payouts from one chain. Returns empty if they have no rate
+   * limit.
+   */
   static Optional<LimitBucket> read(DeployedChain at, BridgeAddress token, BigInteger from)
       throws IOException {
     Optional<RateLimit> found = RateLimit.read(at, token, from);
@@ -53,14 +58,20 @@ record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, b
             used.isPresent() || limit.room().signum() > 0));
   }
 
-  /** Returns how many seconds a payout of this amount is delayed; 0 if it is paid at once. */
+  /**
+   * Returns for how many seconds a payout of this amount would be delayed, or 0 if it would be paid
+   * at once.
+   */
   long secondsFor(BigInteger amount) {
     BigInteger excess = used.add(amount).subtract(capacity).max(BigInteger.ZERO);
     BigInteger seconds = excess.add(perSecond).subtract(BigInteger.ONE).divide(perSecond);
     return seconds.min(WAIT_SECONDS_MAX).longValueExact();
   }
 
-  /** Returns the current level; empty if the RPC fails, or if the slot holds another limit. */
+  /**
+   * Returns the bucket's current level, or empty if the RPC fails or the storage slot does not hold
+   * the expected limit.
+   */
   private static Optional<BigInteger> level(DeployedChain at, BigInteger slot, RateLimit limit) {
     IoFuture<BigInteger> settings = IoFuture.ask(() -> word(at, slot));
     IoFuture<BigInteger> state = IoFuture.ask(() -> word(at, slot.add(BigInteger.ONE)));
@@ -79,7 +90,8 @@ record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, b
   }
 
   /**
-   * As {@code ChainTime.now}, but without the block's transactions: quotes limit response sizes.
+   * Returns the chain's time in seconds, like {@code ChainTime.now}. It does not fetch the block's
+   * transactions, because the clients for quotes limit the size of responses.
    */
   private static BigInteger now(DeployedChain at) throws IOException {
     EthBlock head =
@@ -102,7 +114,7 @@ record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, b
     return Numeric.toBigInt(response.getData());
   }
 
-  /** Returns the slot of a mapping's entry. */
+  /** Returns the storage slot of a Solidity mapping's entry. */
   private static BigInteger entry(BigInteger mapping, BigInteger key) {
     return Numeric.toBigInt(
         Hash.sha3(

@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** What the contracts say of a message that an account is about to send. */
+/**
+ * Builds the quote for a message that an account is about to send, from the state of both chains'
+ * contracts.
+ */
 final class MessageQuote {
   private MessageQuote() {}
 

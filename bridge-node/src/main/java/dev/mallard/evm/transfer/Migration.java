@@ -23,11 +23,15 @@ import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
 /**
- * Moves wrapped tokens to a bridge's successor with one transfer: the first leg returns them to a
- * Migrator on their origin chain, which sends the second leg through the successor. One use.
+ * Moves wrapped tokens to a bridge's successor with one transfer. The first leg returns them to a
+ * Migrator contract on their origin chain, which sends the second leg through the successor. An
+ * instance is used once.
  */
 public final class Migration {
-  /** For the Migrator's deposit in the successor, with storage that was never written. */
+  /**
+   * The gas for the Migrator's deposit into the successor, in the worst case that its storage slots
+   * were never written.
+   */
   private static final long CALL_GAS = 700_000;
 
   private final BridgeSuccession bridges;
@@ -40,9 +44,11 @@ public final class Migration {
   private final Transfer firstLeg;
 
   /**
-   * @param wrapped the old bridge's token
-   * @param recipient of the new tokens
-   * @throws IOException if the successor does not carry the token
+   * Prepares a migration without sending a transaction.
+   *
+   * @param wrapped the old bridge's wrapped token
+   * @param recipient the account that receives the new tokens
+   * @throws IOException if the successor does not support the token
    */
   public Migration(
       BridgeSuccession bridges,
@@ -73,17 +79,23 @@ public final class Migration {
     this.firstLeg = new Transfer(bridges.holder(), bridges.origin().file(), request);
   }
 
-  /** The successor's wrapped token. */
+  /** Returns the successor's wrapped token. */
   public BridgeAddress newToken() {
     return newToken;
   }
 
-  /** Whether the second leg's fee comes out of the amount; otherwise it is prepaid. */
+  /**
+   * Returns whether the original is a native token. The second leg's fee is then deducted from the
+   * amount; otherwise it is prepaid.
+   */
   public boolean isNative() {
     return original.equals(BridgeAddress.ZERO);
   }
 
-  /** What either leg would meet, but for the account's means: the plan shows those. */
+  /**
+   * Returns the quote warnings of both legs. The account's balance is not checked here, because the
+   * transaction plan shows it.
+   */
   public List<Quote.Warning> warnings() throws IOException {
     List<Quote.Warning> warnings = new ArrayList<>();
     quote(bridges.holder().file(), bridges.origin().file(), request, Optional.empty()).stream()
@@ -108,17 +120,20 @@ public final class Migration {
         warning.code(), bridge + warning.text(), warning.remedy(), warning.isFatal());
   }
 
-  /** The old bridge's fee, in wei of the holder's chain. */
+  /** Returns the old bridge's fee, in wei of the holder's chain. */
   public BigInteger firstFee() throws IOException {
     return firstLeg.fee();
   }
 
-  /** The successor's fee, in wei of the origin chain. */
+  /** Returns the successor's fee, in wei of the origin chain. */
   public BigInteger secondFee() throws IOException {
     return ask(Transfer.quote(successor, bridges.newHolder(), 0, 0));
   }
 
-  /** What the account does on the origin chain, then on its own. */
+  /**
+   * Returns the two plans in order: preparing the Migrator on the origin chain, and sending the
+   * first leg from the holder's chain.
+   */
   public List<TransactionPlan> works() throws IOException {
     BigInteger fee = secondFee();
     if (isNative() && request.amount().compareTo(fee) <= 0) {
@@ -132,16 +147,17 @@ public final class Migration {
     return List.of(migrator.preparation(prepaid), firstLeg.work());
   }
 
-  /** The first leg, once it is sent. */
+  /** Returns the message ID of the first leg, which must have been sent. */
   public MessageId firstLeg() {
     return firstLeg.id();
   }
 
   /**
-   * The second leg. One delivery may carry many migrations: the Migrator sends each right after the
-   * old bridge has released it.
+   * Returns the message ID of the second leg. One delivery may carry many migrations, so the method
+   * looks for the transfer that the Migrator sent right after the old bridge released this first
+   * leg.
    *
-   * @param transaction that executed the first leg
+   * @param transaction the hash of the transaction that executed the first leg
    */
   public MessageId secondLeg(String transaction) throws IOException {
     boolean isReleased = false;

@@ -21,7 +21,10 @@ import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Type;
 
-/** The Migrator between two TokenBridges on the tokens' origin chain, deployed or yet to be. */
+/**
+ * The Migrator contract that connects an old TokenBridge to its successor on the tokens' origin
+ * chain. The contract may not be deployed yet.
+ */
 public final class MigratorContract {
   private static final long DEPLOY_GAS = 800_000;
   private static final long FEE_GAS = 60_000;
@@ -32,9 +35,12 @@ public final class MigratorContract {
   private final boolean isNew;
 
   /**
-   * @param origin with the old bridge's file
-   * @param address of an existing one; if empty, the account's next transaction deploys one
-   * @throws IOException if that address has other code
+   * Refers to an existing Migrator after verifying its code, or prepares a new Migrator.
+   *
+   * @param origin the origin chain, with the old bridge's chain file
+   * @param address the address of an existing Migrator; if empty, the account's next transaction
+   *     deploys a new one
+   * @throws IOException if the given address holds different code
    */
   public MigratorContract(ChainEnd origin, ChainFile successor, Optional<BridgeAddress> address)
       throws IOException {
@@ -49,12 +55,12 @@ public final class MigratorContract {
     }
   }
 
-  /** Where it is, or will be. */
+  /** Returns the address that the Migrator has, or will have once it is deployed. */
   public BridgeAddress address() {
     return BridgeAddress.fromHex(contract.getContractAddress());
   }
 
-  /** Pays the account what is left of its prepaid fees. */
+  /** Returns a plan that pays the account's unused prepaid fees back to it. */
   public TransactionPlan withdrawal() throws IOException {
     Step step =
         new Step(
@@ -65,12 +71,14 @@ public final class MigratorContract {
     return origin.plan(List.of(step));
   }
 
-  /** Wei of the account's prepaid fees. */
+  /** Returns the account's balance of prepaid fees, in wei. */
   public BigInteger prepaid() throws IOException {
     return ask(contract.feeBalance(origin.admin().address()));
   }
 
-  /** Deploys it if necessary, and prepays so many wei. */
+  /**
+   * Returns a plan that deploys the Migrator if necessary, and prepays the given amount for fees.
+   */
   TransactionPlan preparation(BigInteger wei) {
     Wallet payer = origin.admin();
     List<Step> steps = new ArrayList<>();
@@ -92,7 +100,10 @@ public final class MigratorContract {
     requireGenuine();
   }
 
-  /** The constructor, simulated, returns the code with both bridges' addresses in it. */
+  /**
+   * Checks the deployed code against the result of simulating the constructor, which embeds both
+   * bridges' addresses in the code.
+   */
   private void requireGenuine() throws IOException {
     ChainClient chain = origin.chain();
     String code = chain.code(contract.getContractAddress());
@@ -115,7 +126,7 @@ public final class MigratorContract {
             + ": without --migrator, one is deployed");
   }
 
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes them
+  @SuppressWarnings("rawtypes") // web3j's encoder takes a list of raw Type.
   private List<Type> arguments() {
     return List.of(new Address(origin.file().bridge().toHex()), new Address(newBridge.toHex()));
   }

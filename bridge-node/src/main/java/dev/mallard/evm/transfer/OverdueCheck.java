@@ -24,13 +24,17 @@ import org.web3j.protocol.core.methods.response.Log;
 public final class OverdueCheck {
   private static final long OVERDUE_SECONDS = 60;
 
-  /** Bounds the search. An older message is reported with the age of the oldest searched block. */
+  /**
+   * The number of blocks that are searched for a message's log. An older message is reported with
+   * the age of the oldest searched block.
+   */
   private static final long SEARCHED_BLOCKS = 10_000;
 
   private OverdueCheck() {}
 
   /**
-   * Returns the warning {@code overdue} if it applies. The search may take long.
+   * Returns the warning {@code overdue} if the stream's oldest undelivered message is overdue. The
+   * search may be slow.
    *
    * @throws IOException if a chain cannot be read
    */

@@ -32,7 +32,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Asks the chains themselves, by way of the nodes that the chain files name. */
+/**
+ * The {@code BridgeGuide} for EVM chains. It reads the contracts through the RPC endpoints in the
+ * chain files.
+ */
 public final class QuoteService implements BridgeGuide {
   /** How long token routes, pauses and limits are cached. */
   private static final Duration ROUTE_TTL = Duration.ofSeconds(5);
@@ -42,7 +45,10 @@ public final class QuoteService implements BridgeGuide {
   private static final Duration NAME_TTL = Duration.ofMinutes(10);
   private static final int NAMES_MAX = 4_096;
 
-  /** How long a request waits for the logs; what takes longer shows in a later one. */
+  /**
+   * How long a request waits for the token scans. Tokens that are found later appear in a later
+   * response.
+   */
   private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(4);
 
   private static final ContractErrors ERRORS = new ContractErrors();
@@ -69,7 +75,7 @@ public final class QuoteService implements BridgeGuide {
     this.receipts = new MessageReceipts(this::chain);
   }
 
-  /** Asks nothing yet. */
+  /** Creates the service without sending a request. */
   public static QuoteService open(List<ChainFile> files) {
     return new QuoteService(files.stream().map(QuoteService::open).toList());
   }
@@ -119,7 +125,10 @@ public final class QuoteService implements BridgeGuide {
     return new EscrowList(chains, deployment()).read();
   }
 
-  /** A chain as dapps see it. Its file names its native token, or else its wrapped token does. */
+  /**
+   * Returns a chain's description for dapps. The native token's name comes from the chain file or,
+   * failing that, from its wrapped token.
+   */
   public static BridgeDirectory.Chain describe(ChainFile file, List<BridgeDirectory.Token> tokens) {
     BridgeDirectory.Place place = new BridgeDirectory.Place(file.id(), BridgeAddress.ZERO);
     TokenMetadata currency = NativeToken.declared(file);

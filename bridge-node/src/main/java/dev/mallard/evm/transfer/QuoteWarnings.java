@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What stands in the way between two chains, as it is found. One use. */
+/** Collects the warnings of one quote between two chains. An instance is used once. */
 final class QuoteWarnings {
   private static final String LATER =
       "Try again later; a pause ends within a week, unless the administrator prolongs it.";
@@ -66,7 +66,10 @@ final class QuoteWarnings {
         true);
   }
 
-  /** The fee, in wei; empty if the contract names none, because it would refuse now. */
+  /**
+   * Returns the quoted fee in wei. If the contract refuses to quote, it would also refuse to send,
+   * so the method adds a fatal warning and returns empty.
+   */
   Optional<BigInteger> fee(IoFuture<BigInteger> asked) throws IOException {
     try {
       return Optional.of(asked.get());

@@ -17,16 +17,17 @@ import java.util.Optional;
 import java.util.Set;
 import org.web3j.protocol.core.methods.response.Log;
 
-/** A bridge's tokens as its chains have registered them, for commands. */
+/** Lists a bridge's tokens as its chains have registered them, for use by CLI commands. */
 public final class TokenCatalog implements AutoCloseable {
   private final List<DeployedChain> chains = new ArrayList<>();
 
   /**
-   * A token with its wrapped tokens.
+   * An original token with its wrapped tokens.
    *
-   * @param address on the origin chain; zero for its native token
-   * @param reported by the token itself
-   * @param isRegistered whether it may leave the origin chain
+   * @param address the token's address on the origin chain; zero for the native token
+   * @param reported the metadata that the original token reports
+   * @param isRegistered whether the origin chain's TokenBridge has registered the token, so that it
+   *     can be sent
    */
   public record Entry(
       ChainFile origin,
@@ -38,12 +39,12 @@ public final class TokenCatalog implements AutoCloseable {
       wrapped = List.copyOf(wrapped);
     }
 
-    /** What it reports, completed by what its wrapped tokens do. */
+    /** Returns the original token's metadata, with missing values taken from its wrapped tokens. */
     public TokenMetadata metadata() {
       return wrapped.stream().map(Wrapped::metadata).reduce(reported, TokenMetadata::or);
     }
 
-    /** Its address on a chain; empty if it is not there. */
+    /** Returns the token's address on the given chain, or empty if it does not exist there. */
     public Optional<BridgeAddress> at(RsmId chain) {
       return chain.equals(origin.id())
           ? Optional.of(address)
@@ -53,7 +54,10 @@ public final class TokenCatalog implements AutoCloseable {
               .findFirst();
     }
 
-    /** What keeps it from crossing, or misleads its holders; one sentence each. */
+    /**
+     * Returns one sentence for each problem that prevents transfers of the token, or could mislead
+     * its holders.
+     */
     public List<String> warnings() {
       List<String> warnings = new ArrayList<>();
       if (!isRegistered || wrapped.isEmpty()) {
@@ -73,10 +77,10 @@ public final class TokenCatalog implements AutoCloseable {
   }
 
   /**
-   * A wrapped token.
+   * A wrapped token on one chain.
    *
-   * @param limit on what arrives on its chain
-   * @param returnLimit on what returns from there to the origin chain
+   * @param limit the rate limit on transfers to this chain
+   * @param returnLimit the rate limit on transfers from this chain back to the origin chain
    */
   public record Wrapped(
       ChainFile chain,
@@ -101,7 +105,10 @@ public final class TokenCatalog implements AutoCloseable {
     }
   }
 
-  /** Each chain's native token, the tokens of its file, and those of its logs. */
+  /**
+   * Returns each chain's native token, the tokens in its chain file, and the tokens that its
+   * TokenBridge has logged as registered.
+   */
   public List<Entry> all() throws IOException {
     List<Entry> entries = new ArrayList<>();
     for (DeployedChain origin : chains) {
@@ -118,14 +125,20 @@ public final class TokenCatalog implements AutoCloseable {
     return entries;
   }
 
-  /** The registered tokens with a symbol, in either case; several may have the same. */
+  /**
+   * Returns the registered tokens with the given symbol, ignoring case. Several tokens may share a
+   * symbol.
+   */
   public List<Entry> withSymbol(String symbol) throws IOException {
     return all().stream()
         .filter(entry -> entry.isRegistered() && entry.metadata().symbol().equalsIgnoreCase(symbol))
         .toList();
   }
 
-  /** The tokens that have an address on any chain, as original or wrapped; reads no logs. */
+  /**
+   * Returns the registered tokens whose original or wrapped token has the given address on any
+   * chain. It reads no logs.
+   */
   public List<Entry> withAddress(BridgeAddress address) throws IOException {
     Set<Entry> entries = new LinkedHashSet<>();
     for (DeployedChain chain : chains) {

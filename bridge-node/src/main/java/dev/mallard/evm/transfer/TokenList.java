@@ -19,7 +19,10 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Finds where each token of a bridge is, and what it is called. One use. */
+/**
+ * Reads the metadata of a bridge's tokens, and their addresses on each chain. An instance is used
+ * once.
+ */
 public final class TokenList {
   private static final TokenMetadata UNKNOWN = new TokenMetadata("", "", OptionalInt.empty());
 
@@ -34,8 +37,9 @@ public final class TokenList {
   }
 
   /**
-   * The tokens of one origin chain that a chain said enough of: the native one, those of its file,
-   * and those of its logs.
+   * Returns the tokens of one origin chain: its native token, the tokens in its chain file, and the
+   * logged tokens. A token is left out if its decimals are unknown, or if it has neither a symbol
+   * nor a wrapped token.
    */
   List<Token> read(DeployedChain home, List<BridgeAddress> logged) {
     Set<BridgeAddress> listed = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
@@ -56,12 +60,17 @@ public final class TokenList {
     return tokens;
   }
 
-  /** Whether every question was answered. */
+  /**
+   * Returns whether every request got a response, so that no token is missing because of an RPC
+   * failure.
+   */
   boolean isComplete() {
     return isComplete;
   }
 
-  /** Empty if a reorg has undone its registration. */
+  /**
+   * Returns a token that was found in the logs, or empty if a reorg has undone its registration.
+   */
   private Optional<Token> registered(DeployedChain home, BridgeAddress address) {
     boolean isRegistered =
         ask(home, () -> ContractViews.ask(home.bridge().isHome(address.toHex()))).orElse(true);
@@ -96,7 +105,11 @@ public final class TokenList {
         .orElse(UNKNOWN);
   }
 
-  /** A chain that is offline is not asked again; a token without a name costs only itself. */
+  /**
+   * Runs a request against a chain, and returns empty if it fails. An unreachable chain gets no
+   * further requests. A revert or malformed result, as from a token without a name, affects only
+   * that request.
+   */
   private <T> Optional<T> ask(DeployedChain chain, ExpiringCache.Question<T> question) {
     if (unreachable.contains(chain)) {
       return Optional.empty();

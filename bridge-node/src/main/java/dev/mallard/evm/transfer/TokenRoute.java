@@ -17,15 +17,16 @@ import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
 /**
- * What every transfer of a token from one chain to another meets now.
+ * The current conditions that apply to every transfer of one token from a source chain to a
+ * destination chain.
  *
- * @param homeChain where the token comes from
- * @param homeToken its address there
- * @param arrives its address on the other chain; empty if it can't go there
- * @param isHeldHere whether nothing may leave for that chain
- * @param isHeldThere whether what arrives there waits
- * @param arrivalGas that the bridge there gets for each transfer
- * @param limit of what is released there at once; empty if there is none
+ * @param homeChain the ID of the token's origin chain
+ * @param homeToken the token's address on its origin chain
+ * @param arrives the token's address on the destination; empty if it cannot be sent there
+ * @param isHeldHere whether a pause on the source prevents sending to the destination
+ * @param isHeldThere whether a pause on the destination delays arriving transfers
+ * @param arrivalGas the gas that the destination's TokenBridge gets for each transfer
+ * @param limit the destination's rate limit on payouts; empty if there is none
  * @param trust warnings about the contracts' versions and the validator sets
  */
 record TokenRoute(
@@ -40,7 +41,7 @@ record TokenRoute(
   private static final String GAS_LIMIT_OUTSIDE =
       Hash.sha3String("GasLimitOutside(uint256,uint256,uint256)").substring(0, 10);
 
-  /** Which one. */
+  /** The cache key of a route. */
   record Key(RsmId from, RsmId to, BridgeAddress token) {}
 
   static TokenRoute read(DeployedChain here, DeployedChain there, BridgeAddress token)
@@ -79,8 +80,10 @@ record TokenRoute(
   }
 
   /**
-   * Wrapped tokens can return once the guardian's part of a pause is over, but no view says when
-   * that is. A call with too little gas for its recipient is refused right after the pause check.
+   * Returns whether the token can be sent although the source's TokenBridge is paused. Wrapped
+   * tokens can return once the guardian's part of a pause is over, but no view function reports
+   * that. The method therefore simulates a transfer with too little gas for its recipient, which
+   * the contract refuses right after the pause check.
    */
   private static boolean passesPause(DeployedChain here, DeployedChain there, BridgeAddress token)
       throws IOException {

@@ -18,26 +18,29 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * The tokens that one chain's TokenBridge has registered as its own; only logs enumerate them. An
- * old chain takes many requests, so they are read in the background, once, the newest first. A
- * reorg may have undone what was found.
+ * Finds the original tokens that one chain's TokenBridge has registered, which only its logs
+ * enumerate. A long history takes many requests, so it is scanned once, in the background, newest
+ * blocks first. The result may include registrations that a reorg has undone.
  */
 final class TokenScan implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TokenScan.class);
   private static final int TOKENS_MAX = 256;
   private static final long WINDOW_BLOCKS = 10_000;
 
-  /** So many of the newest blocks are read again, because a reorg may have replaced them. */
+  /** The number of recent blocks that are scanned again, because a reorg may have replaced them. */
   private static final long REORG_BLOCKS = 256;
 
   private final ChainFile file;
   private final EvmNode node;
   private final LogSearch registrations;
 
-  /** With the block of each. */
+  /** The tokens found so far, each with the number of the block that registered it. */
   private final Map<BridgeAddress, Long> found = new HashMap<>();
 
-  /** The blocks that were read; none while {@code newest} is negative. One pass at a time. */
+  /**
+   * The first block of the scanned range, which ends at {@code newest} and is empty while {@code
+   * newest} is negative. Only one scan thread at a time uses these two fields.
+   */
   private long oldest;
 
   private long newest = -1;
@@ -51,7 +54,10 @@ final class TokenScan implements AutoCloseable {
         node.logs(file.bridge(), List.of(EventEncoder.encode(TokenBridge.HOMEREGISTERED_EVENT)));
   }
 
-  /** Begins to read what is unread; false if that is going on already. */
+  /**
+   * Starts scanning the unread blocks in the background. Returns false if a scan is already
+   * running.
+   */
   synchronized boolean start() {
     if (pass != null && pass.isAlive()) {
       return false;
@@ -61,7 +67,7 @@ final class TokenScan implements AutoCloseable {
     return true;
   }
 
-  /** Waits for the present pass, so long at most. */
+  /** Waits until the current scan has ended or the timeout has passed. */
   void await(Duration timeout) {
     Thread running = pass;
     try {
@@ -73,12 +79,12 @@ final class TokenScan implements AutoCloseable {
     }
   }
 
-  /** Whether the last pass has ended, with all blocks read. */
+  /** Returns whether the last scan has ended and has read all blocks. */
   boolean isComplete() {
     return isComplete;
   }
 
-  /** In the order of their registration. */
+  /** Returns the tokens found so far, in the order of the blocks that registered them. */
   synchronized List<BridgeAddress> tokens() {
     return found.entrySet().stream()
         .sorted(
@@ -98,7 +104,8 @@ final class TokenScan implements AutoCloseable {
         readNew();
       }
       isComplete = true;
-    } catch (IOException | RuntimeException unread) { // web3j throws the latter for a malformed log
+    } catch (IOException | RuntimeException unread) {
+      // web3j throws a RuntimeException for a malformed log.
       LOG.debug("the tokens of chain {} could not be read: {}", file.id(), unread.getMessage());
     }
   }
@@ -131,7 +138,7 @@ final class TokenScan implements AutoCloseable {
     }
   }
 
-  /** Of a {@code HomeRegistered} log. */
+  /** Returns the token that a {@code HomeRegistered} log names. */
   static BridgeAddress tokenOf(Log log) {
     return BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token);
   }

@@ -18,9 +18,15 @@ import org.jspecify.annotations.Nullable;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
-/** One transfer from an account with a key. {@link MessageTracker} says what became of it. */
+/**
+ * Sends one token transfer from an account whose key is available. {@link MessageTracker} reports
+ * its outcome.
+ */
 public final class Transfer {
-  /** Paid twice over: the price may rise until a block takes it, and what is over comes back. */
+  /**
+   * The factor by which the quoted fee is overpaid. The price may rise before the transaction is
+   * mined, and the bridge returns the excess.
+   */
   private static final BigInteger FEES = BigInteger.TWO;
 
   private final ChainEnd here;
@@ -28,8 +34,10 @@ public final class Transfer {
   private @Nullable TransferSent sent;
 
   /**
-   * @param here where the account sends
-   * @param there where the recipient is
+   * Prepares a transfer without sending a transaction.
+   *
+   * @param here the source chain, with the sending account
+   * @param there the destination's chain file
    */
   public Transfer(ChainEnd here, ChainFile there, TransferRequest request) {
     this.here = here;
@@ -37,29 +45,37 @@ public final class Transfer {
         new TransferCalls(here, there, request, BridgeAddress.fromHex(here.admin().address()));
   }
 
-  /** What the bridge asks for it now, in wei. */
+  /** Returns the bridge's current fee for this transfer, in wei. */
   public BigInteger fee() throws IOException {
     return calls.fee();
   }
 
-  /** Asks a bridge for its fee. */
+  /** Returns the contract call that quotes the TokenBridge's fee. */
   static RemoteFunctionCall<BigInteger> quote(
       DeployedChain here, ChainFile there, long callGas, long dataBytes) {
     return here.bridge()
         .quote(there.number(), BigInteger.valueOf(callGas), BigInteger.valueOf(dataBytes));
   }
 
-  /** What goes along, in wei. */
+  /**
+   * Returns the transaction's value in wei: twice the fee, plus the native tokens that are
+   * transferred.
+   */
   static BigInteger value(BigInteger fee, BigInteger sentWei) {
     return fee.multiply(FEES).add(sentWei);
   }
 
-  /** The steps: a deposit of an ERC-20 token needs an approval first. */
+  /**
+   * Returns a plan that sends the transfer, preceded by any approvals that an ERC-20 deposit needs.
+   */
   public TransactionPlan work() throws IOException {
     return work(calls.list());
   }
 
-  /** The same for calls that {@link TransferCalls} has listed already. */
+  /**
+   * Returns a plan for calls that {@link TransferCalls} has already listed, of which the last must
+   * be the transfer.
+   */
   public TransactionPlan work(List<Call> listed) {
     Call last = listed.getLast();
     List<Step> steps = new ArrayList<>();
@@ -79,12 +95,15 @@ public final class Transfer {
     return here.chain().transact(here.admin(), call.to().toHex(), call.value(), call.data());
   }
 
-  /** Once it is sent. */
+  /** Returns the sent transfer. The plan must have been executed. */
   public TransferSent sent() {
     return Objects.requireNonNull(sent);
   }
 
-  /** Its id, as nodes and explorers know it; once it is sent. */
+  /**
+   * Returns the message ID by which nodes and explorers know the transfer. The plan must have been
+   * executed.
+   */
   public MessageId id() {
     return sent().id();
   }

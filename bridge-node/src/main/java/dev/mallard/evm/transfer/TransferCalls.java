@@ -20,11 +20,11 @@ import java.util.Optional;
 import org.web3j.utils.Numeric;
 
 /**
- * The calls by which an account makes a transfer, whoever submits them: its own key, a multisig's
- * owners, a bundler or a sponsor.
+ * Builds the contract calls with which an account makes a transfer. The calls are the same whether
+ * the account's own key, a multisig's owners, a bundler or a sponsor submits them.
  *
- * @param here where the account sends
- * @param there where the recipient is
+ * @param here the source chain
+ * @param there the destination's chain file
  */
 public record TransferCalls(
     DeployedChain here, ChainFile there, TransferRequest request, BridgeAddress sender) {
@@ -32,31 +32,40 @@ public record TransferCalls(
   private static final long SEND_GAS = 325_000;
 
   /**
-   * One call from the account.
+   * One contract call from the sending account.
    *
-   * @param what it does, as a command
-   * @param value in wei
-   * @param gas about what it takes
+   * @param what a description of the call, in the imperative
+   * @param value the native tokens sent with the call, in wei
+   * @param gas an estimate of the gas that the call uses
    */
   public record Call(String what, BridgeAddress to, BigInteger value, String data, long gas) {}
 
-  /** What the bridge asks for it now, in wei. */
+  /** Returns the bridge's current fee for this transfer, in wei. */
   public BigInteger fee() throws IOException {
     return ask(Transfer.quote(here, there, request.callGas(), request.data().size()));
   }
 
-  /** The warnings that the sending chain alone can give, for when the other is unreachable. */
+  /**
+   * Returns the warnings that can be derived from the source chain alone, for use when the
+   * destination is unreachable.
+   */
   public List<Quote.Warning> localWarnings() throws IOException {
     RemoteSetStatus set = RemoteSetStatus.read(here, there.number());
     return TrustWarnings.of(set, Optional.empty(), isDeposit());
   }
 
-  /** Whether the tokens are locked; wrapped tokens are burnt. */
+  /**
+   * Returns whether the token leaves its origin chain and is therefore locked in escrow. A wrapped
+   * token is burnt instead.
+   */
   private boolean isDeposit() throws IOException {
     return ask(here.bridge().homeOf(request.token().toHex())).component1().equals(here.number());
   }
 
-  /** In order: the approvals that the present allowance makes necessary, then the transfer. */
+  /**
+   * Returns the calls in order: any approvals that the current allowance requires, then the
+   * transfer.
+   */
   public List<Call> list() throws IOException {
     TokenMetadata token =
         request.isCoin()
@@ -97,7 +106,10 @@ public record TransferCalls(
     return new Call(what, request.token(), BigInteger.ZERO, data, APPROVE_GAS);
   }
 
-  /** A token refuses by reverting or by returning false; USDT returns nothing if it accepts. */
+  /**
+   * Returns whether the token accepts an approval in a simulation. A token refuses by reverting or
+   * by returning false; USDT returns no data when it accepts.
+   */
   private boolean isAccepted(Call approval) throws IOException {
     try {
       String answer = here.chain().call(sender.toHex(), approval.to().toHex(), approval.data());
@@ -107,7 +119,11 @@ public record TransferCalls(
     }
   }
 
-  /** Names the sender for refunds: the bridge assumes that only of a transaction's own signer. */
+  /**
+   * Returns the call of {@code TokenBridge.send}. It names the sender as the refund address,
+   * because the bridge defaults to the caller only if the caller signed the transaction or has no
+   * code.
+   */
   private Call send(String amount) throws IOException {
     String data =
         here.bridge()

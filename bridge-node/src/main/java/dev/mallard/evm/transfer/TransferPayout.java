@@ -18,13 +18,14 @@ import java.util.Optional;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Whether the recipient of an executed transfer has the tokens: a pause or a rate limit turns the
- * transfer into a delayed payout.
+ * The payout state of an executed transfer. The recipient may not have the tokens yet, because a
+ * pause or a rate limit turns the transfer into a delayed payout.
  *
- * @param why it is delayed, as in "until the pause ends"; else empty
+ * @param why a phrase that explains the delay, such as "until the pause ends"; empty unless the
+ *     payout is delayed
  */
 public record TransferPayout(State state, String why) {
-  /** Where the tokens are. */
+  /** Whether the payout has been made, is still pending, or was cancelled. */
   public enum State {
     PAID,
     DELAYED,
@@ -32,9 +33,9 @@ public record TransferPayout(State state, String why) {
   }
 
   /**
-   * Asks the destination.
+   * Reads the payout state from the destination chain.
    *
-   * @param transaction that executed the transfer there
+   * @param transaction the hash of the transaction that executed the transfer on the destination
    */
   public static TransferPayout read(ChainFile destination, MessageId id, String transaction)
       throws IOException {
@@ -56,7 +57,7 @@ public record TransferPayout(State state, String why) {
     for (int i = 0; i < logs.size(); i++) {
       if (EventLogs.isOf(logs.get(i), at.bridge(), TokenBridge.TRANSFERDELAYED_EVENT)) {
         var delay = TokenBridge.getTransferDelayedEventFromLog(logs.get(i));
-        // A delayed refund has the same event, with an index of the opposite stream.
+        // A delayed refund emits the same event, with an index of the reverse stream.
         boolean isRefund =
             i + 1 < logs.size()
                 && EventLogs.isOf(logs.get(i + 1), at.inbox(), Inbox.ANSWERRECEIVED_EVENT)

@@ -14,11 +14,17 @@ import java.util.Locale;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Tries a transfer on paper: the contracts themselves say what it would meet. One use. */
+/**
+ * Builds the quote for a transfer by querying both chains' contracts and simulating its arrival. An
+ * instance is used once.
+ */
 final class TransferQuote {
   private static final int AMOUNT_BYTES = 32;
 
-  /** Of a transaction that calls the bridge there; the Inbox calls it from within one. */
+  /**
+   * The gas that is added when the arrival is simulated as a transaction of its own. In a real
+   * delivery the Inbox calls the TokenBridge from within a transaction.
+   */
   private static final BigInteger CALL_OVERHEAD_GAS = BigInteger.valueOf(30_000);
 
   private final DeployedChain here;
@@ -28,11 +34,13 @@ final class TransferQuote {
   private final QuoteWarnings warnings;
 
   /**
-   * What the tokens find.
+   * The pending checks of a transfer's recipient.
    *
-   * @param isContract there, and {@code isContractHere} on the chain that they leave; a delegated
-   *     account (EIP-7702) is none, but can be called
-   * @param refusal why the bridge would not give them to the recipient
+   * @param isContract whether the recipient is a contract on the destination. A delegated account
+   *     (EIP-7702) counts only for a transfer with a call, because it is not a contract but can be
+   *     called
+   * @param isContractHere whether the recipient's address is a contract on the source
+   * @param refusal why the destination's TokenBridge would refuse to pay the recipient
    */
   private record Arrival(
       BridgeAddress recipient,
@@ -136,7 +144,10 @@ final class TransferQuote {
     return warnings.fee(fee).map(wei -> new Price(wei, Transfer.value(wei, nativeTokens)));
   }
 
-  /** Only a token on its origin chain is taken; a wrapped one is burnt. */
+  /**
+   * Returns whether the transfer needs an ERC-20 approval. The bridge pulls only a token that
+   * leaves its origin chain; it burns a wrapped token.
+   */
   private boolean needsApproval() {
     return !request.isCoin() && route.homeChain().equals(here.number());
   }
@@ -207,7 +218,10 @@ final class TransferQuote {
     }
   }
 
-  /** The call by which the Inbox would bring it, with nothing in it: TransferPayload.sol. */
+  /**
+   * Returns the call data with which the Inbox would deliver a transfer of amount zero to the
+   * TokenBridge. TransferPayload.sol defines the payload.
+   */
   private String arrivalCall(BridgeAddress recipient) {
     Bytes payload =
         Bytes.concatenate(

@@ -8,14 +8,15 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What the TokenBridge of one chain is asked to carry to another one.
+ * The parameters of a token transfer from one chain's TokenBridge to another chain.
  *
- * @param token at home or bridged there; zero for the chain's own coin
- * @param amount in the token's smallest unit
- * @param recipient on the other chain
- * @param deadlineSeconds latest arrival, seconds since 1970; 0 for none
- * @param callGas for the recipient's code, which is called then; 0 for no call
- * @param data what the recipient is called with; empty for no call
+ * @param token the address of the original or wrapped token on the source; zero for the native
+ *     token
+ * @param amount the amount, in the token's smallest unit
+ * @param recipient the recipient's address on the destination
+ * @param deadlineSeconds the latest time of arrival, in seconds since 1970; 0 for no deadline
+ * @param callGas the gas for calling the recipient on arrival; 0 for no call
+ * @param data the data that is passed to the recipient; empty for no call
  */
 public record TransferRequest(
     BridgeAddress token,
@@ -24,17 +25,22 @@ public record TransferRequest(
     long deadlineSeconds,
     long callGas,
     Bytes data) {
-  /** Whether the chain's own coin is carried. */
+  /** Returns whether the source chain's native token is transferred. */
   public boolean isCoin() {
     return token.equals(BridgeAddress.ZERO);
   }
 
-  /** The same as a question for what it would cost and meet. */
+  /** Returns a quote request for this transfer, which also checks the sender and the recipient. */
   public QuoteRequest asked(BridgeAddress sender, RsmId from, RsmId to) {
     return asked(from, to, Optional.of(sender), Optional.of(recipient));
   }
 
-  /** The same without checks of the parties that are left out. */
+  /**
+   * Returns a quote request for this transfer. The quote skips the checks that need an account that
+   * is not given.
+   *
+   * @param checked the recipient to check, if any
+   */
   QuoteRequest asked(
       RsmId from, RsmId to, Optional<BridgeAddress> sender, Optional<BridgeAddress> checked) {
     return new QuoteRequest.OfTransfer(

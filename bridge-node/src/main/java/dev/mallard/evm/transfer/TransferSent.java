@@ -14,13 +14,15 @@ import java.util.Optional;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
- * A transfer that has left its chain.
+ * A transfer that the source chain has sent.
  *
- * @param sender the account that called the TokenBridge; not always the transaction's signer
+ * @param sender the account that called the TokenBridge, which is not always the transaction's
+ *     signer
  */
 public record TransferSent(MessageId id, BridgeAddress sender, String transaction) {
   /**
-   * The transfers of a transaction, however deep in its calls; empty if the chain has not mined it.
+   * Returns the transfers that a transaction sent, including those from nested calls, or empty if
+   * the transaction is not mined yet.
    */
   public static Optional<List<TransferSent>> find(ChainFile file, String transaction)
       throws IOException {

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a sender must know of the contracts' version and the validator sets of both chains. */
+/**
+ * Builds the warnings that a sender needs about both chains' contract versions and trusted
+ * validator sets.
+ */
 final class TrustWarnings {
   static final String OLD_CONTRACTS = "old-contracts";
   private static final String REPLACEMENT = "set-replacement";
@@ -20,10 +23,13 @@ final class TrustWarnings {
   private TrustWarnings() {}
 
   /**
-   * @param here the sending chain's view of the other one's set
-   * @param there the reverse; empty if that chain is unreachable
-   * @param isDeposit whether the tokens are locked here; otherwise they return to their origin
-   *     chain, which is never refused
+   * Returns warnings about outdated contracts, expired validator sets and announced replacements.
+   *
+   * @param here the status of the destination's validator set, as the source's contracts hold it
+   * @param there the status of the source's validator set on the destination; empty if the
+   *     destination is unreachable
+   * @param isDeposit whether the tokens are locked on the source; otherwise they return to their
+   *     origin chain, which is never refused
    */
   static List<Quote.Warning> of(
       RemoteSetStatus here, Optional<RemoteSetStatus> there, boolean isDeposit) {
@@ -33,7 +39,8 @@ final class TrustWarnings {
         .filter(set -> !set.version().weaknesses().isEmpty())
         .min(Comparator.comparingLong(set -> set.version().major()))
         .ifPresent(set -> warnings.add(oldContracts(set)));
-    // The other chain's announcement closes deposits here, even if its report is still in flight.
+    // The destination's announcement closes deposits on the source, even while the entry that
+    // reports it is in flight.
     boolean isShared = both.stream().allMatch(set -> set.version().has(SHARED_NOTICE));
     for (RemoteSetStatus set : both) {
       boolean isHere = set.chain() == here.chain();
@@ -89,7 +96,10 @@ final class TrustWarnings {
         isFatal);
   }
 
-  /** The other chain is unreachable, or the end of its announcement has not arrived yet. */
+  /**
+   * Returns the warning for a remote announcement that only the source's record shows. Either the
+   * destination is unreachable, or the entry that ends its announcement has not arrived yet.
+   */
   private static Quote.Warning reported(ReplacementNotice notice, boolean isFatal) {
     return new Quote.Warning(
         REPLACEMENT,

@@ -1,4 +1,4 @@
-/** Token lists, quotes, transfers, claims and delayed payouts. */
+/** Token lists, quotes, transfers, claims and delayed payouts on EVM chains. */
 @NullMarked
 package dev.mallard.evm.transfer;
 

@@ -10,37 +10,43 @@ import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.List;
 
-/** How much of a wanted bond the cap on new stake lets a key have now. All amounts are in wei. */
+/**
+ * The part of a wanted bond that a key can bond now, given the registry's cap on new stake. All
+ * amounts are in wei.
+ */
 public sealed interface BondPlan {
-  /** All that is wanted. */
+  /** The whole wanted amount can be bonded now. */
   record Whole() implements BondPlan {}
 
   /**
-   * Only a part, perhaps nothing beyond the present bond.
+   * Only part of the wanted amount can be bonded now, possibly nothing beyond the current bond.
    *
-   * @param bond in all, afterwards
-   * @param moreAt from when the allowance can cover the rest, or else is full
+   * @param bond the total bond afterwards
+   * @param moreAt when the allowance will cover the rest, or will have fully recovered if the rest
+   *     exceeds it
    */
   record Part(BigInteger bond, Instant moreAt) implements BondPlan {}
 
   /**
-   * Not even the least with which the key gets a place.
+   * The remaining allowance does not cover even the smallest bond with which the key enters the
+   * validator set.
    *
-   * @param roomAt from when the allowance can cover it
+   * @param least that smallest bond
+   * @param roomAt when the allowance will cover it
    */
   record NotYet(BigInteger least, Instant roomAt) implements BondPlan {}
 
-  /** The key has left, and its bond is too large ever to come back at once. */
+  /** The key has left, and its bond is too large ever to return within one allowance. */
   record TooLarge() implements BondPlan {}
 
   /**
-   * Mirrors the registry's rule. The registry does not report how much of the allowance for
-   * returning bonds is in use, so it may still refuse a return for a while.
+   * Computes the plan by mirroring the registry's rule. The registry does not report how much of
+   * the allowance for returning bonds is in use, so it may still refuse a return for a while.
    *
-   * @param wanted in all
-   * @param bondMin the registry's least bond
-   * @param places how many validators the registry takes
-   * @param leftFrom the first epoch without the key; 0 if it has not left one
+   * @param wanted the wanted total bond
+   * @param bondMin the registry's minimum bond
+   * @param places the maximum size of the validator set
+   * @param leftFrom the first epoch without the key; 0 if the key has never left an epoch
    */
   static BondPlan of(
       EpochOutlook outlook,
@@ -62,7 +68,8 @@ public sealed interface BondPlan {
         return new TooLarge();
       }
     }
-    // While none of the allowance is used, the price of a place is taken even if it is higher.
+    // While the allowance is unused, the registry accepts the smallest bond that enters the set,
+    // even if that exceeds the allowance.
     BigInteger room = cap.room().equals(cap.allowance()) ? cap.room().max(place) : cap.room();
     if (target.subtract(free).compareTo(room) <= 0) {
       return new Whole();
@@ -76,13 +83,16 @@ public sealed interface BondPlan {
       return new NotYet(least, outlook.now().plus(cap.timeUntil(needed)));
     }
     BigInteger bond = least.max(free.add(worthBonding(room, cap))).min(target);
-    // Negative after a place that cost more than the allowance.
+    // The remainder is negative if entering the set took more than the allowance.
     BigInteger left = cap.room().subtract(bond.subtract(free));
     StakeLimits.Cap after = new StakeLimits.Cap(left, cap.allowance(), cap.period());
     return new Part(bond, outlook.now().plus(after.timeUntil(target.subtract(bond))));
   }
 
-  /** The least bond that gets a place: in a full set, more than the smallest. */
+  /**
+   * Returns the smallest bond that enters the validator set. If the set is full, it must exceed the
+   * set's smallest bond.
+   */
   private static BigInteger price(EpochOutlook outlook, BigInteger bondMin, long places) {
     List<BigInteger> bonds =
         outlook.members().stream().filter(Member::isListed).map(Member::bonded).sorted().toList();
@@ -90,8 +100,9 @@ public sealed interface BondPlan {
   }
 
   /**
-   * The unused allowance to three digits, and nothing below a hundredth of it: it recovers every
-   * second, and each top-up makes all stake that does not count yet wait again.
+   * Returns the remaining allowance rounded down to three significant digits, or zero if less than
+   * 1 % of the allowance remains. Tiny top-ups are not worthwhile: the allowance recovers every
+   * second, and each top-up restarts the wait of all the key's stake that does not count yet.
    */
   private static BigInteger worthBonding(BigInteger room, StakeLimits.Cap cap) {
     return room.multiply(BigInteger.valueOf(100)).compareTo(cap.allowance()) < 0

@@ -3,13 +3,15 @@ package dev.mallard.evm.validator;
 import java.math.BigInteger;
 
 /**
- * What one validator has earned in a remote Outbox in one epoch of its own chain, in wei.
+ * The fees, in wei, that one validator has earned in a remote Outbox during one epoch of its own
+ * chain.
  *
- * @param index its place in that epoch's validator set
- * @param byStake its share of what all validators divide by stake
- * @param paid what its bridge key's account has received, of that share and for deliveries
- * @param forDeliveries what it has earned by delivering; none on contracts version 1
- * @param due what a claim would pay now
+ * @param index the validator's index in that epoch's validator set
+ * @param byStake its share of the fees that all validators divide by stake
+ * @param paid the amount already paid to its bridge key's account, by stake and for deliveries
+ * @param forDeliveries the amount that it has earned by submitting deliveries; zero on contracts
+ *     version 1
+ * @param due the amount that a claim would pay now
  */
 public record EpochFees(
     long epoch,

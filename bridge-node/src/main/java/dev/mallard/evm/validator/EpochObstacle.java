@@ -20,17 +20,19 @@ import java.util.Optional;
  * length.
  *
  * @param offline the stake of validators that stay, but have no recent heartbeat
- * @param excluded the part of it that no longer counts, after a long silence
- * @param latestEnd from then on, stake that leaves no longer holds the epoch
+ * @param excluded the part of the offline stake that no longer counts, because it has sent no
+ *     heartbeat for too long
+ * @param latestEnd the time from which leaving stake no longer keeps the epoch from ending
  */
 record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd) {
   private static final int SELECTOR_BYTES = 4;
   private static final int WORD_BYTES = 32;
 
   /**
-   * Simulates {@code endEpoch}; empty if it would succeed.
+   * Simulates {@code endEpoch}, and returns why it fails, or empty if it would succeed.
    *
-   * @param excludesSilent whether this version of the contracts stops counting silent validators
+   * @param excludesSilent whether this version of the contracts stops counting validators after a
+   *     long time without a heartbeat
    */
   static Optional<String> find(
       StakeRegistry registry,
@@ -66,7 +68,7 @@ record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd)
     }
   }
 
-  /** Explains {@code NotEnoughAwake(awake, needed)}. */
+  /** Returns an explanation of the revert {@code NotEnoughAwake(awake, needed)}. */
   String explain(BigInteger awake, BigInteger needed) {
     BigInteger neededOfRemaining = needed(awake.add(offline));
     if (needed.compareTo(neededOfRemaining) <= 0) {
@@ -85,7 +87,10 @@ record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd)
         : "too much " + leaving + ": bond more stake, or wait until that time";
   }
 
-  /** As in {@code endEpoch}: over 2/3 of the stake that counts, and over half of all stake. */
+  /**
+   * Returns the stake with a recent heartbeat that {@code endEpoch} requires: over 2/3 of the stake
+   * that counts, and over half of all stake.
+   */
   private BigInteger needed(BigInteger total) {
     return moreThanTwoThirds(total.subtract(excluded)).max(moreThanHalf(total));
   }

@@ -26,19 +26,20 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Who validates on a chain now, and what the next epoch changes.
+ * A snapshot of a chain's current validator set, and of the changes that the next epoch will bring.
  *
- * @param epoch 0 before the first one
- * @param startedAt when it began
- * @param now the chain's time, which also advances while it produces no block
- * @param obstacle why the epoch can't end now, in words; empty if it can
- * @param isStakeElsewhere whether a staking module of the chain holds the stake: then there are no
- *     bonds
- * @param isKnownEverywhere whether all connected chains have taken up its validators
- * @param members who validates, who will, and whose bond is still held; by key
+ * @param epoch the current epoch; 0 before the first epoch
+ * @param startedAt when the current epoch began
+ * @param now the chain's time, which also advances while the chain produces no block
+ * @param obstacle why the epoch cannot end now; empty if it can
+ * @param isStakeElsewhere whether the chain's staking module holds the stake, in which case there
+ *     are no bonds
+ * @param isKnownEverywhere whether all connected chains have adopted the current validator set
+ * @param members the current validators, the candidates, and the keys whose bond is still held,
+ *     sorted by key
  * @param formerKeys replaced keys that no longer validate, but can still get their bond slashed
- * @param evidence how long a key stays liable once no connected chain trusts it
- * @param limits empty on contracts version 1
+ * @param evidence how long a key stays slashable once no connected chain trusts it
+ * @param limits the limits on stake; empty on contracts version 1
  */
 public record EpochOutlook(
     long chain,
@@ -53,10 +54,16 @@ public record EpochOutlook(
     Duration evidence,
     ContractsVersion version,
     Optional<StakeLimits> limits) {
-  /** Who was in none of so many epochs has been paid back, or could have been. */
+  /**
+   * The number of past epochs that are searched for former validators. A key that was in none of
+   * them has withdrawn its bond, or could have.
+   */
   private static final long EPOCHS_BACK = 30;
 
-  /** What the contract says for a time that is not known yet. */
+  /**
+   * The maximum bit length of a real timestamp. The contract returns a larger number for a time
+   * that is not known yet.
+   */
   private static final int TIME_BITS = 40;
 
   public EpochOutlook {
@@ -65,19 +72,25 @@ public record EpochOutlook(
   }
 
   /**
-   * One bridge key.
+   * The state of one bridge key in the StakeRegistry.
    *
-   * @param stake in the present epoch, in wei; 0 for who is not in it
-   * @param stakeBehind the same for its bond, which may be there with the key that it replaces
-   * @param bonded wei, also of who has left; or what the registry has noted from a staking module
-   * @param isListed whether it will be in the epochs to come
-   * @param isSlashed whether its bond is lost, or it is barred: it signed what the chain never sent
-   * @param isHeir whether it replaces another key, whose stake it takes over at once
-   * @param countsFrom until when others can answer the stake that was bonded last
-   * @param isAwake whether its node has said within a day that it runs
-   * @param silentAfter when the next epoch leaves it out, unless its node says that it runs
-   * @param isBelieved of who has left: whether a connected chain may still believe the key
-   * @param freeAt of who has left: when the bond is free, or sooner once no chain believes the key
+   * @param stake the key's stake in the current epoch, in wei; 0 if it is not in the set
+   * @param stakeBehind its bond's stake in the current epoch, which may still be listed under the
+   *     key that it replaces
+   * @param bonded its bond in wei, also after it has left; with a staking module, the stake that
+   *     the registry has recorded
+   * @param isListed whether it is a candidate for future epochs
+   * @param isSlashed whether it was slashed or tombstoned for attesting to something that the chain
+   *     never sent
+   * @param isHeir whether it replaces another key, whose stake it takes over without a wait
+   * @param countsFrom when its most recently bonded stake begins to count; the delay gives other
+   *     validators time to respond
+   * @param isAwake whether its node has sent a heartbeat in the last day
+   * @param silentAfter the time after which the next epoch excludes it, unless its node sends a
+   *     heartbeat
+   * @param isBelieved for a key that has left, whether a connected chain may still trust it
+   * @param freeAt for a key that has left, when its unbonding period ends; the end moves earlier
+   *     once no chain trusts the key
    */
   public record Member(
       BridgeAddress key,
@@ -92,22 +105,25 @@ public record EpochOutlook(
       Instant silentAfter,
       boolean isBelieved,
       Optional<Instant> freeAt) {
-    /** Whether it is in the present epoch. */
+    /** Returns whether the key is in the current validator set. */
     public boolean isActive() {
       return stake.signum() > 0;
     }
 
-    /** Whether nobody needs its node any more for what the chain itself sends. */
+    /**
+     * Returns whether the key is neither a candidate, nor a validator, nor still trusted by a
+     * connected chain. The chain's outgoing streams then no longer need its node.
+     */
     public boolean hasLeft() {
       return !isListed && !isActive() && !isBelieved;
     }
   }
 
   /**
-   * Asks the chain.
+   * Reads the outlook from the chain.
    *
-   * @param registry its StakeRegistry
-   * @param own a key that is told of in any case
+   * @param registry the address of the chain's StakeRegistry
+   * @param own a key to include among the members even if the registry does not know it
    */
   public static EpochOutlook read(
       BridgeAddress registry, ChainClient chain, Optional<BridgeAddress> own) throws IOException {
@@ -219,25 +235,32 @@ public record EpochOutlook(
         : Optional.of(Instant.ofEpochSecond(seconds.longValueExact()));
   }
 
-  /** What all in the present epoch have together, in wei. */
+  /** Returns the total stake of the current validator set, in wei. */
   public BigInteger total() {
     return sum(members.stream().map(Member::stake));
   }
 
-  /** Whether a member has neither left nor been silent for so long that it is left out. */
+  /**
+   * Returns whether a member stays for the next epoch: it has neither left, nor gone without a
+   * heartbeat for so long that it is excluded.
+   */
   public boolean isStaying(Member member) {
     return member.isListed() && (epoch == 0 || !now.isAfter(member.silentAfter()));
   }
 
-  /** What those who stay have bonded together, in wei: the most that the next epoch can have. */
+  /**
+   * Returns the total bond of the staying members, in wei, which is the most stake that the next
+   * epoch can have.
+   */
   public BigInteger stayingStake() {
     return sum(members.stream().filter(this::isStaying).map(Member::bonded));
   }
 
   /**
-   * When enough of the silent validators stop counting for the others to end the epoch. Empty if no
-   * wait is needed, or if waiting cannot help: on contracts version 1, and where the validators
-   * with a heartbeat have at most half of the stake, or less than the floor.
+   * Returns when enough validators without a heartbeat stop counting for the others to end the
+   * epoch. The result is empty if no wait is needed, or if waiting cannot help: on contracts
+   * version 1, and where the validators with a heartbeat have at most half of the stake, or less
+   * than the floor.
    */
   public Optional<Instant> endWithoutSilent() {
     List<Member> listed = members.stream().filter(Member::isListed).toList();
@@ -263,7 +286,10 @@ public record EpochOutlook(
     return time.filter(end -> isEnough && end.isAfter(now));
   }
 
-  /** A validator without a recent heartbeat gains no stake. */
+  /**
+   * Returns the stake that a member without a recent heartbeat keeps in the next epoch. Such a
+   * member cannot gain stake.
+   */
   static BigInteger kept(Member member) {
     return member.bonded().min(member.stakeBehind());
   }
@@ -272,7 +298,7 @@ public record EpochOutlook(
     return stakes.reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  /** One of the members. */
+  /** Returns the member with the given key, if there is one. */
   public Optional<Member> member(BridgeAddress key) {
     return members.stream().filter(member -> member.key().equals(key)).findFirst();
   }

@@ -21,15 +21,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The fees that a remote chain's Outbox holds for one bridge key, and the claim of them. */
+/** Reads and claims the fees that a remote chain's Outbox holds for one bridge key. */
 public final class FeeAccount {
-  /** About what a first {@code payFees} for an epoch takes. */
+  /** The approximate gas of the first {@code payFees} call for an epoch. */
   private static final long CLAIM_GAS = 100_000;
 
-  /** Epochs that are asked for at the same time. */
+  /** The number of epochs that are read concurrently. */
   private static final int EPOCHS_AT_ONCE = 8;
 
-  /** The Inbox's {@code VALIDATORS_MAX}. */
+  /** The largest possible validator set, the Inbox's {@code VALIDATORS_MAX}. */
   private static final int VALIDATORS_MAX = 700;
 
   private final ChainClient remote;
@@ -39,14 +39,17 @@ public final class FeeAccount {
   private final BigInteger home;
   private final BridgeAddress key;
 
-  /** Where the key was in the set that was read last; it seldom moves far. */
+  /**
+   * The key's index in the validator set that was read last. The next search starts there, because
+   * the index rarely moves far between epochs.
+   */
   private volatile int lastIndex;
 
   /**
-   * Finds the Outbox that belongs to an Inbox.
+   * Opens a key's fee account in the Outbox that belongs to the given Inbox.
    *
-   * @param remote the chain on which senders paid
-   * @param inbox of that chain
+   * @param remote the chain on which senders paid the fees
+   * @param inbox the address of that chain's Inbox
    * @param home the chain that the key validates
    */
   public FeeAccount(ChainClient remote, BridgeAddress inbox, RsmId home, BridgeAddress key)
@@ -63,7 +66,10 @@ public final class FeeAccount {
     this.paysDeliveries = version.has(DELIVERY_FEES);
   }
 
-  /** The chains whose validators can earn fees on a chain. */
+  /**
+   * Returns the chains whose validators can earn fees on the given chain, which are the
+   * destinations of its Outbox.
+   */
   public static List<RsmId> earners(ChainClient chain, BridgeAddress inbox) throws IOException {
     String outbox = ask(inbox(chain, inbox).outbox());
     return ContractViews.destinations(chain.load(Outbox::load, outbox)).stream()
@@ -78,12 +84,17 @@ public final class FeeAccount {
     return chain.load(Inbox::load, address.toHex());
   }
 
-  /** The newest epoch of the home chain that the remote chain knows; 0 if it knows none. */
+  /**
+   * Returns the newest epoch of the key's chain that the remote chain knows, or 0 if it knows none.
+   */
   public long newestEpoch() throws IOException {
     return ask(inbox.stream(home)).component3().longValue();
   }
 
-  /** Those of the epochs {@code first..last} in which the key has earned something, in order. */
+  /**
+   * Returns the fees of each epoch in {@code first..last} in which the key has earned any, in
+   * order.
+   */
   public List<EpochFees> read(long first, long last) throws IOException {
     List<EpochFees> earned = new ArrayList<>();
     for (long done = 0; done <= last - first; done += EPOCHS_AT_ONCE) {
@@ -102,7 +113,7 @@ public final class FeeAccount {
   private Optional<EpochFees> read(long number) throws IOException {
     BigInteger epoch = BigInteger.valueOf(number);
     BigInteger shared = ask(outbox.feesEarned(home, epoch));
-    // Every delivery adds to what is shared, too.
+    // Every delivery also adds to the shared fees, so zero means that no validator earned anything.
     Optional<Row> place = shared.signum() == 0 ? Optional.empty() : place(epoch);
     if (place.isEmpty()) {
       return Optional.empty();
@@ -121,10 +132,17 @@ public final class FeeAccount {
         new EpochFees(number, index, share, paid.add(claimed), unpaid.add(claimed), due));
   }
 
-  /** A validator in a set; {@code total} is the stake of that set. */
+  /**
+   * One validator's entry in a validator set.
+   *
+   * @param total the stake of the whole set
+   */
   private record Row(int index, BridgeAddress key, BigInteger stake, BigInteger total) {}
 
-  /** A binary search, since sets are ordered by key. It tries the last place and its neighbour. */
+  /**
+   * Finds the key in an epoch's validator set by binary search, since sets are sorted by key. The
+   * search first tries the last known index and its neighbour.
+   */
   private Optional<Row> place(BigInteger epoch) throws IOException {
     int low = 0;
     int high = VALIDATORS_MAX;
@@ -148,7 +166,10 @@ public final class FeeAccount {
     return Optional.empty();
   }
 
-  /** Empty behind the set's end, and if the remote chain never had a set for the epoch. */
+  /**
+   * Returns the validator at an index, or empty if the index is past the set's end or the remote
+   * chain never had a set for the epoch.
+   */
   private Optional<Row> row(BigInteger epoch, int index) throws IOException {
     try {
       var row = ask(inbox.validatorAt(home, epoch, BigInteger.valueOf(index)));
@@ -161,13 +182,14 @@ public final class FeeAccount {
     }
   }
 
-  /** What the claim of one epoch costs at the present gas price, in wei. */
+  /** Returns the cost of claiming one epoch's fees at the current gas price, in wei. */
   public BigInteger claimCost() throws IOException {
     return remote.feePerGas().multiply(BigInteger.valueOf(CLAIM_GAS));
   }
 
   /**
-   * One transaction for each epoch. Any account may pay the gas; the bridge key's gets the fees.
+   * Returns a plan with one claim transaction for each epoch. Any account may pay the gas; the fees
+   * go to the bridge key's account.
    */
   public TransactionPlan claim(Wallet payer, List<EpochFees> epochs) {
     List<Step> steps = new ArrayList<>();
@@ -184,7 +206,8 @@ public final class FeeAccount {
               CLAIM_GAS,
               isPaid,
               () -> {
-                if (!isPaid.holds()) { // another account may have claimed since the plan was shown
+                if (!isPaid.holds()) {
+                  // Another account may have claimed the fees since the plan was shown.
                   pay.carryOut();
                 }
               }));

@@ -25,18 +25,25 @@ import org.web3j.protocol.core.methods.response.Log;
 
 /**
  * Keeps a bridge key from serving two deployments on one chain. A version 1 attestation does not
- * name its Outbox, so a true one of one deployment is evidence against the key in the other.
+ * name its Outbox, so a true attestation for one deployment is slashing evidence against the key in
+ * the other.
  *
- * <p>Only the registries' logs tell: a key signs attestations without ever sending a transaction,
- * and a registry forgets a key whose bond was withdrawn.
+ * <p>Only the registries' logs reveal earlier use: a key signs attestations without ever sending a
+ * transaction, and a registry forgets a key whose bond was withdrawn.
  */
 public final class KeyReuse {
   private static final Duration SEARCH_TIMEOUT = Duration.ofMinutes(2);
 
-  /** Any contract can write logs that look like a registry's. */
+  /**
+   * The maximum number of contracts that are examined. The search needs a bound, because any
+   * contract can emit logs that look like a registry's.
+   */
   private static final int CONTRACTS_MAX = 64;
 
-  /** Both have the key as their second indexed argument. */
+  /**
+   * The topics of the two events that register a key. Both have the key as their second indexed
+   * argument.
+   */
   private static final List<String> KINDS =
       List.of(
           EventEncoder.encode(StakeRegistry.REGISTERED_EVENT),
@@ -46,19 +53,21 @@ public final class KeyReuse {
   private final BridgeAddress registry;
   private final Consumer<String> lines;
 
-  /** Which attestations the validators of a deployment sign. */
+  /** The kind of attestation digest that a deployment's validators sign. */
   private enum Digests {
-    /** Those of version 1, on some connection. */
+    /** At least one connection uses version 1 attestations, which do not name the Outbox. */
     UNNAMED,
-    /** No chain is connected yet. */
+    /** No chain is connected yet, so the kind is still open. */
     UNDECIDED,
-    /** Only such as name the Outbox. */
+    /** All connections use attestations that name the Outbox. */
     NAMED
   }
 
   /**
-   * @param registry that the key is to join
-   * @param lines receives progress and warnings
+   * Creates a check for one registry.
+   *
+   * @param registry the StakeRegistry that the key is about to join
+   * @param lines receives progress messages and warnings
    */
   public KeyReuse(ChainClient chain, BridgeAddress registry, Consumer<String> lines) {
     this.chain = chain;
@@ -67,10 +76,10 @@ public final class KeyReuse {
   }
 
   /**
-   * Returns if the key may be registered.
+   * Checks that the key can be registered safely.
    *
-   * @throws IOException if it could be slashed for a true statement, or if version 1 attestations
-   *     are signed here and the chain's history cannot be searched
+   * @throws IOException if the key could be slashed for a true statement, or if this deployment
+   *     uses version 1 attestations and the chain's history cannot be searched
    */
   public void requireSafe(BridgeAddress key) throws IOException {
     Digests here = digests(ask(chain.load(StakeRegistry::load, registry.toHex()).outbox()));
@@ -112,7 +121,10 @@ public final class KeyReuse {
     }
   }
 
-  /** Collects the other contracts that logged the key; why some may be missing. */
+  /**
+   * Adds to {@code writers} the other contracts that logged a registration of the key. Returns why
+   * the search may be incomplete, or empty if it is complete.
+   */
   private Optional<String> search(BridgeAddress key, Set<BridgeAddress> writers) {
     String word = "0x" + "0".repeat(24) + key.toHex().substring(2);
     TimedWait wait = new TimedWait(SEARCH_TIMEOUT, lines, InstantSource.system());
@@ -134,7 +146,10 @@ public final class KeyReuse {
     return writers.size() >= CONTRACTS_MAX;
   }
 
-  /** Empty unless the contract names an Outbox that names it as its registry. */
+  /**
+   * Returns the Outbox of a contract that is a real registry: the contract names the Outbox, and
+   * the Outbox names the contract as its registry. Otherwise the result is empty.
+   */
   private Optional<String> outboxOf(BridgeAddress contract) throws IOException {
     Optional<String> outbox =
         ContractViews.address(

@@ -27,9 +27,9 @@ import java.util.List;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * What makes a bridge key a validator, and ends that: its owner bonds stake for it, gives the bond
- * another key, leaves, and is paid back. Where a staking module holds the stake, the owner is its
- * operator there, and no native tokens move.
+ * Plans the transactions of a validator's life cycle: the owner bonds stake for a bridge key,
+ * rotates the key, resigns, and withdraws the bond. If a staking module holds the stake, the owner
+ * is the validator's operator in that module, and no native tokens are bonded.
  */
 public final class Registration {
   private final StakeRegistry registry;
@@ -38,9 +38,11 @@ public final class Registration {
   private final BridgeAddress key;
 
   /**
-   * @param registry the chain's StakeRegistry
-   * @param owner who bonds, and decides about the bond from then on
-   * @param key the node's bridge key
+   * Creates a registration without sending a transaction.
+   *
+   * @param registry the address of the chain's StakeRegistry
+   * @param owner the account that bonds the stake, and controls the bond from then on
+   * @param key the address of the node's bridge key
    */
   public Registration(BridgeAddress registry, Wallet owner, BridgeAddress key) {
     this.chain = owner.chain();
@@ -50,11 +52,12 @@ public final class Registration {
   }
 
   /**
-   * Registers the key, or brings it back after it has left. Who is there already bonds what is
-   * missing, and the registry learns where the node is now.
+   * Returns a plan that registers the key, or brings it back after it has left. For a key that is
+   * already registered, the plan tops up the bond and updates the node's endpoint.
    *
-   * @param signer of the key, which agrees to be registered
-   * @param bond wei, with those that are bonded already; nothing where a staking module holds them
+   * @param signer the bridge key's signer, which proves possession of the key
+   * @param bond the wanted total bond in wei, including any existing bond; ignored if a staking
+   *     module holds the stake
    */
   public TransactionPlan joining(BridgeSigner signer, Endpoint endpoint, BigInteger bond)
       throws IOException {
@@ -98,10 +101,10 @@ public final class Registration {
   }
 
   /**
-   * How much of a bond the registry takes now.
+   * Returns how much of the wanted bond the registry accepts now.
    *
-   * @param outlook read with this key as its own
-   * @param bond wei, with those that are bonded already
+   * @param outlook an outlook that was read with this key as its own key
+   * @param bond the wanted total bond in wei, including any existing bond
    * @throws IOException if the owner needs the administrator's admission
    */
   public BondPlan plan(EpochOutlook outlook, BigInteger bond) throws IOException {
@@ -138,7 +141,10 @@ public final class Registration {
             + ": name that one's node.toml with --config, or make a new key with `mallard init`");
   }
 
-  /** Leaves with the end of the epoch; the bond stays for a while. */
+  /**
+   * Returns a plan that removes the key from the validator set at the end of the epoch. The bond
+   * stays locked until the unbonding period ends.
+   */
   public TransactionPlan leaving() throws IOException {
     requireRegistered();
     Step leave =
@@ -151,10 +157,10 @@ public final class Registration {
   }
 
   /**
-   * Gives the bond another bridge key. Until the epoch ends the old one still validates.
+   * Returns a plan that moves the bond to another bridge key. The old key still validates until the
+   * epoch ends.
    *
-   * @param next whose account has a balance: by a transaction of its own it shows that its node
-   *     runs
+   * @param next the new key, whose account needs a balance because it sends a heartbeat itself
    */
   public TransactionPlan replacement(BridgeKey next) throws IOException {
     requireRegistered();
@@ -182,7 +188,7 @@ public final class Registration {
     return owner.plan(List.of(awake, replace));
   }
 
-  /** Pays the bond of who has left back to its owner. */
+  /** Returns a plan that pays the bond of a key that has left back to its owner. */
   public TransactionPlan withdrawal() throws IOException {
     Step withdraw =
         new Step(
@@ -196,7 +202,10 @@ public final class Registration {
     return owner.plan(List.of(block, withdraw));
   }
 
-  /** Fills the account that pays for the node's deliveries up to so many wei. */
+  /**
+   * Returns a plan that tops up the bridge key's account, which pays for the node's deliveries, to
+   * the given balance.
+   */
   public TransactionPlan funding(BigInteger wei) throws IOException {
     String account = key.toHex();
     BigInteger missing = wei.subtract(chain.balance(account)).max(BigInteger.ZERO);
@@ -221,17 +230,20 @@ public final class Registration {
     return () -> owner.send(registry, value, call);
   }
 
-  /** The least bond, in wei. */
+  /** Returns the registry's minimum bond, in wei. */
   public BigInteger bondMin() throws IOException {
     return ask(registry.bondMin());
   }
 
-  /** Whether a staking module holds the stake: then nobody bonds here. */
+  /**
+   * Returns whether a staking module holds the stake, in which case nothing is bonded in the
+   * registry.
+   */
   public boolean isStakeElsewhere() throws IOException {
     return isNonZero(ask(registry.stakeModule()));
   }
 
-  /** What the staking module has for the owner, in wei. */
+  /** Returns the owner's stake in the staking module, in wei. */
   private BigInteger stakeElsewhere() throws IOException {
     String module = ask(registry.stakeModule());
     return ask(chain.load(CosmosStaking::load, module).stakeOf(owner.address()));
@@ -243,12 +255,15 @@ public final class Registration {
         : bonded().signum() == 0;
   }
 
-  /** Wei that are bonded for the key or noted from the staking module, also after it has left. */
+  /**
+   * Returns the key's bond, or the stake that the registry has recorded from the staking module, in
+   * wei. The amount remains after the key has left.
+   */
   public BigInteger bonded() throws IOException {
     return ask(registry.links(key.toHex())).component2();
   }
 
-  /** Whether the key will be in the epochs to come. */
+  /** Returns whether the key is a candidate for future epochs. */
   private boolean isListed() throws IOException {
     return isNonZero(ask(registry.links(key.toHex())).component1());
   }
@@ -264,9 +279,9 @@ public final class Registration {
   }
 
   /**
-   * Whether this owner has registered the key already.
+   * Returns whether this owner has already registered the key.
    *
-   * @throws IOException if another account has
+   * @throws IOException if another account has registered the key, or the key is tombstoned
    */
   public boolean isRegistered() throws IOException {
     BridgeAddress registrant = askAddress(registry.ownerOf(key.toHex()));

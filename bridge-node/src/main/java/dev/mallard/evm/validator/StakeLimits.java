@@ -9,24 +9,30 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a version 2 StakeRegistry demands of its stake.
+ * The limits that a version 2 StakeRegistry places on stake.
  *
- * @param floor least stake of an epoch, in wei; 0 until the first epoch fixes it
- * @param cap on new bonds; empty before the first epoch, with a staking module, and if switched off
- * @param needsAdmission whether the administrator must admit owners after the first epoch began
+ * @param floor the minimum total stake of an epoch, in wei; 0 until the first epoch determines it
+ * @param cap the cap on new bonds; empty before the first epoch, with a staking module, and if it
+ *     is disabled
+ * @param needsAdmission whether owners need the administrator's admission once the first epoch has
+ *     begun
  */
 public record StakeLimits(BigInteger floor, Optional<Cap> cap, boolean needsAdmission) {
-  /** What {@code bondRoom} returns where nothing is capped. */
+  /** The value that {@code bondRoom} returns if new bonds are not capped. */
   private static final BigInteger UNCAPPED = BigInteger.TWO.pow(96).subtract(BigInteger.ONE);
 
   /**
    * The allowance for new bonds, which all owners share.
    *
-   * @param room wei that may be bonded now
-   * @param allowance the most that may be bonded at once; it recovers evenly within {@code period}
+   * @param room the unused allowance: the wei that may be bonded now
+   * @param allowance the most wei that may be bonded at once; it recovers linearly within {@code
+   *     period}
    */
   public record Cap(BigInteger room, BigInteger allowance, Duration period) {
-    /** How long it takes at least until so much may be bonded, or else all of the allowance. */
+    /**
+     * Returns the minimum wait until the given amount may be bonded. For an amount above the
+     * allowance, it returns the wait until the allowance has fully recovered.
+     */
     public Duration timeUntil(BigInteger wei) {
       BigInteger missing = wei.min(allowance).subtract(room).max(BigInteger.ZERO);
       BigInteger seconds =
@@ -35,11 +41,16 @@ public record StakeLimits(BigInteger floor, Optional<Cap> cap, boolean needsAdmi
     }
   }
 
-  /** A longer period is shown as this one, so that its end is a date. */
+  /**
+   * The value to which a longer growth period is clamped, so that the period's end can be
+   * represented as a date.
+   */
   private static final BigInteger PERIOD_SECONDS_MAX = BigInteger.TWO.pow(40);
 
   /**
-   * @param total stake of the present epoch
+   * Reads the limits from the registry.
+   *
+   * @param total the total stake of the current epoch, in wei
    */
   static StakeLimits read(StakeRegistry registry, BigInteger total) throws IOException {
     BigInteger room = ask(registry.bondRoom());

@@ -1,4 +1,4 @@
-/** A validator's bond, bridge key and fees in the contracts. */
+/** Manages a validator's bond, bridge key and fees in the contracts. */
 @NullMarked
 package dev.mallard.evm.validator;
 

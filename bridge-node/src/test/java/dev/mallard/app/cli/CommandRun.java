@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import picocli.CommandLine;
 
-/** Runs a command as the shell would and keeps what it printed. */
+/** The exit code and captured output of a command that was run with command-line arguments. */
 record CommandRun(int exitCode, String out, String err) {
   static CommandRun of(Object command, String... arguments) {
     StringWriter out = new StringWriter();

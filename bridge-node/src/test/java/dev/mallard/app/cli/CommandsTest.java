@@ -148,7 +148,10 @@ final class CommandsTest {
     return write("chain-" + id + inbox.substring(38) + ".toml", chain.toToml()).toString();
   }
 
-  /** Who is told of another bridge's contracts sends to where nobody fetches it. */
+  /**
+   * A node that advertised another bridge's contracts would make users send messages that no node
+   * relays.
+   */
   @Test
   void chainFilesMustBeOfThisBridge() throws IOException {
     String own = chainFile(31337, "0x0000000000000000000000000000000000000a02");
@@ -251,7 +254,7 @@ final class CommandsTest {
     assertTrue(liveBeside(401, "{\"status\": 401}").contains("node: does not run here yet"));
   }
 
-  /** The output of a live check while the REST port gives this response. */
+  /** Returns the output of a live check while the node's REST port serves the given response. */
   private String liveBeside(int status, String body) throws IOException {
     HttpServer node =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -17,7 +17,10 @@ import dev.mallard.stake.registry.RegistryEntry;
 import java.io.IOException;
 import java.util.List;
 
-/** A key, and a registry that may know it; no chain. */
+/**
+ * Fake node dependencies: a fixed bridge key and a local registry with one validator. Connecting to
+ * a chain always fails.
+ */
 final class FakeParts implements NodeParts {
   private static final BridgeKey KEY = Validators.key(7);
 
@@ -27,7 +30,7 @@ final class FakeParts implements NodeParts {
     this.registered = registered;
   }
 
-  /** Whose key is the registered one. */
+  /** Returns dependencies whose bridge key is the registered validator's. */
   static FakeParts sound() {
     return new FakeParts(KEY.address());
   }

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A chain's RPC of few words. */
+/** A minimal JSON-RPC server that returns a fixed result for each method. */
 final class FakeRpc implements AutoCloseable {
   private final HttpServer server;
   private final Map<String, Object> answers = new ConcurrentHashMap<>();

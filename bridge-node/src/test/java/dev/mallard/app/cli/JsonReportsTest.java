@@ -23,7 +23,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.StringNode;
 
-/** Names and order of the fields in {@code --json}, which come from records of other packages. */
+/**
+ * Tests the names and order of the fields in {@code --json} output, some of which come from records
+ * of other packages.
+ */
 final class JsonReportsTest {
   private static final RsmId A = new RsmId(1);
   private static final RsmId B = new RsmId(2);

@@ -23,14 +23,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class KeyCommandTest {
-  /** The first account of every development chain. */
+  /** The private key of the first account of every development chain, in hex. */
   private static final String KEY = HexFormat.of().formatHex(Wallet.testKey(0));
 
   private static final String ADDRESS = "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266";
 
   @TempDir private Path folder = Path.of("");
 
-  /** Without secrets to type there is no terminal. */
+  /**
+   * Runs {@code mallard key} with a fake terminal on which the given secrets are typed. Once they
+   * are used up, it behaves as if there were no terminal.
+   */
   private CommandRun key(String line, String... secrets) {
     Iterator<String> typed = List.of(secrets).iterator();
     Terminal terminal =

@@ -39,7 +39,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node and a live check on a family that is not built in. */
+/** Tests a node and a live check on a chain family that a plug-in provides. */
 final class PluginFamilyTest {
   private static final RsmId ID = new RsmId(1);
   private static final BridgeKey KEY = Validators.key(7);
@@ -101,7 +101,7 @@ final class PluginFamilyTest {
     }
   }
 
-  /** Borrows a file's connector, and is its own service. */
+  /** A plug-in chain that reuses the file ledger's connector and acts as its own node service. */
   private record Acme(LedgerChain file, List<String> calls)
       implements ConfiguredChain, NodeService {
     @Override

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which findings stop a transfer. */
+/** Tests which stream warnings stop a transfer. */
 final class StreamWarningsTest {
   private static final StreamId OUT = new StreamId(new RsmId(1), new RsmId(2));
   private static final Checks SOUND = new Checks(Optional::empty, Optional::empty, Optional::empty);
@@ -34,7 +34,7 @@ final class StreamWarningsTest {
 
   @ParameterizedTest
   @CsvSource({
-    // deposit, outgoing, reorg, fatal on the chains, fatal from a node
+    // Columns: deposit, outgoing, reorg, fatal if the chains show it, fatal if a node reports it.
     "true, true, true, true, true",
     "true, false, true, true, true",
     "true, true, false, true, false",

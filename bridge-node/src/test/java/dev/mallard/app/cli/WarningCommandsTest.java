@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code doctor} and {@code status} show a ready node's warnings, and exit with 0. */
+/** Tests that {@code doctor} and {@code status} show a ready node's warnings, and exit with 0. */
 final class WarningCommandsTest {
   private final FakeNodeView view = new FakeNodeView();
   private final ApiServer server =

@@ -1,4 +1,4 @@
-/** Tests of the commands of one node. */
+/** Tests of the node's command-line commands. */
 @NullMarked
 package dev.mallard.app.cli;
 

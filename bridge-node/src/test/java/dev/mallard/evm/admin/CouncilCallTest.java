@@ -35,7 +35,10 @@ final class CouncilCallTest {
         : parameter.startsWith("string") ? "name" : "18";
   }
 
-  /** A function that was renamed would be proposed, agreed to, and refused in the end. */
+  /**
+   * A call to a renamed contract function would be proposed and approved, and revert only at
+   * execution.
+   */
   @Test
   void contractsHaveAllOfTheseFunctions() {
     for (CouncilCall call : CouncilCall.all()) {
@@ -106,7 +109,7 @@ final class CouncilCallTest {
         .toList();
   }
 
-  /** Who is asked to agree must see, or have compared, all that the contract will read. */
+  /** An approver must be able to see or verify every value that the contract will read. */
   @Test
   void validatorsThatAreNamedCanBeCompared() {
     CouncilCall renew = CouncilCall.named("Inbox.renewTable").orElseThrow();
@@ -120,7 +123,8 @@ final class CouncilCallTest {
   }
 
   /**
-   * One validator's nonsense must neither hide what others propose nor look like something else.
+   * One validator's malformed proposal must neither hide other proposals nor look like a different
+   * call.
    */
   @Test
   void whatIsWrittenOtherwiseIsShownAsItIs() {

@@ -12,7 +12,10 @@ import java.util.OptionalInt;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The proposed capacity and refill of a rate limit. Amounts are in the smallest unit. */
+/**
+ * Tests the default capacity and the refill rate of a rate limit. Amounts are in the token's
+ * smallest unit.
+ */
 final class DefaultLimitTest {
   private static BigInteger units(String text) {
     return new BigDecimal(text).toBigIntegerExact();

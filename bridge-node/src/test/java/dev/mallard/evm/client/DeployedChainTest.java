@@ -15,11 +15,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An administrator is a council if its {@code registry()} names the chain's StakeRegistry. */
+/**
+ * Tests that an administrator counts as a council only if its {@code registry()} returns the
+ * chain's StakeRegistry.
+ */
 final class DeployedChainTest {
   private static final BridgeAddress REGISTRY = BridgeAddress.fromHex("0x" + "11".repeat(20));
 
-  /** On an RPC that responds to every call with this result or error. */
+  /**
+   * Returns whether an administrator is recognised as a council when the RPC responds to every call
+   * with the given {@code result} or {@code error} field.
+   */
   private static boolean isCouncil(String field, Object value) throws IOException {
     HttpServer node =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -12,7 +12,10 @@ import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Against a node that gives these answers in turn. */
+/**
+ * Tests which RPC errors the chain client retries, against a mock RPC that returns a fixed sequence
+ * of responses.
+ */
 final class PatientServiceTest {
   private static final String EARLY =
       error("failed to get receipts from comet block: tx not found: hash=0x12");

@@ -17,7 +17,7 @@ import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.Test;
 
-/** What tokens and chains are called. */
+/** Tests how token names, amounts and explorer links are decoded and formatted. */
 final class TokenMetadataTest {
   private static Bytes utf8(String text) {
     return Bytes.wrap(text.getBytes(StandardCharsets.UTF_8));

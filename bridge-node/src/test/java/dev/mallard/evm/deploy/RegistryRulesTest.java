@@ -12,7 +12,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("EPOCH-5")
 final class RegistryRulesTest {
-  /** Nobody is believed whose stake is free, and a pause of a week ends no table. */
+  /**
+   * A validator set must expire before its stake can be withdrawn, but must outlast a one-week
+   * pause.
+   */
   @ParameterizedTest
   @ValueSource(ints = {14, 21, 28, 365})
   void tablesEndBeforeStakeIsFree(int days) {

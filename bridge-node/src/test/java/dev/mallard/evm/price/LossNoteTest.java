@@ -17,7 +17,9 @@ final class LossNoteTest {
   private static final ContractsVersion V20 = new ContractsVersion(2, 0);
   private static final ContractsVersion V21 = new ContractsVersion(2, 1);
 
-  /** Amounts are in whole native tokens. */
+  /**
+   * Returns the totals of three deliveries with the given cost and fees, in whole native tokens.
+   */
   private static DeliveryTotals cost(long cost, long fees) {
     BigInteger one = BigInteger.TEN.pow(18);
     return new DeliveryTotals(

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** {@code PriceCommandTest} runs such schedules on the real contracts. */
+/**
+ * Tests the planning of price changes. {@code PriceCommandTest} runs such schedules on the real
+ * contracts.
+ */
 final class PriceScheduleTest {
   private static final long GWEI = 1_000_000_000;
   private static final long GAS = 600_000;
@@ -28,7 +31,7 @@ final class PriceScheduleTest {
     return PriceSchedule.plan(first, bounds, stage, wanted, START);
   }
 
-  /** Each step as "DAY: GWEI", with a mark if it moves the range. */
+  /** Returns each step as "DAY: GWEI", followed by " moves" if the step moves the price range. */
   private static List<String> days(PriceSchedule schedule) {
     return schedule.steps().stream()
         .map(step ->

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two chains behind a node that says 1 to everything, or fails where it is told to. */
+/**
+ * Tests quotes, token lists and receipts against a mock RPC that serves two chains. The mock
+ * returns 1 for most requests, and fails those that a test selects.
+ */
 final class BusyNodeTest {
   private static final RsmId A = new RsmId(1);
   private static final RsmId B = new RsmId(2);
@@ -38,13 +41,13 @@ final class BusyNodeTest {
   private static final BridgeAddress OTHER =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000bb");
 
-  /** {@code name()} of a token. */
+  /** The selector of an ERC-20 token's {@code name()}. */
   private static final String NAME = "0x06fdde03";
 
   private static final String SYMBOL = "0x95d89b41";
   private static final String ONE = "0".repeat(63) + "1";
 
-  /** "A", as contracts return it. */
+  /** The ABI encoding of the string "A". */
   private static final String TEXT = "0x" + "0".repeat(62) + "20" + ONE + "41" + "0".repeat(62);
 
   @SuppressWarnings("NullAway.Init")
@@ -144,7 +147,10 @@ final class BusyNodeTest {
         .anyMatch(warning -> warning.code().equals("recipient-not-allowed"));
   }
 
-  /** Only the try of the arrival comes from the Inbox. */
+  /**
+   * The mock fails only the simulated arrival, which is the only call that is sent from the Inbox's
+   * address.
+   */
   @Test
   void aNodeThatIsTooBusySaysNothingAboutTheRecipient() throws IOException {
     assertFalse(isRefused(quote()));
@@ -154,7 +160,10 @@ final class BusyNodeTest {
     assertTrue(isRefused(quote()));
   }
 
-  /** The bucket of this RPC's limit is full, and its storage does not show by how much. */
+  /**
+   * The mock reports a full rate limit bucket, and its storage does not show by how much the
+   * capacity is exceeded.
+   */
   @Test
   void aWaitIsALowerBoundIfTheLimitsLevelCannotBeRead() throws IOException {
     words = ONE + ONE + "0".repeat(64);
@@ -177,7 +186,10 @@ final class BusyNodeTest {
     assertTrue(isListComplete(), "a token without a name never gets one");
   }
 
-  /** Who believes that it was not sent sends it twice. */
+  /**
+   * A busy RPC must not end the wait for a receipt: a user who concludes that the transaction
+   * failed would send it twice.
+   */
   @Test
   void whatWasSentIsAwaitedWhileTheNodeIsBusy() throws IOException {
     refusals.set(3);

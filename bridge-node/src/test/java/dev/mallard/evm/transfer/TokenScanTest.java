@@ -28,7 +28,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.web3j.abi.EventEncoder;
 
-/** A chain on which each token's address is the number of the block that registered it. */
+/**
+ * Tests the token scan against a mock chain on which each token's address equals the number of the
+ * block that registered it.
+ */
 @SuppressWarnings("NullAway.Init")
 final class TokenScanTest {
   private static final long DEPLOYMENT = 100;
@@ -111,7 +114,8 @@ final class TokenScanTest {
     assertTrue(scan.isComplete());
     assertEquals(DEPLOYMENT, oldestAsked.getAndSet(Long.MAX_VALUE));
 
-    registered.addAll(List.of(24_990L, 40_000L)); // the first one by a reorg
+    // A reorg adds the first of these tokens to a block that was already scanned.
+    registered.addAll(List.of(24_990L, 40_000L));
     head = 40_000;
     assertFinds(DEPLOYMENT, 14_743, 14_744, 24_990, 25_000, 40_000);
     assertTrue(oldestAsked.get() > 24_000, oldestAsked::toString);

@@ -6,7 +6,10 @@ import java.math.BigInteger;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** In each case the present validator set has 100 wei of stake. */
+/**
+ * Tests the explanations of why an epoch cannot end. In each case the current validator set has 100
+ * wei of stake.
+ */
 final class EpochObstacleTest {
   private static final String LEAVING =
       "stake is leaving, and until 2030-01-08T00:00:00Z the next validator set needs 67 wei of stake with a heartbeat, but has ";

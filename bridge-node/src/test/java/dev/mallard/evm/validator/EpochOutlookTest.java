@@ -12,11 +12,17 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What follows from an outlook: when silence ends an epoch, and what a full set takes. */
+/**
+ * Tests when an epoch can end without its offline validators, and how much of a bond the cap on new
+ * stake allows.
+ */
 final class EpochOutlookTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
-  /** Its heartbeat is recent if it has 30 days left. */
+  /**
+   * Returns a member that is excluded in {@code daysLeft} days unless it sends a heartbeat. Its
+   * last heartbeat counts as recent if 30 days are left.
+   */
   private static Member member(long stake, int daysLeft) {
     BigInteger wei = BigInteger.valueOf(stake);
     return new Member(
@@ -38,7 +44,7 @@ final class EpochOutlookTest {
     return NOW.plus(Duration.ofDays(days));
   }
 
-  /** With an allowance of 10 in 10 days. */
+  /** Returns an outlook whose allowance for new bonds is 10 wei and recovers in 10 days. */
   private static EpochOutlook outlook(long floor, long room, Member... members) {
     StakeLimits.Cap cap =
         new StakeLimits.Cap(BigInteger.valueOf(room), BigInteger.TEN, Duration.ofDays(10));
@@ -91,7 +97,10 @@ final class EpochOutlookTest {
     assertEquals(new BondPlan.Whole(), planReturn(11, 11, 2), "it left in this epoch");
   }
 
-  /** In epoch 1, while all of the allowance for new stake is in use. */
+  /**
+   * Returns the plan for a returning bond in epoch 1, while the allowance for new stake is
+   * exhausted.
+   */
   private static BondPlan planReturn(long bonded, long wanted, long leftFrom) {
     Member left =
         new Member(
