@@ -23,10 +23,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
 /**
- * The REST interface: read-only, bounded whatever clients do ([G-4]).
+ * The node's read-only REST server. Its resource use is bounded whatever clients do ([G-4]).
  *
- * <p>One thread accepts, reads and answers, so that no more is taken than can be answered; what it
- * has no time for waits in the system's bounded queues. Only the message index is read by others.
+ * <p>A single thread accepts connections, reads requests and writes responses, so the server never
+ * accepts more work than it can handle; excess connections wait in the kernel's bounded queues.
+ * Only blocking reads of the message index and of the chains run on other threads.
  */
 public final class ApiServer implements AutoCloseable {
   private final NodeConfig.Api config;
@@ -39,17 +40,17 @@ public final class ApiServer implements AutoCloseable {
   private final List<Operation> operations = new ArrayList<>();
 
   /**
-   * Binds nothing yet.
+   * Creates the server without binding a port.
    *
-   * @param metrics the text of one scrape; must return at once
-   * @param guide closed with this
+   * @param metrics supplies the text of one Prometheus scrape; must not block
+   * @param guide the source of chain data, which {@link #close} also closes
    */
   public ApiServer(
       NodeConfig.Api config, NodeView view, Supplier<String> metrics, BridgeGuide guide) {
     this(config, ApiLimits.defaults(), view, metrics, guide, WebUi.read(WebUi.FOLDER));
   }
 
-  /** As above with other limits and another page. */
+  /** Creates the server with custom limits and web UI files, for tests. */
   ApiServer(
       NodeConfig.Api config,
       ApiLimits limits,
@@ -65,7 +66,7 @@ public final class ApiServer implements AutoCloseable {
     this.reads = new IndexReads(eventLoop, limits, faults);
     this.queries = new ChainQueries(guide, eventLoop, limits, faults);
     operations.addAll(new NodeRoutes(view).operations(metrics));
-    // /v1/messages/search comes before the path with an id.
+    // /v1/messages/search must be registered before /v1/messages/:id, which would also match it.
     operations.addAll(new SearchRoutes(view, reads, guide).operations());
     operations.addAll(new EventRoutes(view, reads, guide, eventLoop, limits.events()).operations());
     operations.addAll(new ChainRoutes(view, reads, guide, queries).operations());
@@ -73,16 +74,16 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * Listens.
+   * Starts listening for connections.
    *
-   * @return the port
-   * @throws IOException with the remedy
+   * @return the bound port
+   * @throws IOException if the server cannot start; the message tells the operator how to fix it
    */
   public int start() throws IOException {
     return listener.listen(config, limits, operations, page, faults);
   }
 
-  /** Stops listening, closes connections, and ends the threads. */
+  /** Stops listening, closes all connections and stops the server's threads. */
   @Override
   public void close() {
     reads.close();

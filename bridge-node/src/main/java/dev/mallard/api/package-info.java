@@ -1,4 +1,4 @@
-/** REST: wires the operations of the OpenAPI document to the HTTP server. */
+/** The REST API, which connects the operations of the OpenAPI document to the HTTP server. */
 @NullMarked
 package dev.mallard.api;
 

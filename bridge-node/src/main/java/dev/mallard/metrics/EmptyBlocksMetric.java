@@ -2,7 +2,10 @@ package dev.mallard.metrics;
 
 import java.util.function.BooleanSupplier;
 
-/** Tells alerts whether the age of the newest block is a sign of trouble on this chain. */
+/**
+ * Reports whether the chain produces empty blocks, so that alerts can tell a halted chain from an
+ * idle chain.
+ */
 public record EmptyBlocksMetric(BooleanSupplier hasEmptyBlocks) implements MetricSource {
   @Override
   public void writeTo(Samples text) {

@@ -1,8 +1,11 @@
 package dev.mallard.metrics;
 
-/** A part of the node that adds its own samples to a scrape. Must return at once; any thread. */
+/**
+ * A component that contributes samples to a metrics scrape. Implementations may be called on any
+ * thread and must not block.
+ */
 @FunctionalInterface
 public interface MetricSource {
-  /** Writes the samples; every name is this source's alone. */
+  /** Adds this source's samples to a scrape. No other source may use the same metric names. */
   void writeTo(Samples text);
 }

@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Everything of one scrape. The node's gauges come from what it publishes, so nothing is counted
- * twice; parts with counters of their own (store, queues) are added as {@link MetricSource}s.
+ * Assembles the response to a metrics scrape. Most values come from the node's status snapshots, so
+ * that nothing is counted twice. Components with their own counters, such as the store and the
+ * queues, are added as {@link MetricSource}s.
  *
- * @param wallClock milliseconds since 1970
+ * @param wallClock supplies the time in milliseconds since the Unix epoch
  */
 public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplier wallClock) {
   private static final double WEI = 1e18;
 
-  /** The text of one scrape. */
+  /** Returns the current value of every metric in the Prometheus text format. */
   public String scrape() {
     Samples to = new Samples();
     NodeStatus status = view.status();

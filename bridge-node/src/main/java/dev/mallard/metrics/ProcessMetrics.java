@@ -8,9 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Samples of the process: memory, processor time, threads. */
+/** Writes the metrics of the JVM process: memory, CPU time, garbage collection and threads. */
 final class ProcessMetrics {
-  /** Pages of memory; the second number is the resident ones. Linux only. */
+  /**
+   * The Linux file that lists the process's memory use in pages. Its second field is the resident
+   * set size.
+   */
   private static final Path PAGES = Path.of("/proc/self/statm");
 
   private static final long PAGE_BYTES = 4_096;

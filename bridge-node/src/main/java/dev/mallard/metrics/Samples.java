@@ -15,12 +15,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The samples of one scrape, in any order, for the Prometheus client to write. At most {@link
- * #SAMPLES_MAX} are kept, so that no label can grow a scrape without bound ([G-4]); of two with the
- * same name and labels, the first. Labels are names and values in turn.
+ * Collects the samples of one scrape, in any order, and formats them with the Prometheus client. At
+ * most {@link #SAMPLES_MAX} samples are kept, so that no label can grow a scrape without bound
+ * ([G-4]). If two samples have the same name and labels, the first is kept. Labels are passed as
+ * alternating names and values.
  */
 public final class Samples {
-  /** Samples of one scrape at the most. */
+  /** The maximum number of samples in one scrape. */
   public static final int SAMPLES_MAX = 5_000;
 
   private static final String TOTAL = "_total";
@@ -31,12 +32,15 @@ public final class Samples {
 
   private record Family(String help, Map<Labels, Double> values) {}
 
-  /** A value that only grows while the process lives; its name ends in {@code _total}. */
+  /**
+   * Adds a counter, a value that only increases while the process runs. Its name must end in {@code
+   * _total}.
+   */
   public Samples counter(String name, String help, Number value, String... labels) {
     return add(name, name.endsWith(TOTAL), help, value, labels);
   }
 
-  /** A value that goes up and down. */
+  /** Adds a gauge, a value that can rise and fall. Its name must not end in {@code _total}. */
   public Samples gauge(String name, String help, Number value, String... labels) {
     return add(name, !name.endsWith(TOTAL), help, value, labels);
   }
@@ -71,7 +75,7 @@ public final class Samples {
     return gauge.build();
   }
 
-  /** In Prometheus' text format 0.0.4. */
+  /** Returns the samples in the Prometheus text format, version 0.0.4. */
   @Override
   public String toString() {
     MetricSnapshots.Builder all = MetricSnapshots.builder();

@@ -3,7 +3,7 @@ package dev.mallard.metrics;
 import dev.mallard.store.kv.StoreMetrics;
 import dev.mallard.store.kv.StoreMetrics.Counter;
 
-/** Samples of the store, read at each scrape. */
+/** Exports the store's counters, which it reads at each scrape. */
 public record StoreSamples(StoreMetrics store) implements MetricSource {
 
   @Override

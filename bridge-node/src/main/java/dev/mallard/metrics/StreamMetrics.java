@@ -5,7 +5,10 @@ import dev.mallard.replica.SourceStatus;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeView;
 
-/** Samples of the streams; quacked, held and executed are different series ([G-7]). */
+/**
+ * Writes the metrics of each stream. Quacked, held and executed bundles are separate series
+ * ([G-7]).
+ */
 final class StreamMetrics {
   private final Samples samples;
   private final String[] labels;

@@ -3,7 +3,7 @@ package dev.mallard.metrics;
 import dev.mallard.net.PeerTraffic;
 import java.util.function.Supplier;
 
-/** Samples of the traffic with all peers. */
+/** Exports the counters of the traffic with all peers. */
 public record TrafficMetrics(Supplier<PeerTraffic> traffic) implements MetricSource {
   @Override
   public void writeTo(Samples text) {

@@ -13,7 +13,10 @@ import java.util.Set;
 final class WarningMetrics {
   private WarningMetrics() {}
 
-  /** The flag has no label for the cause, so that a changing cause does not restart an alert. */
+  /**
+   * Writes the metrics of overdue streams. {@code mallard_stream_overdue} has no label for the
+   * cause, so that a changing cause does not restart an alert.
+   */
   static void writeOverdue(Samples to, NodeStatus status, List<Overdue> overdue) {
     Set<StreamId> late = new HashSet<>();
     for (Overdue warning : overdue) {
@@ -42,7 +45,10 @@ final class WarningMetrics {
     }
   }
 
-  /** The index distinguishes URLs that differ only in their credentials. */
+  /**
+   * Writes the state of each RPC endpoint. The {@code index} label distinguishes URLs that differ
+   * only in their credentials.
+   */
   static void writeEndpoints(Samples to, List<EndpointStatus> endpoints) {
     for (int i = 0; i < endpoints.size(); i++) {
       EndpointStatus rpc = endpoints.get(i);

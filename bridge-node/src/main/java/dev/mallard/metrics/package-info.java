@@ -1,4 +1,4 @@
-/** What a scraper reads: the node's published snapshots and counters in Prometheus' text format. */
+/** Exports the node's status snapshots and counters in the Prometheus text format. */
 @NullMarked
 package dev.mallard.metrics;
 

@@ -10,14 +10,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the chain now and then what operators should know in time: what the submitting account has,
- * whether what was sent is known to be executed. On the follower's thread.
+ * Periodically polls the local chain for two facts that operators need early: the submitter
+ * account's balance, and whether all sent messages are reported as executed. Runs on the follower's
+ * thread.
  */
 final class AccountWatch {
-  /** Blocks between two looks: an idle node should cost nothing. */
+  /** The number of blocks between two polls, which keeps the RPC load of an idle node low. */
   static final int BLOCKS = 16;
 
-  /** The longest time between two polls: an idle chain may never produce so many blocks. */
+  /**
+   * The longest time between two polls, because an idle chain may never produce {@link #BLOCKS}
+   * further blocks.
+   */
   static final long POLL_MILLIS_MAX = 30_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(AccountWatch.class);
@@ -35,12 +39,17 @@ final class AccountWatch {
     this.chainStatus = chainStatus;
   }
 
-  /** From now on looks at the messages of this stream, too. Any thread. */
+  /** Adds an outgoing stream to the polled streams. May be called on any thread. */
   void add(SourceStream source) {
     sources.add(source);
   }
 
-  /** The chain was looked at; its newest block has this number. */
+  /**
+   * Polls the account and the streams if enough blocks or time have passed. Called after each
+   * successful poll of the chain.
+   *
+   * @param block the number of the newest block
+   */
   void onLook(long block, long nowMillis) {
     if (block < nextBlock
         && block > nextBlock - 2 * BLOCKS

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for Vert.x while a node starts or stops; never on an event loop. */
+/** Waits for Vert.x futures while a node starts or stops. Must not be used on an event loop. */
 final class Blocking {
   private static final long SECONDS_MAX = 30;
 

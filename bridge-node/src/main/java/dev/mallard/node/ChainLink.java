@@ -8,11 +8,11 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 
 /**
- * Another chain that this node serves: the two streams with it, and what they need of their own.
+ * The components that serve one remote chain: the pair of streams with it, and their own resources.
  *
- * @param topology who validates here and there
- * @param inbox the other chain's, as the configuration says: certificates are bound to it
- * @param delivery brings what comes from there to the local chain
+ * @param topology the local and remote validator sets
+ * @param inbox the remote chain's Inbox as configured, to which certificates are bound
+ * @param delivery the worker that submits the remote chain's bundles to the local chain
  */
 record ChainLink(
     Topology topology, SigningDomain inbox, BridgeReplica replica, ThreadWorkers delivery)
@@ -21,22 +21,22 @@ record ChainLink(
     return validators().rsm();
   }
 
-  /** Whether a stream is one of the two. */
+  /** Returns whether the given stream leads to or from this link's remote chain. */
   boolean isOn(StreamId stream) {
     return stream.source().equals(other()) || stream.destination().equals(other());
   }
 
-  /** Of the other chain, now. */
+  /** Returns the remote chain's current validator set. */
   StakeTable validators() {
     return topology.remoteTable();
   }
 
-  /** Whether either Inbox seems to have gone back ([EPOCH-9]). */
+  /** Returns whether the local or the remote Inbox appears to have been rewound ([EPOCH-9]). */
   boolean isRewindLikely() {
     return replica.source().withdrawnTo().isPresent() || replica.destination().inbox().isRewound();
   }
 
-  /** Work that waits on its loops, for metrics. */
+  /** Returns the number of tasks queued on the event loops of both streams, for metrics. */
   int waiting() {
     return replica.source().waiting() + replica.destination().waiting();
   }

@@ -34,7 +34,10 @@ import java.util.function.Consumer;
  */
 public final class ChainMonitor implements ChainListener {
 
-  /** How often state is read again although no block has come, in case a response was wrong. */
+  /**
+   * The interval at which chain state is read again even without a new block, in case a response
+   * was wrong.
+   */
   private static final long REFRESH_MILLIS = 15_000;
 
   private final ChainConnector chain;
@@ -50,18 +53,19 @@ public final class ChainMonitor implements ChainListener {
   private long refreshAtMillis;
 
   /**
-   * The node's settings of the same names.
+   * The monitor's settings, taken from the node's settings of the same names.
    *
-   * @param account pays for deliveries
+   * @param account the account that pays for deliveries
    */
   public record Settings(
       BridgeAddress account, int pollMillis, int headAgeSecondsMax, int waitSecondsMax) {}
 
   /**
-   * How the streams with one other chain are followed.
+   * The parameters for following the pair of streams with one remote chain.
    *
-   * @param checkpoints verifies checkpoints; empty if the chain has none
-   * @param rewoundAt the Inbox's events before this block are void
+   * @param checkpoints the registry against which checkpoints are verified; empty if the chain has
+   *     none
+   * @param rewoundAt the block before which the Inbox's events are void
    * @param isBetweenLedgers whether both chains are crash-fault ledgers
    * @param onTrusted stores the remote validator set that the Inbox trusts
    */
@@ -72,7 +76,7 @@ public final class ChainMonitor implements ChainListener {
       boolean isBetweenLedgers,
       Consumer<BelievedTable> onTrusted) {}
 
-  /** A monitor of a chain that is no ledger. */
+  /** Creates a monitor for a chain that is not a ledger. */
   public ChainMonitor(
       ChainConnector chain, Settings settings, MessageIndex index, NodeClock clock) {
     this(
@@ -103,8 +107,8 @@ public final class ChainMonitor implements ChainListener {
   }
 
   /**
-   * Tells the connector which blocks the store has, so that no RPC can start this node on another
-   * chain. Call it before the first request.
+   * Passes the stored finalized blocks to the connector, so that no RPC endpoint can start this
+   * node on another chain. Call it before the connector's first request.
    */
   public static void expectStored(ChainConnector chain, Journal journal, List<StreamId> outgoing)
       throws StoreException {
@@ -116,7 +120,7 @@ public final class ChainMonitor implements ChainListener {
     }
   }
 
-  /** The follower, which the owner drives. */
+  /** Returns the chain follower, which the owner of this monitor must drive. */
   public ChainFollower follower() {
     return follower;
   }
@@ -151,12 +155,12 @@ public final class ChainMonitor implements ChainListener {
     follower.add(new LinkFollower(chain, outgoing, cursor, eventsFrom, events, recovery));
   }
 
-  /** Tells the listener the finalized block after each successful poll. */
+  /** Registers a listener that receives the finalized block after each successful poll. */
   void onEachPoll(Consumer<BlockRef> listener) {
     finalizedListeners.add(listener);
   }
 
-  // --- on the follower's thread ---
+  // --- Callbacks on the follower's thread ---
 
   @Override
   public void onHeads(ChainHeads heads) {
@@ -188,9 +192,12 @@ public final class ChainMonitor implements ChainListener {
     }
   }
 
-  // --- views, from any thread ---
+  // --- Queries from any thread ---
 
-  /** All checks of the chain and its streams. Call it every few seconds: it also times waits. */
+  /**
+   * Returns all health checks of the chain and its streams. Call it every few seconds, because it
+   * also measures how long messages wait.
+   */
   public List<Health> health() {
     List<Health> rows = new ArrayList<>();
     rows.add(status.health(clock.nowMillis()));
@@ -205,7 +212,7 @@ public final class ChainMonitor implements ChainListener {
     return rows;
   }
 
-  /** The streams in which a message is overdue. */
+  /** Returns a warning for each stream in which a message is overdue. */
   public List<Overdue> overdue() {
     Optional<SendingProblem> sending = chain.sendingProblem();
     return links.stream().flatMap(link -> link.overdue(sending, clock).stream()).toList();

@@ -25,23 +25,36 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the follower last saw of the local chain; written by its thread, read by any. Times are
- * those of {@link NodeClock#nowMillis} unless their names say otherwise.
+ * Holds the follower's latest observations of the local chain, and derives the chain's health
+ * checks from them. Written by the follower's thread and read by any thread. Times are on the clock
+ * of {@link NodeClock#nowMillis} unless their names say otherwise.
  */
 final class ChainStatus {
 
-  /** The cursor of an idle stream stays a few blocks behind. */
+  /**
+   * The number of blocks by which a reader may trail the finalized head and still count as current.
+   * The cursor of an idle stream always trails by a few blocks.
+   */
   private static final int CURRENT_BLOCKS_MAX = 16;
 
-  /** The head age may exceed its limit by this part, so that blocks at that very interval pass. */
+  /**
+   * The head age may exceed its limit by the limit divided by this number, so that a chain whose
+   * block interval equals the limit stays healthy.
+   */
   private static final int HEAD_AGE_GRACE_PART = 6;
 
   private static final int FINALITY_LAGS_MAX = 9;
 
-  /** With each new epoch there is more left. */
+  /**
+   * The remaining trusting period below which the health check fails. Each new epoch extends the
+   * period.
+   */
   static final Duration BELIEF_LEFT_MIN = Duration.ofDays(7);
 
-  /** The wall clock is doubted if blocks arrive whose timestamps are this far behind it. */
+  /**
+   * The wall clock is suspected to be wrong if newly arriving blocks have timestamps this far
+   * behind it.
+   */
   private static final Duration CLOCK_SKEW_MAX = Duration.ofHours(1);
 
   private final int headAgeSecondsMax;
@@ -55,13 +68,16 @@ final class ChainStatus {
   private volatile boolean hasSeenBlockArrive;
   private volatile long finalizedMillis;
 
-  /** How far the newest block was ahead when the last few blocks became final, in seconds. */
+  /**
+   * Recent samples of the finality lag: the seconds between the newest and the finalized block,
+   * taken whenever finality advanced.
+   */
   private final Deque<Long> finalityLags = new ArrayDeque<>();
 
   private volatile long usualLagSeconds;
   private final LastingFault unavailable = new LastingFault();
 
-  /** For each stream, its readings that were inconsistent. */
+  /** The inconsistent Outbox reads of each outgoing stream. */
   private final Map<StreamId, LastingFault> suspects = new ConcurrentHashMap<>();
 
   private volatile @Nullable BlockRef readTo;
@@ -71,14 +87,15 @@ final class ChainStatus {
   private final Map<StreamId, Long> receipted = new ConcurrentHashMap<>();
   private final Map<RsmId, Instant> trustedUntil = new ConcurrentHashMap<>();
 
-  /** Why the node does not keep up with its chain, and what an operator can do. */
+  /** A reason why the node cannot keep up with its chain, with a remedy for the operator. */
   record Fault(Cause cause, String detail, String remedy) {}
 
   /**
-   * Before the first poll.
+   * Creates the status of a chain that has not been polled yet.
    *
-   * @param hasEmptyBlocks if not, the age of the newest block says nothing about the chain's health
-   * @param restores is told whenever the chain seems to have lost blocks
+   * @param hasEmptyBlocks whether the chain produces empty blocks; if not, the age of its newest
+   *     block says nothing about its health
+   * @param restores is notified whenever the chain appears to have lost blocks
    */
   ChainStatus(
       ChainMonitor.Settings settings,
@@ -92,7 +109,10 @@ final class ChainStatus {
     this.restores = restores;
   }
 
-  /** Whether no block awaits finality, and none is expected without a transaction. */
+  /**
+   * Returns whether the chain is idle: every block is finalized, and no new block is expected
+   * without a transaction.
+   */
   private boolean isIdle(ChainHeads at) {
     return !hasEmptyBlocks.getAsBoolean() && at.finalized().equals(at.latest());
   }
@@ -119,25 +139,31 @@ final class ChainStatus {
   }
 
   /**
-   * How long finality may usually take. Where it moves in epochs, that is below twice its least
-   * lag.
+   * Returns the longest time that finality normally takes, estimated as twice the median sampled
+   * lag. Where finality advances in epochs, the samples show the smallest lag, and the largest lag
+   * is less than twice that.
    */
   long finalityMillisMax() {
     return 2_000 * (long) Math.clamp(usualLagSeconds, 0, waitSecondsMax);
   }
 
-  /** What the submitting account has. Once short, it takes more to count as well. */
+  /**
+   * Records the submitter account's funds. After a shortage, a higher threshold must be reached to
+   * recover, so that the health check does not flap.
+   */
   void onFunds(Funds now) {
     isShort = !now.isEnoughFor(isShort ? Funds.DELIVERIES_ENOUGH : Funds.DELIVERIES_MIN);
     funds = now;
   }
 
-  /** No message of a stream up to this one still awaits a receipt. */
+  /** Records that no message of the stream up to the given index still awaits a receipt. */
   void onReported(StreamId outgoing, long index) {
     reported.merge(outgoing, index, Math::max);
   }
 
-  /** A receipt says that a stream's messages up to this one were executed. */
+  /**
+   * Records a receipt which shows that the stream's messages up to the given index were executed.
+   */
   void onReceipt(StreamId outgoing, long index) {
     receipted.merge(outgoing, index, Math::max);
     onReported(outgoing, index);
@@ -151,18 +177,25 @@ final class ChainStatus {
     return receipted.getOrDefault(outgoing, 0L);
   }
 
-  /** The end of the trusting period of another chain's validator set at the local Inbox. */
+  /** Records when the trusting period of a remote validator set ends at the local Inbox. */
   void onBelieved(RsmId other, Instant end) {
     trustedUntil.put(other, end);
   }
 
-  /** As {@link #beliefHealth}, unless only the wall clock says so. */
+  /**
+   * Returns a failing check if the remote validator set's trusting period is ending. That is the
+   * {@link #clockHealth} check if the wall clock appears to be wrong, and otherwise the {@link
+   * #beliefHealth} check.
+   */
   Optional<Health> trustHealth(RsmId other, NodeClock clock) {
     return clockHealth(other, clock)
         .or(() -> beliefHealth(other, Instant.ofEpochMilli(clock.wallMillis())));
   }
 
-  /** Fails if the trusting period is ending by the wall clock, but not by the chain's time. */
+  /**
+   * Returns a failing check if the trusting period is ending by the wall clock but not by the
+   * chain's time, which suggests that the wall clock is wrong.
+   */
   Optional<Health> clockHealth(RsmId other, NodeClock clock) {
     ChainHeads now = heads;
     Instant wall = Instant.ofEpochMilli(clock.wallMillis());
@@ -192,8 +225,8 @@ final class ChainStatus {
   }
 
   /**
-   * Fails well before the trusting period ends, if no newer validator set was named ([EPOCH-5]);
-   * empty as long as there is time.
+   * Returns a failing check if the trusting period ends soon or has ended, and no newer validator
+   * set has arrived ([EPOCH-5]). Returns empty while enough time is left.
    */
   Optional<Health> beliefHealth(RsmId other, Instant now) {
     return Optional.ofNullable(trustedUntil.get(other))
@@ -215,7 +248,10 @@ final class ChainStatus {
                         + "`"));
   }
 
-  /** Whether this node can pay for its turns; empty while that is not known, or costs nothing. */
+  /**
+   * Returns the check of whether this node can pay for its delivery turns. Returns empty while the
+   * funds are unknown, or if deliveries cost nothing.
+   */
   Optional<Health> fundsHealth() {
     boolean isBad = isShort;
     return Optional.ofNullable(funds)
@@ -226,7 +262,7 @@ final class ChainStatus {
     return new EndpointHealth(endpoints.get()).notice();
   }
 
-  /** A whole poll succeeded, whether or not the chain has moved. */
+  /** Records that a whole poll succeeded, whether or not the chain has advanced. */
   void onAnswered() {
     unavailable.onSuccess();
   }
@@ -240,7 +276,7 @@ final class ChainStatus {
     return restores;
   }
 
-  /** The newest heads, if any were read. */
+  /** Returns the chain heads from the last poll, or empty if none were read yet. */
   Optional<ChainHeads> heads() {
     return Optional.ofNullable(heads);
   }
@@ -249,7 +285,10 @@ final class ChainStatus {
     suspects.computeIfAbsent(outgoing, _ -> new LastingFault()).onFailure(reason, nowMillis);
   }
 
-  /** An earlier run has read a stream up to this block, which is beyond the finalized one. */
+  /**
+   * Records that an earlier run read a stream up to the given block, which is beyond the finalized
+   * block that the chain now reports.
+   */
   void onBehind(BlockRef block) {
     restores.onLocalSymptom("it ends before block " + block + ", which this node has read");
     BlockRef before = readTo;
@@ -258,12 +297,17 @@ final class ChainStatus {
     }
   }
 
-  /** A stream was read: what looked wrong has passed. */
+  /**
+   * Records a consistent read of a stream's Outbox, which clears the earlier inconsistent reads.
+   */
   void onProgress(StreamId outgoing) {
     suspects.remove(outgoing);
   }
 
-  /** Whether the chain is well, and a reader at this block keeps up with its finalized head. */
+  /**
+   * Returns whether the chain is healthy and a reader at the given block is close to the finalized
+   * head.
+   */
   boolean isCurrent(long readBlock, long nowMillis) {
     ChainHeads now = heads;
     return now != null
@@ -271,7 +315,10 @@ final class ChainStatus {
         && obstacle(nowMillis).isEmpty();
   }
 
-  /** Whether entries that a reader at this block lacks can be in finalized blocks already. */
+  /**
+   * Returns whether entries that a reader at the given block lacks may already be finalized: either
+   * the newest block is finalized, or the reader is far behind the finalized head.
+   */
   boolean isCatchingUp(long readBlock) {
     ChainHeads now = heads;
     return now != null
@@ -280,15 +327,15 @@ final class ChainStatus {
   }
 
   /**
-   * Whether the finalized block was made after a moment, so that it has all that was sent until
-   * then. An idle chain has no later block to show.
+   * Returns whether the finalized block is no older than the given wall-clock time, and so includes
+   * everything sent before then. Always true for an idle chain, which has no later block.
    */
   boolean isFinalizedAfter(long wallMillis) {
     ChainHeads now = heads;
     return now != null && (isIdle(now) || now.finalized().timestampSeconds() >= wallMillis / 1000);
   }
 
-  /** For the status page. */
+  /** Returns the chain's section of the node status. */
   NodeStatus.Chain status(ChainHealth rows) {
     ChainHeads now = heads;
     Optional<BlockHead> latest = Optional.ofNullable(now).map(ChainHeads::latest);
@@ -297,7 +344,10 @@ final class ChainStatus {
         latest, finalized, seenWallMillis, rows, Optional.ofNullable(funds));
   }
 
-  /** Whether the chain responds, moves, and is consistent; with a remedy where it is not. */
+  /**
+   * Returns the check of whether the chain responds, advances and is consistent, with a remedy if
+   * it fails.
+   */
   Health health(long nowMillis) {
     ChainHeads now = heads;
     Optional<Fault> fault = fault(nowMillis);
@@ -309,7 +359,10 @@ final class ChainStatus {
     return Health.passing("chain", "newest block seen " + ageSeconds + " s ago" + note);
   }
 
-  /** What keeps the node from seeing its chain as it is, also if readiness does not fail for it. */
+  /**
+   * Returns the fault that keeps the node from seeing the chain's current state, if any. This
+   * includes reading from a faulty endpoint, which does not by itself make the node unready.
+   */
   Optional<Fault> obstacle(long nowMillis) {
     EndpointHealth rpc = new EndpointHealth(endpoints.get());
     Optional<Fault> fault = fault(nowMillis);

@@ -16,12 +16,14 @@ import org.apache.tuweni.bytes.Bytes;
 public final class Connectors {
   private Connectors() {}
 
-  /** The local chain; never fails because it is offline. */
+  /**
+   * Opens the connector of the local chain. An unreachable chain does not make this method fail.
+   */
   public static ChainConnector open(NodeConfig config, BridgeSigner key) throws IOException {
     return config.chain().place().open(context(config, key));
   }
 
-  /** The validators of the chain that the node runs beside. */
+  /** Opens a read-only source of the local chain's validator sets, which needs no bridge key. */
   public static ValidatorList localValidators(NodeConfig config) throws IOException {
     NodeContext.Signer none =
         _ -> {

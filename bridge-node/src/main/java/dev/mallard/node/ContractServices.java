@@ -12,42 +12,51 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * What a node reads from contracts, on its own chain or on others, outside the path of a message.
- * Found by {@link ServiceLoader}: a node of any family may have a remote chain with contracts.
+ * Reads data that is not on the message path from the contracts of the local and remote chains. The
+ * implementation is found by {@link ServiceLoader}, because a node of any chain family may serve a
+ * remote chain that has contracts.
  */
 public interface ContractServices {
-  /** Quotes, deployment and message details for REST; the caller closes it. */
+  /**
+   * Opens the source of quotes, deployment data and message details for the REST API. The caller
+   * must close it.
+   */
   BridgeGuide guide(NodeConfig config) throws IOException;
 
-  /** One feed for each chain whose governance can be read. */
+  /** Returns one feed for each chain whose governance can be read. */
   List<GovernanceFeed> governance(NodeConfig config) throws IOException;
 
-  /** One feed for each incoming stream whose messages pay fees. */
+  /** Returns one feed for each incoming stream whose messages pay fees. */
   List<FeeFeed> fees(NodeConfig config) throws IOException;
 
-  /** Another chain's validators. Only their endpoints are used: its RPC may be Byzantine. */
+  /**
+   * Reads a remote chain's validator registry. Only the endpoints are used, because the remote RPC
+   * may be Byzantine.
+   */
   Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry) throws IOException;
 
-  /** The first one on the class path. */
+  /** Returns the first implementation on the class path. */
   static ContractServices installed() {
     return ServiceLoader.load(ContractServices.class).findFirst().orElseThrow();
   }
 
-  /** Reads one chain's governance. Blocks. */
+  /** A blocking reader of one chain's governance state. */
   interface Reading {
-    /** At the newest block. */
+    /** Reads the governance state at the newest block. */
     Governance read() throws IOException;
   }
 
-  /** A chain's governance, for one thread, which runs {@code closer} at the end. */
+  /**
+   * The governance reader of one chain. A single thread uses it, and runs {@code closer} when done.
+   */
   record GovernanceFeed(RsmId id, Reading reading, Runnable closer) {}
 
-  /** Compares the fees of one stream's deliveries with their cost. Blocks. */
+  /** A blocking reader that compares the fees of one stream's deliveries with their cost. */
   interface FeeReading {
     /** Returns the comparison for the newest deliveries. */
     FeeReport read() throws IOException;
   }
 
-  /** A stream's fees, for one thread, which runs {@code closer} at the end. */
+  /** The fee reader of one stream. A single thread uses it, and runs {@code closer} when done. */
   record FeeFeed(StreamId stream, FeeReading reading, Runnable closer) {}
 }

@@ -10,12 +10,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tokens that wait on this chain. When they are paid, the TokenBridge names only their number; this
- * knows whose they are. As the newest block says, or as the final ones do: who asks for the other
- * chain hears only that. On the follower's thread.
+ * Tracks the token transfers whose payout is delayed on the local chain. When a delay ends, the
+ * TokenBridge's event has only the delay's id, which this class maps back to the message. An
+ * instance follows either the newest blocks or the finalized blocks; queries from the remote
+ * chain's nodes see only the finalized view. Confined to the follower's thread.
  */
 final class DelayedTransfers {
-  /** Older ones are shown as waiting for ever ([G-4]). */
+  /**
+   * The maximum number of tracked transfers ([G-4]). An older transfer is evicted, and its status
+   * then remains "waiting" permanently.
+   */
   static final int OPEN_MAX = 4_096;
 
   private final MessageIndex index;
@@ -24,7 +28,7 @@ final class DelayedTransfers {
 
   private record Waiting(MessageId message, TransferDelay delay) {}
 
-  /** Loads what the index remembers of these streams; blocks. */
+  /** Loads the delayed transfers of the given streams from the message index. Blocks. */
   DelayedTransfers(MessageIndex index, List<StreamId> streams, boolean isFinal)
       throws StoreException {
     this.index = index;
@@ -46,7 +50,10 @@ final class DelayedTransfers {
     index.onDelay(message.stream(), message.index(), delay, isFinal);
   }
 
-  /** Of whichever stream of the chain: those of others are passed over. */
+  /**
+   * Records that a delay has ended. The id may belong to any stream of the chain; ids that this
+   * instance does not track are ignored.
+   */
   void onEnded(long id, TransferDelay.State end) {
     Waiting done = open.remove(id);
     if (done != null) {

@@ -12,14 +12,20 @@ record EndpointHealth(List<EndpointStatus> endpoints) {
   private static final String UNREACHABLE_REMEDY =
       "start the chain node or correct its address, chain.rpc-urls or chain.ledger";
 
-  /** A warning while any endpoint has a fault. The others may well carry the traffic. */
+  /**
+   * Returns a warning if any endpoint has a fault. It does not fail readiness, because other
+   * endpoints may carry the traffic.
+   */
   Optional<Health> notice() {
     return faulty().isEmpty()
         ? Optional.empty()
         : Optional.of(new Health("rpc", true, detail(), remedy(), true));
   }
 
-  /** Whether the node has to read from an endpoint that is known to have a fault. */
+  /**
+   * Returns whether the node has to read from an endpoint that is known to be faulty. An endpoint
+   * that only refuses transactions does not count.
+   */
   boolean isReadingFromFaulty() {
     return faulty().stream()
         .anyMatch(it -> it.isInUse() && it.state() != EndpointStatus.State.REFUSING);

@@ -29,7 +29,7 @@ final class FeeWatch implements AutoCloseable {
   private final List<State> states = new CopyOnWriteArrayList<>();
   private final Semaphore stop = new Semaphore(0);
 
-  /** {@code failure} is empty unless the last poll failed. */
+  /** The last report of one stream. {@code failure} is empty unless the last poll failed. */
   private record State(FeeReport report, String failure) {}
 
   FeeWatch(List<FeeFeed> feeds) {
@@ -55,7 +55,10 @@ final class FeeWatch implements AutoCloseable {
     }
   }
 
-  /** Reads each stream, and warns when a loss begins. A failure keeps the last report. */
+  /**
+   * Reads each stream's fee report, and warns when a stream starts to run at a loss. A failed read
+   * keeps the last report.
+   */
   void poll(Consumer<String> warn) {
     for (int i = 0; i < feeds.size(); i++) {
       FeeReport last = states.get(i).report();
@@ -88,7 +91,7 @@ final class FeeWatch implements AutoCloseable {
     return rows;
   }
 
-  /** Does not wait for a poll in progress. */
+  /** Stops polling, without waiting for a poll in progress. */
   @Override
   public void close() {
     stop.release();

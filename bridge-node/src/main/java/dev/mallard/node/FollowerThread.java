@@ -9,7 +9,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Drives the follower of the local chain: looks when a hint comes or the time is over. */
+/**
+ * The thread that drives the follower of the local chain. It polls when a new-head notification
+ * arrives or the poll interval has passed.
+ */
 final class FollowerThread implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FollowerThread.class);
 
@@ -22,7 +25,7 @@ final class FollowerThread implements AutoCloseable {
   private volatile boolean closed;
   private volatile boolean hinted;
 
-  /** One that is not running yet. */
+  /** Creates the thread without starting it. */
   FollowerThread(ChainConnector chain, ChainFollower follower, ChainListener listener) {
     this.chain = chain;
     this.follower = follower;
@@ -40,7 +43,10 @@ final class FollowerThread implements AutoCloseable {
     wake();
   }
 
-  /** Look at the chain soon: a head hint came, or there is room to read again. */
+  /**
+   * Requests an early poll, because a new head was announced or a stream has capacity to read
+   * again.
+   */
   void wake() {
     if (hints.availablePermits() == 0) {
       hints.release();

@@ -9,22 +9,28 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * Follows outgoing messages that get no receipt, because they paid no fee and requested none. Only
- * the other chain's nodes know whether those were executed, so they are asked. On the follower's
- * thread, except for the two positions.
+ * Tracks outgoing messages that get no receipt, because they paid no fee and requested none. Only
+ * the remote chain's nodes know whether such messages were executed, so this class queries them.
+ * Confined to the follower's thread, except for {@link #newest()} and {@link #executed()}.
  */
 final class FreeMessages {
 
   private static final long ASK_MILLIS = 10_000;
 
-  /** The other chain's nodes may have dropped older messages from their index. */
+  /**
+   * The age above which a message is not tracked, because the remote nodes may have dropped it from
+   * their index.
+   */
   private static final long AGE_SECONDS_MAX = 3_600;
 
   private final StreamId outgoing;
   private final RemoteStatusQuery remote;
   private volatile long newest;
 
-  /** A message that is asked about until it is executed, while newer ones keep coming. */
+  /**
+   * The index of a message that is queried until it is executed, so that progress shows even while
+   * newer messages keep arriving.
+   */
   private long awaited;
 
   private long askAtMillis = Long.MIN_VALUE;
@@ -34,7 +40,12 @@ final class FreeMessages {
     this.remote = remote;
   }
 
-  /** The Outbox was read on, and the finalized head has this timestamp. */
+  /**
+   * Notes the newest message without a fee or receipt in blocks that were just read from the
+   * Outbox.
+   *
+   * @param finalizedSeconds the timestamp of the finalized head
+   */
   void onRead(List<BlockEntries> blocks, long finalizedSeconds) {
     for (BlockEntries block : blocks) {
       if (finalizedSeconds - block.block().timestampSeconds() <= AGE_SECONDS_MAX) {
@@ -56,12 +67,12 @@ final class FreeMessages {
     }
   }
 
-  /** The index of the newest such message; 0 if there is none. */
+  /** Returns the index of the newest message that gets no receipt, or 0 if there is none. */
   long newest() {
     return newest;
   }
 
-  /** The index up to which the other chain's nodes have reported execution. */
+  /** Returns the index up to which the remote chain's nodes have reported execution. */
   long executed() {
     return remote.executedTo();
   }

@@ -22,13 +22,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the chains' governance on a thread of its own, logs each new notice once, and publishes the
- * last result. Nothing here makes a node unready.
+ * Polls the chains' governance on its own thread, logs each new notice once, and publishes the last
+ * result. Governance notices never make the node unready.
  */
 final class GovernanceWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GovernanceWatch.class);
 
-  /** The shortest delay that it must not miss is the council's, which is hours. */
+  /**
+   * The poll interval. It is well below the shortest delay that operators must not miss, the
+   * council's delay of several hours.
+   */
   private static final Duration POLL = Duration.ofMinutes(1);
 
   private final List<GovernanceFeed> sources;
@@ -60,7 +63,10 @@ final class GovernanceWatch implements AutoCloseable {
     }
   }
 
-  /** The status after one more poll. A failure keeps the last notices. */
+  /**
+   * Polls one chain, warns of each new notice and returns the new status. A failed poll keeps the
+   * last notices.
+   */
   static GovernanceStatus poll(GovernanceStatus last, Reading reading, Consumer<String> warn) {
     RsmId chain = last.chain();
     try {
@@ -79,13 +85,16 @@ final class GovernanceWatch implements AutoCloseable {
     return List.copyOf(statuses);
   }
 
-  /** A chain's health check: always ok, and a notice if something is pending or unknown. */
+  /**
+   * Returns a chain's governance health check. It always passes, but is flagged as a notice if
+   * something is pending or the last poll failed.
+   */
   static NodeStatus.Health health(GovernanceStatus status) {
     List<String> parts = new ArrayList<>();
     int proposals = 0;
     for (Governance.Notice notice : status.notices()) {
       if (notice.kind().isAboutPrice()) {
-        continue; // see priceHealth
+        continue; // priceHealth reports these notices.
       }
       if (notice.kind() != Governance.Kind.PROPOSAL || ++proposals == 1) {
         parts.add(notice.text());
@@ -105,7 +114,10 @@ final class GovernanceWatch implements AutoCloseable {
         !parts.isEmpty());
   }
 
-  /** Returns a notice for each stream of a chain whose price range or message gas needs one. */
+  /**
+   * Returns a health notice for each of a chain's streams that has a governance notice about its
+   * price range or message gas.
+   */
   static List<NodeStatus.Health> priceHealth(GovernanceStatus status) {
     Map<RsmId, String> texts = new TreeMap<>();
     for (Governance.Notice notice : status.notices()) {
@@ -123,7 +135,7 @@ final class GovernanceWatch implements AutoCloseable {
     return rows;
   }
 
-  /** Does not wait for a poll in progress. */
+  /** Stops polling, without waiting for a poll in progress. */
   @Override
   public void close() {
     stop.release();

@@ -8,16 +8,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a line when a row of health turns bad, and one when it has recovered; none in between. A
- * row must be bad at two looks in a row, so that a restart or a lost connection is no news.
+ * Logs one line when a health check starts to fail, and one when it recovers. A check must fail in
+ * two consecutive polls before it is logged, so that a restart or a briefly lost connection causes
+ * no warning.
  */
 final class HealthLog {
   private static final Logger LOG = LoggerFactory.getLogger(HealthLog.class);
 
-  /** Looks at which a row was bad, one after the other. */
+  /** The number of consecutive polls in which each failing check has failed, by component. */
   private final Map<String, Integer> bad = new TreeMap<>();
 
-  /** A look at all rows. */
+  /** Processes the results of one poll of all health checks. */
   void onLook(List<NodeStatus.Health> rows) {
     bad.keySet()
         .removeIf(component -> {

@@ -6,20 +6,27 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the heap near what is live. The serial collector lets its old generation grow to the
- * maximum before it collects there, so garbage alone would make a node take all of {@code -Xmx}.
+ * Requests garbage collections to keep the heap close to the size of the live data. The serial
+ * collector lets its old generation grow to the maximum before collecting it, so garbage alone
+ * would make a node use all of {@code -Xmx}.
  */
 final class HeapTrimmer {
-  /** Set in {@code node.jvm}, because only the owner of a JVM should request collections. */
+  /**
+   * The system property that enables trimming. It is set in {@code node.jvm}, because only the
+   * owner of a JVM should request collections.
+   */
   static final String PROPERTY = "mallard.heap.trim";
 
-  /** A heap of this size is left alone. */
+  /** The heap size up to which no collection is requested. */
   static final long SMALL_BYTES = 80L << 20;
 
-  /** After load has ended, a larger heap shrinks within this time. */
+  /**
+   * The interval at which a larger heap is collected even if it has not grown, so that it shrinks
+   * after load has ended.
+   */
   static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  /** The time between collections is at least so many times their duration. */
+  /** The minimum time between collections, as a multiple of the last collection's duration. */
   static final int REST_FACTOR = 25;
 
   private static final int GROWTH_PART = 4;
@@ -39,7 +46,7 @@ final class HeapTrimmer {
     this.trimmedNanos = nanoClock.getAsLong();
   }
 
-  /** Starts the JVM's only trimmer, if {@link #PROPERTY} asks for one. */
+  /** Starts the JVM's single trimmer, if {@link #PROPERTY} enables it. */
   static void startIfWanted() {
     if (Boolean.getBoolean(PROPERTY) && IS_STARTED.compareAndSet(false, true)) {
       Runtime jvm = Runtime.getRuntime();
@@ -51,7 +58,10 @@ final class HeapTrimmer {
     }
   }
 
-  /** Collects if the heap has grown by a quarter, or has been large for long. */
+  /**
+   * Requests a collection if a large heap has grown by a quarter, or has not been trimmed for
+   * {@link #PERIOD_NANOS}.
+   */
   void look() {
     long bytes = heapBytes.getAsLong();
     long began = nanoClock.getAsLong();

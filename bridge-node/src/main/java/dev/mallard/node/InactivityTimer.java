@@ -2,7 +2,7 @@ package dev.mallard.node;
 
 import java.util.OptionalLong;
 
-/** Since when a count has stood still. Thread-safe. */
+/** Measures how long a counter has been unchanged. Thread-safe. */
 final class InactivityTimer {
   private static final long UNSEEN = -1;
 
@@ -11,10 +11,10 @@ final class InactivityTimer {
   private long changedAtMillis;
 
   /**
-   * Looks again.
+   * Records the counter's current value.
    *
-   * @return milliseconds since it was first seen to have this value; empty as long as it has not
-   *     changed since the first look
+   * @return the milliseconds since the counter was first seen with this value, or empty if it has
+   *     not changed since the first observation
    */
   synchronized OptionalLong quiet(long count, long nowMillis) {
     if (count != last) {

@@ -8,10 +8,13 @@ import java.util.Optional;
  */
 final class LastingFault {
 
-  /** A fault is reported after this long without a success. */
+  /** The minimum time from the first of the consecutive failures until the fault is reported. */
   static final long MILLIS_MIN = 10_000;
 
-  /** One request that timed out is no lasting fault, however long it took. */
+  /**
+   * The minimum number of consecutive failures. A single request that timed out is not a lasting
+   * fault, however long it took.
+   */
   static final int FAILURES_MIN = 3;
 
   private String reason = "";
@@ -27,12 +30,15 @@ final class LastingFault {
     failures = 0;
   }
 
-  /** The reason of the last attempt, if that failed. */
+  /** Returns why the last attempt failed, or empty if it succeeded. */
   synchronized Optional<String> last() {
     return failures == 0 ? Optional.empty() : Optional.of(reason);
   }
 
-  /** The reason, if the fault has lasted. */
+  /**
+   * Returns the reason of the last failure if the fault has lasted long enough to be reported, and
+   * otherwise empty.
+   */
   synchronized Optional<String> lasting(long nowMillis) {
     return last().filter(_ -> failures >= FAILURES_MIN && nowMillis - sinceMillis >= MILLIS_MIN);
   }

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares a ledger with its streams to one other chain after each poll: releases the bodies that
- * receipts cover, and finds the symptoms of a restored ledger. On the follower's thread.
+ * Compares the local ledger with its pair of streams to one remote chain after each poll. It
+ * releases the payloads that receipts cover, and detects the symptoms of a ledger that was restored
+ * from a backup. Runs on the follower's thread.
  */
 final class LedgerLinkWatch {
   private static final Logger LOG = LoggerFactory.getLogger(LedgerLinkWatch.class);
@@ -36,15 +37,18 @@ final class LedgerLinkWatch {
   private long receipted;
   private long executed = UNKNOWN;
 
-  /** An acknowledged bundle that was not built yet, and the first head read after that ack. */
+  /**
+   * The highest quacked bundle at the last check, which this node may not have built yet. {@code
+   * headAfterAck} is the first head that was read after that quack.
+   */
   private long unbuilt;
 
   private long headAfterAck = UNKNOWN;
 
   /**
-   * One that has seen no block yet.
+   * Creates a watch that has seen no block yet.
    *
-   * @param isRemoteLedger whether the other chain is a crash-fault ledger too
+   * @param isRemoteLedger whether the remote chain is also a crash-fault ledger
    */
   LedgerLinkWatch(
       ChainConnector chain,
@@ -61,7 +65,11 @@ final class LedgerLinkWatch {
     this.outgoing = replica.source().stream();
   }
 
-  /** A poll has ended; it began by reading this head. */
+  /**
+   * Releases receipted payloads and runs all checks after a poll.
+   *
+   * @param head the head that the poll read at its start
+   */
   void onLook(BlockRef head) {
     checkWithdrawal();
     try {
@@ -82,7 +90,10 @@ final class LedgerLinkWatch {
     }
   }
 
-  /** Recovers only where the lost bundles are still stored, and so are delivered again. */
+  /**
+   * Reports a restore of the local ledger if its Inbox has moved backwards. The finding clears only
+   * if the lost bundles are still stored, and so are delivered again.
+   */
   private void checkInbox(DestinationStatus destination) {
     String check = "stream " + destination.stream();
     if (executed < destination.executedFinal()) {
@@ -96,8 +107,9 @@ final class LedgerLinkWatch {
   }
 
   /**
-   * A bundle is in the ledger before it is acknowledged. So a node that has read up to a head which
-   * it fetched after the ack, and lacks the bundle, is not merely behind.
+   * Reports a restore of the local ledger if the destination acknowledges a bundle that the ledger
+   * lacks. A bundle is in the ledger before it is acknowledged, so a node that still lacks it after
+   * reading up to a head fetched after the ack is not merely behind.
    */
   private void checkAcks(SourceStatus source, long head) {
     if (source.built() >= unbuilt) {
@@ -117,9 +129,10 @@ final class LedgerLinkWatch {
   }
 
   /**
-   * Nodes that lost their disks withdraw acks too, but never those of executed bundles. Judges by
-   * the receipts of the previous poll: local peers may have sent the bundles again since. Also
-   * called when the follower has stopped for the rewind.
+   * Reports a restore of the remote ledger if its nodes withdraw the ack of an executed bundle.
+   * Nodes that lost their disks also withdraw acks, but never those of executed bundles. The check
+   * uses the receipts of the previous poll, because local peers may have resent the bundles since.
+   * It is also called after the follower has stopped for a rewind.
    */
   void checkWithdrawal() {
     OptionalLong held = replica.source().withdrawnTo();

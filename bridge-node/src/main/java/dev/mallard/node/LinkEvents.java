@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands what the follower sees of the streams with one other chain to these, the chain status and
- * the index. On the follower's thread.
+ * Dispatches the follower's events for one remote chain to the pair of streams, the chain status
+ * and the message index. Runs on the follower's thread.
  */
 final class LinkEvents implements LinkListener {
   private static final Logger LOG = LoggerFactory.getLogger(LinkEvents.class);
@@ -43,9 +43,9 @@ final class LinkEvents implements LinkListener {
   private final RetryableMessages kept;
 
   /**
-   * Reads the index; blocks.
+   * Loads the delayed transfers and retryable messages from the message index. Blocks.
    *
-   * @throws StoreException if it cannot be read
+   * @throws StoreException if the index cannot be read
    */
   LinkEvents(
       LinkMonitor monitor,
@@ -107,7 +107,8 @@ final class LinkEvents implements LinkListener {
   @Override
   public void onSuspect(String reason) {
     chainStatus.onSuspect(outgoing, reason, clock.nowMillis());
-    LOG.debug("stream {}: the Outbox is read again: {}", outgoing, reason); // health warns
+    // A health check warns if this persists.
+    LOG.debug("stream {}: the Outbox is read again: {}", outgoing, reason);
   }
 
   @Override
@@ -142,7 +143,10 @@ final class LinkEvents implements LinkListener {
     onTrusted.accept(believed);
   }
 
-  /** Whoever releases tokens that wait, or runs a message again, does so in any block. */
+  /**
+   * Returns whether any transfer is delayed or any message can be retried. A release or a retry can
+   * occur in any block, even without a delivery.
+   */
   @Override
   public boolean isAwaitingEvents() {
     return delays.isAnyOpen() || finalDelays.isAnyOpen() || kept.isAnyOpen(clock.wallMillis());
@@ -207,7 +211,10 @@ final class LinkEvents implements LinkListener {
     }
   }
 
-  /** A refund comes back for what has left. */
+  /**
+   * Returns the message of a delayed transfer. A refund belongs to an outgoing message, and a
+   * payout to an incoming message.
+   */
   private MessageId messageOf(InboxEvent.TransferDelayed delayed) {
     return new MessageId(delayed.isRefund() ? outgoing : incoming, delayed.index());
   }

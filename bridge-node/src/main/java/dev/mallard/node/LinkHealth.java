@@ -12,11 +12,14 @@ import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
 /**
- * The health checks of the streams with one other chain. A stream is healthy as long as none of its
- * messages waits too long for its next stage; an idle one is healthy too.
+ * The health checks of the pair of streams with one remote chain. A stream is healthy as long as
+ * none of its messages waits too long for its next stage, so an idle stream is healthy.
  */
 final class LinkHealth {
-  /** A current node builds a bundle within seconds of its peers. */
+  /**
+   * The longest time for which the destination may acknowledge a bundle that this node has not
+   * built. An up-to-date node builds a bundle within seconds of its peers.
+   */
   private static final long UNSENT_MILLIS_MAX = 60_000;
 
   private static final String FORGERY_REMEDY =
@@ -38,7 +41,10 @@ final class LinkHealth {
     this.unsent = new WaitClock(Math.min(millis, UNSENT_MILLIS_MAX));
   }
 
-  /** A sender must learn that the other side is stuck: its own nodes are all that it can ask. */
+  /**
+   * Returns the health of the outgoing stream. It also fails if the destination is stuck, because a
+   * message's sender can query only the source chain's nodes.
+   */
   Health source(SourceStatus stream, long nowMillis) {
     long unheld = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
     long unreported =
@@ -66,7 +72,8 @@ final class LinkHealth {
   }
 
   Health destination(DestinationStatus stream, long nowMillis) {
-    var _ = deliveries.quiet(stream.executedCount(), nowMillis); // health is looked at all the time
+    // Health is polled regularly, which keeps this timer current.
+    var _ = deliveries.quiet(stream.executedCount(), nowMillis);
     long waited = waited(stream, nowMillis);
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
       String remedy =
@@ -86,11 +93,13 @@ final class LinkHealth {
   }
 
   /**
-   * The destination keeps acknowledging bundles that this chain has not sent ([EPOCH-9]).
+   * Returns a failing check if the destination keeps acknowledging bundles that the local chain has
+   * not sent ([EPOCH-9]).
    *
-   * @param isCurrent whether this node has read its chain up to the head: one that is behind sees
-   *     the same
-   * @param hasReadPast whether the chain was read beyond the moment so many milliseconds ago
+   * @param isCurrent whether this node has read its chain up to the head; a node that is behind
+   *     would see the same symptom
+   * @param hasReadPast tests whether the chain was read beyond the time that lies the given number
+   *     of milliseconds in the past
    */
   Optional<Health> forgedOutgoing(
       SourceStatus stream, boolean isCurrent, LongPredicate hasReadPast, long nowMillis) {
@@ -111,7 +120,7 @@ final class LinkHealth {
             FORGERY_REMEDY));
   }
 
-  /** The local Inbox contradicts a certified bundle ([EPOCH-9]). */
+  /** Returns a failing check if the local Inbox contradicts a certified bundle ([EPOCH-9]). */
   static Optional<Health> forgedIncoming(StreamId stream, String divergence) {
     return divergence.isEmpty()
         ? Optional.empty()
@@ -123,7 +132,7 @@ final class LinkHealth {
                 FORGERY_REMEDY));
   }
 
-  /** How long messages that leave have waited. */
+  /** Returns how long the oldest outgoing message has waited for its next stage. */
   NodeView.StreamWait wait(SourceStatus stream, long nowMillis) {
     long unheld = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
     long unreported =
@@ -132,7 +141,10 @@ final class LinkHealth {
         stream.stream(), Math.max(unheld, unreported), OptionalLong.empty());
   }
 
-  /** How long messages that arrive have waited, and since when none was executed. */
+  /**
+   * Returns how long the oldest incoming message has waited, and the time since the Inbox last
+   * executed a message.
+   */
   NodeView.StreamWait wait(DestinationStatus stream, long nowMillis) {
     return new NodeView.StreamWait(
         stream.stream(),

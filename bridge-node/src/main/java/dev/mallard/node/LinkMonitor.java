@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The health checks and warnings of the two streams with one other chain. Any thread. */
+/**
+ * Produces the health checks and overdue warnings of the pair of streams with one remote chain.
+ * Thread-safe.
+ */
 final class LinkMonitor {
 
   private final BridgeReplica replica;
@@ -51,19 +54,19 @@ final class LinkMonitor {
     return pruning;
   }
 
-  /** The follower has read these blocks of the Outbox. */
+  /** Called when the follower has read the given blocks of the Outbox. */
   void onRead(List<BlockEntries> blocks) {
     if (!isBetweenLedgers) {
       chainStatus.heads().ifPresent(at -> free.onRead(blocks, at.finalized().timestampSeconds()));
     }
   }
 
-  /** The Outbox has so many entries in the newest block. */
+  /** Records the number of entries that the Outbox has at the newest block. */
   void onSent(long count) {
     overdue.onSent(count);
   }
 
-  /** On the follower's thread, after each poll. */
+  /** Sends the status queries that are due. Called on the follower's thread after each poll. */
   void onPoll(long nowMillis) {
     free.onPoll(nowMillis);
     replica.facts().onLook();
@@ -77,13 +80,13 @@ final class LinkMonitor {
     chainStatus.trustHealth(source.stream().destination(), clock).ifPresent(rows::add);
     Optional<Health> history = pruning.row(now);
     history.ifPresent(rows::add);
-    if (!isBetweenLedgers) { // LedgerLinkWatch reports these symptoms between ledgers
+    if (!isBetweenLedgers) { // Between ledgers, LedgerLinkWatch reports these symptoms.
       boolean isCurrent =
           pruning.isReading()
               && source.halted().isEmpty()
               && chainStatus.isCurrent(source.readBlock(), now);
-      // An RPC that lags but keeps moving looks current, until its blocks are compared with the
-      // time.
+      // An RPC that lags but keeps advancing appears current, so its block timestamps are also
+      // compared with the wall clock.
       long wall = clock.wallMillis();
       health
           .forgedOutgoing(

@@ -31,8 +31,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the node shows of itself, from its start on: before it knows who validates it shows what it
- * waits for. Any thread.
+ * The {@link NodeView} of a real node, available from the start. Until the node knows its validator
+ * set, the view reports what the node is waiting for. Thread-safe.
  */
 final class LiveView implements NodeView {
   private static final String STARTING = "starting";
@@ -50,7 +50,7 @@ final class LiveView implements NodeView {
   private volatile @Nullable RunningNode running;
   private volatile String waitsFor = STARTING;
 
-  /** Chains that are not served yet, and why. */
+  /** The remote chains that are not served yet, each with the reason. */
   private final Map<RsmId, String> unconnected = new ConcurrentSkipListMap<>();
 
   LiveView(
@@ -80,13 +80,15 @@ final class LiveView implements NodeView {
     running = node;
   }
 
-  /** Its streams start again ([EPOCH-9]). */
+  /**
+   * Returns the view to the starting state while the streams restart after a rewind ([EPOCH-9]).
+   */
   void onRewinding() {
     waitsFor = STARTING;
     running = null;
   }
 
-  /** Whether it has neither begun to run nor found a reason why it can't. */
+  /** Returns whether the node is neither running nor blocked by a known error. */
   boolean isStarting() {
     return running == null && STARTING.equals(waitsFor);
   }
@@ -95,7 +97,7 @@ final class LiveView implements NodeView {
     waitsFor = reason;
   }
 
-  /** Another chain can't be served yet. */
+  /** Records why a remote chain cannot be served yet. */
   void onWaiting(RsmId other, String reason) {
     unconnected.put(other, reason);
   }

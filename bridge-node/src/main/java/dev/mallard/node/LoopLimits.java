@@ -4,11 +4,11 @@ import static dev.mallard.limit.Bounds.checkOrder;
 import static dev.mallard.limit.Bounds.checkPositive;
 
 /**
- * Limits and pace of a stream's loop.
+ * The queue limit and tick intervals of a stream's event loop.
  *
- * @param offeredMax pieces of work of peers that may wait
- * @param tickMillis how often it ticks while anything is outstanding
- * @param idleTickMillis how often otherwise
+ * @param offeredMax the maximum number of queued tasks that originate from peers
+ * @param tickMillis the tick interval while any work is outstanding
+ * @param idleTickMillis the tick interval while the stream is idle
  */
 public record LoopLimits(int offeredMax, int tickMillis, int idleTickMillis) {
   public LoopLimits {

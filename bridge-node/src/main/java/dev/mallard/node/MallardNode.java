@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One validator's bridge node. What is wrong on this machine (keys, store, ports) fails the start
- * with a message; an unreachable chain does not: REST is up at once and tells what the node waits
- * for, and the rest follows when the chain answers.
+ * One validator's bridge node. A local problem with keys, the store or ports fails the start with
+ * an explanation. An unreachable chain does not: the REST API starts immediately and reports what
+ * the node is waiting for, and the other components start once the chain responds.
  */
 public final class MallardNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MallardNode.class);
@@ -46,7 +46,7 @@ public final class MallardNode implements AutoCloseable {
   private static final int RETRY_POLLS_MAX = 15;
   private static final int HEALTH_MILLIS = 5_000;
 
-  /** Between two looks whether peers are missing that can be looked up. */
+  /** The interval between upkeep rounds once all chains are served and their peers are found. */
   private static final int UPKEEP_MILLIS = 15_000;
 
   private final NodeConfig config;
@@ -150,7 +150,11 @@ public final class MallardNode implements AutoCloseable {
     HeapTrimmer.startIfWanted();
   }
 
-  /** Certificates in the store would be refused for ever by peers that go by the other kind. */
+  /**
+   * Marks a ledger node's data folder as signed or unsigned, and fails if {@code net.protection}
+   * has since switched between the two. Peers that use the other mode would permanently refuse the
+   * stored certificates.
+   */
   private static void keepProtection(NodeConfig config) throws IOException {
     if (!config.chain().place().isLedger()) {
       return;
@@ -171,15 +175,16 @@ public final class MallardNode implements AutoCloseable {
   }
 
   /**
-   * Starts a node: when it returns, REST answers.
+   * Starts a node. The REST API is available when this method returns.
    *
-   * @throws IOException when keys, store or ports of this machine do not allow it; names the remedy
+   * @throws IOException if the keys, the store or the ports are unusable; the message names the
+   *     remedy
    */
   public static MallardNode start(NodeConfig config) throws IOException {
     return start(config, new NodeEnvironment() {});
   }
 
-  /** As above, with any part of its environment replaced. */
+  /** Starts a node like {@link #start(NodeConfig)}, with parts of its environment replaced. */
   public static MallardNode start(NodeConfig config, NodeEnvironment environment)
       throws IOException {
     MallardNode node = new MallardNode(config, environment);
@@ -197,18 +202,20 @@ public final class MallardNode implements AutoCloseable {
     return node;
   }
 
-  /** What its REST interface shows. */
+  /** Returns the read model behind the REST API. */
   public NodeView view() {
     return view;
   }
 
-  /** Its traffic with peers. */
+  /** Returns the counters of the node's traffic with peers. */
   public PeerTraffic traffic() {
     RunningNode node = running;
     return node == null ? PeerTraffic.NONE : node.network().traffic();
   }
 
-  /** A start is no trouble, nor is a stop, in which parts go one after the other. */
+  /**
+   * Logs changes in health, except during start-up and shutdown, when failing checks are expected.
+   */
   private void log(HealthLog healthLog) {
     if (!closed && !view.isStarting()) {
       healthLog.onLook(view.status().health());
@@ -221,8 +228,9 @@ public final class MallardNode implements AutoCloseable {
   }
 
   /**
-   * Tries until the own chain's validators are known, then until every other chain is served; none
-   * waits for another. After that it looks now and then whether peers are missing.
+   * Runs the upkeep thread. It retries with back-off until the local validator set is known and
+   * every remote chain is served; no remote chain waits for another. After that it periodically
+   * performs the validator's duties and looks for missing peers.
    */
   private void keepUp() {
     int pause = RETRY_MILLIS_MIN;
@@ -241,11 +249,13 @@ public final class MallardNode implements AutoCloseable {
     }
   }
 
-  /** Whether nothing is missing that would keep messages waiting. */
+  /**
+   * Runs one round of upkeep. Returns whether every remote chain is served and its peers are found.
+   */
   private boolean keepUpOnce() {
     RunningNode node = running;
     if (node != null && loader.isRewindDue(node)) {
-      // Everything in memory may stem from the forgery: peers, validator sets, frontiers.
+      // All in-memory state may stem from the forgery: peers, validator sets and frontiers.
       view.onRewinding();
       closeRunning();
       loader.rewind(node);
@@ -319,8 +329,8 @@ public final class MallardNode implements AutoCloseable {
   }
 
   /**
-   * Stops in the opposite order; what is durable stays, what was in flight is resumed at the next
-   * start.
+   * Stops the components in the reverse order of their start. Durable state is kept, and work in
+   * flight resumes at the next start.
    */
   @Override
   public void close() {

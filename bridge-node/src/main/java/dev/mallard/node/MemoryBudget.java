@@ -6,13 +6,14 @@ import dev.mallard.replica.StreamMemory;
 import dev.mallard.store.kv.StoreLimits;
 
 /**
- * The heap that messages may take in a node, however many peers and streams it has ([G-4]). Each
- * stage has a fixed part, so that a full stage cannot starve the one that drains it.
+ * Divides the heap that messages may use in a node, regardless of the number of peers and streams
+ * ([G-4]). Each stage gets a fixed number of the 24 parts, so that a full stage cannot starve the
+ * stage that drains it.
  */
 record MemoryBudget(long bytes) {
   private static final long MIB = 1L << 20;
 
-  /** The least that holds a stream's default windows. */
+  /** The smallest budget that holds one stream's default windows. */
   private static final long BYTES_MIN = 192 * MIB;
 
   private static final int PARTS = 24;
@@ -21,7 +22,10 @@ record MemoryBudget(long bytes) {
     return ofHeap(Runtime.getRuntime().maxMemory());
   }
 
-  /** 3/4 of a heap; the rest is for connections, validator sets and REST. */
+  /**
+   * Returns a budget of 3/4 of the heap, but at least the minimum. The remainder is for
+   * connections, validator sets and the REST API.
+   */
   static MemoryBudget ofHeap(long heapBytes) {
     return new MemoryBudget(Math.max(BYTES_MIN, heapBytes / 4 * 3));
   }
@@ -30,17 +34,23 @@ record MemoryBudget(long bytes) {
     return bytes / PARTS * count;
   }
 
-  /** Send queues and unprocessed messages have 4 parts each, which gives partial frames 2. */
+  /**
+   * Returns the network limits: 4 parts for send queues and 4 for unprocessed messages, from which
+   * 2 more follow for partial frames.
+   */
   NetLimits net() {
     return NetLimits.defaults().within(parts(4));
   }
 
-  /** The journal's queue has 5 parts. */
+  /** Returns the store limits, with 5 parts for the journal's queue. */
   StoreLimits store() {
     return StoreLimits.defaults().within(parts(5));
   }
 
-  /** Unquacked bundles have 4 parts, unverified bundles 5. */
+  /**
+   * Returns the memory that all streams share: 4 parts for unquacked bundles and 5 for unverified
+   * bundles.
+   */
   StreamMemory streams(int remotes) {
     return new StreamMemory(
         new SharedBytes(parts(2), parts(2), remotes), new SharedBytes(parts(1), parts(4), remotes));

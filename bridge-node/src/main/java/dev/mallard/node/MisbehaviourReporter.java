@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Submits the stored evidence to the local chain, so that a validator that equivocated is slashed
- * ([CERT-3], [EPOCH-7]). What is settled is marked in the store. One thread.
+ * Submits stored equivocation evidence to the local chain, so that the validator is slashed
+ * ([CERT-3], [EPOCH-7]). Evidence whose report has concluded is marked as settled in the store. Not
+ * thread-safe.
  */
 final class MisbehaviourReporter {
   private static final long PAUSE_SECONDS_MIN = 30;
@@ -34,10 +35,10 @@ final class MisbehaviourReporter {
   private final BridgeStore store;
   private final InstantSource clock;
 
-  /** By what is not settled. */
+  /** The pending report for each piece of unsettled evidence. */
   private final Map<StoreWrite.Evidence, Open> open = new HashMap<>();
 
-  /** A pending report, and when it is tried again after it has failed. */
+  /** A pending report, with its back-off after failures. */
   private static final class Open {
     private final LieReport report;
     private long pauseSeconds = PAUSE_SECONDS_MIN;
@@ -49,7 +50,9 @@ final class MisbehaviourReporter {
   }
 
   /**
-   * @param outgoing the streams that they certify
+   * Creates a reporter.
+   *
+   * @param outgoing the streams that the local validators certify, whose evidence is reported
    */
   MisbehaviourReporter(
       ChainConnector chain, List<StreamId> outgoing, BridgeStore store, InstantSource clock) {
@@ -60,9 +63,10 @@ final class MisbehaviourReporter {
   }
 
   /**
-   * Does what is due. Blocks; what fails is tried again later.
+   * Advances the report of each piece of unsettled evidence. Blocks; a failed step is retried
+   * later.
    *
-   * @param before how many other validators report first
+   * @param before the number of validators whose turn to report comes before this node's
    */
   void proceed(int before) {
     List<StoreWrite.Evidence> unsettled = new ArrayList<>();
@@ -70,7 +74,7 @@ final class MisbehaviourReporter {
       for (StreamId stream : outgoing) {
         unsettled.addAll(store.readEvidence(stream));
       }
-    } catch (StoreException sick) { // health tells of it
+    } catch (StoreException sick) { // The store's health check reports this.
       LOG.debug("no evidence can be read: {}", sick.getMessage());
       return;
     }
@@ -91,7 +95,7 @@ final class MisbehaviourReporter {
       if (stage != LieReport.Stage.OPEN) {
         settle(evidence, stage);
       }
-    } catch (IOException | RuntimeException failed) { // an RPC may answer anything
+    } catch (IOException | RuntimeException failed) { // An RPC response may be malformed.
       now.notBefore = seconds + now.pauseSeconds;
       LOG.warn(
           "stream {}: validator {} contradicted itself, and the chain can't be told now: {}. Next try in {} s",
@@ -124,7 +128,7 @@ final class MisbehaviourReporter {
         signed.signature().compact());
   }
 
-  /** If the disk does not take it, the next look settles it again. */
+  /** Marks the evidence as settled. If the write fails, the next round settles it again. */
   private void settle(StoreWrite.Evidence evidence, LieReport.Stage stage) {
     LOG.warn(
         "stream {}: validator {}, which contradicted itself, {}",

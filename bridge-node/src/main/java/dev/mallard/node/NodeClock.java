@@ -1,6 +1,9 @@
 package dev.mallard.node;
 
-/** A node's two clocks. Ages and deadlines use the first, which an operator cannot set. */
+/**
+ * A node's monotonic clock and wall clock. Ages and deadlines use the monotonic clock, which an
+ * operator cannot set.
+ */
 public interface NodeClock {
 
   /** The clocks of this machine. */
@@ -17,7 +20,7 @@ public interface NodeClock {
         }
       };
 
-  /** Returns milliseconds of a clock that never steps. */
+  /** Returns the monotonic time in milliseconds. */
   long nowMillis();
 
   /** Returns milliseconds since 1970, for display and for comparing with a chain's time. */

@@ -10,8 +10,8 @@ import io.netty.channel.Channel;
 import java.io.IOException;
 
 /**
- * What a node takes from outside. The defaults follow the configuration; test networks and
- * benchmarks replace or observe single parts.
+ * The external dependencies of a node. The defaults follow the configuration; test networks and
+ * benchmarks override single methods to replace or observe a dependency.
  */
 public interface NodeEnvironment {
   /** Opens the bridge key. */
@@ -19,20 +19,23 @@ public interface NodeEnvironment {
     return config.identity().key().open(scheme);
   }
 
-  /** Opens the local chain, which the node closes. */
+  /** Opens the connector of the local chain. The node closes it. */
   default ChainConnector chain(NodeConfig config, BridgeSigner key) throws IOException {
     return Connectors.open(config, key);
   }
 
-  /** The disk that the journal writes to: see {@link BridgeStore#open}. */
+  /**
+   * Returns the record store that the journal writes to, which may wrap the given store. See {@link
+   * BridgeStore#open}.
+   */
   default RecordStore journalDisk(RecordStore disk) {
     return disk;
   }
 
-  /** Sees every peer connection before its first byte: see {@link PeerNetwork}. */
+  /** Receives every peer socket before its first byte is sent. See {@link PeerNetwork}. */
   default void onPeerSocket(Channel socket) {}
 
-  /** The transport through which streams send. */
+  /** Returns the transport through which the streams send, which may wrap the given network. */
   default PeerTransport transport(PeerTransport network) {
     return network;
   }

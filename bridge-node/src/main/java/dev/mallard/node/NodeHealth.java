@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The health checks of a node that runs. */
+/** Collects the health checks of a running node. */
 final class NodeHealth {
   private final ChainStatus chainStatus;
   private final ServicesView services;
@@ -39,7 +39,10 @@ final class NodeHealth {
     return chainStatus.restores().applyTo(rows);
   }
 
-  /** Peers stay away from a node that signs for another Inbox: then that is what to fix. */
+  /**
+   * Returns the check of a remote chain's peers. Peers refuse a node that signs for another Inbox,
+   * so that configuration error is reported instead if it applies.
+   */
   private static Health peers(RunningNode node, ChainLink link) {
     List<PeerStatus> peers = node.network().statuses();
     Optional<Health> wrongInbox =
@@ -48,7 +51,10 @@ final class NodeHealth {
     return wrongInbox.orElseGet(() -> peers(node, link.validators(), false));
   }
 
-  /** Locally enough stake for certificates must be connected, remotely enough for a quack. */
+  /**
+   * Checks that enough stake is connected: enough for a certificate on the local chain, or for a
+   * quack on a remote chain.
+   */
   private static Health peers(RunningNode node, StakeTable table, boolean isLocal) {
     Quorum quorum = new Quorum(table);
     StakeTally tally = quorum.newTally();

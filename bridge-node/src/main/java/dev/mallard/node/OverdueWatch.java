@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
-/** Finds overdue messages in the two streams with one other chain, and their causes. Any thread. */
+/**
+ * Finds overdue messages in the pair of streams with one remote chain, and determines their causes.
+ * Thread-safe.
+ */
 final class OverdueWatch {
 
   private final ChainStatus chain;
@@ -27,14 +30,15 @@ final class OverdueWatch {
   private final OverdueClock unconfirmed = new OverdueClock();
   private final OverdueClock undelivered = new OverdueClock();
 
-  /** The Outbox's count in the newest block. */
+  /** The number of entries that the Outbox has at the newest block. */
   private volatile long sent;
 
   /**
-   * The results of the node's other health checks.
+   * The results of the node's other health checks, which may explain an overdue message.
    *
-   * @param reading why the local chain cannot be read, or does not move
-   * @param clock set if the wall clock ends the trusting period and the chain's time does not
+   * @param reading why the local chain cannot be read or does not advance
+   * @param clock present if the trusting period is ending by the wall clock but not by the chain's
+   *     time
    * @param sending why this node's transactions are not mined
    */
   record Findings(
@@ -55,7 +59,10 @@ final class OverdueWatch {
     sent = count;
   }
 
-  /** Also advances the clocks, so it must be called every few seconds. */
+  /**
+   * Returns a warning for each of the two streams that has an overdue message. Also advances the
+   * wait timers, so it must be called every few seconds.
+   */
   List<Overdue> find(Findings findings, long nowMillis) {
     SourceStatus source = replica.source().status();
     DestinationStatus destination = replica.destination().status();
@@ -96,7 +103,10 @@ final class OverdueWatch {
     return new Overdue(stream, waitedMillis, why.cause(), why.chain(), why.detail(), why.remedy());
   }
 
-  /** A fault on this node's own side, behind which it cannot see what else may be wrong. */
+  /**
+   * Returns a fault on this node's own side, if any. Such a fault takes precedence, because it
+   * hides whatever else may be wrong.
+   */
   private static Optional<Reason> local(RsmId local, String halted, Findings findings) {
     if (!halted.isEmpty()) {
       return Optional.of(new Reason(Cause.HALTED, local, halted, LinkHealth.haltRemedy(halted)));
@@ -156,7 +166,10 @@ final class OverdueWatch {
         "ask the other chain's operators: their nodes' status says what deliveries wait for");
   }
 
-  /** A message is in a block, and this node has not read it from a finalized one. */
+  /**
+   * Returns the likely reason why a message that is in a block has not yet been read from a
+   * finalized block.
+   */
   private Reason unread(SourceStatus stream) {
     long finalized = chain.heads().map(heads -> heads.finalized().ref().number()).orElse(0L);
     if (chain.isCatchingUp(stream.readBlock())) {

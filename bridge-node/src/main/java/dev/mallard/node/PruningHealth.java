@@ -5,7 +5,10 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus.Health;
 import java.util.Optional;
 
-/** Health checks for state and logs that the streams with one chain cannot read. Any thread. */
+/**
+ * The health check for pruned state and logs that the streams with one remote chain need and cannot
+ * read. Thread-safe.
+ */
 final class PruningHealth {
   static final String STATE_REMEDY =
       "wait for finality to catch up, or add an RPC that keeps the finalized block's state to chain.rpc-urls";
@@ -19,22 +22,24 @@ final class PruningHealth {
     this.checkpoints = checkpoints;
   }
 
-  /** The finalized Inbox was read. */
+  /** Records that the Inbox's state was read at the finalized block. */
   void onFinalizedState() {
     missingState.onSuccess();
   }
 
-  /** The finalized Inbox could not be read. */
+  /** Records that the Inbox's state could not be read at the finalized block. */
   void onMissingState(String problem, long nowMillis) {
     missingState.onFailure(problem, nowMillis);
   }
 
-  /** Whether the last attempts to read state and logs succeeded. */
+  /** Returns whether the last attempts to read state and logs succeeded. */
   boolean isReading() {
     return missingState.last().isEmpty() && checkpoints.flatMap(CheckpointSync::problem).isEmpty();
   }
 
-  /** Empty while nothing has been missing for long. */
+  /**
+   * Returns a failing check if state or logs have been missing for a while, and otherwise empty.
+   */
   Optional<Health> row(long nowMillis) {
     String state = missingState.lasting(nowMillis).orElse("");
     if (!state.isEmpty()) {

@@ -17,17 +17,18 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * Whether this node signs for the other chain's real Inbox. It can't ask that chain, so it listens
- * to what its peers sign for: they all know, and only more stake than can lie is believed.
+ * Checks that this node is configured with the remote chain's real Inbox. The node cannot query
+ * that chain, so it compares its setting with the Inbox that its peers sign for. A mismatch is
+ * reported only if more than the Byzantine stake bound agrees on another Inbox.
  */
 final class RemoteInbox {
   private RemoteInbox() {}
 
   /**
-   * What is wrong; empty if nothing is known to be.
+   * Returns a failing check if enough stake signs for another Inbox, and otherwise empty.
    *
-   * @param configured {@code remote.inbox}
-   * @param believed one side's validators
+   * @param configured the signing domain that {@code remote.inbox} configures
+   * @param believed the local or remote validator set by whose stakes the peers are weighted
    */
   static Optional<Health> problem(
       SigningDomain configured, StakeTable believed, List<PeerStatus> peers) {

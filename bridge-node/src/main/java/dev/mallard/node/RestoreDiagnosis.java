@@ -11,12 +11,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The health checks that fail because a ledger has lost history. A ledger's members do not lie and
- * its reads are linearizable, so the likely cause is a restore from a backup. A finding outlasts
- * its symptom, which vanishes once the ledger has grown again. Thread-safe.
+ * Holds the health checks that fail because a ledger has lost history. A ledger's members are not
+ * Byzantine and its reads are linearizable, so the likely cause is a restore from a backup. A
+ * finding is kept after its symptom disappears, which happens once the ledger has grown again.
+ * Thread-safe.
  */
 final class RestoreDiagnosis {
-  /** For a node whose chain is no ledger: it never finds anything. */
+  /** The instance for a node whose chain is not a ledger. It ignores local symptoms. */
   static final RestoreDiagnosis NONE = new RestoreDiagnosis(Optional.empty());
 
   private static final String RESTORED = "restored from a backup";
@@ -27,24 +28,34 @@ final class RestoreDiagnosis {
   private final Optional<RsmId> ledger;
   private final Map<String, Health> findings = new LinkedHashMap<>();
 
-  /** For a node beside this ledger, if its chain is one. */
+  /**
+   * Creates a diagnosis without findings.
+   *
+   * @param ledger the id of the local chain if it is a ledger, and otherwise empty
+   */
   RestoreDiagnosis(Optional<RsmId> ledger) {
     this.ledger = ledger;
   }
 
-  /** The local chain contradicts what this node has read from it. */
+  /** Reports that the local chain contradicts data that this node read from it earlier. */
   void onLocalSymptom(String symptom) {
     ledger.ifPresent(own -> report("chain", own, symptom));
   }
 
-  /** The connector refuses a ledger that has become shorter, and says why. */
+  /**
+   * Reports a restore if the connector's error text says that it refused a ledger that has become
+   * shorter.
+   */
   void onUnavailable(String reason) {
     if (reason.contains(RESTORED)) {
       onLocalSymptom(reason.replaceFirst(": was it " + RESTORED + ".*", ""));
     }
   }
 
-  /** Fails a health check until it is {@link #clear}ed; its first symptom is kept and logged. */
+  /**
+   * Fails the named health check until {@link #clear} is called. Only the first symptom is kept and
+   * logged.
+   */
   synchronized void report(String check, RsmId restored, String symptom) {
     if (!findings.containsKey(check)) {
       String detail =
@@ -54,12 +65,15 @@ final class RestoreDiagnosis {
     }
   }
 
-  /** The stream has recovered. */
+  /** Removes the finding of a health check whose stream has recovered. */
   synchronized void clear(String check) {
     findings.remove(check);
   }
 
-  /** The rows, with each finding in the place of the check of its name. */
+  /**
+   * Returns the given checks, with each finding replacing the check of the same name. Findings
+   * without such a check are appended.
+   */
   synchronized List<Health> applyTo(List<Health> rows) {
     Map<String, Health> left = new LinkedHashMap<>(findings);
     List<Health> all = new ArrayList<>();

@@ -8,26 +8,30 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What failed here and may run again: messages, and answers that their senders did not take. A
- * retry appears in a block that need not have a delivery. On the follower's thread.
+ * Tracks the entries that failed on the local chain and may be retried: messages, and answers that
+ * the original sender did not handle. They need tracking because a retry can occur in a block
+ * without a delivery. Confined to the follower's thread.
  */
 final class RetryableMessages {
-  /** The newest ones ([G-4]). */
+  /** The maximum number of tracked entries; the newest are kept ([G-4]). */
   private static final int OPEN_MAX = 1_024;
 
-  /** A later retry, or that of a message after a restart, is not seen: its status stays. */
+  /**
+   * How long an entry is tracked. A later retry, or a message's retry after a restart, may be
+   * missed, and the status then stays unchanged.
+   */
   private static final long WATCHED_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   private final MessageIndex index;
   private final StreamId stream;
 
-  /** Until when each is watched. */
+  /** The time until which each entry is tracked, by entry index. */
   private final Map<Long, Long> open = BoundedMap.fifo(OPEN_MAX);
 
   /**
-   * Loads the answers that the index remembers; blocks.
+   * Loads the unhandled answers from the message index. Blocks.
    *
-   * @param stream that brings messages and answers here
+   * @param stream the incoming stream, which carries the messages and answers
    */
   RetryableMessages(MessageIndex index, StreamId stream, long nowMillis) throws StoreException {
     this.index = index;
@@ -49,28 +53,28 @@ final class RetryableMessages {
         open.put(message, nowMillis + WATCHED_MILLIS);
       }
     } catch (StoreException unreadable) {
-      // it is shown as failed; REST says what is wrong with the disk
+      // The message stays shown as failed, and the REST API reports the disk error.
     }
   }
 
   /**
-   * The sender of a message did not take its answer.
+   * Records that the sender of a message did not handle its answer.
    *
-   * @param answer the entry that brought it
+   * @param answer the index of the entry that carried the answer
    */
   void onUntaken(long message, long answer, long nowMillis) {
     open.put(answer, nowMillis + WATCHED_MILLIS);
     index.onAnswer(stream.reverse(), message, answer);
   }
 
-  /** The sender took its answer, perhaps after a retry. */
+  /** Records that the sender of a message handled its answer, possibly after a retry. */
   void onTaken(long message, long answer) {
     if (open.containsKey(answer)) {
       index.onAnswer(stream.reverse(), message, 0);
     }
   }
 
-  /** It is watched until that is final, too. */
+  /** Stops tracking an entry once its retry is finalized. */
   void onRetriedFinally(long entry) {
     open.remove(entry);
   }

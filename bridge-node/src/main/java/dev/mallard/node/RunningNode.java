@@ -44,9 +44,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The parts of a node that need to know who validates on its own chain, wired together: peers, the
- * follower of the chain, and the streams with each other chain that was {@link #connect}ed. The
- * constructor wires, {@link #start} sets going, {@link #close} stops in the opposite order.
+ * The components of a node that need the local validator set: the peer network, the chain follower,
+ * and the streams with each remote chain added by {@link #connect}. The constructor wires them,
+ * {@link #start} starts them, and {@link #close} stops them in the reverse order.
  */
 final class RunningNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
@@ -56,12 +56,18 @@ final class RunningNode implements AutoCloseable {
   private static final int WORK_MAX = 8_192;
   private static final int WORKER_THREADS = 2;
 
-  /** Under full load some thirty a second are due, and a key elsewhere may take 0.1 s for each. */
+  /**
+   * The size of the signing pool. Full load needs about 30 signatures per second, and a remote
+   * signer may take 0.1 s for each.
+   */
   private static final int SIGNING_THREADS = 4;
 
   private static final int SIGNING_MAX = 1_024;
 
-  /** One submission of a stream is in flight at a time. */
+  /**
+   * The queue limit of a delivery worker. It is small because a stream has only one submission in
+   * flight at a time.
+   */
   private static final int DELIVERY_WORK_MAX = 4;
 
   private static final int IDLE_TICK_MILLIS_MAX = 1_000;
@@ -77,7 +83,10 @@ final class RunningNode implements AutoCloseable {
   private final ThreadWorkers workers = new ThreadWorkers("worker", WORKER_THREADS, WORK_MAX);
   private final ThreadWorkers signing = new ThreadWorkers("signer", SIGNING_THREADS, SIGNING_MAX);
 
-  /** Reads unfinal blocks, for display; the next poll makes up for one that is dropped. */
+  /**
+   * The worker that reads unfinalized blocks for display. If a task is dropped, the next poll makes
+   * up for it.
+   */
   private final ThreadWorkers display = new ThreadWorkers("unfinal", 1, 1);
 
   private final UnfinalFollower unfinal;
@@ -90,9 +99,10 @@ final class RunningNode implements AutoCloseable {
   private final List<LedgerLinkWatch> ledgerWatches = new CopyOnWriteArrayList<>();
 
   /**
-   * One that serves no other chain yet.
+   * Wires a node that serves no remote chain yet.
    *
-   * @param local the validators of its own chain; this node is among them, or will be, or was
+   * @param local the local chain's registry, in which this node is a current, future or former
+   *     validator
    */
   RunningNode(
       NodeConfig config,
@@ -162,7 +172,10 @@ final class RunningNode implements AutoCloseable {
     return place.isEmpty() ? Optional.empty() : local.entry(place.getAsInt()).address();
   }
 
-  /** A client reads a message: the other chain's nodes may know more of it. */
+  /**
+   * Called when a client reads a message's status. Lets the message's link query the remote chain's
+   * nodes, which may know more.
+   */
   private void onRead(MessageRecord message) {
     for (ChainLink link : links) {
       if (link.isOn(message.stream())) {
@@ -186,9 +199,9 @@ final class RunningNode implements AutoCloseable {
     }
   }
 
-  // --- from start to end ---
+  // --- Lifecycle ---
 
-  /** Sets everything going that needs no other chain. */
+  /** Starts the peer network and the chain follower, which need no remote chain. */
   void start() throws IOException {
     router.attach(chain::attach, transport);
     Blocking.await(network.start());
@@ -196,12 +209,12 @@ final class RunningNode implements AutoCloseable {
   }
 
   /**
-   * Serves another chain from now on; the streams first, so that nothing arrives before they can
-   * take it.
+   * Starts serving a remote chain. The streams start before the router delivers to them, so that no
+   * message arrives too early.
    *
-   * @param origin what was fixed when the chains were connected
-   * @param present by whom the Inbox has certificates signed now
-   * @param registry of the own chain, by which checkpoints are verified
+   * @param origin the parameters that were fixed when the chains were connected
+   * @param present the remote validator set that the Inbox currently trusts
+   * @param registry the local chain's registry, against which checkpoints are verified
    */
   void connect(
       NodeConfig.Remote remote,
@@ -228,7 +241,7 @@ final class RunningNode implements AutoCloseable {
             Routing.ALL_TO_ALL_MAX);
     long rewoundAt = store.finalizedState().replaced(remote.id()).eventsFrom();
     LoopLimits pace = pace(config.c3b());
-    network.expect(first); // who left may still have to hear from this node
+    network.expect(first); // Former validators may still need this node's messages.
     network.expect(present.start().table());
     ThreadWorkers delivery = new ThreadWorkers("deliver-" + remote.id(), 1, DELIVERY_WORK_MAX);
     boolean isSigned = config.net().protection().isSigned();
@@ -289,7 +302,7 @@ final class RunningNode implements AutoCloseable {
     return !remote.inbox().equals(remote.id().asAddress());
   }
 
-  /** Beside a ledger, watches a link for signs of a restore. */
+  /** Watches a link for signs of a restore, if the local chain is a ledger. */
   private void watchLedger(
       NodeConfig.Remote remote, BridgeReplica replica, boolean isBetweenLedgers) {
     if (!config.chain().place().isLedger()) {
@@ -307,7 +320,10 @@ final class RunningNode implements AutoCloseable {
     monitor.onEachPoll(watch::onLook);
   }
 
-  /** Idle, there are heartbeats to send and nothing else. */
+  /**
+   * Returns the limits of a stream's event loop. An idle loop ticks only often enough to send its
+   * heartbeats.
+   */
   private static LoopLimits pace(C3bParameters c3b) {
     int idle = Math.min(IDLE_TICK_MILLIS_MAX, c3b.heartbeatMillis() / 3);
     return new LoopLimits(OFFERED_MAX, c3b.tickMillis(), Math.max(c3b.tickMillis(), idle));
@@ -317,17 +333,19 @@ final class RunningNode implements AutoCloseable {
     return monitor;
   }
 
-  /** Who signs for this node. */
+  /** Returns the signer of this node's bridge key. */
   BridgeSigner key() {
     return key;
   }
 
-  /** Asks it, so that an idle node notices too when it is unreachable. */
+  /**
+   * Probes the signer in the background, so that even an idle node notices when it is unreachable.
+   */
   void tryKey() {
     signing.offer(key::tryOut);
   }
 
-  /** Of its own chain, now. */
+  /** Returns the newest known validator set of the local chain. */
   StakeTable validators() {
     return links.stream()
         .map(link -> link.topology().localTable())
@@ -340,7 +358,7 @@ final class RunningNode implements AutoCloseable {
     return new ReplicaId(validators.rsm(), key.address());
   }
 
-  /** The other chains that it serves, in the order in which they were connected. */
+  /** Returns the links to the served remote chains, in the order in which they were connected. */
   List<ChainLink> links() {
     return links;
   }
@@ -349,7 +367,7 @@ final class RunningNode implements AutoCloseable {
     return network;
   }
 
-  /** Work that waits on the loops and workers, for metrics. */
+  /** Returns the number of tasks queued on the event loops and workers, for metrics. */
   int waiting() {
     return workers.waiting()
         + signing.waiting()

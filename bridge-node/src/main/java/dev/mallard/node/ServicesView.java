@@ -6,7 +6,10 @@ import dev.mallard.metrics.Samples;
 import dev.mallard.status.NodeStatus;
 import java.util.List;
 
-/** Health checks and metrics of the services that the chain's provider runs. Any thread. */
+/**
+ * Exposes the health checks and metrics of the services that the chain's provider runs.
+ * Thread-safe.
+ */
 record ServicesView(List<NodeService> services) implements MetricSource {
   List<NodeStatus.Health> health() {
     return services.stream()

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the finalized contract state that a start needs, and stores it. While finality lags and
- * that state is unreadable, the stored copy is used ([CATCH-3]). Blocks.
+ * Reads and stores the finalized contract state that a node needs to start. While finality lags and
+ * that state is unreadable, the stored copy is used ([CATCH-3]). All methods block.
  */
 final class StartupState {
   private static final Logger LOG = LoggerFactory.getLogger(StartupState.class);
@@ -36,7 +36,7 @@ final class StartupState {
     this.stored = store.finalizedState();
   }
 
-  /** The local chain's validators. */
+  /** Returns the local chain's validator registry. */
   Registry local() throws IOException {
     if (isChainInDoubt()) {
       return storedOnly(stored.registry());
@@ -47,13 +47,14 @@ final class StartupState {
       return local;
     } catch (ChainUnavailableException e) {
       Registry local = fallBack(stored.registry(), e);
-      // Throws unless the registry exists in the newest block: a wrong address must not start.
+      // This call throws unless the registry exists at the newest block, so a node with a wrong
+      // address does not start.
       boolean _ = registry.isBonded(local.table().keyOf(0));
       return local;
     }
   }
 
-  /** What was fixed when the stream to {@code remote} was connected. */
+  /** Returns the parameters that were fixed when the stream to {@code remote} was connected. */
   FinalizedState.Origin origin(RsmId remote) throws IOException {
     if (isChainInDoubt()) {
       return storedOnly(stored.origin(remote));
@@ -72,7 +73,10 @@ final class StartupState {
     }
   }
 
-  /** The set of {@code remote} that the local Inbox trusts: former sets must not be heard first. */
+  /**
+   * Returns the validator set of {@code remote} that the local Inbox trusts. The node needs it
+   * before it handles any message, so that it does not start by trusting a former set.
+   */
   BelievedTable trusted(RsmId remote) throws IOException {
     StreamId incoming = new StreamId(remote, chain.rsm());
     ChainHeads heads = chain.heads();
@@ -86,7 +90,8 @@ final class StartupState {
       return trusted;
     } catch (ChainUnavailableException e) {
       BelievedTable trusted = fallBack(stored.trusted(remote), e);
-      // The newest block only vetoes: the stored set was replaced by one this node never saw.
+      // The newest block serves only as a veto: refuse the stored set if a set that this node never
+      // saw has replaced it.
       Epoch newest = chain.inbox(incoming, heads.latest().ref()).epoch();
       if (!newest.equals(trusted.start().table().epoch())
           && store.loadStakes(incoming).stream()
@@ -97,7 +102,10 @@ final class StartupState {
     }
   }
 
-  /** Whether the RPCs may be on another chain than the store, whose copies must then be kept. */
+  /**
+   * Returns whether the RPC endpoints may be on another chain than the store. If so, the stored
+   * copies must not be overwritten.
+   */
   private boolean isChainInDoubt() throws ChainUnavailableException {
     if (chain.continuity() instanceof Continuity.Untracked) {
       return false;

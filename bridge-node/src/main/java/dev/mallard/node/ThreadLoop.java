@@ -10,12 +10,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A loop on a thread of its own. Idle, it ticks rarely, so that a quiet node costs little. */
+/**
+ * A stream's event loop on a dedicated thread. It ticks rarely while idle, so that a quiet node
+ * uses little CPU.
+ */
 public final class ThreadLoop implements StreamLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadLoop.class);
   private static final long NANOS_PER_MILLI = 1_000_000L;
 
-  /** Far above what the windows of the state machines let be under way: reaching it is a bug. */
+  /**
+   * The queue's capacity. It is far above what the state machines' windows allow in flight, so
+   * reaching it indicates a bug.
+   */
   static final int QUEUE_MAX = 1 << 17;
 
   private final String name;
@@ -28,13 +34,14 @@ public final class ThreadLoop implements StreamLoop {
   private @Nullable Driven driven;
 
   /**
-   * A step of the loop.
+   * A task for the loop.
    *
-   * @param done runs whatever becomes of the step, for a peer's connection waits for it
+   * @param done runs even if the step fails or is discarded, because a peer's connection waits for
+   *     it
    */
   private record Work(Runnable step, Runnable done) {}
 
-  /** A loop that is not running yet. */
+  /** Creates a loop without starting its thread. */
   public ThreadLoop(String name, LoopLimits limits) {
     this.name = name;
     this.limits = limits;
@@ -99,7 +106,7 @@ public final class ThreadLoop implements StreamLoop {
     Driven drives = Objects.requireNonNull(driven);
     try {
       @Nullable Work handedOver =
-          queue.poll(); // what a stream remembers comes before its first tick
+          queue.poll(); // The stream's recovered state must precede its first tick.
       if (handedOver != null) {
         run(handedOver);
       }
@@ -174,7 +181,10 @@ public final class ThreadLoop implements StreamLoop {
     return closed || isHalted();
   }
 
-  /** What will not be worked off any more is let go, so that no connection waits for it. */
+  /**
+   * Discards the queued tasks if the loop has ended, and runs their {@code done} callbacks so that
+   * no connection keeps waiting.
+   */
   private void drainIfEnded() {
     if (!isEnded()) {
       return;

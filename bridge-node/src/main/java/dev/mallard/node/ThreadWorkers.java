@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A fixed number of threads, with a bounded queue. */
+/** A worker pool with a fixed maximum number of threads and a bounded queue. */
 public final class ThreadWorkers implements Workers, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadWorkers.class);
 
@@ -17,9 +17,10 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
   private final int queueMax;
 
   /**
-   * Starts the pool; threads come with the first work.
+   * Creates the pool. Threads start when work arrives.
    *
-   * @param queueMax pieces of work that may wait before no more is taken from peers
+   * @param queueMax the number of queued tasks at which {@code offer} refuses further work from
+   *     peers
    */
   public ThreadWorkers(String name, int threads, int queueMax) {
     this.queueMax = queueMax;
@@ -57,7 +58,7 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
   private static void run(Runnable work, Runnable failed) {
     try {
       work.run();
-    } catch (SignerAwayException away) { // health tells it
+    } catch (SignerAwayException away) { // The signer's health check reports this.
       failed.run();
     } catch (RuntimeException | Error bug) {
       LOG.error("a worker met a bug; others go on. Report this with the log", bug);
@@ -65,7 +66,7 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
     }
   }
 
-  /** Work that waits, for metrics. */
+  /** Returns the number of queued tasks, for metrics. */
   int waiting() {
     return pool.getQueue().size();
   }

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out what a node can't know from its files: who validates on its own chain and on those that
- * are connected to it, and where they are. Each request blocks; an IOException says what is missing
- * and what to do, and asking again may help.
+ * Loads what a node cannot learn from its own files: the validator sets of the local and connected
+ * chains, and the validators' addresses. All methods block. An {@code IOException} says what is
+ * missing and how to fix it, and a retry may succeed.
  */
 final class ValidatorSetLoader {
   private static final Logger LOG = LoggerFactory.getLogger(ValidatorSetLoader.class);
@@ -45,7 +45,7 @@ final class ValidatorSetLoader {
   private final ValidatorDuties duties;
   private final MisbehaviourReporter reports;
 
-  /** The chains that have taken acks back since this process began. */
+  /** The remote chains that have withdrawn acks since this process started. */
   private final Set<RsmId> withdrawn = new HashSet<>();
 
   ValidatorSetLoader(NodeConfig config, ChainConnector chain, BridgeAddress key, BridgeStore store)
@@ -54,7 +54,8 @@ final class ValidatorSetLoader {
     this.chain = chain;
     this.key = key;
     Optional<ValidatorList> shared = chain.validators();
-    // A second light client would be asked so seldom that its trust ran out.
+    // Prefer the connector's own list: a second light client would be queried so rarely that its
+    // trusting period would expire.
     this.registry =
         chain instanceof ValidatorList own
             ? own
@@ -71,8 +72,8 @@ final class ValidatorSetLoader {
   }
 
   /**
-   * The validators of the node's own chain. It must be one of them, or have bonded: then it will
-   * be, or was.
+   * Returns the local chain's validator registry. This node must be a current validator, or have a
+   * bond as a future or former validator.
    */
   Registry local() throws IOException {
     ChainMonitor.expectStored(chain, store, outgoing);
@@ -93,21 +94,22 @@ final class ValidatorSetLoader {
     return local;
   }
 
-  /** Serves another chain, if the local Inbox knows it. */
+  /** Starts serving a remote chain. Fails unless the local Inbox knows that chain. */
   void connect(RunningNode node, NodeConfig.Remote remote) throws IOException {
     requireRightContracts(remote.id());
     Optional<Rewinds.Replacement> replacement = rewinds.pending(remote.id());
     if (replacement.isPresent()) {
       rewinds.apply(replacement.get());
     }
-    // First the Inbox: once it knows the other chain, the Outbox knows its first epoch.
+    // Read the Inbox first: once it knows the remote chain, the Outbox knows the stream's first
+    // epoch.
     BelievedTable present = state.trusted(remote.id());
     FinalizedState.Origin origin = state.origin(remote.id());
     node.connect(remote, origin, present, registry, withdrawn.contains(remote.id()));
     LOG.info("chain {} is connected", remote.id());
   }
 
-  /** Whether a stream must start again from an earlier place ([EPOCH-9]). */
+  /** Returns whether any stream must restart from an earlier position ([EPOCH-9]). */
   boolean isRewindDue(RunningNode node) {
     try {
       for (ChainLink link : node.links()) {
@@ -116,13 +118,15 @@ final class ValidatorSetLoader {
           return true;
         }
       }
-    } catch (IOException | RuntimeException e) { // an RPC may answer anything
+    } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
       LOG.debug("looking for replacements later: {}", e.getMessage());
     }
     return false;
   }
 
-  /** Rewinds the outgoing streams of a stopped node; {@link #connect} does the incoming ones. */
+  /**
+   * Rewinds the outgoing streams of a stopped node. {@link #connect} rewinds the incoming streams.
+   */
   void rewind(RunningNode stopped) {
     for (ChainLink link : stopped.links()) {
       SourceStream source = link.replica().source();
@@ -138,7 +142,10 @@ final class ValidatorSetLoader {
     }
   }
 
-  /** Before anything is read from them: a wrong contract's answers would be blamed on the RPC. */
+  /**
+   * Fails if the configured contracts are wrong. It runs before they are read, because a wrong
+   * contract's responses would be blamed on the RPC.
+   */
   private void requireRightContracts(RsmId remote) throws IOException {
     List<Mistake> mistakes = chain.mistakes(new StreamId(config.chain().id(), remote));
     if (!mistakes.isEmpty()) {
@@ -147,50 +154,63 @@ final class ValidatorSetLoader {
     }
   }
 
-  /** What the node owes its own chain's list of validators; where it fails it is tried again. */
+  /**
+   * Performs this node's periodic duties towards the local stake registry, such as heartbeats and
+   * misbehaviour reports. Failed steps are retried in a later call.
+   */
   void performDuties(StakeTable validators) {
     OptionalInt place = validators.indexOf(key);
     int turn = Math.floorMod(place.orElse(0) - validators.epoch().number(), validators.size());
     int before = place.isPresent() ? turn : validators.size();
     try {
       duties.perform(before);
-    } catch (IOException | RuntimeException e) { // an RPC may answer anything
+    } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
       LOG.debug("the StakeRegistry is called later: {}", e.getMessage());
     }
     reports.proceed(before);
   }
 
-  /** Where too few are left to certify what waits, present validators do it ([EPOCH-8]). */
+  /**
+   * Passes the registry's current validator set to the outgoing streams if a bundle remains
+   * uncertified. If too few validators of its epoch are left, the current validators then certify
+   * it ([EPOCH-8]).
+   */
   void findValidators(RunningNode node) {
     if (node.links().stream().anyMatch(link -> link.replica().source().isUncertified())) {
       try {
         StakeTable present = registry.read().table();
         node.links().forEach(link -> link.replica().source().onRegistry(present));
-      } catch (IOException | RuntimeException e) { // an RPC may answer anything
+      } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
         LOG.debug("looking for present validators later: {}", e.getMessage());
       }
     }
   }
 
-  /** Looks up where new validators of this chain are that have announced no address yet. */
+  /**
+   * Reads the addresses of local validators from the registry, while some have not announced their
+   * own.
+   */
   void findPeers(RunningNode node) {
     if (node.network().isSought(config.chain().id())) {
       try {
         node.network().suggest(registry.read());
-      } catch (IOException | RuntimeException e) { // an RPC may answer anything
+      } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
         LOG.debug("looking for peers later: {}", e.getMessage());
       }
     }
   }
 
-  /** Looks up where another chain's validators are, as long as their own word is missing. */
+  /**
+   * Reads the addresses of a remote chain's validators from its registry, if one is configured and
+   * discovery is still needed.
+   */
   void findPeers(RunningNode node, NodeConfig.Remote remote) {
     if (remote.registry().isPresent() && node.network().isSought(remote.id())) {
       try {
         node.network()
             .suggest(
                 ContractServices.installed().remoteRegistry(remote.id(), remote.registry().get()));
-      } catch (IOException | RuntimeException e) { // an RPC may answer anything
+      } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
         LOG.debug("chain {}: looking for peers later: {}", remote.id(), e.getMessage());
       }
     }

@@ -3,9 +3,9 @@ package dev.mallard.node;
 import java.util.ArrayDeque;
 
 /**
- * How long the oldest of a stream's messages has waited for a stage. Remembers a few moments rather
- * than every message ([G-4]), so that it may say up to a thirtieth too little, and never too much.
- * Thread-safe.
+ * Measures how long a stream's oldest pending message has waited for a stage. To bound memory it
+ * keeps a few samples rather than a timestamp for each message ([G-4]), so it may underestimate the
+ * wait by up to 1/30 of the limit, and never overestimates it. Thread-safe.
  */
 final class WaitClock {
   private static final int MARKS_MAX = 64;
@@ -15,29 +15,29 @@ final class WaitClock {
   private final ArrayDeque<Mark> marks = new ArrayDeque<>();
 
   /**
-   * What was known at one moment.
+   * A sample of the newest known message at one instant.
    *
-   * @param last number of the newest message
+   * @param last the number of the newest message
    */
   private record Mark(long last, long atMillis) {}
 
-  /** {@code waitMillisMax}: from when on a wait is too long. */
+  /** Creates a clock for which waits longer than {@code waitMillisMax} are too long. */
   WaitClock(long waitMillisMax) {
     this.waitMillisMax = waitMillisMax;
   }
 
   /**
-   * Looks again.
+   * Records the stream's progress and returns the current wait.
    *
-   * @param known number of the newest message
-   * @param done number up to which all have passed the stage
-   * @return milliseconds that the oldest of the others has waited; 0 if there is none
+   * @param known the number of the newest message
+   * @param done the number up to which all messages have passed the stage
+   * @return the milliseconds that the oldest pending message has waited, or 0 if none is pending
    */
   synchronized long waited(long known, long done, long nowMillis) {
     while (!marks.isEmpty() && marks.getFirst().last() <= done) {
       marks.removeFirst();
     }
-    while (!marks.isEmpty() && marks.getLast().last() > known) { // a reorg took messages back
+    while (!marks.isEmpty() && marks.getLast().last() > known) { // A reorg removed these messages.
       marks.removeLast();
     }
     if (known > done && isMarkDue(known, nowMillis)) {
@@ -53,7 +53,6 @@ final class WaitClock {
             && nowMillis - marks.getLast().atMillis() >= waitMillisMax / MARKS_OF_A_WAIT);
   }
 
-  /** Whether that is too long. */
   boolean isTooLong(long waitedMillis) {
     return waitedMillis > waitMillisMax;
   }

@@ -1,6 +1,6 @@
 /**
- * The runtime around the core: loops, workers, and who is wired to whom. Starts at {@link
- * dev.mallard.node.MallardNode}.
+ * The runtime around the protocol core: event loops, worker threads, wiring and health checks.
+ * Start reading at {@link dev.mallard.node.MallardNode}.
  */
 @NullMarked
 package dev.mallard.node;

@@ -11,7 +11,10 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 
-/** The family {@code cometbft}: an application that proves all that is read of it. */
+/**
+ * Provides the {@code cometbft} chain family: ABCI applications whose state is always read with
+ * proofs.
+ */
 public final class CometBftProvider implements ConnectorProvider {
   @Override
   public String family() {

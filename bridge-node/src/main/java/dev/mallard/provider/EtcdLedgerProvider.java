@@ -16,14 +16,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Ledgers in etcd, by a member and a key prefix: {@code http://host:2379/mallard/}. */
+/**
+ * Provides ledgers stored in etcd. The URL names a cluster member and a key prefix: {@code
+ * http://host:2379/mallard/}.
+ */
 public final class EtcdLedgerProvider implements LedgerProvider {
   @Override
   public Set<String> schemes() {
     return Urls.HTTP;
   }
 
-  /** A prefix ends with a slash whether it was written or not. */
+  /** Parses the URL, and appends a slash to the key prefix if it lacks one. */
   @Override
   public Optional<URI> parse(String url) {
     return Optional.of(Urls.parse(url, Urls.HTTP))

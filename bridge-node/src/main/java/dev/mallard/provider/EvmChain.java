@@ -25,14 +25,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An EVM chain with the bridge's contracts.
+ * The configuration of an EVM chain with the bridge's contracts.
  *
- * @param registry its StakeRegistry contract: the local validators and their endpoints
- * @param bridge its TokenBridge, so that transfers are known as such; only for people
- * @param deploymentBlock where reading the Outbox starts
- * @param proofs how final blocks are proven; empty if the chain's own node is trusted
- * @param profile overrides; always names the finality rule
- * @param rpcQuorum how many of the RPC URLs must confirm what the node attests
+ * @param registry the StakeRegistry contract, which lists the local validators and their endpoints
+ * @param bridge the TokenBridge contract, used only to display messages as token transfers
+ * @param deploymentBlock the block at which reading the Outbox starts
+ * @param proofs the light client options that prove finality; empty if the chain's own node is
+ *     trusted
+ * @param profile overrides of the chain profile, which always include the finality rule
+ * @param rpcQuorum how many of the RPC URLs must confirm the data that the node attests
  */
 public record EvmChain(
     List<URI> rpcUrls,
@@ -50,12 +51,16 @@ public record EvmChain(
     rpcUrls = List.copyOf(rpcUrls);
   }
 
-  /** A node's chain, if it is of this family. */
+  /** Returns a node's chain as an EVM chain, or empty if it belongs to another family. */
   public static Optional<EvmChain> of(NodeConfig.Chain chain) {
     return chain.place() instanceof EvmChain evm ? Optional.of(evm) : Optional.empty();
   }
 
-  /** As {@link #of}, for commands that need contracts. */
+  /**
+   * Returns a node's chain as an EVM chain, for commands that need contracts.
+   *
+   * @throws IOException if the chain belongs to another family
+   */
   public static EvmChain require(NodeConfig.Chain chain) throws IOException {
     String none = "chain " + chain.id() + " has no contracts: there this can't be done";
     return of(chain).orElseThrow(() -> new IOException(none));

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The family {@code evm}: chains with the bridge's contracts. */
+/** Provides the {@code evm} chain family: chains with the bridge's contracts. */
 public final class EvmProvider implements ConnectorProvider {
   private static final String RPC_QUORUM = "rpc-quorum";
 
@@ -76,7 +76,10 @@ public final class EvmProvider implements ConnectorProvider {
                 quorum));
   }
 
-  /** A URL that is listed twice would confirm itself. */
+  /**
+   * Reads the RPC quorum. Reports a configuration error if the quorum exceeds the number of URLs,
+   * or if it is above 1 and an endpoint is listed twice and so would confirm its own responses.
+   */
   private static int rpcQuorum(ChainSettings fields, Optional<List<URI>> rpcUrls) {
     int quorum = fields.integer(RPC_QUORUM, 1, EvmOptions.RPC_URLS_MAX, 1);
     List<URI> urls = rpcUrls.orElse(List.of());
@@ -94,7 +97,10 @@ public final class EvmProvider implements ConnectorProvider {
     return quorum;
   }
 
-  /** A URL without its credentials and a trailing slash. */
+  /**
+   * Returns a URL's host, port, path and query in a normal form, without credentials or a trailing
+   * slash.
+   */
   private static String target(URI url) {
     String path = String.valueOf(url.getRawPath()).replaceAll("/+$", "");
     int usualPort = "https".equals(url.getScheme()) ? 443 : 80;
@@ -102,7 +108,11 @@ public final class EvmProvider implements ConnectorProvider {
     return url.getHost().toLowerCase(Locale.ROOT) + ":" + port + path + "?" + url.getRawQuery();
   }
 
-  /** A node never detects finality. {@link ProofsReader} checks that key's other values. */
+  /**
+   * Returns the configured value of a profile key. Finality is always {@code instant} or {@code
+   * node}, because a bridge node never auto-detects it; {@link ProofsReader} validates that key's
+   * other values.
+   */
   private static Optional<Object> valueOf(ChainSettings fields, ProfileKey key) {
     Optional<Object> value = fields.value(key.toString());
     return key == ProfileKey.FINALITY

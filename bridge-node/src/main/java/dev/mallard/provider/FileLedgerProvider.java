@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
-/** Ledgers in a file: {@code file:/srv/blocks.log}. */
+/** Provides ledgers stored in a local file: {@code file:/srv/blocks.log}. */
 public final class FileLedgerProvider implements LedgerProvider {
   @Override
   public Set<String> schemes() {
@@ -33,7 +33,10 @@ public final class FileLedgerProvider implements LedgerProvider {
     return true;
   }
 
-  /** Only the path of a file URL counts: {@code file://srv/blocks.log} is {@code /blocks.log}. */
+  /**
+   * Returns a warning if a file URL has a host, query or fragment. Only the path is used, so {@code
+   * file://srv/blocks.log} means {@code /blocks.log}.
+   */
   public static Optional<String> warning(URI url) {
     boolean isOnlyPath =
         url.getRawQuery() == null

@@ -14,7 +14,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** A chain without contracts, whose blocks are in the ledger at this URL. */
+/** A chain without contracts, whose blocks are stored in the ledger at the given URL. */
 public record LedgerChain(URI url) implements ConfiguredChain {
   @Override
   public LedgerConnector open(NodeContext node) throws IOException {

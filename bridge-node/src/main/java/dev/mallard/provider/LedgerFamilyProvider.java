@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 
-/** The family {@code ledger}: a {@link LedgerChain} on any installed kind of ledger. */
+/**
+ * Provides the {@code ledger} chain family: a {@link LedgerChain} on any installed kind of ledger.
+ */
 public final class LedgerFamilyProvider implements ConnectorProvider {
   private static final String LEDGER = "ledger";
 

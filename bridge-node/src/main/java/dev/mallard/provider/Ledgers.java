@@ -10,7 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Ledgers by their URLs, as in {@code chain.ledger}; the scheme selects the provider. */
+/**
+ * Parses and opens ledger URLs, such as the value of {@code chain.ledger}. The scheme selects the
+ * provider.
+ */
 public final class Ledgers {
   private static final String SCHEMES = "ledger schemes";
   private static final String REMEDY =
@@ -20,9 +23,10 @@ public final class Ledgers {
   private Ledgers() {}
 
   /**
-   * Reads a URL that a user wrote.
+   * Parses a ledger URL from user input.
    *
-   * @throws IOException with the remedy, and without the URL: it may hold credentials
+   * @throws IOException if the URL is invalid; the message gives the remedy and omits the URL,
+   *     which may hold credentials
    */
   public static URI parse(String text) throws IOException {
     String url = Pasted.trim(text);
@@ -30,7 +34,8 @@ public final class Ledgers {
     Optional<URI> parsed;
     try {
       parsed = provider.parse(url);
-    } catch (RuntimeException malformed) { // its message may quote the URL
+    } catch (RuntimeException malformed) {
+      // The exception is dropped because its message may quote the URL.
       parsed = Optional.empty();
     }
     if (parsed.isEmpty()) {

@@ -7,7 +7,7 @@ import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.stake.BridgeAddress;
 import org.apache.tuweni.bytes.Bytes;
 
-/** The account of a node's bridge key. */
+/** The on-chain account of a node's bridge key, which signs the node's transactions. */
 record NodeAccount(NodeContext node) implements TransactionSigner, AbciAccount {
   @Override
   public BridgeAddress address() {

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads how final blocks are proven. */
+/** Reads the light client settings, which determine how a chain's finalized blocks are proven. */
 record ProofsReader(ChainSettings fields) {
   static final String COMET_URLS = "comet-urls";
   static final String ABCI_URLS = "abci-urls";
   static final String TRUSTED_BLOCK = "trusted-block";
   static final String TRUSTING_DAYS = "trusting-days";
 
-  /** The file in the data folder with the newest verified block. */
+  /** The name of the file in the data folder that holds the newest verified block. */
   static final String PROVEN_BLOCK = "proven-block";
 
   private static final int TRUSTING_DAYS_USUAL = 14;
@@ -26,7 +26,10 @@ record ProofsReader(ChainSettings fields) {
   static final String INSTANT = "instant";
   private static final String VERIFIED = "verified";
 
-  /** Empty if the chain's own node is trusted, or after a mistake. */
+  /**
+   * Returns an EVM chain's light client options, or empty if the chain's own node is trusted or the
+   * settings are invalid.
+   */
   Optional<LightClientOptions> read() {
     int trustingDays = trustingDays();
     Optional<String> finality = finality();
@@ -39,7 +42,10 @@ record ProofsReader(ChainSettings fields) {
         : Optional.empty();
   }
 
-  /** Of a chain where everything is proven; empty after a mistake. */
+  /**
+   * Returns the light client options of an ABCI chain, where every read is proven, or empty if the
+   * settings are invalid.
+   */
   Optional<LightClientOptions> readAbci() {
     return proofs(ABCI_URLS, trustingDays());
   }

@@ -12,11 +12,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps the credentials in a plug-in's URL out of its ledger's name and errors, which reach logs
- * and REST. Database drivers quote URLs, so causes are dropped too.
+ * Wraps a plug-in's ledger to redact the URL's credentials from its name and errors, which reach
+ * logs and REST. Exception causes are dropped too, because database drivers quote URLs.
  */
 final class RedactedLedger implements Ledger {
-  /** The password of {@code user:password@} or {@code user/password@}, and secret parameters. */
+  /**
+   * Matches the password of {@code user:password@} or {@code user/password@}, and the values of
+   * secret parameters.
+   */
   private static final Pattern SECRET =
       Pattern.compile(
           "(?i)//(?:[^/@:]*:)?([^/@]+)@|:\\w+/([^/@]+)@|(?:pass|pwd|secret|token|key)\\w*=([^;&]+)");

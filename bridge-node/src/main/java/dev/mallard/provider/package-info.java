@@ -1,4 +1,4 @@
-/** The built-in chain families and ledgers, registered as any plug-in is. */
+/** The built-in chain families and ledgers, registered in the same way as plug-ins. */
 @NullMarked
 package dev.mallard.provider;
 

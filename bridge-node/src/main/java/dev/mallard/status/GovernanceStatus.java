@@ -6,25 +6,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node last read of one chain's governance.
+ * The result of a node's latest polls of one chain's governance.
  *
- * @param governance empty until the first poll has succeeded; kept while later ones fail
- * @param readMillis wall clock of the last poll that succeeded; 0 for never
- * @param failure why the last poll failed, for operators only; empty if it did not
+ * @param governance the last state that was read; empty until a poll succeeds, and kept while later
+ *     polls fail
+ * @param readMillis the wall-clock time of the last successful poll; 0 if there was none
+ * @param failure why the last poll failed, for operators only; empty if it succeeded
  */
 public record GovernanceStatus(
     RsmId chain, Optional<Governance> governance, long readMillis, String failure) {
-  /** Before the first poll. */
+  /** Returns the status before the first poll. */
   public static GovernanceStatus unread(RsmId chain) {
     return new GovernanceStatus(chain, Optional.empty(), 0, "");
   }
 
-  /** Whether the last poll succeeded. */
+  /** Returns whether the last poll succeeded. */
   public boolean isCurrent() {
     return governance.isPresent() && failure.isEmpty();
   }
 
-  /** The most urgent first. */
+  /** Returns the chain's notices, most urgent first. */
   public List<Governance.Notice> notices() {
     return governance.map(Governance::notices).orElse(List.of());
   }

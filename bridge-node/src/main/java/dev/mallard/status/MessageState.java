@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How far a message is, in one word; {@link #HELD}, {@link #QUACKED} and {@link #EXECUTED} are
- * different things ([G-7]).
+ * A message's progress, summarized in one word. {@link #HELD}, {@link #QUACKED} and {@link
+ * #EXECUTED} are distinct states ([G-7]).
  */
 public enum MessageState {
   SENT,
@@ -21,35 +21,46 @@ public enum MessageState {
   CROSSED,
   HELD,
   QUACKED,
-  /** Accepted by the Inbox, and the recipient ran. */
+  /** The Inbox accepted the message, and the recipient ran. */
   EXECUTED,
-  /** The same, but the tokens that it brought wait there. Its receipt may have come. */
+  /**
+   * The message was executed, but the payout of its tokens is delayed at the destination. Its
+   * receipt may have arrived.
+   */
   DELAYED,
-  /** Accepted by the Inbox, and the recipient failed. */
+  /**
+   * The Inbox accepted the message, and the recipient failed or the delayed payout was cancelled.
+   */
   FAILED,
-  /** Accepted by the Inbox after its deadline. */
+  /** The Inbox accepted the message after its deadline. */
   EXPIRED,
   RECEIPT;
 
-  /** So long one waits for what only the other chain's nodes know. */
+  /**
+   * How long a message stays non-final while it awaits status that only the remote chain's nodes
+   * know.
+   */
   private static final long HEARSAY_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
 
-  /** And so long for what changes nothing: which transaction has delivered it. */
+  /**
+   * How long a message stays non-final while it awaits only a detail: the transaction that
+   * delivered it.
+   */
   private static final long DETAILS_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
 
-  /** As JSON spells it. */
+  /** Returns the state's name as it appears in JSON. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Empty if the word is none of them. */
+  /** Returns the state with the given JSON name, or empty if there is none. */
   public static Optional<MessageState> parse(String word) {
     return Arrays.stream(values()).filter(state -> state.word().equals(word)).findAny();
   }
 
   /**
-   * Whether who looks for this state wants to see a message: what has failed or expired also after
-   * its receipt came.
+   * Returns whether a search for this state matches the message. A failed or expired message still
+   * matches after its receipt has arrived.
    */
   public boolean isOf(MessageRecord message) {
     MessageState state = of(message);
@@ -59,7 +70,7 @@ public enum MessageState {
             && message.fate().outcome().map(MessageState::of).equals(Optional.of(this)));
   }
 
-  /** The state that a message is in. */
+  /** Returns a message's current state. */
   public static MessageState of(MessageRecord message) {
     MessageOutcome fate = message.fate();
     if (fate.isExecuted() && fate.delay().isPresent()) {
@@ -88,9 +99,10 @@ public enum MessageState {
   }
 
   /**
-   * Whether this node expects to learn nothing more of a message. What it does not see itself it
-   * must have heard: at the source how it was executed, and whether its tokens wait; at the
-   * destination that the receipt came. But not for ever: the other chain's nodes forget, too.
+   * Returns whether this node expects no further change to a message's status. Some facts must come
+   * from the remote chain's nodes: the source needs the execution result and whether tokens are
+   * delayed, and the destination needs the receipt's arrival. The wait for them is limited, because
+   * the remote nodes prune old messages too.
    */
   public static boolean isFinal(MessageRecord message) {
     MessageOutcome fate = message.fate();

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node at one moment.
+ * A snapshot of a node's status.
  *
- * @param startedMillis wall clock of its start
+ * @param startedMillis the wall-clock time at which the node started
  */
 public record NodeStatus(
     Identity identity,
@@ -33,14 +33,17 @@ public record NodeStatus(
   }
 
   /**
-   * Who this node is.
+   * The node's identity as a validator.
    *
-   * @param index its place in the stake table; -1 as long as it has none, or none any more
-   * @param total stake of all validators; zero as long as its place is not known
+   * @param index the node's index in the validator set; -1 while it is not, or no longer, a member
+   * @param total the stake of all validators; zero until the node's membership is known
    */
   public record Identity(
       RsmId rsm, int index, BridgeAddress key, Stake stake, Stake total, Epoch epoch) {
-    /** How people name it: {@code 31337/2}, or by its key as long as it has no place. */
+    /**
+     * Returns the node's display name, such as {@code 31337/2}. The key replaces the index while
+     * the node has none.
+     */
     public String name() {
       return rsm + "/" + (index < 0 ? key : index);
     }
@@ -54,10 +57,10 @@ public record NodeStatus(
   }
 
   /**
-   * The chain it runs beside.
+   * The status of the node's local chain.
    *
-   * @param seenMillis wall clock when the newest block was first seen; 0 for never
-   * @param funds what the account has that submits deliveries; empty while not known
+   * @param seenMillis the wall-clock time at which the newest block was first seen; 0 if none was
+   * @param funds the balance of the account that submits deliveries; empty while unknown
    */
   public record Chain(
       Optional<BlockHead> latest,
@@ -67,12 +70,13 @@ public record NodeStatus(
       Optional<Funds> funds) {}
 
   /**
-   * One thing that is checked all the time.
+   * The result of one health check.
    *
-   * @param component what: {@code chain}, {@code peers}, {@code store}, {@code stream 1-2} …
-   * @param detail what is the matter, with values
-   * @param remedy what an operator can do; empty when ok
-   * @param isNotice ok, but an operator should read it
+   * @param component the checked component, such as {@code chain}, {@code peers}, {@code store} or
+   *     {@code stream 1-2}
+   * @param detail the finding, with the relevant values
+   * @param remedy what an operator can do; empty for a passing check that is not a notice
+   * @param isNotice whether the check passes but still needs an operator's attention
    */
   public record Health(
       String component,
@@ -80,17 +84,17 @@ public record NodeStatus(
       String detail,
       String remedy,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isNotice) {
-    /** A check that is no notice. */
+    /** Creates a check that is not a notice. */
     public Health(String component, boolean ok, String detail, String remedy) {
       this(component, ok, detail, remedy, false);
     }
 
-    /** A check that passes. */
+    /** Returns a passing check. */
     public static Health passing(String component, String detail) {
       return new Health(component, true, detail, "");
     }
 
-    /** A check that fails. */
+    /** Returns a failing check. */
     public static Health failing(String component, String detail, String remedy) {
       return new Health(component, false, detail, remedy);
     }

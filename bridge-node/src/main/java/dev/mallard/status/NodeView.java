@@ -17,66 +17,67 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What the running node shows of itself. Every method answers from published snapshots, but for
- * those of the store.
+ * A read-only view of the running node. Its methods return published snapshots, except those that
+ * read the store.
  */
 public interface NodeView {
-  /** Everything at a glance. */
+  /** Returns a snapshot of the node's overall status. */
   NodeStatus status();
 
-  /** Peers of both sides with the stake they hold. */
+  /** Returns the local and remote peers with their stakes. */
   List<Peer> peers();
 
-  /** How long messages of each stream wait. */
+  /** Returns how long each stream's messages have been waiting. */
   List<StreamWait> waits();
 
-  /** The streams in which a message is overdue. {@link #status} has a notice for each. */
+  /** Returns the streams in which a message is overdue. {@link #status} has a notice for each. */
   default List<Overdue> overdue() {
     return List.of();
   }
 
-  /** The state of each RPC URL, in order of preference; empty if the connector keeps none. */
+  /**
+   * Returns the state of each RPC URL, in order of preference; empty if the connector tracks none.
+   */
   default List<EndpointStatus> endpoints() {
     return List.of();
   }
 
-  /** Pending governance of each chain that the node can read, its own first. */
+  /** Returns the pending governance of each chain that the node can read, the local chain first. */
   List<GovernanceStatus> governance();
 
-  /** The life of messages; its reads block. */
+  /** Returns the index of each message's progress. Its reads block. */
   MessageIndex messages();
 
-  /** Whether payloads are confidential, so that no bundle is served. */
+  /** Returns whether payloads are confidential, in which case no bundle is served. */
   default boolean hasPrivatePayloads() {
     return false;
   }
 
-  /** A certified bundle of a stream in either direction, if the store has it. Blocks. */
+  /** Returns a certified bundle of an outgoing or incoming stream, if the store has it. Blocks. */
   default Optional<CertifiedBundle> bundle(StreamId stream, long sequence) throws StoreException {
     return Optional.empty();
   }
 
   /**
-   * For a message that has not reached its last stage: on whom it waits and why, one sentence;
-   * empty if it waits on nobody.
+   * Explains in one sentence what an unfinished message is waiting for; empty if it is not waiting.
    */
   String waitsOn(MessageRecord message);
 
   /**
-   * Everything that a load balancer or an operator should hold against this node now; empty when it
-   * is ready.
+   * Returns the failing health checks, for load balancers and operators; empty when the node is
+   * ready.
    */
   default List<NodeStatus.Health> unhealthy() {
     return status().health().stream().filter(h -> !h.ok()).toList();
   }
 
   /**
-   * What is on its way in a stream.
+   * The waiting times of one stream.
    *
-   * @param oldestMillis since when at least its oldest message has waited for its next stage; 0 if
-   *     none waits
-   * @param quietMillis since the local Inbox accepted something, as far as this node has seen;
-   *     empty for a stream that ends elsewhere
+   * @param oldestMillis a lower bound on how long the oldest message has waited for its next stage;
+   *     0 if none is waiting
+   * @param quietMillis the time since this node saw the local Inbox accept an entry; empty for an
+   *     outgoing stream, or if it has seen none
    */
   record StreamWait(StreamId stream, long oldestMillis, OptionalLong quietMillis) {}
 
@@ -89,7 +90,7 @@ public interface NodeView {
    * @param quorum the stake that a certificate of that chain needs
    */
   record Peer(PeerStatus status, String name, int index, Stake stake, double share, Stake quorum) {
-    /** The one at a place of a stake table. */
+    /** Returns the peer with the given index in a validator set. */
     public static Peer of(PeerStatus status, StakeTable table, int index) {
       Stake stake = table.stakeOf(index);
       double share =

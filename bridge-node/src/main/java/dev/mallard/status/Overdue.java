@@ -15,7 +15,7 @@ import dev.mallard.stake.StreamId;
 public record Overdue(
     StreamId stream, long waitedMillis, Cause cause, RsmId chain, String detail, String remedy) {
 
-  /** What a node can observe of the reason for a delay. */
+  /** The cause of a delay, as far as a node can observe it. */
   public enum Cause {
     /** The stream is halted on this node. */
     HALTED("the stream is halted on this node"),
@@ -31,7 +31,10 @@ public record Overdue(
     TRANSACTIONS("this node's delivery is not included in a block of chain %s"),
     /** Validators of the node's own chain have yet to certify or deliver the message. */
     VALIDATORS("it waits for the validators of chain %s"),
-    /** The other chain has yet to send, acknowledge or execute the message, or to report that. */
+    /**
+     * The remote chain has yet to send, acknowledge or execute the message, or to report that it
+     * has.
+     */
     REMOTE_CHAIN("it waits for chain %s");
 
     private final String text;

@@ -25,7 +25,9 @@ public record PeerSide(
 
   private static final long SHARE_STEPS = 1_000_000;
 
-  /** The sides that have a validator, in order of their ids. */
+  /**
+   * Returns the local chain's side and the side of each chain that has a peer, ordered by chain id.
+   */
   public static List<PeerSide> of(NodeStatus.Identity identity, List<NodeView.Peer> peers) {
     TreeSet<RsmId> rsms = new TreeSet<>();
     rsms.add(identity.rsm());
@@ -55,7 +57,10 @@ public record PeerSide(
     return !stake.isZero() && connectedStake.isAtLeast(quorum);
   }
 
-  /** 0 to 1 in millionths, rounded down; for display, no threshold uses it. */
+  /**
+   * Returns the connected share of the stake, from 0 to 1, rounded down to millionths. It is for
+   * display; no threshold uses it.
+   */
   public double connectedShare() {
     if (stake.isZero()) {
       return 0;

@@ -13,14 +13,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * For a node that everybody may ask: on whom a message waits is told, and neither where that is nor
- * what this node has met.
+ * A view for a node whose API is public. It says which replicas a message waits for, but removes
+ * their network addresses, RPC URLs and this node's own delivery errors.
  */
 public record RedactedView(NodeView view) implements NodeView {
   private static final Pattern PLACE = Pattern.compile(" \\([^ ()]*:[0-9]{1,5}\\)");
   private static final Pattern URL = Pattern.compile("[a-z]+://[^ ,;()]+");
 
-  /** What a chain's node said of this node's own deliveries, perhaps of its money. */
+  /**
+   * Matches the chain node's error for this node's own deliveries, which may reveal its balance.
+   */
   private static final Pattern OWN_TROUBLE =
       Pattern.compile(Pattern.quote(DestinationStatus.OWN_TROUBLE) + ".*", Pattern.DOTALL);
 
@@ -39,7 +41,10 @@ public record RedactedView(NodeView view) implements NodeView {
     return view.waits();
   }
 
-  /** Unchanged, because operators read it too. Public routes show only the summary. */
+  /**
+   * Returns the overdue streams unredacted, because operators read them too. Public routes show
+   * only the summary.
+   */
   @Override
   public List<Overdue> overdue() {
     return view.overdue();

@@ -1,4 +1,4 @@
-/** The read model: what a running node publishes for REST, metrics and health checks. */
+/** The read model: the state that a running node publishes for REST, metrics and health checks. */
 @NullMarked
 package dev.mallard.status;
 

@@ -5,19 +5,22 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Rows with columns as wide as their widest cell; numbers to the right. */
+/**
+ * A plain-text table in which each column is as wide as its widest cell, and numeric columns are
+ * right-aligned.
+ */
 public final class TextTable {
   private static final String GAP = "  ";
 
   private final List<String> head;
   private final List<List<String>> rows = new ArrayList<>();
 
-  /** A table with these column titles. */
+  /** Creates an empty table with the given column titles. */
   public TextTable(List<String> head) {
     this.head = List.copyOf(head);
   }
 
-  /** Adds a row; as many cells as there are titles. */
+  /** Adds a row, which must have one cell for each column. */
   public TextTable row(List<String> cells) {
     if (cells.size() != head.size()) {
       throw new IllegalArgumentException(cells.size() + " cells below " + head.size() + " titles");
@@ -26,12 +29,14 @@ public final class TextTable {
     return this;
   }
 
-  /** Adds a row of anything; control characters are shown as question marks. */
+  /**
+   * Adds a row of the objects' string forms, with control characters replaced by question marks.
+   */
   public TextTable row(Object... cells) {
     return row(Arrays.stream(cells).map(cell -> Printable.of(cell.toString())).toList());
   }
 
-  /** The lines, without trailing blanks. */
+  /** Returns the formatted title line and rows, without trailing spaces. */
   public List<String> lines() {
     int[] widths = new int[head.size()];
     boolean[] numeric = new boolean[head.size()];
@@ -66,7 +71,7 @@ public final class TextTable {
     return line.toString().stripTrailing();
   }
 
-  /** The lines as one text; each ends. */
+  /** Returns the formatted table, with a newline after every line. */
   @Override
   public String toString() {
     return String.join("\n", lines()) + "\n";

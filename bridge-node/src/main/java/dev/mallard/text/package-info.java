@@ -1,4 +1,4 @@
-/** Output for terminals. */
+/** Formats output for terminals. */
 @NullMarked
 package dev.mallard.text;
 

@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** {@code /v1/bundles}, through the client that {@code mallard deliver} uses. */
+/** Tests {@code /v1/bundles} through the client that {@code mallard deliver} uses. */
 final class BundleRoutesTest {
   @AutoClose private final HttpClient http = NodeApi.newHttpClient();
   @AutoClose private final RestFixture rest = new RestFixture();

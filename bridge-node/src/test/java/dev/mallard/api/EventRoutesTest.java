@@ -60,7 +60,7 @@ final class EventRoutesTest {
     rest.view().index().add(FakeNodeView.OUT, index, last, Optional.empty());
   }
 
-  /** An event stream as a browser reads it. */
+  /** A client that reads server-sent events as a browser does. */
   private static final class Listener implements AutoCloseable {
     private final Socket socket;
     private final BufferedReader lines;
@@ -80,7 +80,7 @@ final class EventRoutesTest {
       next("retry: ");
     }
 
-    /** The rest of the next line that begins so. */
+    /** Skips to the next line that begins with {@code start}, and returns the rest of that line. */
     String next(String start) throws IOException {
       String line = lines.readLine();
       while (line != null && !line.startsWith(start)) {
@@ -114,7 +114,7 @@ final class EventRoutesTest {
       assertEquals("sent", listener.message().getString("state"));
       put(7, MessageStage.CROSSED);
       assertEquals("crossed", listener.message().getString("state"));
-      listener.next(":"); // nothing happens, and it shows that it is alive
+      listener.next(":"); // An idle stream sends a keep-alive comment.
       put(7, MessageStage.QUACKED);
       assertEquals("quacked", listener.message().getString("state"));
       put(7, MessageStage.RECEIPT);
@@ -146,18 +146,21 @@ final class EventRoutesTest {
         assertEquals("1-2-2", listener.message().getString("id"));
       }
       assertEquals("", other.next(":"), "only that it is alive");
-      put(2, MessageStage.SENT); // again
+      put(2, MessageStage.SENT); // The state is unchanged, so no event is sent.
       put(3, MessageStage.SENT);
       assertEquals("1-2-3", all.message().getString("id"));
     }
   }
 
-  /** One event for each of them, to each of many streams, would keep the only thread busy. */
+  /**
+   * Sending one event per change to each of many streams would monopolize the server's only thread.
+   */
   @Test
   @Tag("G-4")
   void whatIsTooMuchToTellIsCountedInOneEvent() throws Exception {
     try (Listener listener = listen("/v1/events")) {
-      assertEquals(200, rest.get("/v1/status").statusCode()); // he is heard by now
+      // The server has registered the listener by now.
+      assertEquals(200, rest.get("/v1/status").statusCode());
       rest.view().index().change(FakeNodeView.OUT, 500);
       assertEquals("skipped", listener.next("event: "));
       assertEquals("{\"messages\":400}", listener.next("data: "));
@@ -195,7 +198,9 @@ final class EventRoutesTest {
     assertEquals(404, rest.get("/v1/messages/1-2-6?while=unknown").statusCode());
   }
 
-  /** A stranger's thousand end each other; the one stream of somebody else goes on. */
+  /**
+   * One client's 1,000 streams evict each other, while another client's single stream stays open.
+   */
   @ParameterizedTest
   @CsvSource({"127.0.0.2, Accept: */*", "127.0.0.1, X-Forwarded-For: 203.0.113.1"})
   @Tag("G-4")
@@ -244,8 +249,10 @@ final class EventRoutesTest {
           Thread.onSpinWait();
           continue;
         }
-        nextAt += 20_000_000; // a byte too often would be cut off as well
-        last = last == MessageStage.SENT ? MessageStage.HELD : MessageStage.SENT; // always news
+        // Writing probe bytes too often would also get the client disconnected.
+        nextAt += 20_000_000;
+        // Alternating the stage makes every update an event.
+        last = last == MessageStage.SENT ? MessageStage.HELD : MessageStage.SENT;
         for (int index = 1; index <= 100; index++) {
           put(index, last);
         }
@@ -265,7 +272,7 @@ final class EventRoutesTest {
     }
   }
 
-  /** Else a browser would come back and be told the same again and again. */
+  /** Without status 204 a browser would keep reconnecting and receiving the same final event. */
   @Test
   void afterTheLastEventABrowserIsToldToStayAway() throws Exception {
     FakeWriter writer = new FakeWriter();

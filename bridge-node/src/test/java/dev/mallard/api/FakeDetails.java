@@ -10,9 +10,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.tuweni.bytes.Bytes;
 
-/** The chains' view of {@link FakeMessageIndex}'s messages; the index decides what they say. */
+/**
+ * Fake on-chain details for the messages of {@link FakeMessageIndex}. A message's index selects the
+ * scenario.
+ */
 final class FakeDetails {
-  /** The chain has another transfer under that number. */
+  /** The index of a message for which the chain has a different transfer, as after a reorg. */
   static final long REORGED = 2;
 
   static final long UNKNOWN = 3;

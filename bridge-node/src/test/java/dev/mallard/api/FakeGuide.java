@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Two chains with a coin each, that count what they are asked and can be away. */
+/**
+ * A fake guide for two chains, each with a native token. It records the requests that it receives,
+ * and can simulate slow or unreachable chains.
+ */
 public final class FakeGuide implements BridgeGuide {
   static final BridgeAddress CONTRACT =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000c1");
@@ -53,7 +56,7 @@ public final class FakeGuide implements BridgeGuide {
     return deployments;
   }
 
-  /** From now on nothing is known of what leaves the first chain, until {@link #answer}. */
+  /** Makes quotes from the local chain block until {@link #answer} is called. */
   void beSlow() {
     isSlow = true;
   }
@@ -66,7 +69,7 @@ public final class FakeGuide implements BridgeGuide {
     isAway = true;
   }
 
-  /** The file of one of its chains. */
+  /** Returns the chain file of one of the two fake chains. */
   public static ChainFile chain(RsmId id) {
     return new ChainFile(
             id,

@@ -26,13 +26,13 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Holds the records that tests give it, and can be slow or broken. */
+/** An in-memory message index that tests fill. It can simulate slow or failing reads. */
 final class FakeMessageIndex implements MessageIndex {
   static final Bytes SENDER = Bytes.fromHexString("0x00000000000000000000000000000000000000aa");
   static final BridgeAddress ACCOUNT =
       BridgeAddress.fromHex("0x2222222222222222222222222222222222222222");
 
-  /** 42 of chain 1's coin, from {@link #ACCOUNT} to another. */
+  /** A transfer of 42 units of chain 1's native token from {@link #ACCOUNT} to another account. */
   static final TokenTransfer TRANSFER =
       new TokenTransfer(
           Bytes.fromHexString(
@@ -43,7 +43,7 @@ final class FakeMessageIndex implements MessageIndex {
                   + "22".repeat(20)
                   + "33".repeat(20)));
 
-  /** {@code Error("full")}, as a contract reverts with it. */
+  /** The ABI-encoded revert data of {@code Error("full")}. */
   private static final Bytes REASON =
       Bytes.fromHexString(
           "0x08c379a0"
@@ -63,15 +63,15 @@ final class FakeMessageIndex implements MessageIndex {
   private volatile CountDownLatch searchGate = new CountDownLatch(0);
   private volatile int searchMillis;
 
-  /**
-   * Adds message {@code index} of the stream, with every stage up to {@code last}; or moves it
-   * there.
-   */
+  /** Adds or replaces message {@code index} of the stream, with every stage up to {@code last}. */
   void add(StreamId stream, long index, MessageStage last, Optional<Outcome> outcome) {
     add(stream, index, last, outcome, Optional.empty(), Optional.empty());
   }
 
-  /** As above; the tokens that it brings wait, or did, or its answer was not taken. */
+  /**
+   * Adds or replaces a message, optionally with a delayed payout or with a response that its sender
+   * did not accept.
+   */
   void add(
       StreamId stream,
       long index,
@@ -83,7 +83,10 @@ final class FakeMessageIndex implements MessageIndex {
     listener.accept(List.of(new Change(stream, index, index)));
   }
 
-  /** So many messages have changed at once, each by itself. */
+  /**
+   * Notifies the listener, in one batch, of a separate change for each of the messages 1 to {@code
+   * count}.
+   */
   void change(StreamId stream, int count) {
     listener.accept(
         LongStream.rangeClosed(1, count).mapToObj(i -> new Change(stream, i, i)).toList());
@@ -135,17 +138,17 @@ final class FakeMessageIndex implements MessageIndex {
     broken = true;
   }
 
-  /** Reads wait until the latch opens. */
+  /** Makes all reads block until the latch is released. */
   void holdReads(CountDownLatch latch) {
     gate = latch;
   }
 
-  /** Each page takes so long from now on. */
+  /** Makes each later search take the given number of milliseconds. */
   void slowSearches(int millis) {
     searchMillis = millis;
   }
 
-  /** Pages do, and messages by their ids are found at once. */
+  /** Makes searches block until the latch is released. Lookups by ID are not affected. */
   void holdSearches(CountDownLatch latch) {
     searchGate = latch;
   }

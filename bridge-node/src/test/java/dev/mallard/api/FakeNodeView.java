@@ -35,7 +35,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A node of chain 1 with a stream each way to chain 2, whose health tests can spoil. */
+/**
+ * A fake node of chain 1 with one stream in each direction to chain 2. Tests can make it unhealthy.
+ */
 public final class FakeNodeView implements NodeView {
   static final RsmId LOCAL = new RsmId(1);
   static final RsmId REMOTE = new RsmId(2);
@@ -65,14 +67,14 @@ public final class FakeNodeView implements NodeView {
   private volatile String outgoingHalt = "";
   private volatile String incomingHalt = "";
 
-  /** Sets why each stream is halted; empty for one that runs. */
+  /** Sets the halt reason of each stream. An empty reason means that the stream is running. */
   public void halt(String outgoing, String incoming) {
     outgoingHalt = outgoing;
     incomingHalt = incoming;
     sick = !outgoing.isEmpty() || !incoming.isEmpty();
   }
 
-  /** From now on one health row is not ok. */
+  /** Makes one health check fail. */
   public void becomeSick() {
     sick = true;
   }
@@ -104,7 +106,7 @@ public final class FakeNodeView implements NodeView {
     return endpoints;
   }
 
-  /** From now on every status throws: a bug of the node. */
+  /** Makes every later call of {@link #status} throw, to simulate a bug in the node. */
   void becomeFaulty() {
     faulty = true;
   }
@@ -116,8 +118,8 @@ public final class FakeNodeView implements NodeView {
   private volatile boolean hasPrivatePayloads;
 
   /**
-   * The outgoing stream's bundles 3 to 100 are kept, and the incoming one's 6 to 9, which are
-   * large.
+   * Returns bundles 3 to 100 of the outgoing stream, and large bundles 6 to 9 of the incoming
+   * stream.
    */
   @Override
   public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) {
@@ -151,7 +153,10 @@ public final class FakeNodeView implements NodeView {
         health);
   }
 
-  /** A replacement is announced on the own chain; the remote one has never answered. */
+  /**
+   * Reports an announced validator set replacement on the local chain, and a remote chain that has
+   * never responded.
+   */
   @Override
   public List<GovernanceStatus> governance() {
     Governance.Notice replacement =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What web pages of other origins may do to a node, sent as browsers send it. */
+/** Tests the handling of cross-origin requests, with the headers that browsers send. */
 @Tag("G-4")
 final class ForeignPageTest {
   private static final String APP = "https://app.example.org";
@@ -99,7 +99,10 @@ final class ForeignPageTest {
     }
   }
 
-  /** A browser asks first, without the token, and must not learn by that what is there. */
+  /**
+   * A browser sends the CORS preflight without the token, so the response must not reveal which
+   * paths exist.
+   */
   @Test
   void aPreflightNeedsNoTokenAndTellsNothing() throws Exception {
     Path token = Files.writeString(folder.resolve("token"), "0123456789abcdef0123456789abcdef");

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients that ask as fast as they can and never read an answer, against a heap like a node's. */
+/**
+ * Tests a server with a node's heap size against clients that send requests as fast as possible and
+ * never read a response.
+ */
 @Tag("G-4")
 @Tag("system")
 final class GreedyClientTest {
@@ -84,7 +87,7 @@ final class GreedyClientTest {
     try {
       client.write(bytes);
     } catch (IOException closed) {
-      // it is the server's right
+      // The server is allowed to close the connection.
     }
   }
 
@@ -101,7 +104,10 @@ final class GreedyClientTest {
     }
   }
 
-  /** REST before a fake node with many metrics; prints its port and serves until it is killed. */
+  /**
+   * A process that serves REST for a fake node with many metrics. It prints its port and runs until
+   * it is killed.
+   */
   static final class Server {
     private Server() {}
 

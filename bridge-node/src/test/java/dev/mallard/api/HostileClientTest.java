@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 final class HostileClientTest {
   private static final String HOST = "Host: 127.0.0.1\r\n";
 
-  /** With small limits, so that a test reaches them soon. */
+  /** Starts a server with limits low enough for a test to reach quickly. */
   private static RestFixture tight() throws IOException {
     return new RestFixture(
         new ApiLimits(
@@ -143,7 +143,10 @@ final class HostileClientTest {
     }
   }
 
-  /** Writes a byte ten times a second until the other side hangs up. */
+  /**
+   * Writes one byte every 100 ms, and returns whether the server closes the connection within
+   * {@code bytes} writes.
+   */
   private static boolean isClosedWithin(Socket slow, int bytes) {
     for (int i = 0; i < bytes; i++) {
       try {
@@ -249,7 +252,7 @@ final class HostileClientTest {
     }
   }
 
-  /** What is logged while it is open. */
+  /** Captures log events until it is closed. */
   private static final class LogProbe implements AutoCloseable {
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
     private final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
@@ -287,7 +290,8 @@ final class HostileClientTest {
   @Test
   void slowReadsNeitherPileUpNorHoldTheRestBack() throws Exception {
     CountDownLatch latch = new CountDownLatch(1);
-    // With room for spare connections: the client repeats the request of one that is evicted.
+    // The memory limit leaves capacity for spare connections, because the client repeats the
+    // request of an evicted connection.
     ApiLimits fourReads =
         new ApiLimits(8 << 20, 30, 2_048, 8_192, 200, 400, 16, 4, 2, EventLimits.defaults());
     try (RestFixture rest = new RestFixture(fourReads, "127.0.0.1", Optional.empty());
@@ -313,7 +317,7 @@ final class HostileClientTest {
     }
   }
 
-  /** Each client has one read at a time, so one address cannot take both threads. */
+  /** Each client runs one read at a time, so a single address cannot occupy both reader threads. */
   @Test
   @Tag("G-4")
   void slowReadsOfOneClientDoNotHoldUpAnother() throws Exception {
@@ -327,7 +331,8 @@ final class HostileClientTest {
         greedy.add(rest.connect());
         ask(greedy.getLast(), "/v1/messages?state=sent");
       }
-      assertEquals(200, rest.get("/v1/status").statusCode()); // all have asked by now
+      // The server has received all ten requests by now.
+      assertEquals(200, rest.get("/v1/status").statusCode());
       stranger.bind(new InetSocketAddress("127.0.0.2", 0));
       stranger.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), rest.port()));
       stranger.setSoTimeout(20_000);

@@ -11,7 +11,7 @@ import java.net.http.HttpResponse;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The routes behind the explorer: a message's details, and the search by account. */
+/** Tests the routes that the explorer uses: message details and the search by account. */
 final class MessageDetailsRoutesTest {
   private static RestFixture withMessages() throws Exception {
     RestFixture rest = new RestFixture();

@@ -103,7 +103,7 @@ final class MessageRoutesTest {
     return rest.json("/v1/messages/" + stream + "-" + index);
   }
 
-  /** At both ends, whether the source has the receipt or not. */
+  /** Both ends of the stream report the delay, whether or not the source has the receipt. */
   @ParameterizedTest
   @EnumSource(names = {"EXECUTED", "RECEIPT"})
   void tokensThatWaitAreNotExecutedYet(MessageStage last) throws Exception {
@@ -163,7 +163,7 @@ final class MessageRoutesTest {
     assertEquals("it says: full", message.getString("reason"));
   }
 
-  /** The fake's messages ask for a receipt: both ends hear of it. */
+  /** The fake index's messages request a receipt, so they are final only once it has arrived. */
   @Test
   void aMessageIsFinalOnceNothingMoreIsExpected() throws Exception {
     addExecuted(1, Outcome.EXECUTED);

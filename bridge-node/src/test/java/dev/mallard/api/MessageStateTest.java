@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
-/** When nothing more is expected of a message. */
+/** Tests when a message counts as final, meaning that the node expects no further update. */
 final class MessageStateTest {
   private static final StreamId STREAM = StreamId.parse("1-2");
   private static final long NOW = System.currentTimeMillis();
@@ -56,7 +56,10 @@ final class MessageStateTest {
     return isFinal(millis, Optional.empty(), reached);
   }
 
-  /** The other chain's nodes may have forgotten it. */
+  /**
+   * The destination learns of a receipt only from the source's nodes, which may have pruned the
+   * message.
+   */
   @Test
   void whatOnlyOthersKnowIsNotAwaitedForEver() {
     assertFalse(isFinal(NOW, MessageStage.HELD, MessageStage.EXECUTED));

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** What is served is what the document says: every path, every required field, every type. */
+/**
+ * Checks the server's responses against the OpenAPI document: every path, required field and type.
+ */
 final class OpenApiContractTest {
   private static final Map<String, String> EXAMPLES =
       Map.ofEntries(
@@ -73,7 +75,10 @@ final class OpenApiContractTest {
     }
   }
 
-  /** The library knows few media types and refuses a document with others. */
+  /**
+   * Loads the OpenAPI document with its media types replaced, because the validator library
+   * supports only a few and rejects a document that uses others.
+   */
   private static JsonObject document() {
     return new JsonObject(
         new Yaml().<Map<String, Object>>load(known(NodeRoutes.openApiDocument())));
@@ -144,7 +149,10 @@ final class OpenApiContractTest {
     }
   }
 
-  /** The validator knows JSON media types only; others have no schema but "a string". */
+  /**
+   * Asserts that a response has a documented media type and, if it is JSON, matches its schema. The
+   * validator supports only JSON; the schema of every other media type is a plain string.
+   */
   private void checkSchema(String operation, HttpResponse<String> response) throws Exception {
     String type = response.headers().firstValue("Content-Type").orElseThrow();
     String bare = known(type.contains(";") ? type.substring(0, type.indexOf(';')) : type);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A public node behind a proxy, as docs/OPERATORS.md sets it up. */
+/** Tests a public node behind a reverse proxy, set up as docs/OPERATORS.md describes. */
 @Tag("G-4")
 final class ProxyTest {
   private static final String TOKEN = "0123456789abcdef0123456789abcdef";
@@ -46,7 +46,7 @@ final class ProxyTest {
     rest.close();
   }
 
-  /** Asks until it is too much. */
+  /** Sends requests until the server responds with status 429. */
   private void flood(String... headers) throws Exception {
     int status = 200;
     for (int i = 0; i < 1_000 && status != 429; i++) {
@@ -65,7 +65,10 @@ final class ProxyTest {
         "what the client itself has written does not count");
   }
 
-  /** Even if the proxy says of nobody who he is. */
+  /**
+   * Requests with the token have their own rate limit, even if the proxy does not forward client
+   * addresses.
+   */
   @Test
   void theOperatorsOwnToolsAreAlwaysAnswered() throws Exception {
     flood();

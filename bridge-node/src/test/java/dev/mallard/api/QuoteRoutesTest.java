@@ -106,7 +106,7 @@ final class QuoteRoutesTest {
     assertEquals(0, guide.asked().size());
   }
 
-  /** Each would be some calls of the chains' nodes, and no cache helps. */
+  /** Each distinct recipient would cost several RPC calls that no cache can serve. */
   @Test
   @Tag("G-4")
   void aFloodOfDifferentRecipientsReachesNoChain() throws Exception {

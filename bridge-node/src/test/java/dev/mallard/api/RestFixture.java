@@ -22,7 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A server on a free loopback port, with a fake node behind it and a client. */
+/** A REST server for a fake node on a free port, together with an HTTP client for it. */
 final class RestFixture implements AutoCloseable {
   private static final int SECONDS_MAX = 20;
   private static final String PAGE = "dev/mallard/testpage/";
@@ -51,7 +51,10 @@ final class RestFixture implements AutoCloseable {
     port = server.start();
   }
 
-  /** The future's value within a deadline; its failure as an IOException. */
+  /**
+   * Waits a bounded time for the future's value, and reports a failure or timeout as an {@code
+   * IOException}.
+   */
   static <T> T within(Future<T> future) throws IOException {
     try {
       return future.toCompletionStage().toCompletableFuture().get(SECONDS_MAX, TimeUnit.SECONDS);
@@ -110,7 +113,7 @@ final class RestFixture implements AutoCloseable {
   }
 
   /**
-   * Sends bytes as they are and reads until the server closes; the connection should end by itself.
+   * Sends the text verbatim, and returns all that the server sends until it closes the connection.
    */
   String raw(String text) throws IOException {
     try (Socket socket = connect()) {

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Vert.x Web would do by itself, and must not. */
+/**
+ * Tests that the server overrides the default behaviour of Vert.x Web where that is unsafe or
+ * unbounded.
+ */
 @Tag("G-4")
 final class VertxGuardsTest {
   private static final String HOST = " HTTP/1.1\r\nHost: localhost\r\n";
@@ -156,7 +159,10 @@ final class VertxGuardsTest {
     return socket;
   }
 
-  /** For a listening socket (state 0A), Linux reports the backlog as its receive queue. */
+  /**
+   * Returns the number of connections that wait to be accepted on a port. For a listening socket
+   * (state 0A), Linux reports this as the receive queue.
+   */
   private static int backlog(int port) throws IOException {
     for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
       for (String line : Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Overdue messages and endpoint states on a node with {@code api.public}. */
+/**
+ * Tests how a node with {@code api.public} reports overdue messages, halted streams and endpoint
+ * states.
+ */
 final class WarningRoutesTest {
   private static final String TOKEN = "0123456789abcdef0123456789abcdef";
   private static final String BEARER = "Bearer " + TOKEN;

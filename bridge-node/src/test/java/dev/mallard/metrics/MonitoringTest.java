@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The alerts, the dashboard and the operators' table speak of metrics that there are. */
+/**
+ * Checks the alert rules, the dashboard and the operators' guide against the metrics that a node
+ * publishes.
+ */
 final class MonitoringTest {
   private static final Path ALERTS = Path.of("src/main/package/monitoring/alerts.yml");
   private static final Path DASHBOARD = Path.of("src/main/package/monitoring/dashboard.json");
@@ -53,7 +56,7 @@ final class MonitoringTest {
             .scrape());
   }
 
-  /** The rows of the table in the section on alerts. */
+  /** Returns the section of OPERATORS.md that lists the metrics worth an alert. */
   private static String table() throws IOException {
     String section =
         Files.readString(OPERATORS).split("## Which metrics are worth an alert", -1)[1];

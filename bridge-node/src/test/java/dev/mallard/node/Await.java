@@ -10,7 +10,7 @@ public final class Await {
 
   private Await() {}
 
-  /** Fails after the deadline. */
+  /** Blocks until the condition holds, and fails the test if the deadline passes first. */
   public static void until(String what, BooleanSupplier condition) {
     long start = System.nanoTime();
     while (!condition.getAsBoolean()) {

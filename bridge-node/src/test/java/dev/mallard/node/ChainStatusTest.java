@@ -27,7 +27,7 @@ class ChainStatusTest {
     return new ChainStatus(settings, () -> hasEmptyBlocks, List::of, RestoreDiagnosis.NONE);
   }
 
-  /** Fails every five seconds up to this moment. */
+  /** Reports a failure every five seconds, from time 0 to {@code millis}. */
   private static void failUntil(long millis, LongConsumer failure) {
     for (long at = 0; at <= millis; at += 5_000) {
       failure.accept(at);
@@ -162,7 +162,7 @@ class ChainStatusTest {
     assertTrue(board.health(10_000).ok());
   }
 
-  /** [EPOCH-5] Long before nobody there is believed any more, operators hear of it. */
+  /** [EPOCH-5] Operators are warned long before the remote validator set's trusting period ends. */
   @Test
   void validatorsWhoAreNotBelievedForLongAreNamed() {
     RsmId other = Blocks.STREAM.source();

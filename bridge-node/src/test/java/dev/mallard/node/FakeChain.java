@@ -31,7 +31,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A chain of empty blocks that fails in the ways a test asks for. */
+/** A fake chain of empty blocks, with failures that a test can inject. */
 final class FakeChain implements ChainConnector {
   private final RsmId rsm;
   volatile long finalized = 100;
@@ -46,16 +46,16 @@ final class FakeChain implements ChainConnector {
   volatile OutboxRead.@Nullable FinalityBroken broken;
   volatile LieReport.Stage judgement = LieReport.Stage.OPEN;
 
-  /** The block that brings the only delivery. */
+  /** The number of the block that contains the only delivery. */
   volatile long deliveredIn = Long.MAX_VALUE;
 
-  /** What its newest blocks hold, whichever are asked for. */
+  /** The entries returned for unfinalized blocks, whatever range is requested. */
   volatile List<UnfinalEntries> unfinal = List.of();
 
-  /** From which blocks on it was asked for that. */
+  /** The first block of each request for unfinalized entries. */
   final List<Long> unfinalFrom = new CopyOnWriteArrayList<>();
 
-  /** What it was asked to judge, each time. */
+  /** The statements of each misbehaviour report attempt. */
   final Queue<List<SignedStatement>> judged = new ConcurrentLinkedQueue<>();
 
   FakeChain(RsmId rsm) {

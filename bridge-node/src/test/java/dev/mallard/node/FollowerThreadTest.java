@@ -37,7 +37,7 @@ class FollowerThreadTest {
     return new FollowerThread(chain, every, seen);
   }
 
-  /** Counts what the follower tells. */
+  /** Records the follower's callbacks. */
   private static final class Seen implements ChainListener, LinkListener {
     private final AtomicInteger inbox = new AtomicInteger();
     private final AtomicInteger broken = new AtomicInteger();
@@ -227,7 +227,10 @@ class FollowerThreadTest {
     assertEquals(List.of(100L, 101L, 101L), List.copyOf(chain.eventsFrom));
   }
 
-  /** Whoever releases tokens that wait delivers nothing. */
+  /**
+   * A release of delayed tokens emits events without any delivery, so the Inbox's state does not
+   * reveal it.
+   */
   @Test
   void whileEventsAreAwaitedEveryBlockIsLookedAt() {
     seen.isAwaiting = true;

@@ -21,7 +21,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A halted stream sends nothing, so its send window may stay full until the halt ends. */
+/**
+ * Tests that a halt can end under backpressure. A halted stream sends nothing, so its send window
+ * may stay full until the halt ends.
+ */
 @Tag("OUT-2")
 final class HaltedFollowerTest implements ChainListener, LinkListener {
   private final List<String> events = new ArrayList<>();

@@ -14,7 +14,10 @@ import java.math.BigInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A message that waits too long makes health speak, with the reason; an idle stream never does. */
+/**
+ * Tests that a health check fails, with the reason, when a message waits too long, and never for an
+ * idle stream.
+ */
 class LinkHealthTest {
   private static final long SECOND = 1_000;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node shows before it knows who validates. */
+/** Tests the status that a node shows before it has loaded the validator sets. */
 class LiveViewTest {
   private static final BridgeAddress KEY =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000a11ce");

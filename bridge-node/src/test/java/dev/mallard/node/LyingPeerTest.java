@@ -79,8 +79,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /**
- * A validator with real keys lies as fast as it can, over TLS, to a replica on real threads. It
- * must cost the replica next to nothing.
+ * Tests that a Byzantine validator costs a replica little work. The validator has valid keys and
+ * sends invalid messages as fast as it can, over TLS, to a replica on real threads.
  */
 @Tag("G-4")
 @Tag("RECV-1")
@@ -92,7 +92,10 @@ class LyingPeerTest {
   private static final int SIGNERS = 3;
   private static final int BUNDLES = 100;
 
-  /** Lies that are forgiven at once, and those that may be under way when it is enough. */
+  /**
+   * The most invalid messages that the replica may verify: the tolerated burst, plus those in
+   * flight when it bans the peer.
+   */
   private static final int LIES_MAX = 30 + 2 * BUNDLES;
 
   private static final BridgeAddress INBOX = Validators.key(100).address();
@@ -200,7 +203,7 @@ class LyingPeerTest {
     }
   }
 
-  /** Until the connection has ended or enough is said. */
+  /** Sends invalid messages until the connection closes or {@code MESSAGES} have been sent. */
   private void say(PeerNetwork attacker, ReplicaId victim, IntFunction<PeerMessage> lies) {
     for (int said = 0; said < MESSAGES && endings.get() == 0; ) {
       if (attacker.send(victim, lies.apply(said))) {
@@ -236,7 +239,10 @@ class LyingPeerTest {
     return network;
   }
 
-  /** Of the two that run; others are away. */
+  /**
+   * Returns a registry with endpoints for the two running nodes only; the other validators are
+   * offline.
+   */
   private Registry registry(StakeTable table) {
     return new Registry(
         table,

@@ -11,7 +11,10 @@ final class OverdueClockTest {
   private long sent;
   private long now;
 
-  /** Lets one message wait, and returns what the clock says just before it is done. */
+  /**
+   * Lets one message wait for the given time, and returns the clock's result just before the
+   * message completes.
+   */
   private OptionalLong waitFor(long seconds) {
     sent++;
     clock.overdue(sent, sent - 1, now);

@@ -35,7 +35,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A restart while the finalized block's state, or old Inbox events, are pruned. */
+/**
+ * Tests a restart when the chain node has pruned the finalized block's state or old Inbox events.
+ */
 @Tag("CATCH-3")
 class PrunedStateTest {
   private static final StreamId OUT = Blocks.STREAM;

@@ -38,7 +38,10 @@ class RemoteInboxTest {
     return BridgeAddress.fromHex(String.format(java.util.Locale.ROOT, "0x%040x", number));
   }
 
-  /** Whether all is well if the peers say that they sign for these. */
+  /**
+   * Returns the failed health check, if any, when the peers claim to sign for the given Inbox
+   * addresses.
+   */
   private static Optional<NodeStatus.Health> problem(int... inboxes) {
     List<PeerStatus> peers = new ArrayList<>();
     for (int inbox : inboxes) {

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Message 7 of {@link #OUT} is answered by entry 12 of {@link #IN}. */
+/**
+ * Tests the tracking of retryable messages. In these tests, entry 12 of {@link #IN} is the answer
+ * to message 7 of {@link #OUT}.
+ */
 class RetryableMessagesTest {
   private static final StreamId OUT = Blocks.STREAM;
   private static final StreamId IN = OUT.reverse();

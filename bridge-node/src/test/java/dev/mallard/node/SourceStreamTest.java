@@ -75,7 +75,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A source side with one validator on either side, so that its own signature is a certificate. */
+/**
+ * Tests the source side of a stream. Each chain has one validator, so the replica's own signature
+ * is a certificate.
+ */
 class SourceStreamTest {
   private static final StreamId STREAM = Blocks.STREAM;
   private static final int WINDOW = 8;
@@ -119,7 +122,7 @@ class SourceStreamTest {
         StoreLimits.defaults());
   }
 
-  /** A replica with its streams on real threads, of which only the source side is used. */
+  /** A replica that runs on real threads. The tests use only its source side. */
   private final class Running implements AutoCloseable {
     private final BridgeReplica replica;
     private final PeerRouter router = new PeerRouter(STREAM.source(), Set.of(STREAM.destination()));
@@ -228,7 +231,7 @@ class SourceStreamTest {
         STREAM, epoch, cumulative, signer.sign(digest.of(STREAM, epoch, cumulative)));
   }
 
-  /** Entries 1 to {@code blocks}, each in a block of its own. */
+  /** Returns an Outbox read with entries 1 to {@code blocks}, each in its own block. */
   private static OutboxRead.Progress reading(int blocks) {
     return reading(blocks, 8);
   }
@@ -325,7 +328,9 @@ class SourceStreamTest {
       Await.until(
           "quacked",
           () -> {
-            source.onAck(ack(next, second, 3)); // as nodes do: the stream may not know him yet
+            // The ack is repeated, as nodes do, because the stream may not know the new validator
+            // yet.
+            source.onAck(ack(next, second, 3));
             return source.status().quacked() == 3;
           });
     }
@@ -349,7 +354,7 @@ class SourceStreamTest {
     }
   }
 
-  /** Found by the simulator: a loop that ticked before it took up what the disk remembered. */
+  /** Covers a loop that ticks before it has restored the stored state. */
   @Test
   @Tag("SEND-2")
   void moreThanAWindowOfRememberedCertificatesWaitsForRoom(@TempDir Path folder) throws Exception {
@@ -384,7 +389,7 @@ class SourceStreamTest {
     return writes;
   }
 
-  /** Nothing that the disk remembered is sent again of itself. */
+  /** A replica does not resend recovered bundles on its own initiative. */
   @Test
   @Tag("CATCH-1")
   void whatMayHaveCrossedBeforeARestartIsNotSentAgain(@TempDir Path folder) throws Exception {
@@ -402,7 +407,10 @@ class SourceStreamTest {
     }
   }
 
-  /** One more entry in a block of its own. */
+  /**
+   * Returns an Outbox read with the one entry that follows the first {@code blocks} entries, in its
+   * own block.
+   */
   private static OutboxRead.Progress readingAfter(int blocks) {
     OutboxRead.Progress all = reading(blocks + 1);
     return new OutboxRead.Progress(List.of(all.blocks().getLast()), all.next());

@@ -89,7 +89,7 @@ class ThreadLoopTest {
     assertTrue(loop.isHalted());
   }
 
-  /** A disk that is sick at once halts a stream while it takes up what it remembers. */
+  /** A disk that fails at once halts a stream while the stream restores its stored state. */
   @Test
   void aHaltInTheVeryFirstStepIsFollowedByNoTick() {
     loop.post(() -> loop.halt(new IllegalStateException("sick at once, says the test")));

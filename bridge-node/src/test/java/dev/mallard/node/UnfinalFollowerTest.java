@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each block of the fake chain holds the message of its number. */
+/**
+ * Tests the reading of unfinalized blocks. In these tests, the first message of block n has the
+ * number n.
+ */
 class UnfinalFollowerTest {
   private static final long FINAL = 100;
 
@@ -44,7 +47,7 @@ class UnfinalFollowerTest {
     follower = new UnfinalFollower(chain, store.messages());
   }
 
-  /** Of a fork: blocks of different ones have different hashes. */
+  /** Returns a block of the given fork. Blocks of different forks have different hashes. */
   private static BlockRef block(long number, int fork) {
     return new BlockRef(number, Blocks.hash(1_000L * fork + number));
   }

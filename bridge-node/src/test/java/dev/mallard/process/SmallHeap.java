@@ -5,14 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A Java process with as little memory as a node has, for what would go unnoticed in a test's. */
+/**
+ * Starts Java processes with a node's small memory limits, to expose memory use that would go
+ * unnoticed in the test JVM.
+ */
 public final class SmallHeap {
-  /** A node's memory, all in all. */
+  /** The limit on a node's total resident memory, in KiB. */
   public static final int RESIDENT_KIB_MAX = 300 * 1024;
 
   private SmallHeap() {}
 
-  /** Starts a test's main class; its error output is shown. */
+  /** Starts a test's main class in a new JVM, which inherits this process's standard error. */
   public static Process start(Class<?> main, Path... arguments) throws IOException {
     ProcessBuilder command =
         new ProcessBuilder(
@@ -31,7 +34,7 @@ public final class SmallHeap {
     return command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
   }
 
-  /** The most memory that a process has had, in KiB. */
+  /** Returns the peak resident memory of a process, in KiB. */
   public static int peakKib(long pid) throws IOException {
     return Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")).stream()
         .filter(line -> line.startsWith("VmHWM:"))

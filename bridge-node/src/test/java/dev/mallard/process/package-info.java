@@ -1,4 +1,4 @@
-/** What only shows in a process of its own. */
+/** Support for tests whose behaviour can be observed only in a separate process. */
 @NullMarked
 package dev.mallard.process;
 

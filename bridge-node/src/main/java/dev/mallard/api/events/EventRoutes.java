@@ -19,7 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The operations with which a client can wait for messages to change. */
+/** The REST operations with which a client waits for messages to change. */
 public final class EventRoutes {
   private final NodeView view;
   private final IndexReads reads;
@@ -27,7 +27,7 @@ public final class EventRoutes {
   private final MessageWatch watch;
   private final EventLimits limits;
 
-  /** Subscribes to the changes of the message index. */
+  /** Creates the routes and subscribes to changes in the message index. */
   public EventRoutes(
       NodeView view,
       IndexReads reads,
@@ -42,7 +42,10 @@ public final class EventRoutes {
     view.messages().tellChangesTo(watch::onChanges);
   }
 
-  /** One message with a long poll, its events, and the events of all messages. */
+  /**
+   * Returns the operations for one message (with an optional long poll), for its event stream, and
+   * for the event stream of all messages.
+   */
   public List<Operation> operations() {
     return List.of(
         Operation.get("/v1/messages/:id", this::message, "while"),
@@ -83,7 +86,7 @@ public final class EventRoutes {
       return;
     }
     if (exchange.request().header("Last-Event-ID").equals(Optional.of(EventStream.FINAL))) {
-      exchange.writer().send(Response.empty(204)); // which tells a browser not to come back
+      exchange.writer().send(Response.empty(204)); // Status 204 tells a browser not to reconnect.
     } else {
       watch.add(EventStream.of(exchange.writer(), id.get(), limits));
     }

@@ -11,11 +11,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A client who is told of one message until nothing more happens to it, or of many for a while. */
+/**
+ * A server-sent event stream to one client. It reports either one message until that message is
+ * final, or all messages that match a filter until the stream's time limit.
+ */
 public final class EventStream implements Watcher {
   static final String MEDIA_TYPE = "text/event-stream";
 
-  /** Event id of a message's last event: a browser that comes back with it has all. */
+  /**
+   * The ID of a message's last event. A browser that reconnects with this {@code Last-Event-ID} has
+   * missed nothing.
+   */
   public static final String FINAL = "final";
 
   private static final Bytes BEGIN = bytes("retry: 2000\n\n");
@@ -45,12 +51,12 @@ public final class EventStream implements Watcher {
     tell(BEGIN);
   }
 
-  /** Begins to tell of one message. */
+  /** Starts a stream that reports the changes of one message. */
   public static EventStream of(ResponseWriter writer, MessageId message, EventLimits limits) {
     return new EventStream(writer, Optional.of(message), stream -> false, any -> true, limits);
   }
 
-  /** Begins to tell of all that fit. */
+  /** Starts a stream that reports the changes of all messages that match both filters. */
   static EventStream of(
       ResponseWriter writer,
       Predicate<StreamId> streams,

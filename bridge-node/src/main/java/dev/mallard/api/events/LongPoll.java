@@ -10,9 +10,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A client who is answered once a message is in another state, or after a while. */
+/**
+ * A pending request that gets its response once a message leaves a given state or becomes final, or
+ * when the poll times out.
+ */
 final class LongPoll implements Watcher {
-  /** The state of a message that this node doesn't know. */
+  /** The state name for a message that this node does not know. */
   private static final String UNKNOWN = "unknown";
 
   private final ResponseWriter writer;
@@ -23,7 +26,9 @@ final class LongPoll implements Watcher {
   private Optional<MessageRecord> last;
 
   /**
-   * @param state in which the message is now
+   * Creates a long poll and starts its timeout.
+   *
+   * @param state the name of the message's current state
    */
   LongPoll(
       ResponseWriter writer,
@@ -40,14 +45,19 @@ final class LongPoll implements Watcher {
     this.untilNanos = System.nanoTime() + Duration.ofSeconds(limits.pollSecondsMax()).toNanos();
   }
 
-  /** Empty if the word is no state. */
+  /**
+   * Returns {@code word} if it names a message state or is {@code unknown}, and empty otherwise.
+   */
   static Optional<String> state(String word) {
     return UNKNOWN.equals(word)
         ? Optional.of(word)
         : MessageState.parse(word).map(MessageState::word);
   }
 
-  /** Whether who saw a message in that state has nothing new to hear yet. */
+  /**
+   * Returns whether the poll must keep waiting, because the message is still in {@code state} and
+   * is not final.
+   */
   static boolean isToWait(Optional<MessageRecord> message, String state) {
     return stateOf(message).equals(state) && !message.map(MessageState::isFinal).orElse(false);
   }

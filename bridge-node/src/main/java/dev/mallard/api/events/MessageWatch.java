@@ -25,23 +25,29 @@ import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Tells those who wait of messages that change ([G-4]). A few times a second it reads what the
- * index said has changed, each message once for all; while nobody waits it does nothing. The event
- * loop only, but for {@link #onChanges}.
+ * Notifies watchers of changes to messages, with bounded work ([G-4]).
+ *
+ * <p>A few times per second it reads the messages that the index has reported as changed. Each
+ * message is read once for all watchers, and polling stops while there are none. All methods except
+ * {@link #onChanges} must be called on the event loop.
  */
 final class MessageWatch {
   private static final int RANGES_MAX = 1_024;
 
-  /** Messages of which is remembered how they were told last. */
+  /** The maximum number of messages whose last event is remembered, to suppress duplicates. */
   private static final int TOLD_MAX = 512;
 
   /**
-   * A message that somebody waits for is looked at so often in any case: on whom it waits changes
-   * without the index, and what the other chain knows is only asked for those that are looked at.
+   * The number of polls after which an individually watched message is read again, even without a
+   * reported change. Its {@code waitsOn} text changes independently of the index, and the other
+   * chain's nodes are queried only about messages that are read.
    */
   private static final int LOOKS_BETWEEN = 8;
 
-  /** Events that one look sends to those who wait for any message, all together, roughly. */
+  /**
+   * The approximate maximum number of events that one poll sends, in total, to watchers of multiple
+   * messages.
+   */
   private static final int EVENTS_MAX = 8_192;
 
   private final NodeView view;
@@ -70,7 +76,7 @@ final class MessageWatch {
     this.limits = limits;
   }
 
-  /** Begins to tell somebody; the only message that he waits for is looked at soon. */
+  /** Registers a watcher. If it watches a single message, the next poll reads that message. */
   void add(Watcher watcher) {
     watchers.add(watcher);
     watcher.message().ifPresent(begun::add);
@@ -80,7 +86,10 @@ final class MessageWatch {
     }
   }
 
-  /** Any thread. Ranges that find no room are left out: only a flood of changes is so long. */
+  /**
+   * Queues changed ranges for the next poll; may be called from any thread. Ranges beyond the
+   * queue's capacity are dropped, which happens only in a flood of changes.
+   */
   synchronized void onChanges(List<MessageIndex.Change> more) {
     if (isWatched) {
       changes.addAll(more.subList(0, Math.min(more.size(), RANGES_MAX - changes.size())));
@@ -146,7 +155,10 @@ final class MessageWatch {
     return wanted;
   }
 
-  /** Once, however many they are: one thread serves all. */
+  /**
+   * Reports all of a watcher's skipped messages in one event, because a single thread serves all
+   * watchers.
+   */
   private static void tellSkipped(Watcher watcher, Map<StreamId, Long> skipped) {
     long count = 0;
     for (Map.Entry<StreamId, Long> each : skipped.entrySet()) {
@@ -181,7 +193,11 @@ final class MessageWatch {
     });
   }
 
-  /** The index also tells of what it was told twice, and somebody may wait for this very one. */
+  /**
+   * Records a message's event, and returns whether it differs from the previous one. A message can
+   * be read without having changed: the index also reports repeated updates, and individually
+   * watched messages are read periodically.
+   */
   private boolean isNews(MessageId id, Bytes event) {
     Bytes before = told.remove(id);
     told.put(id, event);

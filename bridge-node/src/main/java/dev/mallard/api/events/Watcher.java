@@ -7,27 +7,41 @@ import dev.mallard.store.index.MessageRecord;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Somebody who waits for messages to change. The server's event loop only. */
+/**
+ * A client that waits for messages to change. All methods are called on the server's event loop.
+ */
 public interface Watcher {
-  /** The only one that is awaited; empty for all of {@link #isFor}. */
+  /**
+   * Returns the single watched message, or empty if this watcher follows all streams that {@link
+   * #isFor} accepts.
+   */
   Optional<MessageId> message();
 
-  /** Whether messages of a stream are awaited, if not a single one is. */
+  /**
+   * Returns whether this watcher follows the messages of a stream. Applies only if {@link #message}
+   * is empty.
+   */
   boolean isFor(StreamId stream);
 
-  /** A message as it is now, new or not; empty if it is the awaited one and nobody knows it. */
+  /**
+   * Receives a message's current state, which may be unchanged. The argument is empty if the node
+   * does not know the single watched message.
+   */
   void onLook(Optional<Look> message);
 
-  /** So many have changed that these were passed over. */
+  /** Receives the number of changed messages that were skipped because too many changed at once. */
   void onSkipped(long messages);
 
-  /** Asked several times a second: false once nobody waits any more. */
+  /**
+   * Returns whether the client is still waiting. Called at every poll, so implementations also
+   * handle their timeouts here.
+   */
   boolean isWaiting();
 
   /**
-   * A message in every form, made once for all who wait.
+   * A message's current state in each representation, built once for all watchers.
    *
-   * @param event for an event stream
+   * @param event the message encoded as a server-sent event
    */
   record Look(MessageRecord message, MessageJson json, Bytes event) {}
 }

@@ -1,4 +1,4 @@
-/** Event streams and long polls. */
+/** Server-sent event streams and long polls, which notify clients of changes to messages. */
 @NullMarked
 package dev.mallard.api.events;
 

@@ -6,8 +6,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a client wants to get (RFC 9110, 12.5.1), as far as whole types and {@code q} go. Vert.x
- * Web's negotiation would serve a type that the client has excluded with {@code q=0}.
+ * Parses the media types and q-values of an HTTP Accept header (RFC 9110, 12.5.1), ignoring other
+ * parameters. It replaces Vert.x Web's negotiation, which would serve a type that the client has
+ * excluded with {@code q=0}.
  */
 final class AcceptHeader {
   private static final int RANGES_MAX = 32;
@@ -15,7 +16,10 @@ final class AcceptHeader {
   private final List<Range> ranges;
 
   private record Range(String type, double quality) {
-    /** 2 for the very type, 1 for its family, 0 for everything, −1 for none. */
+    /**
+     * Returns how specifically this range matches a media type: 2 for an exact match, 1 for a
+     * subtype wildcard, 0 for the full wildcard, and −1 for no match.
+     */
     int closeness(String mediaType) {
       String family = mediaType.substring(0, mediaType.indexOf('/')) + "/*";
       return type.equals(mediaType) ? 2 : type.equals(family) ? 1 : type.equals("*/*") ? 0 : -1;
@@ -45,7 +49,10 @@ final class AcceptHeader {
     return 1;
   }
 
-  /** The best of the types offered, the earlier one of equals; empty if none is wanted. */
+  /**
+   * Returns the offered type with the highest q-value, the earliest in a tie, or empty if the
+   * client accepts none.
+   */
   Optional<String> choose(List<String> offered) {
     Optional<String> best = Optional.empty();
     double bestQuality = 0;

@@ -3,22 +3,22 @@ package dev.mallard.api.http;
 import dev.mallard.limit.Bounds;
 
 /**
- * What REST clients may use ([G-4]).
+ * The resource limits for REST clients ([G-4]).
  *
- * @param memoryBytes for all connections together, 32 KiB each, and the answers that clients have
- *     not taken yet; see {@link ConnectionMemoryBudget}
- * @param secondsMax for a request to come in, to be answered, and for the answer to be taken: each
- *     so long at the most
- * @param requestLineBytesMax method, URL and version
- * @param headerBytesMax all headers together
- * @param requestsPerSecond of one client, in the long run
- * @param requestsBurst of one client, at once
- * @param clientsMax clients whose rate is remembered; the one not seen for longest is forgotten
- *     first
- * @param readsWaitingMax index reads that wait or run, of one client and of all whose turn it is;
- *     one more is answered 503
- * @param readThreads that serve them
- * @param events for those who wait for changes
+ * @param memoryBytes the memory shared by all connections, which covers 32 KiB per connection and
+ *     the responses that clients have not read yet; see {@link ConnectionMemoryBudget}
+ * @param secondsMax the timeout for each of three phases: receiving the request, handling it, and
+ *     sending the response
+ * @param requestLineBytesMax the maximum size of the request line (method, URL and version)
+ * @param headerBytesMax the maximum total size of a request's headers
+ * @param requestsPerSecond the sustained request rate allowed per client
+ * @param requestsBurst the number of requests that a client may send in a burst
+ * @param clientsMax the number of clients whose rate is tracked; the least recently seen client is
+ *     evicted first
+ * @param readsWaitingMax the maximum number of queued or running index reads, both per client and
+ *     in the shared thread pool; a further read gets status 503
+ * @param readThreads the number of threads that read the index
+ * @param events the limits for event streams and long polls
  */
 public record ApiLimits(
     int memoryBytes,
@@ -31,7 +31,7 @@ public record ApiLimits(
     int readsWaitingMax,
     int readThreads,
     EventLimits events) {
-  /** Good for a person, a dashboard and a scraper. */
+  /** Returns limits that suffice for an interactive user, a dashboard and a metrics scraper. */
   public static ApiLimits defaults() {
     return new ApiLimits(8 << 20, 30, 2_048, 8_192, 200, 400, 4_096, 64, 2, EventLimits.defaults());
   }

@@ -26,34 +26,41 @@ import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection and the one request that it may make. It stands between Vert.x's decoder and server,
- * which would queue pipelined requests without a bound: nothing more is read before the response
- * has gone out, and then the connection ends. So does every state in time. The server's event loop
- * only.
+ * An HTTP connection that serves exactly one request.
+ *
+ * <p>This handler sits between Netty's HTTP decoder and the Vert.x server, which would queue
+ * pipelined requests without a bound. It stops reading after the first request, and closes the
+ * connection after the response. Every state has a timeout. It must be used only on the server's
+ * event loop.
  */
 public final class Call extends ChannelInboundHandlerAdapter
     implements ConnectionMemoryBudget.Holder, ResponseWriter {
-  /** What a connection takes without a response, roughly. */
+  /** The approximate memory that a connection uses, excluding its response body. */
   public static final int BYTES = 32 * 1024;
 
-  /** The same while events follow. */
+  /**
+   * The approximate memory that a connection uses while it streams events, excluding unsent events.
+   */
   static final int STREAM_BYTES = 8 * 1024;
 
   private static final int IGNORED_BYTES_MAX = 64 * 1024;
   private static final int LINGER_SECONDS = 2;
 
   private enum State {
-    /** The request comes in. */
+    /** The request is being received. */
     READING,
-    /** An operation handles it. */
+    /** An operation is handling the request. */
     HANDLING,
-    /** Events go out as they come. What the client still sends is ignored. */
+    /** Events are sent as they occur. Further input from the client is discarded. */
     STREAMING,
-    /** The client reads the response. */
+    /** The response is being written to the client. */
     WRITING,
-    /** All is sent. Input is ignored: closing now would reset the connection and could lose it. */
+    /**
+     * The whole response has been sent. Input is discarded for a short time, because closing now
+     * could reset the connection and lose the response.
+     */
     LINGERING,
-    /** Closed. */
+    /** The connection is closed. */
     CLOSED
   }
 
@@ -82,10 +89,10 @@ public final class Call extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Guards a new connection.
+   * Installs this handler on a new connection.
    *
-   * @param memory the memory of all connections
-   * @param streams how many get events: each holds 1
+   * @param memory the memory budget that all connections share
+   * @param streams the budget of concurrent event streams, of which each stream holds one unit
    */
   static void guard(
       HttpConnection connection,
@@ -99,7 +106,7 @@ public final class Call extends ChannelInboundHandlerAdapter
     memory.hold(call, BYTES);
   }
 
-  /** The call that made a request, ready to respond. */
+  /** Returns the handler of the request's connection, bound to the request's response. */
   static Call of(HttpServerRequest request) {
     Call call = VertxInternals.netty(request.connection()).pipeline().get(Call.class);
     call.out = request.response();
@@ -141,8 +148,9 @@ public final class Call extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Vert.x announces the close, but leaves it to this class, because it never sees the request end.
-   * It would refuse any version but 1.0 and 1.1 without a problem document.
+   * Rewrites a request as the last one of its connection. Vert.x then announces the close, but
+   * leaves closing to this class, because it never sees the request end. The version is set to 1.0
+   * or 1.1, because Vert.x would reject any other without a problem document.
    */
   private static HttpRequest asLastRequest(HttpRequest request) {
     HttpVersion version = request.protocolVersion();
@@ -155,7 +163,10 @@ public final class Call extends ChannelInboundHandlerAdapter
     return request;
   }
 
-  /** From now on this connection counts against a client behind a proxy. */
+  /**
+   * Charges this connection's memory to the given client, which differs from the socket's peer
+   * behind a proxy.
+   */
   private void attributeTo(Client asking) {
     if (!asking.equals(client)) {
       memory.leave(this);
@@ -182,7 +193,7 @@ public final class Call extends ChannelInboundHandlerAdapter
     finish(response.body(), BYTES + own);
   }
 
-  /** Lingers once all is sent. */
+  /** Writes the last part of the response, and starts lingering once all of it is sent. */
   private void finish(Buffer last, int heldBytes) {
     enter(State.WRITING, limits.secondsMax(), this::evict);
     memory.hold(this, heldBytes);
@@ -245,7 +256,10 @@ public final class Call extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** It is read all the same: else the server would not notice that the client has gone. */
+  /**
+   * Starts reading and discarding input. Without reading, the server would not notice that the
+   * client has disconnected.
+   */
   private void ignoreInput() {
     if (channel.pipeline().get(HttpRequestDecoder.class) != null) {
       channel.pipeline().remove(HttpRequestDecoder.class);
@@ -265,7 +279,7 @@ public final class Call extends ChannelInboundHandlerAdapter
       deadline.cancel(false);
       memory.leave(this);
       streams.leave(this);
-      // Not channel.close(): Vert.x would first wait for the client to read all.
+      // channel.close() would make Vert.x wait until the client has read all pending output.
       var _ = channel.pipeline().firstContext().close();
     }
   }
@@ -277,8 +291,9 @@ public final class Call extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * The network's or the client's fault, never worth a line in the log. Vert.x also reports an
-   * unreadable request here after its response, which the client must still be able to take.
+   * Closes the connection after a network or client error, without logging it. Vert.x also reports
+   * a malformed request here after responding to it; that connection stays open so that the client
+   * can read the response.
    */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {

@@ -7,24 +7,25 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Who asks, as far as an address tells: an IPv4 address, or the 64 bits of an IPv6 address that one
- * customer has for himself.
+ * A client's identity for resource limits: an IPv4 address, or the /64 prefix of an IPv6 address,
+ * which typically belongs to one customer.
  *
- * @param network first half of the address as IPv6
- * @param host second half, where the first says nothing
+ * @param network the upper 64 bits of the address in IPv6 form
+ * @param host the lower 64 bits if {@code network} is zero, as it is for IPv4; otherwise zero
  */
 public record Client(long network, long host) {
   private static final long MAPPED_IPV4 = 0xffffL << 32;
 
-  /** The client at an address. */
+  /** Returns the client that an address belongs to. */
   public static Client of(InetAddress address) {
     return of(address.getAddress());
   }
 
   /**
-   * Behind a proxy on this machine: the last address in {@code X-Forwarded-For}, which the proxy
-   * itself has written. From elsewhere nobody is believed. Programs on this machine may lie; web
-   * pages can't, because browsers ask first whether they may send this header.
+   * Returns the client that sent a request. If the peer is a loopback address, it is trusted as a
+   * proxy, and the client is the last address in {@code X-Forwarded-For}, which the proxy itself
+   * appended. The header is ignored for other peers. Local programs can forge it, but web pages
+   * cannot, because browsers require a CORS preflight for this header.
    */
   public static Client of(InetAddress peer, HttpHeaders headers) {
     List<String> forwarded = headers.getAll("X-Forwarded-For");

@@ -5,10 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The memory that all connections share ([G-4]). When it runs out, the oldest connection is
- * evicted, unless its client holds less than half of an equal share. So no client locks others out,
- * however many connections it opens; and a lone client, such as a proxy, may use it all. One
- * thread.
+ * The memory budget that all connections share ([G-4]). Not thread-safe.
+ *
+ * <p>When the budget is exceeded, it evicts the oldest connection whose client holds at least half
+ * of an equal share. So no client can lock others out, however many connections it opens, while a
+ * lone client such as a proxy may use the whole budget.
  */
 final class ConnectionMemoryBudget {
   private final long bytesMax;
@@ -16,11 +17,14 @@ final class ConnectionMemoryBudget {
   private final Map<Client, Long> shares = new HashMap<>();
   private long bytes;
 
-  /** Holds some of the memory. */
+  /** A connection that holds part of the budget. */
   interface Holder {
     Client client();
 
-    /** Gives back all of it at once, by {@link ConnectionMemoryBudget#leave}. */
+    /**
+     * Releases all of this holder's memory immediately, by calling {@link
+     * ConnectionMemoryBudget#leave}.
+     */
     void evict();
   }
 
@@ -28,7 +32,10 @@ final class ConnectionMemoryBudget {
     this.bytesMax = bytesMax;
   }
 
-  /** A holder, new or known, now holds so much; this may evict any holder, itself included. */
+  /**
+   * Sets the number of bytes that a new or existing holder uses. This may evict any holder,
+   * including the given one.
+   */
   void hold(Holder holder, int held) {
     Integer before = holders.put(holder, held);
     add(holder.client(), held - (before == null ? 0 : before));
@@ -49,7 +56,10 @@ final class ConnectionMemoryBudget {
     }
   }
 
-  /** There always is one: the greediest client holds an equal part at least. */
+  /**
+   * Returns the next holder to evict. One always exists, because the client that holds the most has
+   * at least an equal share.
+   */
   private Holder nextToGo() {
     return holders.keySet().stream()
         .filter(holder -> 2 * shares.getOrDefault(holder.client(), 0L) * shares.size() >= bytes)

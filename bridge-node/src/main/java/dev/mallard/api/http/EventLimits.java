@@ -3,15 +3,17 @@ package dev.mallard.api.http;
 import java.util.Locale;
 
 /**
- * What those may use who wait for changes of messages ([G-4]).
+ * The resource limits for event streams and long polls ([G-4]).
  *
- * @param streamsMax event streams at once; one more ends the oldest of whoever has many, see {@link
- *     ConnectionMemoryBudget}
- * @param streamSecondsMax a stream ends then; browsers come back by themselves
- * @param quietSecondsMax nothing has changed for so long: a comment shows that the stream is alive
- * @param pollSecondsMax who waits with {@code while} is answered then at the latest
- * @param pollMillis between two looks at what has changed
- * @param messagesMax read for one look; streams are told how many are left out
+ * @param streamsMax the maximum number of concurrent event streams; a further stream evicts the
+ *     oldest stream of a client that has many, see {@link ConnectionMemoryBudget}
+ * @param streamSecondsMax the maximum duration of a stream; browsers reconnect automatically
+ * @param quietSecondsMax the idle time after which a stream sends a keep-alive comment
+ * @param pollSecondsMax the timeout of a long poll, which is a request with the {@code while}
+ *     parameter
+ * @param pollMillis the interval between two polls for changed messages
+ * @param messagesMax the maximum number of changed messages that one poll reads; streams report how
+ *     many were skipped
  */
 public record EventLimits(
     int streamsMax,
@@ -20,7 +22,7 @@ public record EventLimits(
     int pollSecondsMax,
     int pollMillis,
     int messagesMax) {
-  /** Good for some hundred people who look at once. */
+  /** Returns limits that suffice for a few hundred concurrent users. */
   public static EventLimits defaults() {
     return new EventLimits(512, 300, 15, 25, 250, 100);
   }

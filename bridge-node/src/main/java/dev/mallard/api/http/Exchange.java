@@ -5,11 +5,12 @@ import dev.mallard.chain.MessageId;
 import java.util.Optional;
 
 /**
- * What an operation is asked, and where its response goes.
+ * A request as an operation receives it, together with the writer for its response.
  *
- * @param pathText what stands for the path's placeholder, decoded; empty if there is none
- * @param mediaType what the client wants of the operation's
- * @param isOperator whether the client may learn how this node does
+ * @param pathText the decoded value of the path's placeholder, or an empty string if the path has
+ *     none
+ * @param mediaType the negotiated media type of the response
+ * @param isOperator whether the client may see the node's operational state
  */
 public record Exchange(
     Request request,
@@ -18,28 +19,33 @@ public record Exchange(
     String mediaType,
     boolean isOperator,
     ResponseWriter writer) {
-  /** Responds with a record or a map. */
+  /** Responds with status 200 and a record or map serialized as JSON. */
   public void sendJson(Object document) {
     sendText(Operation.JSON, Json.write(document));
   }
 
-  /** Responds with status 200. */
+  /** Responds with status 200 and the given body. */
   public void sendText(String contentType, String text) {
     writer.send(Response.of(200, contentType, text));
   }
 
-  /** Responds with an error. */
+  /** Responds with a problem document and its error status. */
   public void sendProblem(Problem problem) {
     writer.send(Response.of(problem));
   }
 
-  /** The message that the path names; if it names none, that is noted in the parameters. */
+  /**
+   * Parses the message ID in the path. If it is malformed, records an error in the parameters and
+   * returns empty.
+   */
   public Optional<MessageId> messageId() {
     String remedy = "write SOURCE-DESTINATION-INDEX, for example 31337-31338-7";
     return parameters.path("id", pathText, remedy, MessageId::parse);
   }
 
-  /** Whether all parameters are good; if not, the problem has been sent. */
+  /**
+   * Returns whether all parameters read so far are valid. If not, also responds with status 400.
+   */
   public boolean checkParameters() {
     if (parameters.mistakes().isEmpty()) {
       return true;

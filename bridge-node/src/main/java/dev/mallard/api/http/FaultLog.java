@@ -4,13 +4,16 @@ import dev.mallard.limit.LogThrottle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The node's own faults that requests bring to light, throttled however many clients ask. */
+/**
+ * Logs internal errors that REST requests run into. The log is throttled, so that clients cannot
+ * flood it.
+ */
 public final class FaultLog {
   private static final Logger LOG = LoggerFactory.getLogger(FaultLog.class);
 
   private final LogThrottle<String> throttle = new LogThrottle<>();
 
-  /** Logs an error, unless the same message was logged lately. */
+  /** Logs an error, unless the same message was logged recently. */
   public void log(String message, Throwable fault) {
     long times = throttle.due(message, System.nanoTime() / 1_000_000);
     if (times > 0) {

@@ -17,8 +17,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Serves operations and the web UI with Vert.x Web, on one thread and one request a connection
- * (docs/adr/0009-rest-answers-one-request-a-connection.md).
+ * Serves the REST operations and the web UI with Vert.x Web, on one thread and with one request per
+ * connection (docs/adr/0009-rest-answers-one-request-a-connection.md).
  */
 public final class HttpListener implements AutoCloseable {
   private final SingleThreadTransport transport = new SingleThreadTransport();
@@ -28,21 +28,23 @@ public final class HttpListener implements AutoCloseable {
           .with(
               new VertxOptions()
                   .setUseDaemonThread(true)
-                  .setBlockedThreadCheckIntervalUnit(TimeUnit.DAYS) // it watches no thread here
+                  // The checker has no thread to watch here.
+                  .setBlockedThreadCheckIntervalUnit(TimeUnit.DAYS)
                   .setFileSystemOptions(
                       new FileSystemOptions().setClassPathResolvingEnabled(false)))
           .build();
 
-  /** The thread that runs all handlers. */
+  /** Returns the event loop that runs all handlers. */
   public ScheduledExecutorService eventLoop() {
     return transport.eventLoop();
   }
 
   /**
-   * Listens until it is closed.
+   * Starts listening. The listener then serves requests until it is closed.
    *
-   * @return the port
-   * @throws IOException with the remedy
+   * @return the bound port
+   * @throws IOException if the address cannot be bound, or the token is unreadable or required but
+   *     missing; the message tells the operator how to fix it
    */
   public int listen(
       NodeConfig.Api config,
@@ -100,7 +102,7 @@ public final class HttpListener implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Closes all connections and ends the thread. */
+  /** Closes all connections and stops the event loop. */
   @Override
   public void close() {
     vertx.close().toCompletionStage().toCompletableFuture().join();

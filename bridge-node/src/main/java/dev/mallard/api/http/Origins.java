@@ -7,14 +7,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which web pages may use this node. A browser lets every page send requests to every address, to
- * this very machine too, and hides only the answers: so what a page of a foreign origin asks is
- * refused before it costs anything, unless the operator has allowed that origin.
+ * The cross-origin policy, which decides which web pages may use this node.
+ *
+ * <p>A browser lets any page send requests to any address, including loopback, and hides only the
+ * responses. So the server refuses a cross-origin request before doing any work for it, unless the
+ * operator has allowed its origin.
  */
 final class Origins {
   static final String ANY = "*";
 
-  /** What a browser says of requests that no other page has a part in. */
+  /** The values of {@code Sec-Fetch-Site} for requests that no other origin initiated. */
   private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
 
   private static final Map<String, String> PREFLIGHT_HEADERS =
@@ -25,19 +27,26 @@ final class Origins {
 
   private final Set<String> allowed;
 
-  /** {@code allowed}: origins as browsers write them, or {@link #ANY}. */
+  /**
+   * Creates the policy.
+   *
+   * @param allowed origins as they appear in the {@code Origin} header, or {@link #ANY}
+   */
   Origins(List<String> allowed) {
     this.allowed = Set.copyOf(allowed);
   }
 
-  /** Whether a page asks that may not. */
+  /** Returns whether the request comes from another origin that is not allowed. */
   boolean isForbidden(Request request) {
     return !allowed.contains(ANY)
         && isForeign(request.headers())
         && !allowed.contains(request.header("Origin").orElse(""));
   }
 
-  /** Opening this node's own page by a link on another one is nobody's intrusion. */
+  /**
+   * Returns whether a page of another origin initiated the request. Following a link to this node's
+   * web UI does not count.
+   */
   private static boolean isForeign(MultiMap headers) {
     String site = headers.get("Sec-Fetch-Site");
     if (site != null) {
@@ -47,7 +56,10 @@ final class Origins {
     return origin != null && !origin.endsWith("://" + headers.get("Host"));
   }
 
-  /** What tells a browser that the page may read the response. */
+  /**
+   * Returns the CORS headers that let the requesting page read the response, or none if its origin
+   * is not allowed.
+   */
   Map<String, String> headersFor(Request request) {
     String origin = request.headers().get("Origin");
     String readers = allowed.contains(ANY) ? ANY : origin;
@@ -60,14 +72,17 @@ final class Origins {
         "Vary", "Origin");
   }
 
-  /** Whether a browser only asks whether it may send a request. It shows no token for that. */
+  /** Returns whether the request is a CORS preflight, which browsers send without a token. */
   static boolean isPreflight(Request request) {
     return request.method().equals(HttpMethod.OPTIONS)
         && request.headers().contains("Origin")
         && request.headers().contains("Access-Control-Request-Method");
   }
 
-  /** That it may; whatever the path, so that it tells nothing. */
+  /**
+   * Returns the response that approves a preflight. It is the same for every path, so it does not
+   * reveal which paths exist.
+   */
   static Response preflight(Request request) {
     boolean isPrivate = request.headers().contains("Access-Control-Request-Private-Network");
     return Response.empty(204)

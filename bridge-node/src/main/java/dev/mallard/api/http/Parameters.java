@@ -10,7 +10,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Reads a request's query parameters; every one that is wrong is noted with its remedy and read on.
+ * Parses a request's parameters. It records each invalid parameter with its remedy and continues,
+ * so that one response can report all errors.
  */
 public final class Parameters {
   public static final String STREAM_REMEDY = "write SOURCE-DESTINATION, for example 31337-31338";
@@ -22,9 +23,9 @@ public final class Parameters {
   private final List<Mistake> mistakes = new ArrayList<>();
 
   /**
-   * One thing wrong.
+   * An invalid parameter and the advice on how to correct it.
    *
-   * @param parameter its name as the document spells it
+   * @param parameter the parameter's name, as the OpenAPI document spells it
    */
   public record Mistake(String parameter, String remedy) {}
 
@@ -45,16 +46,21 @@ public final class Parameters {
         : "remove it; the parameters here are " + String.join(", ", new TreeSet<>(known));
   }
 
-  /** It goes back to the client: short, and nothing that a terminal obeys. */
+  /**
+   * Shortens a client-supplied name and replaces unusual characters, because the error response
+   * quotes the name and may be shown in a terminal.
+   */
   private static String printable(String name) {
     String cut = name.length() > NAME_CHARS_MAX ? name.substring(0, NAME_CHARS_MAX) + "…" : name;
     return cut.replaceAll("[^\\p{Alnum}_.…-]", "?");
   }
 
   /**
-   * A parameter that may be absent.
+   * Parses an optional query parameter. Returns empty if it is absent or invalid, and records an
+   * error if it is invalid.
    *
-   * @param read refuses with IllegalArgumentException or empty
+   * @param read the parser, which rejects a value by returning empty or throwing {@code
+   *     IllegalArgumentException}
    */
   public <T> Optional<T> optional(String name, String remedy, Function<String, Optional<T>> read) {
     List<String> texts = query.getOrDefault(name, List.of());
@@ -68,7 +74,9 @@ public final class Parameters {
     return value;
   }
 
-  /** A parameter that must be there; as above. */
+  /**
+   * Parses a query parameter as {@link #optional} does, but also records an error if it is absent.
+   */
   public <T> Optional<T> required(String name, String remedy, Function<String, Optional<T>> read) {
     if (!query.containsKey(name)) {
       note(name, remedy);
@@ -76,7 +84,7 @@ public final class Parameters {
     return optional(name, remedy, read);
   }
 
-  /** What is in a path; empty and noted if it cannot be read. */
+  /** Parses a path parameter. If it is invalid, records an error and returns empty. */
   public <T> Optional<T> path(
       String name, String text, String remedy, Function<String, Optional<T>> read) {
     Optional<T> value = value(text, read);
@@ -94,22 +102,26 @@ public final class Parameters {
     }
   }
 
-  /** Reads a stream's id. */
+  /**
+   * Parses a stream ID.
+   *
+   * @throws IllegalArgumentException if the text is malformed
+   */
   public static Optional<StreamId> stream(String text) {
     return Optional.of(StreamId.parse(text));
   }
 
-  /** Whether the client gave it. */
+  /** Returns whether the request contains the query parameter. */
   public boolean has(String name) {
     return query.containsKey(name);
   }
 
-  /** Records that a parameter is wrong. */
+  /** Records that a parameter is invalid. */
   public void note(String name, String remedy) {
     mistakes.add(new Mistake(name, remedy));
   }
 
-  /** All that is wrong so far. */
+  /** Returns the errors recorded so far. */
   public List<Mistake> mistakes() {
     return mistakes;
   }

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Why a request is not answered: an RFC 9457 problem detail. Says nothing of the node's insides.
+ * An error response in the form of an RFC 9457 problem detail. It reveals none of the node's
+ * internals, except for the failed health checks that an operator gets.
  *
- * @param retryAfterSeconds for a client that may try again
+ * @param retryAfterSeconds the value of the {@code Retry-After} header, if the client may retry
  */
 public record Problem(
     String type,
@@ -198,7 +199,9 @@ public record Problem(
         OptionalInt.empty());
   }
 
-  /** Names the streams that there are. */
+  /**
+   * Returns the 404 problem for an unknown stream, which lists the streams that the node serves.
+   */
   public static Problem noSuchStream(List<String> known) {
     return of(
         404,
@@ -226,7 +229,7 @@ public record Problem(
         "Shorten them; see the limits in /openapi.yaml.");
   }
 
-  /** With the failed checks, for an operator. */
+  /** Returns the 503 problem that lists the failed health checks. Only operators may receive it. */
   public static Problem notReady(List<Health> reasons) {
     return new Problem(
         URN + "not-ready",

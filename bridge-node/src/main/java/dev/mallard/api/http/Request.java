@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a client asks.
+ * A parsed HTTP request.
  *
- * @param path decoded
- * @param query decoded
+ * @param path the percent-decoded path
+ * @param query the percent-decoded query parameters
  */
 public record Request(
     Client client,
@@ -21,7 +21,7 @@ public record Request(
     Map<String, List<String>> query,
     MultiMap headers) {
 
-  /** Empty if the URL has escapes that are none. */
+  /** Parses a request, or returns empty if its URL has an invalid percent escape. */
   static Optional<Request> read(Client client, HttpServerRequest request) {
     QueryStringDecoder url = new QueryStringDecoder(request.uri());
     try {
@@ -32,17 +32,17 @@ public record Request(
     }
   }
 
-  /** The first value of a header. */
+  /** Returns the first value of a header, if the request has it. */
   public Optional<String> header(String name) {
     return Optional.ofNullable(headers.get(name));
   }
 
-  /** Whether an encoded path is this request's. */
+  /** Returns whether the given percent-encoded path decodes to this request's path. */
   boolean hasPath(String encoded) {
     return new QueryStringDecoder(encoded).path().equals(path);
   }
 
-  /** Whether it changes nothing by its method. */
+  /** Returns whether the method is GET or HEAD. */
   boolean isReading() {
     return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
   }

@@ -8,13 +8,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What every request must pass before an operation sees it, in one order. */
+/**
+ * The checks that every request must pass before it reaches an operation, in this order: no body,
+ * host name, origin, rate limit and token.
+ */
 final class RequestFilter {
   private static final Pattern LOOPBACK_NAME =
       Pattern.compile("(localhost|127(\\.[0-9]{1,3}){3}|\\[::1])(:[0-9]{1,5})?");
   private static final String BEARER = "bearer ";
 
-  /** What dapps and people need: nothing of it says how this node does. */
+  /**
+   * The paths that a public node serves without a token. Dapps and users need them, and they do not
+   * reveal the node's operational state.
+   */
   private static final Pattern FOR_EVERYBODY =
       Pattern.compile(
           "/openapi\\.yaml|/v1/(bundles|events|deployment|escrow|governance|quote|transfers|messages(/.*)?)");
@@ -25,7 +31,10 @@ final class RequestFilter {
   private final WebUi page;
   private final TokenBuckets<Client> withoutToken;
 
-  /** Apart, so that no other client's requests use up an operator's rate. */
+  /**
+   * The rate limits of authenticated requests. They are separate, so that anonymous requests cannot
+   * use up an operator's rate.
+   */
   private final TokenBuckets<Client> withToken;
 
   RequestFilter(
@@ -47,7 +56,7 @@ final class RequestFilter {
         limits.requestsPerSecond(), limits.requestsBurst(), limits.clientsMax(), System::nanoTime);
   }
 
-  /** Why the request goes no further; empty if it may. */
+  /** Returns the reason to refuse the request, or empty if it may proceed. */
   Optional<Problem> checkRequest(Request request) {
     if (hasBody(request)) {
       return Optional.of(Problem.BODY_REFUSED);
@@ -68,12 +77,15 @@ final class RequestFilter {
     return isAuthorized || isOpen(request) ? Optional.empty() : Optional.of(Problem.UNAUTHORIZED);
   }
 
-  /** Whether the client may learn how this node does. */
+  /**
+   * Returns whether the client may see the node's operational state, because it sent the token or
+   * none is configured.
+   */
   boolean isOperator(Request request) {
     return token.isEmpty() || isAuthorized(request);
   }
 
-  /** Whether nobody needs a token for it. */
+  /** Returns whether the request may be served without a token. */
   private boolean isOpen(Request request) {
     return token.isEmpty()
         || Origins.isPreflight(request)
@@ -88,7 +100,10 @@ final class RequestFilter {
         || (length != null && !length.equals("0"));
   }
 
-  /** Refuses DNS rebinding: a web page whose name was made to resolve to this machine. */
+  /**
+   * Returns whether the {@code Host} header names the loopback interface. This defeats DNS
+   * rebinding, in which a web page's host name is made to resolve to this machine.
+   */
   private static boolean isForLoopback(Request request) {
     List<String> hosts = request.headers().getAll("Host");
     return hosts.size() == 1

@@ -5,19 +5,25 @@ import io.vertx.core.buffer.Buffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A response, which may be made once and sent to many clients. */
+/** An HTTP response, which may be built once and sent to many clients. */
 public record Response(int status, Map<String, String> headers, Buffer body, Body kind) {
-  /** What becomes of the body. */
+  /**
+   * The kind of body, which determines how it is sent and whether it counts against the memory
+   * budget.
+   */
   public enum Body {
-    /** It was made for this client, and counts against the memory budget until it is sent. */
+    /** The body was built for one client, and counts against the memory budget until it is sent. */
     OWN,
-    /** It is cached for all clients. */
+    /** The body is cached and shared by all clients. */
     SHARED,
-    /** It is empty, and events follow. */
+    /** The body is empty, and server-sent events follow. */
     EVENTS
   }
 
-  /** What keeps browsers from doing anything with data but handing it to the page that asked. */
+  /**
+   * Security headers that stop browsers from doing anything with API data except passing it to the
+   * requesting page.
+   */
   private static final Map<String, String> DATA_HEADERS =
       Map.of(
           "X-Content-Type-Options", "nosniff",
@@ -26,24 +32,24 @@ public record Response(int status, Map<String, String> headers, Buffer body, Bod
           "Referrer-Policy", "no-referrer",
           "Cache-Control", "no-store");
 
-  /** Begins a stream of events; proxies must not keep them back. */
+  /** The response that starts an event stream. It tells proxies not to buffer the events. */
   public static final Response EVENTS =
       new Response(200, Map.of("Content-Type", "text/event-stream"), Buffer.buffer(), Body.EVENTS)
           .with(Map.of("X-Accel-Buffering", "no"))
           .with(DATA_HEADERS);
 
-  /** With a body of a known length. */
+  /** Returns a response with the given body and its {@code Content-Length}. */
   static Response of(int status, String mediaType, Buffer body, Body kind) {
     return new Response(status, Map.of("Content-Type", mediaType), body, kind)
         .with(Map.of("Content-Length", Integer.toString(body.length())));
   }
 
-  /** Data for this client. */
+  /** Returns an API response whose body is built for one client. */
   static Response of(int status, String mediaType, String text) {
     return of(status, mediaType, Buffer.buffer(text), Body.OWN).with(DATA_HEADERS);
   }
 
-  /** An error. */
+  /** Returns the error response for a problem, with the headers that its status calls for. */
   public static Response of(Problem problem) {
     Map<String, String> headers = new LinkedHashMap<>();
     problem.retryAfterSeconds().ifPresent(wait -> headers.put("Retry-After", String.valueOf(wait)));
@@ -55,17 +61,19 @@ public record Response(int status, Map<String, String> headers, Buffer body, Bod
     return of(problem.status(), Problem.MEDIA_TYPE, Json.write(problem)).with(headers);
   }
 
-  /** Data that is made once and kept. */
+  /**
+   * Returns an API response with status 200 that is meant to be cached and shared by all clients.
+   */
   public static Response kept(String mediaType, String text) {
     return of(200, mediaType, Buffer.buffer(text), Body.SHARED).with(DATA_HEADERS);
   }
 
-  /** Without a body. */
+  /** Returns a response without a body. */
   public static Response empty(int status) {
     return new Response(status, Map.of(), Buffer.buffer(), Body.SHARED);
   }
 
-  /** The same with more headers. */
+  /** Returns a copy of this response with the given headers added or replaced. */
   Response with(Map<String, String> more) {
     Map<String, String> all = new LinkedHashMap<>(headers);
     all.putAll(more);

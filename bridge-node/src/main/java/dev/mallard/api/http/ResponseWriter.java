@@ -2,17 +2,20 @@ package dev.mallard.api.http;
 
 import org.apache.tuweni.bytes.Bytes;
 
-/** Writes to a client that waits for a response. The server's event loop only. */
+/** Writes a response to a waiting client. It must be used only on the server's event loop. */
 public interface ResponseWriter {
-  /** Responds, once. */
+  /** Sends the response. Only the first call has an effect. */
   void send(Response response);
 
-  /** After {@link Response#EVENTS}: one more. A client that reads too slowly is disconnected. */
+  /**
+   * Sends one event of a stream that was started with {@link Response#EVENTS}. A client that reads
+   * too slowly is disconnected.
+   */
   void tell(Bytes event);
 
-  /** After the last event. */
+  /** Ends the event stream. */
   void end();
 
-  /** Whether the client is still connected and its response is incomplete. */
+  /** Returns whether the client is still connected and its response is incomplete. */
   boolean isOpen();
 }

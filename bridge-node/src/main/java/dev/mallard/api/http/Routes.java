@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** From a request to the operation that responds: the filter first, the web UI's files last. */
+/**
+ * Routes each request: first through the {@link RequestFilter}, then to the matching operation, and
+ * otherwise to the web UI's files.
+ */
 final class Routes {
   private static final String REQUEST = "request";
 
@@ -40,7 +43,8 @@ final class Routes {
   void handle(HttpServerRequest request) {
     try {
       router.handle(request);
-    } catch (IndexOutOfBoundsException badHost) { // from Vert.x's parser of that header
+    } catch (IndexOutOfBoundsException badHost) {
+      // Vert.x's parser throws this for a malformed Host header.
       refuseUnreadable(request);
     }
   }
@@ -70,7 +74,7 @@ final class Routes {
     } else if (Origins.isPreflight(request)) {
       call.send(Origins.preflight(request));
     } else if (!request.hasPath(context.normalizedPath())) {
-      // The filter has judged the path as it came: /v1/messages/../status must not reach
+      // The filter checked the path before normalization, so /v1/messages/../status must not reach
       // /v1/status.
       call.send(Response.of(Problem.NO_SUCH_PATH));
     } else {
@@ -106,7 +110,7 @@ final class Routes {
     }
   }
 
-  /** Vert.x refuses a request, or a handler has thrown. */
+  /** Responds with a problem when Vert.x has rejected a request or a handler has thrown. */
   private void onFailure(RoutingContext context) {
     Problem problem = context.statusCode() == 404 ? Problem.NO_SUCH_PATH : Problem.BAD_REQUEST;
     Throwable fault = context.failure();

@@ -22,8 +22,9 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes Vert.x accept sockets on the thread that serves them. Its own acceptor thread would hand
- * them over through a queue without a bound ([G-4]); now they wait in the kernel's backlog.
+ * Makes Vert.x accept sockets on the same thread that serves them, so that excess connections wait
+ * in the kernel's backlog ([G-4]). Vert.x's own acceptor thread would hand them over through an
+ * unbounded queue.
  */
 final class SingleThreadTransport implements Transport, io.vertx.core.transport.Transport {
   private static final int READ_BYTES = 2_048;
@@ -41,7 +42,10 @@ final class SingleThreadTransport implements Transport, io.vertx.core.transport.
     return eventLoop;
   }
 
-  /** A pooled allocator would copy a shared body for each client that is slow to read it. */
+  /**
+   * Configures unpooled buffers and small fixed-size reads. A pooled allocator would copy a shared
+   * body for each client that reads it slowly.
+   */
   @Override
   public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
     Transport.super.configure(options, domainSocket, bootstrap);
@@ -71,7 +75,7 @@ final class SingleThreadTransport implements Transport, io.vertx.core.transport.
   }
 
   @Override
-  @SuppressWarnings("deprecation") // Vert.x's signature
+  @SuppressWarnings("deprecation") // Vert.x's signature uses a deprecated type.
   public DatagramChannel datagramChannel(InternetProtocolFamily family) {
     return new NioDatagramChannel(family);
   }

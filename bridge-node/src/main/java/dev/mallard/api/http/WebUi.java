@@ -22,19 +22,20 @@ import java.util.jar.JarFile;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The web page that this node shows at {@code /}: all files of a folder of the class path, read and
- * made into answers once. {@code NAME.gz} goes to browsers that take it in place of {@code NAME}.
+ * The web UI that the node serves at {@code /}. All files of a class path folder are read once and
+ * kept as prepared responses. If {@code NAME.gz} exists, clients that accept gzip get it in place
+ * of {@code NAME}.
  */
 public final class WebUi {
-  /** Where the build puts the page. */
+  /** The class path folder in which the build puts the web UI. */
   public static final String FOLDER = "dev/mallard/page/";
 
   private static final String INDEX = "index.html";
   private static final String PACKED = ".gz";
 
   /**
-   * The page asks this node and the user's wallet, and nobody else; and a site that has opened it
-   * can't put another one in its place later.
+   * The headers of every file. They let the UI communicate only with this node and the user's
+   * wallet, and stop a site that opened the UI from later replacing it with another page.
    */
   private static final Map<String, String> HEADERS =
       Map.of(
@@ -61,7 +62,7 @@ public final class WebUi {
 
   private final Map<String, Served> files = new HashMap<>();
 
-  /** A file in every form that it goes out in. */
+  /** A file's entity tag and its prepared responses: uncompressed, gzipped and 304 Not Modified. */
   private record Served(String tag, Response whole, Response packed, Response unchanged) {}
 
   private WebUi(Map<String, byte[]> contents) {
@@ -100,9 +101,10 @@ public final class WebUi {
   }
 
   /**
-   * Reads a folder of the class path; a page without files if there is no {@code index.html} in it.
+   * Loads the web UI from a class path folder. If the folder has no {@code index.html}, the result
+   * has no files.
    *
-   * @param folder ends with a slash
+   * @param folder the folder's name, ending with a slash
    */
   public static WebUi read(String folder) {
     URL index = WebUi.class.getClassLoader().getResource(folder + INDEX);
@@ -148,12 +150,15 @@ public final class WebUi {
     return contents;
   }
 
-  /** Whether a path is one of its files, or the place where it would be. */
+  /**
+   * Returns whether the path names one of the UI's files or is the root path, which counts even if
+   * the UI is missing.
+   */
   public boolean has(String path) {
     return path.equals("/") || files.containsKey(path);
   }
 
-  /** The file that a request names, or the error. */
+  /** Returns the response with the requested file, or an error response. */
   public Response response(Request request) {
     Served file = files.get(request.path());
     if (file == null) {

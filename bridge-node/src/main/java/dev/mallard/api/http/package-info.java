@@ -1,4 +1,4 @@
-/** The HTTP server: connections, limits, access, routing and errors. */
+/** The HTTP server: connections, resource limits, access control, routing and error responses. */
 @NullMarked
 package dev.mallard.api.http;
 

@@ -24,10 +24,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The response of {@code /v1/bundles}. */
 public record BundlesJson(List<Bundle> bundles, String next) {
-  /** Far above any validator set; bounds the bitmap that a node can make a client allocate. */
+  /**
+   * The highest signer index accepted. It is far above the size of any validator set, and bounds
+   * the bitmap that a node can make a client allocate.
+   */
   private static final int SIGNER_MAX = 1 << 16;
 
-  /** Wants every field, and each of its very type. */
+  /** A mapper that requires every field, and rejects nulls and type coercion. */
   private static final JsonMapper STRICT =
       JsonMapper.builder()
           .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
@@ -50,7 +53,7 @@ public record BundlesJson(List<Bundle> bundles, String next) {
 
   record Proof(long epoch, String header, List<Integer> signers, List<String> signatures) {}
 
-  /** A page as a node sends it. */
+  /** Converts a page of bundles to the document that a node sends. */
   public static BundlesJson of(BundlePage page) {
     return new BundlesJson(
         page.bundles().stream().map(BundlesJson::json).toList(), page.next().word());
@@ -76,7 +79,7 @@ public record BundlesJson(List<Bundle> bundles, String next) {
             proof.signatures().stream().map(one -> one.compact().toHexString()).toList()));
   }
 
-  /** Reads an untrusted response; empty if it is malformed. */
+  /** Parses an untrusted response, or returns empty if it is malformed. */
   public static Optional<BundlePage> read(StreamId stream, String response) {
     try {
       return Optional.ofNullable(STRICT.readValue(response, BundlesJson.class))

@@ -26,12 +26,15 @@ public record DetailsJson(
 
   record Cost(long gasUsed, int messages, Optional<BigInteger> gasFee) {}
 
-  /** Empty for a message that is kept without a deadline. */
+  /**
+   * The deadline for retrying a failed message. Both fields are empty if the message is kept
+   * without a deadline.
+   */
   record Retry(Optional<String> untilAt, Optional<Long> untilMillis) {}
 
   record GatewayFailure(String name, String text, Bytes data, Hash32 entryHash) {}
 
-  /** The guide explains revert data. */
+  /** Converts a message's details to their JSON form, using the guide to decode revert data. */
   public static DetailsJson of(MessageDetails details, BridgeGuide guide) {
     OutboxEntry entry = details.entry();
     return new DetailsJson(

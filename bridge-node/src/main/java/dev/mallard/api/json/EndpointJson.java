@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An RPC URL, as the schema {@code Endpoint} defines it.
+ * An RPC endpoint, as the OpenAPI schema {@code Endpoint} defines it.
  *
- * @param state empty if the connector keeps none, or if an older node sent the document
+ * @param state the endpoint's state; empty if the connector tracks none, or if an older node sent
+ *     the document
  */
 public record EndpointJson(
     String url,
@@ -55,7 +56,10 @@ public record EndpointJson(
         Optional.empty());
   }
 
-  /** Whether the node reports a fault. A state that only a newer version defines counts as one. */
+  /**
+   * Returns whether the node reports a fault for this endpoint. A state that only a newer version
+   * defines counts as a fault.
+   */
   @JsonIgnore
   public boolean isFaulty() {
     return state.isPresent()

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** One chain of {@code /v1/governance}. */
+/** One chain's entry in the response of {@code /v1/governance}. */
 public record GovernanceJson(
     RsmId chain,
     boolean isCurrent,
@@ -15,7 +15,7 @@ public record GovernanceJson(
     Optional<String> readAt,
     Optional<Long> readMillis,
     List<Notice> notices) {
-  /** As the document's schema {@code Notice} says. */
+  /** A governance notice, as the OpenAPI schema {@code Notice} defines it. */
   public record Notice(
       String kind,
       Optional<RsmId> remote,
@@ -23,7 +23,7 @@ public record GovernanceJson(
       Optional<Long> dueMillis,
       String text) {}
 
-  /** From the node's last poll. */
+  /** Converts the result of the node's last governance poll to its JSON form. */
   public static GovernanceJson of(GovernanceStatus status) {
     Optional<Long> read = status.governance().map(any -> status.readMillis());
     return new GovernanceJson(
@@ -35,7 +35,7 @@ public record GovernanceJson(
         notices(status.notices()));
   }
 
-  /** In their order. */
+  /** Converts notices to their JSON form, preserving their order. */
   public static List<Notice> notices(List<Governance.Notice> notices) {
     return notices.stream().map(GovernanceJson::notice).toList();
   }

@@ -27,9 +27,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
-/** Writes and reads the documents of the REST interface. An empty Optional is an absent field. */
+/**
+ * Serializes and parses the REST API's JSON documents. An empty {@code Optional} is written as an
+ * absent field.
+ */
 public final class Json {
-  /** Reads leniently: a node of another version may have more fields, or fewer. */
+  /**
+   * The mapper. It parses leniently, because a node of another version may send more or fewer
+   * fields.
+   */
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
           .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
@@ -56,7 +62,7 @@ public final class Json {
     type.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
   }
 
-  /** Jackson's own lower case follows the machine's locale. */
+  /** Writes enum map keys in lower case. Jackson's own conversion depends on the default locale. */
   private static final class EnumKey extends ValueSerializer<Object> {
     @Override
     public void serialize(Object key, JsonGenerator out, SerializationContext context) {
@@ -73,17 +79,19 @@ public final class Json {
     };
   }
 
-  /** A record, list or map as text; amounts are decimal strings. */
+  /** Serializes a record, list or map. Amounts are written as decimal strings. */
   public static String write(Object document) {
     return MAPPER.writeValueAsString(document);
   }
 
-  /** The same, indented. */
+  /** Serializes a document as {@link #write} does, but with indentation. */
   public static String writePretty(Object document) {
     return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(document);
   }
 
-  /** Empty if the tree is no such document. */
+  /**
+   * Converts a JSON tree to the given type, or returns empty if the tree does not match that type.
+   */
   public static <T> Optional<T> read(JsonNode tree, Class<T> type) {
     try {
       return Optional.ofNullable(MAPPER.treeToValue(tree, type));
@@ -92,7 +100,7 @@ public final class Json {
     }
   }
 
-  /** For numbers whose 0 means never, or unknown. */
+  /** Returns the number, or empty if it is 0. For fields in which 0 means never or unknown. */
   static Optional<Long> unlessZero(long number) {
     return number == 0 ? Optional.empty() : Optional.of(number);
   }
@@ -105,7 +113,10 @@ public final class Json {
     return Instant.ofEpochMilli(millis).toString();
   }
 
-  /** A chain's or a third party's seconds: any number may stand there. */
+  /**
+   * Formats epoch seconds as an ISO-8601 instant. The value comes from a chain or a third party and
+   * may be any number, so one that is out of range gives {@code Instant.MAX}.
+   */
   static String timeOfSeconds(long seconds) {
     try {
       return Instant.ofEpochSecond(seconds).toString();

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A message as the document's schema {@code Message} says. */
+/** A message, as the OpenAPI schema {@code Message} defines it. */
 public record MessageJson(
     String id,
     String stream,
@@ -71,7 +71,10 @@ public record MessageJson(
   record Delay(
       RsmId chain, Optional<String> until, Optional<Long> untilMillis, String why, String id) {}
 
-  /** A message as the node sees it now; the guide explains revert data. */
+  /**
+   * Converts the node's current record of a message to its JSON form, using the guide to decode
+   * revert data.
+   */
   public static MessageJson of(MessageRecord message, NodeView view, BridgeGuide guide) {
     var fate = message.fate();
     Optional<Failure> error = error(message, guide);
@@ -102,7 +105,10 @@ public record MessageJson(
         fate.untakenAnswer().map(Object::toString));
   }
 
-  /** Whether an account sends the message, or sends or gets the tokens in it. */
+  /**
+   * Returns whether the account is the message's sender, or the sender, recipient or refund address
+   * of its token transfer.
+   */
   public boolean concerns(BridgeAddress account) {
     return sender.equals(Bytes.wrap(account.toBytes()))
         || transfer

@@ -2,7 +2,10 @@ package dev.mallard.api.json;
 
 import dev.mallard.status.Overdue;
 
-/** An overdue stream, as the schema {@code Overdue} defines it. For operators only. */
+/**
+ * An overdue stream, as the OpenAPI schema {@code Overdue} defines it. It is served only to
+ * operators.
+ */
 public record OverdueJson(
     String stream,
     long waitedSeconds,

@@ -10,9 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The peers as the document's schema {@code Peers} says. */
+/** A node's peers, as the OpenAPI schema {@code Peers} defines them. */
 public record PeersJson(String version, List<Side> sides, List<Peer> peers) {
-  /** One chain's nodes; older nodes do not say whether they are enough. */
+  /**
+   * The node's connectivity to the peers of one chain.
+   *
+   * @param isEnough whether the connected stake suffices for a certificate; older nodes omit it
+   */
   public record Side(
       long rsm,
       boolean isLocal,
@@ -23,7 +27,7 @@ public record PeersJson(String version, List<Side> sides, List<Peer> peers) {
       double connectedShare,
       Optional<Boolean> isEnough) {}
 
-  /** One other node. */
+  /** One peer and the state of the connection to it. */
   public record Peer(
       String id,
       long rsm,
@@ -42,7 +46,7 @@ public record PeersJson(String version, List<Side> sides, List<Peer> peers) {
       long faultsTotal,
       String lastError) {}
 
-  /** The peers of a node. */
+  /** Converts a node's peers to their JSON form. */
   public static PeersJson of(NodeStatus node, List<NodeView.Peer> peers) {
     return new PeersJson(
         node.version(),

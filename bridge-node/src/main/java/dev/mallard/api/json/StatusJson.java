@@ -10,7 +10,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/** A node as the document's schema {@code Status} says. */
+/** A node's status, as the OpenAPI schema {@code Status} defines it. */
 public record StatusJson(
     @JsonProperty(required = true) Node node,
     String version,
@@ -23,11 +23,11 @@ public record StatusJson(
     List<OverdueJson> overdue,
     List<NodeStatus.Health> health) {
 
-  /** Who the node is. */
+  /** The node's identity and stake. */
   public record Node(
       String id, long rsm, int index, String key, String stake, String totalStake, long epoch) {}
 
-  /** The chain that it runs beside. */
+  /** The state of the node's local chain. */
   public record Chain(
       long id,
       Optional<Head> latest,
@@ -42,7 +42,10 @@ public record StatusJson(
   /** The account that pays for deliveries. */
   public record Submitter(String account, BigInteger balanceWei, BigInteger deliveryWei) {}
 
-  /** A block; its age is by the chain's clock, which may be ahead of the node's. */
+  /**
+   * A block of the local chain. Its age is computed from the block's timestamp, and is 0 if the
+   * chain's clock is ahead of the node's.
+   */
   public record Head(long number, String hash, String at, long ageSeconds) {
     static Head of(BlockHead head, long nowMillis) {
       long seconds = head.timestampSeconds();
@@ -52,7 +55,7 @@ public record StatusJson(
     }
   }
 
-  /** The node now. */
+  /** Returns the node's current status. */
   public static StatusJson of(NodeView view, long nowMillis) {
     NodeStatus status = view.status();
     NodeStatus.Identity self = status.identity();

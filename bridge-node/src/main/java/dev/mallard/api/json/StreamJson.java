@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** A stream as the document's schema {@code Stream} says; it has one of the two sides. */
+/**
+ * A stream, as the OpenAPI schema {@code Stream} defines it. Exactly one of {@code sourceSide} and
+ * {@code destinationSide} is present.
+ */
 public record StreamJson(
     String id,
     long source,
@@ -26,7 +29,7 @@ public record StreamJson(
     Optional<Source> sourceSide,
     Optional<Destination> destinationSide) {
 
-  /** The side where messages leave. */
+  /** The progress of an outgoing stream, as a node of the source chain sees it. */
   public record Source(
       long readBlock,
       long entries,
@@ -37,7 +40,7 @@ public record StreamJson(
       long crossings,
       long resends) {}
 
-  /** The side where they arrive. */
+  /** The progress of an incoming stream, as a node of the destination chain sees it. */
   public record Destination(
       long announced,
       long held,
@@ -48,7 +51,7 @@ public record StreamJson(
       long submitted,
       long submittedFailed) {}
 
-  /** All streams of a node, those that leave first. */
+  /** Returns all streams of a node, with the outgoing streams first. */
   public static List<StreamJson> all(NodeStatus status, List<NodeView.StreamWait> waits) {
     return Stream.concat(
             status.sources().stream().map(s -> of(s, waitOf(s.stream(), waits))),

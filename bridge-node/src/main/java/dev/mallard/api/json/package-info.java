@@ -1,4 +1,4 @@
-/** The documents of REST as records, for the server and the client. */
+/** The REST API's JSON documents as records, shared by the server and the client. */
 @NullMarked
 package dev.mallard.api.json;
 

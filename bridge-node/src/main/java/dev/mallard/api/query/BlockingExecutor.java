@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Work that blocks: on few threads of its own, with a bounded number that wait ([G-4]). What comes
- * of it is handled on the event loop.
+ * Runs blocking tasks on a small thread pool with a bounded queue ([G-4]), and delivers results on
+ * the event loop.
  */
 final class BlockingExecutor implements AutoCloseable {
   private final Executor eventLoop;
@@ -20,8 +20,9 @@ final class BlockingExecutor implements AutoCloseable {
   private int waiting;
 
   /**
-   * @param factory makes its threads
-   * @param waitingMax errands that wait or run
+   * Creates an executor with a fixed number of threads.
+   *
+   * @param waitingMax the maximum number of tasks that are queued or running
    */
   BlockingExecutor(ThreadFactory factory, int threads, int waitingMax, Executor eventLoop) {
     this.eventLoop = eventLoop;
@@ -33,11 +34,14 @@ final class BlockingExecutor implements AutoCloseable {
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(waitingMax),
             factory,
-            new ThreadPoolExecutor.DiscardPolicy()); // of what comes after the end
+            new ThreadPoolExecutor.DiscardPolicy()); // Tasks submitted after shutdown are dropped.
     this.waitingMax = waitingMax;
   }
 
-  /** Has something done; false if too much waits. */
+  /**
+   * Submits a task, or returns false if too many tasks are pending. Must be called on the event
+   * loop, where the callbacks also run.
+   */
   <T> boolean run(Callable<T> work, Consumer<T> onDone, Consumer<Exception> onFailure) {
     if (waiting >= waitingMax) {
       return false;
@@ -68,7 +72,7 @@ final class BlockingExecutor implements AutoCloseable {
     }
   }
 
-  /** Returns when nothing runs any more. */
+  /** Interrupts the running tasks and waits until they have ended. */
   @Override
   public void close() {
     workers.shutdownNow();

@@ -20,12 +20,14 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
 /**
- * What unauthenticated clients make this node ask of chains ([G-4]): so many questions at once and
- * a second, for one client and for all together, or they could flood the chains' nodes through this
- * one. A slow chain delays no questions but those about itself.
+ * Runs the chain queries that unauthenticated clients trigger, and limits them so that clients
+ * cannot flood the chains' RPC endpoints through this node ([G-4]).
+ *
+ * <p>Queries are rate-limited per client and in total. Each stream has its own bounded executor, so
+ * a slow chain delays only the queries that involve it.
  */
 public final class ChainQueries implements AutoCloseable {
-  /** From one chain to another. */
+  /** The maximum number of concurrent queries per stream. */
   private static final int QUOTES_AT_ONCE = 16;
 
   private static final int QUOTES_WAITING_MAX = 64;
@@ -42,7 +44,7 @@ public final class ChainQueries implements AutoCloseable {
   private final TokenBuckets<Client> ofClient;
   private final TokenBucket ofAll;
 
-  /** The guide is closed with this. */
+  /** Creates the executors. {@link #close} also closes the guide. */
   public ChainQueries(BridgeGuide guide, Executor eventLoop, ApiLimits limits, FaultLog faults) {
     this.guide = guide;
     ThreadFactory threads = Thread.ofVirtual().name("api-chains-", 0).factory();
@@ -62,12 +64,12 @@ public final class ChainQueries implements AutoCloseable {
     this.ofAll = new TokenBucket(ALL_PER_SECOND, ALL_BURST, System.nanoTime());
   }
 
-  /** Whether both chains of a stream can be asked. */
+  /** Returns whether the guide can query both chains of the stream. */
   public boolean knows(StreamId stream) {
     return quotes.containsKey(stream);
   }
 
-  /** Whether chains are known at all; if not, the problem has been sent. */
+  /** Returns whether any chains are configured. If not, also responds with status 404. */
   public boolean checkChains(Exchange exchange) {
     if (guide.chains().isEmpty()) {
       exchange.sendProblem(Problem.NO_CHAIN_FILES);
@@ -77,9 +79,10 @@ public final class ChainQueries implements AutoCloseable {
   }
 
   /**
-   * Asks, and answers on the event loop; or says that too many do.
+   * Runs a client's query and passes its result to {@code answer} on the event loop. Responds with
+   * a problem instead if a limit is exceeded or the query fails.
    *
-   * @param stream between two of the guide's chains
+   * @param stream a stream between two of the guide's chains
    */
   public <T> void ask(
       Exchange exchange, StreamId stream, Callable<T> question, Consumer<T> answer) {
@@ -102,7 +105,9 @@ public final class ChainQueries implements AutoCloseable {
     }
   }
 
-  /** Asks for many at once, now and then. */
+  /**
+   * Runs an occasional query whose result many clients share. The rate limits do not apply to it.
+   */
   public <T> void read(Callable<T> question, Consumer<T> then, Consumer<Problem> onFailure) {
     if (!reads.run(question, then, cause -> onFailure.accept(problem(cause)))) {
       onFailure.accept(Problem.BUSY);
@@ -117,7 +122,7 @@ public final class ChainQueries implements AutoCloseable {
     return Problem.INTERNAL;
   }
 
-  /** Returns when nothing is asked any more. */
+  /** Interrupts the running queries, waits until they have ended, and closes the guide. */
   @Override
   public void close() {
     reads.close();

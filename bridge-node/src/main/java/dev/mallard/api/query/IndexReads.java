@@ -16,17 +16,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Reads of the message index, which block: one at a time for each client, so that nobody's slow
- * ones hold up the rest ([G-4]).
+ * Runs blocking reads of the message index. Each client has one read running at a time, so that its
+ * slow reads do not delay other clients ([G-4]).
  */
 public final class IndexReads implements AutoCloseable {
-  /** So many times as long as a read took its client then waits: no address takes a whole core. */
+  /**
+   * After a read, the client's next read waits this many times as long as that read took, so that
+   * no address can occupy a whole core.
+   */
   public static final int PAUSE_FACTOR = 3;
 
   public static final String BEFORE_REMEDY =
       "pass the page's next as it was, with the same other parameters; or leave it out to start at the newest";
 
-  /** But no longer than this: the disk may have been slow, and not what was asked. */
+  /**
+   * The longest pause after a read. It is capped because a slow disk, rather than the query, may
+   * have made the read slow.
+   */
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final ScheduledExecutorService eventLoop;
@@ -34,10 +40,10 @@ public final class IndexReads implements AutoCloseable {
   private final FaultLog faults;
   private final int waitingMax;
 
-  /** What waits behind the read that runs for a client. */
+  /** For each client with a running read or a pause in progress, the reads queued behind it. */
   private final Map<Client, Queue<Runnable>> clients = new HashMap<>();
 
-  /** Results are handled on the event loop. */
+  /** Creates the reader threads. Results are delivered on the given event loop. */
   public IndexReads(ScheduledExecutorService eventLoop, ApiLimits limits, FaultLog faults) {
     this.eventLoop = eventLoop;
     this.waitingMax = limits.readsWaitingMax();
@@ -51,9 +57,11 @@ public final class IndexReads implements AutoCloseable {
   }
 
   /**
-   * Runs {@code read} on a worker and answers on the event loop.
+   * Runs {@code read} on a worker thread and passes its result to {@code answer} on the event loop.
+   * Responds with a problem instead if a queue is full or the read fails.
    *
-   * @param read throws IllegalArgumentException for a {@code before} that no page returned
+   * @param read the read, which throws {@code IllegalArgumentException} for a {@code before} cursor
+   *     that no page returned
    */
   public <T> void read(Exchange exchange, Callable<T> read, Consumer<T> answer) {
     Client client = exchange.request().client();
@@ -96,7 +104,10 @@ public final class IndexReads implements AutoCloseable {
     }
   }
 
-  /** For nobody in particular; false if it must be tried again later. */
+  /**
+   * Runs a read that belongs to no client. Returns false if the queue is full, in which case the
+   * caller must retry later.
+   */
   public <T> boolean read(Callable<T> read, Consumer<T> then, Runnable onFailure) {
     return executor.run(
         read,
@@ -108,7 +119,7 @@ public final class IndexReads implements AutoCloseable {
   }
 
   private void onFailure(Exchange exchange, Exception cause) {
-    if (cause instanceof IllegalArgumentException) { // not from a page
+    if (cause instanceof IllegalArgumentException) { // The pagination cursor is invalid.
       exchange.parameters().note("before", BEFORE_REMEDY);
       exchange.checkParameters();
     } else {
@@ -126,7 +137,7 @@ public final class IndexReads implements AutoCloseable {
         cause);
   }
 
-  /** Returns when nothing reads any more. */
+  /** Interrupts the running reads and waits until they have ended. */
   @Override
   public void close() {
     executor.close();

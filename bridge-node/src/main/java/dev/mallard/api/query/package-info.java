@@ -1,4 +1,7 @@
-/** Blocking reads of the index and the chains, kept off the event loop and limited. */
+/**
+ * Runs blocking reads of the message index and the chains off the event loop, within rate and queue
+ * limits.
+ */
 @NullMarked
 package dev.mallard.api.query;
 

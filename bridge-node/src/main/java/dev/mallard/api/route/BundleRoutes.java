@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code GET /v1/bundles}: certified bundles, with which any account can call the Inbox. */
+/**
+ * The operation {@code GET /v1/bundles}, which serves certified bundles so that any account can
+ * deliver them to the Inbox.
+ */
 public record BundleRoutes(NodeView view, IndexReads reads) {
   private static final String FROM_REMEDY =
       "write a bundle's sequence number, from 1: the Inbox's sequence plus one";
 
-  /** The only one. */
   public List<Operation> operations() {
     return List.of(Operation.get("/v1/bundles", this::bundles, "stream", "from"));
   }
@@ -60,7 +62,7 @@ public record BundleRoutes(NodeView view, IndexReads reads) {
         text -> exchange.sendText(Operation.JSON, text));
   }
 
-  /** For each stream, the bundle up to which the node may have pruned ([GC-1]). */
+  /** Returns, for each stream, the highest bundle number that the node may have pruned ([GC-1]). */
   private Map<StreamId, Long> frontiers() {
     NodeStatus status = view.status();
     Map<StreamId, Long> frontiers = new LinkedHashMap<>();

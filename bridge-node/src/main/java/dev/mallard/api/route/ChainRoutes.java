@@ -30,7 +30,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What is read from the chains for a request, through a {@link BridgeGuide}. */
+/** The REST operations that read from the chains through a {@link BridgeGuide}. */
 public final class ChainRoutes {
   private static final Quote.Warning UNWELL =
       new Quote.Warning(
@@ -71,7 +71,11 @@ public final class ChainRoutes {
 
   private record Arrival(RsmId chain, BridgeAddress token) {}
 
-  /** {@code queries} limits what clients make the guide ask. */
+  /**
+   * Creates the routes.
+   *
+   * @param queries runs and limits the guide's chain queries
+   */
   public ChainRoutes(NodeView view, IndexReads reads, BridgeGuide guide, ChainQueries queries) {
     this.view = view;
     this.reads = reads;
@@ -80,7 +84,10 @@ public final class ChainRoutes {
     this.times = new MessageLatency(view, System::nanoTime);
   }
 
-  /** Contracts and tokens, the escrow, quotes, and the details of a message. */
+  /**
+   * Returns the operations for the deployment's contracts and tokens, the escrow, quotes and
+   * message details.
+   */
   public List<Operation> operations() {
     return List.of(
         Operation.get("/v1/deployment", new DocumentCache(this::deployment, queries)::send),
@@ -89,7 +96,7 @@ public final class ChainRoutes {
         Operation.get("/v1/messages/:id/details", this::details));
   }
 
-  /** Blocks. */
+  /** Reads the deployment's contracts and tokens from the chains. This method blocks. */
   private DocumentCache.Document deployment() {
     BridgeDirectory directory = guide.deployment();
     Map<String, JsonNode> abi = new TreeMap<>();
@@ -99,7 +106,7 @@ public final class ChainRoutes {
         directory.isComplete());
   }
 
-  /** Blocks. */
+  /** Reads each connection's escrow and slashable stake from the chains. This method blocks. */
   private DocumentCache.Document escrow() {
     EscrowCover.Overview overview = guide.escrow();
     return new DocumentCache.Document(overview, overview.isComplete());
@@ -132,10 +139,14 @@ public final class ChainRoutes {
         .map(late -> Quote.Warning.overdue(stream, late.waitedMillis() / 1_000, late.summary()));
   }
 
-  /** Blocks. */
+  /**
+   * Builds the response for a quote, adding the node's own warnings and latency estimate. This
+   * method may block on the message index.
+   */
   private QuoteJson json(StreamId stream, Quote quote) {
     List<Quote.Warning> warnings = new ArrayList<>(quote.warnings());
-    // Read for each request, so that the caches of the guide and of the latency cannot hide it.
+    // The overdue state is read for each request, so that the guide's cache and the latency cache
+    // cannot hide it.
     Optional<Quote.Warning> overdue = overdue(stream);
     overdue.ifPresent(warnings::add);
     boolean isHalted =
@@ -192,7 +203,10 @@ public final class ChainRoutes {
     }
   }
 
-  /** A reorg or a forgery may give one number to two messages. */
+  /**
+   * Returns whether the entry read from the chain is the indexed message. After a reorg or a
+   * forgery, two different messages can have the same index.
+   */
   private static boolean isSame(OutboxEntry entry, MessageRecord message) {
     return entry.sender().equals(message.sender())
         && entry.recipient().equals(message.recipient())

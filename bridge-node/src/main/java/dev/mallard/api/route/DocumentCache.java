@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves a document that is read from the chains once for all clients, and cached briefly. */
 final class DocumentCache {
-  /** A new token shows after so long. */
+  /** How long a complete document is cached, and so how long a new token may take to appear. */
   private static final long GOOD_NANOS = Duration.ofSeconds(15).toNanos();
 
-  /** If a part may be missing. */
+  /** How long an incomplete document is cached. */
   private static final long POOR_NANOS = Duration.ofSeconds(5).toNanos();
 
   private static final int WAITING_MAX = 256;
@@ -28,7 +28,12 @@ final class DocumentCache {
   private @Nullable Response kept;
   private long keptUntilNanos;
 
-  /** The {@code body} is written as JSON. */
+  /**
+   * A document read from the chains.
+   *
+   * @param body the value to serialize as JSON
+   * @param isComplete false if a part may be missing
+   */
   record Document(Object body, boolean isComplete) {}
 
   DocumentCache(Callable<Document> reader, ChainQueries queries) {

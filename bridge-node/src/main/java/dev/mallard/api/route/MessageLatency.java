@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
-/** How long messages took lately, from being sent to being executed. Blocks; any thread. */
+/**
+ * Estimates a stream's latency, from sending to execution, from its recent messages. It is
+ * thread-safe, and blocks while it reads the message index.
+ */
 final class MessageLatency {
   private static final long GOOD_NANOS = Duration.ofSeconds(10).toNanos();
   private static final int MESSAGES = 100;
@@ -22,7 +25,10 @@ final class MessageLatency {
   private final NodeView view;
   private final LongSupplier nanoClock;
 
-  /** Of streams between known chains only, which bounds it. */
+  /**
+   * The cached estimates. Callers pass only streams between configured chains, which bounds the
+   * map.
+   */
   private final Map<StreamId, Known> known = new HashMap<>();
 
   private record Known(OptionalLong seconds, long atNanos) {}
@@ -32,7 +38,10 @@ final class MessageLatency {
     this.nanoClock = nanoClock;
   }
 
-  /** As long as half of the last ones; empty if this node knows of none. */
+  /**
+   * Returns the median latency of the stream's recent messages in seconds, or empty if this node
+   * has no sample.
+   */
   synchronized OptionalLong seconds(StreamId stream) {
     long now = nanoClock.getAsLong();
     Known last = known.get(stream);
@@ -46,7 +55,7 @@ final class MessageLatency {
   private OptionalLong read(StreamId stream) {
     try {
       return median(stream);
-    } catch (StoreException unreadable) { // the health of the store says so
+    } catch (StoreException unreadable) { // The store's health check reports the failure.
       return OptionalLong.empty();
     }
   }

@@ -19,13 +19,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The node's own state, from published snapshots: no request costs an RPC call or a disk read. */
+/**
+ * The REST operations that report the node's own state. They use published snapshots, so no request
+ * causes an RPC call or a disk read.
+ */
 public record NodeRoutes(NodeView view) {
   private static final String OPENAPI = "/dev/mallard/api/openapi.yaml";
   private static final String YAML = "application/yaml";
   private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
-  /** {@code metrics} gives the text of one scrape. */
+  /**
+   * Returns the operations for status, streams, peers, governance, health probes, metrics and the
+   * OpenAPI document.
+   *
+   * @param metrics supplies the text of one Prometheus scrape
+   */
   public List<Operation> operations(Supplier<String> metrics) {
     String document = openApiDocument();
     return List.of(
@@ -41,7 +49,7 @@ public record NodeRoutes(NodeView view) {
         Operation.get("/openapi.yaml", to -> to.sendText(YAML, document)).producing(YAML));
   }
 
-  /** The text of {@code /openapi.yaml}. */
+  /** Returns the text that is served at {@code /openapi.yaml}. */
   public static String openApiDocument() {
     try (InputStream in = NodeRoutes.class.getResourceAsStream(OPENAPI)) {
       if (in == null) {
@@ -89,7 +97,10 @@ public record NodeRoutes(NodeView view) {
         Map.of("chains", view.governance().stream().map(GovernanceJson::of).toList()));
   }
 
-  /** A probe without the token gets the same status code, and nothing about the node. */
+  /**
+   * Responds to the readiness probe. A client without the token gets the same status code, but not
+   * the failed checks.
+   */
   private void ready(Exchange exchange) {
     List<NodeStatus.Health> reasons = view.unhealthy();
     if (reasons.isEmpty()) {

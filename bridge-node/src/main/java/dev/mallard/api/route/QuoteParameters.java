@@ -11,13 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads what somebody thinks of sending; what is wrong is noted in the parameters. */
+/**
+ * Parses the query of {@code /v1/quote} into a request for a message or a token transfer. Errors
+ * are recorded in the given {@code Parameters}.
+ */
 final class QuoteParameters {
   private static final List<String> OF_MESSAGES = List.of("gas", "flags", "payloadBytes");
   private static final List<String> OF_TRANSFERS =
       List.of("token", "amount", "callGas", "dataBytes");
 
-  /** All of them. */
+  /** The names of all query parameters of {@code /v1/quote}. */
   static final Set<String> NAMES =
       Set.of(
           "from",
@@ -34,12 +37,18 @@ final class QuoteParameters {
 
   private static final int AMOUNT_BITS = 256;
 
-  /** What the Outbox takes (Outbox.sol, IOutbox.sol). */
+  /**
+   * The lowest gas limit that the Outbox accepts. This bound, the highest gas limit, the payload
+   * size and the flags mirror Outbox.sol and IOutbox.sol.
+   */
   private static final int GAS_MIN = 10_000;
 
   private static final int GAS_MAX = 2_000_000;
 
-  /** What is left of it for the recipient of tokens (TokenBridge.sol). */
+  /**
+   * The part of the highest gas limit that remains for the call to a transfer's recipient
+   * (TokenBridge.sol).
+   */
   private static final int CALL_GAS_MAX = 1_850_000;
 
   private static final int PAYLOAD_BYTES_MAX = 8_192;
@@ -48,13 +57,17 @@ final class QuoteParameters {
   private final Parameters parameters;
   private final List<RsmId> chains;
 
-  /** {@code chains}: between which something can be sent. */
+  /**
+   * Creates a parser for one request.
+   *
+   * @param chains the chains that {@code from} and {@code to} may name
+   */
   QuoteParameters(Parameters parameters, List<RsmId> chains) {
     this.parameters = parameters;
     this.chains = chains;
   }
 
-  /** Empty if something is wrong. */
+  /** Returns the quote request, or empty if any parameter is invalid. */
   Optional<QuoteRequest> read() {
     Optional<RsmId> from = chain("from");
     Optional<RsmId> to = chain("to");
@@ -133,7 +146,10 @@ final class QuoteParameters {
         : Optional.empty();
   }
 
-  /** 0 if it is left out. */
+  /**
+   * Parses an optional integer parameter within the given bounds. Returns 0 if it is absent or
+   * invalid.
+   */
   private long number(String name, int min, int max) {
     return parameters
         .optional(

@@ -21,9 +21,9 @@ import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Pages of the message index, the newest first. */
+/** The REST operations that search the message index and return pages of results, newest first. */
 public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
-  /** Rows of a page when a client does not say. */
+  /** The default page size. */
   private static final int PAGE_ROWS = 50;
 
   private static final String STATES_REMEDY =
@@ -36,7 +36,10 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
 
   private record Transfers(List<MessageJson> transfers, Optional<String> next) {}
 
-  /** Messages by their properties, messages by party, and an account's token transfers. */
+  /**
+   * Returns the operations that list messages by filter, messages by sender or recipient, and an
+   * account's token transfers.
+   */
   public List<Operation> operations() {
     return List.of(
         Operation.get(
@@ -117,7 +120,7 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
         });
   }
 
-  /** Where a page goes on. */
+  /** Parses the {@code before} parameter, the cursor at which a page starts. */
   private static Optional<String> before(Parameters parameters) {
     return parameters.optional("before", IndexReads.BEFORE_REMEDY, text -> matching(BEFORE, text));
   }

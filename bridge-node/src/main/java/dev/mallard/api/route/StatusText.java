@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A node for a person's eye: what {@code mallard status} prints. */
+/** Formats a node's status as the plain text that {@code mallard status} prints. */
 final class StatusText {
   private static final String NOT_READY = "NOT READY: see health below";
   private static final List<String> OUTGOING =

@@ -1,4 +1,7 @@
-/** The operations that respond at once or after one read. */
+/**
+ * The REST operations that respond immediately or after a blocking read, as opposed to event
+ * streams and long polls.
+ */
 @NullMarked
 package dev.mallard.api.route;
 

@@ -14,7 +14,7 @@ final class JsonTest {
     IN_FLIGHT
   }
 
-  /** In Turkish the lower case of I has no dot. */
+  /** In the Turkish locale, the lower case of I is a dotless i. */
   @Test
   void enumsAreTheSameInEveryLocale() {
     Locale before = Locale.getDefault();
