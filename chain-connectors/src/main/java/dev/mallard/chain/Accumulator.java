@@ -5,12 +5,21 @@ import dev.mallard.stake.StreamId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The hash chain over a stream's entries ([OUT-1]); fixed for a stream at its creation. */
+/**
+ * The hash chain over a stream's entries ([OUT-1]). The algorithm is fixed when the stream is
+ * created.
+ */
 public interface Accumulator {
-  /** {@code acc_i} from {@code acc_(i-1)} and entry i. Pure; safe for any thread. */
+  /**
+   * Computes {@code acc_i} from {@code acc_(i-1)} and entry i. The function is pure and
+   * thread-safe.
+   */
   Hash32 extend(StreamId stream, Hash32 acc, OutboxEntry entry);
 
-  /** {@code before} and the accumulator after each entry, as {@link BlockEntries#accs} has them. */
+  /**
+   * Returns {@code before} followed by the accumulator after each entry, in the form of {@link
+   * BlockEntries#accs}.
+   */
   default List<Hash32> chain(StreamId stream, Hash32 before, List<OutboxEntry> entries) {
     List<Hash32> accs = new ArrayList<>(entries.size() + 1);
     accs.add(before);

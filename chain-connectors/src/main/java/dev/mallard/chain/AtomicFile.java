@@ -9,7 +9,10 @@ import java.nio.file.StandardCopyOption;
 public final class AtomicFile {
   private AtomicFile() {}
 
-  /** Writes {@code FILE.new} in UTF-8 and renames it. */
+  /**
+   * Writes the text to {@code FILE.new} in UTF-8, then renames that file atomically to {@code
+   * file}.
+   */
   public static void write(Path file, String text) throws IOException {
     Path draft = file.resolveSibling(file.getFileName() + ".new");
     Files.move(Files.writeString(draft, text), file, StandardCopyOption.ATOMIC_MOVE);

@@ -8,8 +8,8 @@ import dev.mallard.stake.StreamId;
 import java.util.Optional;
 
 /**
- * [CERT-1] as the Inbox of an EVM chain checks it: EIP-712, bound to that chain's id and to the
- * Inbox.
+ * Builds the EIP-712 encoding of an attestation ([CERT-1]), as the Inbox of an EVM chain verifies
+ * it. The encoding is bound to the destination's chain id and Inbox.
  */
 public final class AttestationText {
   private static final Hash32 TYPE =
@@ -18,12 +18,15 @@ public final class AttestationText {
 
   private final Hash32 domain;
 
-  /** For one Inbox, in the version 1 domain. */
+  /** Creates an encoder for the given Inbox in the version 1 domain. */
   public AttestationText(RsmId destination, BridgeAddress inbox) {
     this(destination, inbox, Optional.empty());
   }
 
-  /** For one Inbox: in the version 2 domain if the connection names the source's Outbox. */
+  /**
+   * Creates an encoder for the given Inbox: in the version 2 domain if the connection names the
+   * source's Outbox, and otherwise in the version 1 domain.
+   */
   public AttestationText(
       RsmId destination, BridgeAddress inbox, Optional<BridgeAddress> sourceOutbox) {
     domain =
@@ -32,7 +35,7 @@ public final class AttestationText {
             .orElseGet(() -> TypedData.domain(destination, inbox));
   }
 
-  /** The text that is signed: the digest is its keccak256. */
+  /** Returns the encoded attestation, whose keccak256 hash is the digest to sign. */
   public byte[] of(
       StreamId stream, Epoch epoch, long sequence, long count, Hash32 acc, Hash32 header) {
     return TypedData.text(

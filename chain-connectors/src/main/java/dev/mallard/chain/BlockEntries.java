@@ -5,16 +5,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Entries of one stream in one finalized block, in index order; never empty. All of them, unless a
- * reading ended within the block.
+ * The entries of one stream in one finalized block, in index order; never empty. It holds all the
+ * block's entries, unless a read ended within the block.
  *
- * @param transactions the source transaction of each entry, same order
- * @param accs the accumulator before the first entry and after each one, as the connector computed
- *     it from these entries ([OUT-2]), so that they are hashed only once; or empty
+ * @param transactions the source transaction of each entry, in the same order
+ * @param accs the accumulator before the first entry and after each entry, or an empty list. The
+ *     connector passes on the values that it computed ([OUT-2]), so that entries are hashed only
+ *     once
  */
 public record BlockEntries(
     BlockHead block, List<OutboxEntry> entries, List<Hash32> transactions, List<Hash32> accs) {
-  /** Without accumulators: whoever cuts bundles computes them. */
+  /**
+   * Creates an instance without accumulators, which leaves computing them to the code that builds
+   * bundles.
+   */
   public BlockEntries(BlockHead block, List<OutboxEntry> entries, List<Hash32> transactions) {
     this(block, entries, transactions, List.of());
   }
@@ -33,7 +37,10 @@ public record BlockEntries(
     }
   }
 
-  /** With the entries of the same block that follow. */
+  /**
+   * Returns these entries followed by {@code more}, which must be the next entries of the same
+   * block.
+   */
   public BlockEntries and(BlockEntries more) {
     boolean isChained =
         !accs.isEmpty() && !more.accs.isEmpty() && accs.getLast().equals(more.accs.getFirst());

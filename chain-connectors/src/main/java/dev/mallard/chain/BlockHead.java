@@ -3,8 +3,8 @@ package dev.mallard.chain;
 import dev.mallard.stake.Hash32;
 
 /**
- * A block's header as far as the bridge needs it.
+ * The fields of a block header that the bridge needs.
  *
- * @param timestampSeconds what the chain says, seconds since 1970
+ * @param timestampSeconds the block's timestamp, in seconds since 1970
  */
 public record BlockHead(BlockRef ref, Hash32 parentHash, long timestampSeconds) {}

@@ -2,7 +2,10 @@ package dev.mallard.chain;
 
 import dev.mallard.stake.Hash32;
 
-/** A block by number and hash. A number alone never identifies a block here ([OUT-2]). */
+/**
+ * Identifies a block by number and hash. The bridge never identifies a block by its number alone
+ * ([OUT-2]).
+ */
 public record BlockRef(long number, Hash32 hash) {
   public BlockRef {
     if (number < 0) {

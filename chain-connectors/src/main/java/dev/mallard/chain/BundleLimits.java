@@ -3,15 +3,15 @@ package dev.mallard.chain;
 import java.util.List;
 
 /**
- * Where a block's entries are cut into several bundles ([OUT-3]); fixed for a stream, the same at
- * all replicas. A single entry that exceeds a limit is a bundle of its own. An epoch's last entry
- * ends a bundle ([EPOCH-1]).
+ * The limits at which a block's entries are split into bundles ([OUT-3]). They are fixed for a
+ * stream, and identical at all replicas. A single entry that exceeds a limit forms a bundle of its
+ * own. An epoch's last entry ends a bundle ([EPOCH-1]).
  *
- * @param entriesMax entries of a bundle
- * @param payloadBytesMax payload bytes of a bundle
- * @param gasMax {@link DeliveryCost#gas} of its entries together: a certificate covers whole
- *     bundles, so each must fit one delivery transaction ([DLV-1]), or whoever asks for much gas in
- *     one block would stop the stream
+ * @param entriesMax the maximum number of entries in a bundle
+ * @param payloadBytesMax the maximum total payload size of a bundle
+ * @param gasMax the maximum total {@link DeliveryCost#gas} of a bundle's entries. A certificate
+ *     covers whole bundles, so each bundle must fit into one delivery transaction ([DLV-1]);
+ *     otherwise a sender could halt the stream by requesting much gas in one block
  */
 public record BundleLimits(int entriesMax, int payloadBytesMax, long gasMax) {
   /** The limits of protocol version 1. */
@@ -29,7 +29,10 @@ public record BundleLimits(int entriesMax, int payloadBytesMax, long gasMax) {
     }
   }
 
-  /** Where the bundle ends that begins with entry {@code from}: the place of the next one. */
+  /**
+   * Returns the exclusive end, as a position in {@code entries}, of the bundle that starts at
+   * position {@code from}.
+   */
   public int cut(List<OutboxEntry> entries, int from) {
     long bytes = 0;
     long gas = 0;
@@ -42,7 +45,7 @@ public record BundleLimits(int entriesMax, int payloadBytesMax, long gasMax) {
       }
       to++;
       if (TableUpdate.isIn(entries.get(to - 1))) {
-        break; // others certify what follows
+        break; // The next validator set certifies the following entries.
       }
     }
     return to;

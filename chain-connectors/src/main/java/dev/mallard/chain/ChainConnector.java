@@ -14,56 +14,60 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One replicated state machine as its bridge nodes see it: the chain that this node runs beside.
- * All calls block and may be made from several worker threads, never from an event loop. All
- * answers have passed the checks named at each method; what the chain's RPC says is otherwise
- * untrusted.
+ * A bridge node's access to its local chain, or to another kind of replicated state machine. Unless
+ * stated otherwise, calls block. They may be made from several worker threads, but never from an
+ * event loop. Results have passed the checks that each method documents; beyond those, the chain's
+ * RPC responses are untrusted.
  */
 public interface ChainConnector extends AutoCloseable {
-  /** Which chain. */
+  /** Returns the chain's id. */
   RsmId rsm();
 
   /**
-   * The newest and the newest finalized block. A finalized head never goes back: a stale answer of
-   * one endpoint is passed over for a fresher one of another, or reported as unavailable.
+   * Returns the latest block and the latest finalized block. The finalized head never moves back:
+   * if an endpoint's response is stale, the connector uses a fresher endpoint, or reports the chain
+   * as unavailable.
    */
   ChainHeads heads() throws ChainUnavailableException;
 
   /**
-   * Names a finalized block from the node's store, before anything is read. Endpoints whose chain
-   * lacks the block are passed over from now on. Never blocks.
+   * Tells the connector, before any read, about a finalized block from the node's store. From then
+   * on, it skips endpoints whose chain lacks that block. Never blocks.
    */
   default void expectFinalized(BlockRef stored) {}
 
   /**
-   * How the last {@link #heads} relate to the finalized blocks that this node knows. A stream that
-   * was halted for a reorg resumes once this is confirmed, and {@link #readOutbox} confirms its
-   * cursor too. Never blocks.
+   * Returns how the last result of {@link #heads} relates to the finalized blocks that this node
+   * knows. A stream that was halted for a reorg resumes once continuity is confirmed, and {@link
+   * #readOutbox} confirms the stream's cursor too. Never blocks.
    */
   default Continuity continuity() {
     return new Continuity.Untracked();
   }
 
-  /** Where a stream's reading starts: the Outbox's deployment block with nothing sent. */
+  /** Returns a stream's initial cursor: the Outbox's deployment block, with no entries sent. */
   OutboxCursor start(StreamId stream) throws ChainUnavailableException;
 
   /**
-   * Reads a stream from the cursor towards the finalized head, block by block by hash, checks
-   * parent hashes and recomputes the accumulator ([OUT-2]). Where nothing was sent the cursor may
-   * stay where it is for some blocks: that costs less, and loses nothing.
+   * Reads a stream's entries from the cursor towards the finalized head. It reads block by block by
+   * hash, checks parent hashes and recomputes the accumulator ([OUT-2]). While no entries were
+   * sent, the cursor may stay in place for some blocks, which is cheaper and loses nothing.
    *
-   * @param finalized a head that {@link #heads} returned
-   * @param blocksMax blocks with entries to return at the most; the rest is for the next call
+   * @param finalized a finalized head that {@link #heads} returned
+   * @param blocksMax the maximum number of blocks with entries to return; the next call reads the
+   *     rest
    */
   OutboxRead readOutbox(StreamId stream, OutboxCursor cursor, BlockHead finalized, int blocksMax)
       throws ChainUnavailableException;
 
   /**
-   * A cursor after entry {@code count}, which a checkpoint places in {@code block} with accumulator
-   * {@code acc} ([CATCH-2]). That block may be pruned. The claim is proved only once {@link
-   * #readOutbox} has led from the cursor to a finalized head, or if the cursor is at that head.
+   * Returns a cursor after entry {@code count}, which a checkpoint places in {@code block} with
+   * accumulator {@code acc} ([CATCH-2]). That block may be pruned. The checkpoint is proved only
+   * once {@link #readOutbox} has advanced from the cursor to a finalized head, or if the cursor is
+   * at that head.
    *
-   * @throws ChainUnavailableException also if the chain contradicts it, or the next entry is pruned
+   * @throws ChainUnavailableException also if the chain contradicts the checkpoint, or the next
+   *     entry is pruned
    */
   default OutboxCursor resume(
       StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
@@ -71,15 +75,15 @@ public interface ChainConnector extends AutoCloseable {
     throw new ChainUnavailableException("chain " + rsm() + " does not support checkpoints");
   }
 
-  /** The Inbox's state of an incoming stream at a block, read by hash. */
+  /** Returns the Inbox's state of an incoming stream at a block, which is read by hash. */
   InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException;
 
   /**
-   * Checks the Inbox's state at the finalized head before the node forgets the bundles that it
-   * calls executed ([GC-3]).
+   * Verifies the Inbox's state at the finalized head, before the node discards the bundles that the
+   * state shows as executed ([GC-3]).
    *
-   * @return that state, or the right one at the same block
-   * @throws ChainUnavailableException if the chain confirms none
+   * @return the given state, or the correct state at the same block
+   * @throws ChainUnavailableException if no state can be confirmed
    */
   default InboxState confirmInbox(StreamId incoming, InboxState finalized)
       throws ChainUnavailableException {
@@ -87,29 +91,33 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
-   * The number of entries that a stream had at a block whose {@link #inbox} was just read, if that
-   * came along. Unverified: only for warnings. Never blocks.
+   * Returns an outgoing stream's entry count at a block, if the preceding {@link #inbox} call for
+   * that block fetched it too. The count is unverified, so use it only for warnings. Never blocks.
    */
   default OptionalLong sentCount(StreamId outgoing, BlockRef at) {
     return OptionalLong.empty();
   }
 
-  /** The chain's validators, read through this connector's endpoints; empty if it cannot. */
+  /**
+   * Returns access to the chain's validators through this connector's endpoints; empty if the
+   * connector does not support that.
+   */
   default Optional<ValidatorList> validators() {
     return Optional.empty();
   }
 
   /**
-   * What the Inbox reported for an incoming stream and its reverse in blocks {@code from..to}, both
-   * included.
+   * Returns the Inbox's events for an incoming stream and its reverse stream, from {@code
+   * fromBlock} to {@code toBlock}, inclusive.
    */
   List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
       throws ChainUnavailableException;
 
   /**
-   * What this chain has sent to others from a block on to the newest one. It may still vanish, and
-   * nobody has checked it: for display, never for anything that is signed. Of fewer blocks, the
-   * newest, if that is too much at once. Empty where the chain's blocks are final at once.
+   * Returns the entries that this chain has sent in the unfinalized blocks from {@code fromBlock}
+   * to the latest. They are unverified and a reorg may remove them, so use them only for display
+   * and never sign them. If the range is too large, only the newest blocks are covered. The list is
+   * empty on chains with instant finality.
    */
   default List<UnfinalEntries> unfinal(long fromBlock, BlockHead latest)
       throws ChainUnavailableException {
@@ -117,26 +125,28 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
-   * The stake table by which the Inbox verifies certificates of that source: the counterpart's
-   * validators.
+   * Returns the source's validator set of the given epoch, against which the Inbox verifies that
+   * source's certificates.
    */
   StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException;
 
   /**
-   * Until when the Inbox believes the validators of a source that it knows at a block ([EPOCH-5]);
-   * empty where they count for ever.
+   * Returns the end of the trusting period of the source's validator set that the Inbox holds at a
+   * block ([EPOCH-5]); empty if the set never expires.
    */
   default Optional<Instant> believesUntil(RsmId source, BlockRef at)
       throws ChainUnavailableException {
     return Optional.empty();
   }
 
-  /** The replacements of the source's validator set up to a block ([EPOCH-9]). */
+  /**
+   * Returns the state of the replacements of the source's validator set up to a block ([EPOCH-9]).
+   */
   default InboxRecovery recovery(StreamId incoming, BlockRef at) throws ChainUnavailableException {
     return InboxRecovery.NONE;
   }
 
-  /** Whom the Inbox believes, as it stands at a block. */
+  /** Returns the remote validator set that the Inbox trusts in the given state. */
   default BelievedTable believed(RsmId source, InboxState inbox) throws ChainUnavailableException {
     StakeTable table = remoteStakeTable(source, inbox.epoch());
     return new BelievedTable(
@@ -144,55 +154,60 @@ public interface ChainConnector extends AutoCloseable {
         believesUntil(source, inbox.at()).map(Instant::toEpochMilli));
   }
 
-  /** The epoch of this chain in which a stream began: its validators certify the first entries. */
+  /**
+   * Returns the local epoch in which an outgoing stream began. That epoch's validators certify the
+   * stream's first entries.
+   */
   default Epoch firstEpoch(StreamId outgoing) throws ChainUnavailableException {
     return Epoch.FIRST;
   }
 
   /**
-   * Where an outgoing stream is cut into bundles ([OUT-3]), from finalized state. The result never
-   * changes; a connector that cannot establish it throws.
+   * Returns the limits at which an outgoing stream is split into bundles ([OUT-3]), read from
+   * finalized state. The result never changes; a connector that cannot establish it throws.
    */
   default BundleLimits bundleLimits(StreamId outgoing) throws ChainUnavailableException {
     return BundleLimits.V1;
   }
 
   /**
-   * The Outboxes that attestations of a stream and its reverse name ([CERT-1]), from finalized
-   * state; empty for the version 1 domain. The result never changes; a connector that cannot
-   * establish it throws.
+   * Returns the Outboxes that the attestations of a stream and its reverse name ([CERT-1]), read
+   * from finalized state; empty for the version 1 domain. The result never changes; a connector
+   * that cannot establish it throws.
    */
   default Optional<NamedOutboxes> namedOutboxes(StreamId outgoing)
       throws ChainUnavailableException {
     return Optional.empty();
   }
 
-  /** What this node owes the list of this chain's validators. */
+  /** Returns this node's periodic duties towards the stake registry, such as heartbeats. */
   default ValidatorDuties duties() {
     return before -> {};
   }
 
   /**
-   * Has a validator of this chain judged for what it signed.
+   * Returns a misbehaviour report that submits a local validator's signed statements as evidence
+   * for slashing.
    *
-   * @param signed statements of one stream that leaves this chain; at least one
+   * @param signed one or more statements of the same outgoing stream
    */
   default LieReport report(BridgeAddress signer, List<SignedStatement> signed) {
     return before -> LieReport.Stage.OPEN;
   }
 
   /**
-   * What the contracts contradict of the addresses and numbers that this connector was given; empty
-   * if they agree. The keys are those of the configuration's section {@code chain}.
+   * Returns the configuration errors found by comparing this connector's configured addresses and
+   * numbers with the contracts; empty if they agree. The errors' keys are those of the
+   * configuration's {@code chain} section.
    */
   default List<Mistake> mistakes(StreamId outgoing) throws ChainUnavailableException {
     return List.of();
   }
 
   /**
-   * What an account can pay deliveries with; empty where they cost nothing.
+   * Returns an account's native token balance for paying deliveries; empty if deliveries are free.
    *
-   * @param chains whose messages it pays for
+   * @param chains the number of remote chains whose deliveries the account pays for
    */
   default Optional<Funds> funds(BridgeAddress account, int chains)
       throws ChainUnavailableException {
@@ -200,66 +215,74 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
-   * Whether the chain knows that all messages of a stream were executed, by their receipts, in the
-   * newest block.
+   * Returns whether, at the latest block, receipts show that all messages of an outgoing stream
+   * were executed.
    */
   default boolean isAllReported(StreamId outgoing) throws ChainUnavailableException {
     return true;
   }
 
   /**
-   * How many entries of a stream are known to be executed, by the receipts up to a block; 0 where
-   * the chain does not count them.
+   * Returns how many entries of an outgoing stream the receipts up to a block show as executed; 0
+   * if the chain does not count them.
    */
   default long receipted(StreamId outgoing, BlockRef at) throws ChainUnavailableException {
     return 0;
   }
 
-  /** Submits deliveries of an incoming stream with this node's key. */
+  /** Returns the submitter that sends an incoming stream's deliveries with this node's key. */
   DeliverySubmitter submitter(StreamId incoming);
 
   /**
-   * Runs {@code hint} (cheap, not blocking) whenever the chain may have moved; a hint may be
-   * missed.
+   * Registers a new-head notification: {@code hint} runs whenever the chain may have a new block.
+   * It must be cheap and must not block. Notifications may be missed.
    */
   void onHeadHint(Runnable hint);
 
   /**
-   * False where blocks exist only for transactions, so that an old head is normal. Never blocks.
+   * Returns whether the chain produces blocks without transactions. If it does not, an old head is
+   * normal. Never blocks.
    */
   default boolean hasEmptyBlocks() {
     return true;
   }
 
-  /** Why this node's transactions are not mined; empty if nothing is known. Never blocks. */
+  /**
+   * Returns the reason why this node's transactions are not mined; empty if no problem is known.
+   * Never blocks.
+   */
   default Optional<SendingProblem> sendingProblem() {
     return Optional.empty();
   }
 
   /**
-   * Hands over the channel to the connectors of this chain's other nodes. Called whenever the
-   * node's network starts; the channel replaces any earlier one. Never blocks.
+   * Gives the connector a channel to the connectors of this chain's other nodes. It is called
+   * whenever the node's network starts, and the channel replaces any earlier one. Never blocks.
    *
-   * @return the receiver of their messages; empty if this connector exchanges none
+   * @return the receiver of the other connectors' messages; empty if this connector exchanges none
    */
   default Optional<PeerChannel.Receiver> attach(PeerChannel peers) {
     return Optional.empty();
   }
 
   /**
-   * Whether payloads are confidential. The node then serves no bundles over REST, and erases each
-   * body once it is executed here, or {@link #receipted} by its destination. Never blocks.
+   * Returns whether payloads are confidential. If so, the node serves no bundles over REST, and
+   * erases each body once it is executed locally, or {@link #receipted} by its destination. Never
+   * blocks.
    */
   default boolean hasPrivatePayloads() {
     return false;
   }
 
-  /** The state of each RPC URL, in order of preference; empty if none is kept. Never blocks. */
+  /**
+   * Returns the state of each RPC URL, in order of preference; empty if the connector tracks none.
+   * Never blocks.
+   */
   default List<EndpointStatus> endpoints() {
     return List.of();
   }
 
-  /** Endpoint states and counters. */
+  /** Returns the endpoint states and counters for status pages. */
   ChainHealth health();
 
   @Override

@@ -1,7 +1,7 @@
 package dev.mallard.chain;
 
 /**
- * The newest block and the newest finalized one, read in that order of staleness: {@code finalized
- * <= latest}.
+ * The latest block and the latest finalized block. The finalized block is read first, so that
+ * {@code finalized <= latest}.
  */
 public record ChainHeads(BlockHead latest, BlockHead finalized) {}

@@ -3,10 +3,10 @@ package dev.mallard.chain;
 import java.util.List;
 
 /**
- * How a connector sees its chain, for status pages.
+ * A connector's view of its chain's health, for status pages.
  *
- * @param endpoints one row an RPC URL, credentials removed
- * @param suspectReads readings that did not fit together since the start ([OUT-2])
+ * @param endpoints one row for each RPC URL, with credentials removed
+ * @param suspectReads the number of inconsistent reads since the node started ([OUT-2])
  */
 public record ChainHealth(List<Endpoint> endpoints, long suspectReads) {
   public ChainHealth {
@@ -14,9 +14,9 @@ public record ChainHealth(List<Endpoint> endpoints, long suspectReads) {
   }
 
   /**
-   * One RPC URL.
+   * The health of one RPC URL.
    *
-   * @param lastError empty when the last call succeeded
+   * @param lastError the last call's error message; empty if that call succeeded
    */
   public record Endpoint(String url, boolean active, long failures, String lastError) {}
 }

@@ -7,15 +7,16 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A contiguous run of entries and the certificate that covers the last of them ([DLV-1]). It fits
- * an Inbox that stands where the run begins.
+ * A contiguous run of entries, with the certificate that covers the last of them ([DLV-1]). An
+ * Inbox accepts it if the Inbox's state is at the start of the run.
  *
  * @param previousSequence the last bundle before the run; 0 if there is none
  * @param previousAcc the accumulator before the first entry
  * @param sequence the last bundle of the run
- * @param header what the certificate binds of that bundle beyond count and accumulator
- * @param signers bitmap, bit i of byte i/8 is validator i
- * @param signatures 64 bytes each (EIP-2098), ascending by validator index
+ * @param header the hash of that bundle's header, which the certificate signs along with the count
+ *     and accumulator
+ * @param signers a bitmap in which bit i % 8 of byte i / 8 stands for validator i
+ * @param signatures the signatures, 64 bytes each (EIP-2098), in ascending order of validator index
  */
 public record Delivery(
     StreamId stream,
@@ -34,12 +35,11 @@ public record Delivery(
     }
   }
 
-  /** Index of the first entry. */
   public long firstIndex() {
     return entries.getFirst().index();
   }
 
-  /** Index of the last entry: the count that the certificate speaks of. */
+  /** Returns the index of the last entry, which is the count that the certificate signs. */
   public long lastIndex() {
     return entries.getLast().index();
   }

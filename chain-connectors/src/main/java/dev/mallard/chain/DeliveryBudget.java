@@ -3,40 +3,49 @@ package dev.mallard.chain;
 import java.util.Optional;
 
 /**
- * Which bundle limits fit one transaction on an EVM destination ([OUT-3]). For set-up only: nodes
- * read the limits from the source chain.
+ * Computes the bundle limits that fit into one transaction on an EVM destination ([OUT-3]). It is
+ * used only during set-up; nodes read the limits from the source chain.
  *
- * <p>Usually only gas needs fitting. Entries and payload bytes both count as gas, so within {@link
- * BundleLimits#V1} no delivery of one bundle reaches 128 KiB, even with {@link
+ * <p>Usually only the gas limit needs adjusting. Entries and payload bytes both count as gas, so
+ * within {@link BundleLimits#V1} no delivery of one bundle reaches 128 KiB, even with {@link
  * TableUpdate#VALIDATORS_MAX} signatures.
  *
- * @param validatorsMax the largest validator set that the source can have; with skewed stakes a
- *     certificate carries a signature of each
+ * @param validatorsMax the size of the largest validator set that the source can have; with skewed
+ *     stakes, a certificate carries a signature of every member
  */
 public record DeliveryBudget(int validatorsMax) {
-  /** The largest transaction that geth and most other clients take. */
+  /** The maximum transaction size that geth and most other clients accept. */
   public static final long TRANSACTION_BYTES_USUAL = 128 * 1024;
 
-  /** The transaction's envelope, the call's fixed fields and the bitmap of signers. */
+  /** An allowance for the transaction's envelope, the call's fixed fields and the signer bitmap. */
   private static final long FIXED_BYTES = 1_024;
 
-  /** Block gas limits drift, and a transaction that needs a whole block waits for an empty one. */
+  /**
+   * The share of the destination's gas limit that a delivery may use. Block gas limits drift, and a
+   * transaction that needs a whole block must wait for an empty one.
+   */
   private static final long USABLE_PERCENT = 90;
 
-  /** The transaction gas limit that a destination must allow for a stream with these limits. */
+  /**
+   * Returns the transaction gas limit that a destination must allow for a stream with the given
+   * limits.
+   */
   public long transactionGas(BundleLimits limits) {
     return withCertificateAndSlack(
         Math.max(limits.gasMax(), DeliveryCost.entryGasMax(validatorsMax)));
   }
 
-  /** The same under the lowest limits, where the largest entry is a bundle of its own. */
+  /**
+   * Returns the transaction gas limit that a destination must allow even under the lowest bundle
+   * limits, where the most expensive entry forms a bundle of its own.
+   */
   public long transactionGasMin() {
     return withCertificateAndSlack(DeliveryCost.entryGasMax(validatorsMax));
   }
 
   /**
-   * The limits themselves if they fit, or else with as much gas as fits; empty if a single entry
-   * could block the stream.
+   * Fits bundle limits to a transaction gas limit. Returns them unchanged if they fit, and
+   * otherwise with the highest gas limit that fits; empty if a single entry could block the stream.
    */
   public Optional<BundleLimits> fit(BundleLimits limits, long transactionGasMax) {
     if (transactionGasMax >= transactionGas(limits)) {
@@ -49,7 +58,10 @@ public record DeliveryBudget(int validatorsMax) {
     return Optional.of(new BundleLimits(limits.entriesMax(), limits.payloadBytesMax(), gas));
   }
 
-  /** As {@link #fit}, for a limit on a transaction's size. */
+  /**
+   * Fits bundle limits to a maximum transaction size by lowering the entry and payload limits if
+   * necessary. Returns empty if a single entry could block the stream.
+   */
   public Optional<BundleLimits> fitBytes(BundleLimits limits, long transactionBytesMax) {
     if (transactionBytesMax >= TRANSACTION_BYTES_USUAL) {
       return Optional.of(limits);

@@ -1,54 +1,61 @@
 package dev.mallard.chain;
 
 /**
- * Brings a stream's deliveries into the local chain ([DLV-2]). Several may be under way, one behind
- * the other: each begins where the one before it ends. Blocking; one thread submits, another may
- * {@link #check} meanwhile.
+ * Submits a stream's deliveries to the local chain ([DLV-2]). Several deliveries may be pending in
+ * sequence, each starting where the previous one ends. Calls block. One thread submits, and another
+ * may call {@link #check} concurrently.
  */
 public interface DeliverySubmitter {
   /**
-   * Signs and sends the delivery, behind those that are under way. Nothing is spent when the
-   * chain's own simulation refuses it.
+   * Signs and sends a delivery, after those that are pending. No fee is spent if the chain's
+   * simulation rejects it.
    *
-   * <p>A delivery that begins at or before the beginning of one under way gives that one up, and
-   * all behind it: it takes their place.
+   * <p>A delivery that starts at or before the start of a pending one replaces that delivery and
+   * all later ones.
    *
-   * @throws ChainUnavailableException when no RPC answered; the delivery may still have reached the
-   *     chain
+   * @throws ChainUnavailableException if no RPC endpoint responded; the delivery may still have
+   *     reached the chain
    */
   Submission submit(Delivery delivery) throws ChainUnavailableException;
 
   /**
-   * What became of a transaction. While the first one under way is pending, so are those behind it:
-   * only the first needs to be asked for. Asking also keeps all of them moving: what stays unmined
-   * for too long is sent again with a raised fee.
+   * Returns the status of a sent transaction. While the first transaction is pending, so are all
+   * later ones, so only the first needs to be checked. Checking also keeps all of them moving: a
+   * transaction that stays unmined for too long is resent with a higher fee.
    *
-   * @throws ChainUnavailableException when no RPC answered
+   * @throws ChainUnavailableException if no RPC endpoint responded
    */
   SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException;
 
   /**
-   * Something is due here, and it may be another one's turn. Turns are counted in blocks: a chain
-   * that makes some only when they are asked for must go on now. Called often; returns at once.
+   * Signals that a delivery is due, although it may be another replica's turn. Turns are counted in
+   * blocks, so a chain that produces blocks only on demand must produce them now. Called often, and
+   * must not block.
    */
   default void onWaiting() {}
 
   /**
-   * After submissions have failed, finds out whether the chain takes deliveries again. It may offer
-   * the failed delivery once more. False if only the next delivery can tell.
+   * Checks, after failed submissions, whether the chain accepts deliveries again. It may resend the
+   * failed delivery. Returns false if only the next delivery can tell.
    *
-   * @throws ChainUnavailableException with the present reason, if the fault lasts
+   * @throws ChainUnavailableException with the current reason, if the fault persists
    */
   default boolean hasRecovered() throws ChainUnavailableException {
     return false;
   }
 
-  /** Of the entries of a delivery, by {@link DeliveryCost#bytes}; a single bundle may have more. */
+  /**
+   * Returns the maximum total size of a delivery's entries, as measured by {@link
+   * DeliveryCost#bytes}. A delivery of a single bundle may exceed it.
+   */
   default long entriesBytesMax() {
     return DeliveryCost.ENTRIES_BYTES_MAX;
   }
 
-  /** As {@link ChainConnector#hasEmptyBlocks}. */
+  /**
+   * Returns whether the chain produces blocks without transactions; see {@link
+   * ChainConnector#hasEmptyBlocks}.
+   */
   default boolean hasEmptyBlocks() {
     return true;
   }

@@ -3,32 +3,40 @@ package dev.mallard.chain;
 /**
  * The state of one RPC URL of a chain.
  *
- * @param url without credentials
+ * @param url the URL without credentials
  * @param isInUse whether reads go to this endpoint first
- * @param detail what the node observed; empty for a healthy or unchecked endpoint
+ * @param detail a description of the observed fault; empty for a healthy or unchecked endpoint
  */
 public record EndpointStatus(String url, State state, boolean isInUse, String detail) {
 
-  /** What a node has observed of an endpoint. Selection, failover and health follow from it. */
+  /**
+   * The condition of an endpoint as the node has observed it. It determines endpoint selection,
+   * failover and health.
+   */
   public enum State {
-    /** It has not responded to a request yet, and none has failed. */
+    /** The endpoint has not responded to a request yet, and no request has failed. */
     UNCHECKED,
-    /** It passed its last check. */
+    /** The endpoint passed its last check. */
     HEALTHY,
-    /** It serves reads, but refused a transaction that another endpoint accepted. */
+    /** The endpoint serves reads, but refused a transaction that another endpoint accepted. */
     REFUSING,
-    /** Its newest or finalized block lags behind what this node has seen elsewhere or earlier. */
+    /**
+     * The endpoint's latest or finalized block lags behind a block that this node has seen
+     * elsewhere or earlier.
+     */
     BEHIND,
-    /** It is unreachable, or responds with errors. */
+    /** The endpoint is unreachable, or responds with errors. */
     FAILING,
-    /** Its blocks, logs and contract state contradict each other, or those of a quorum. */
+    /**
+     * The endpoint's blocks, logs and contract state contradict each other, or those of a quorum.
+     */
     INCONSISTENT,
-    /** It has the right chain id, but lacks a finalized block that this node knows. */
+    /** The endpoint has the right chain id, but lacks a finalized block that this node knows. */
     FORKED,
-    /** It reports another chain id. */
+    /** The endpoint reports another chain id. */
     WRONG_CHAIN;
 
-    /** Whether the node has found no fault. */
+    /** Returns whether the node has found no fault with the endpoint. */
     public boolean isSound() {
       return this == UNCHECKED || this == HEALTHY;
     }

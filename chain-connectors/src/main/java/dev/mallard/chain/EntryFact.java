@@ -5,14 +5,14 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What a final block says of an entry: that it was sent, what became of it, or that this was heard
- * of where it came from. All correct replicas of the chain say the same, byte by byte.
+ * A fact about an entry from a finalized block: that it was sent, its outcome on the destination,
+ * or that its receipt reached the source. All correct replicas of the chain report identical bytes.
  *
- * @param transaction that did it
- * @param seconds the time of its block, since 1970
- * @param outcome only where it was to be executed
- * @param reason what it failed with; {@link #REASON_BYTES_MAX} at the most
- * @param delay if tokens came with it that had to wait there
+ * @param transaction the transaction that sent or delivered the entry, or delivered its receipt
+ * @param seconds the block's timestamp, in seconds since 1970
+ * @param outcome the entry's outcome; present only in the destination's facts
+ * @param reason the revert data of a failed entry, at most {@link #REASON_BYTES_MAX} bytes
+ * @param delay the delay of the entry's token payout or refund on that chain, if there was one
  */
 public record EntryFact(
     Hash32 transaction,
@@ -20,7 +20,7 @@ public record EntryFact(
     Optional<Outcome> outcome,
     Bytes reason,
     Optional<TransferDelay> delay) {
-  /** More of a reason no Inbox writes down. */
+  /** The maximum size of the revert data that an Inbox records. */
   public static final int REASON_BYTES_MAX = 256;
 
   public EntryFact {

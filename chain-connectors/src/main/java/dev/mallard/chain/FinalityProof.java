@@ -2,16 +2,19 @@ package dev.mallard.chain;
 
 import java.util.Optional;
 
-/** Whether a block that a chain's RPC calls final may be taken for final. Blocks; thread-safe. */
+/**
+ * Verifies that a block which a chain's RPC reports as finalized can be accepted as final. Calls
+ * block. Thread-safe.
+ */
 @FunctionalInterface
 public interface FinalityProof {
-  /** The validator trusts its own chain node: what that calls final is final. */
+  /** Accepts every block, for a validator that trusts its own chain node's finality. */
   FinalityProof NODE_IS_TRUSTED = head -> Optional.empty();
 
   /**
-   * Why not; empty if it is proven.
+   * Returns the reason why the block cannot be accepted as final; empty if its finality is proven.
    *
-   * @throws ChainUnavailableException when it can't be told now
+   * @throws ChainUnavailableException if finality cannot be determined at present
    */
   Optional<String> objection(BlockHead head) throws ChainUnavailableException;
 }

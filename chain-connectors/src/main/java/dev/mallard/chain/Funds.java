@@ -7,27 +7,33 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 
 /**
- * What the account that submits deliveries has, and what it may need soon.
+ * The native token balance of the account that submits deliveries, and the amount that a delivery
+ * may need.
  *
- * @param chains whose messages it pays for
- * @param balance wei
- * @param delivery wei that the chain wants to see there for the largest delivery at the present
- *     price; it costs half of that or less
+ * @param chains the number of remote chains whose deliveries the account pays for
+ * @param balance the account's balance, in wei
+ * @param delivery the balance in wei that the chain requires for the largest delivery at the
+ *     current gas price; the actual cost is at most half of that
  */
 public record Funds(BridgeAddress account, int chains, BigInteger balance, BigInteger delivery) {
   /**
-   * With less than this many of the largest deliveries left for each chain, an operator is told,
-   * and no chain's messages may use up what others need.
+   * The low-balance threshold, as a number of the largest deliveries for each chain. Below it the
+   * operator is warned, and one chain's deliveries may not spend the funds that other chains need.
    */
   public static final int DELIVERIES_MIN = 2;
 
-  /** What an operator is asked to fill it up to, so that prices that move don't ask again. */
+  /**
+   * The balance to which the operator is asked to top up, as a number of the largest deliveries for
+   * each chain. The margin keeps price changes from repeating the warning.
+   */
   public static final int DELIVERIES_ENOUGH = 8;
 
   private static final int DECIMALS = 18;
   private static final int DIGITS = 3;
 
-  /** Whether it pays so many of the largest deliveries for each chain. */
+  /**
+   * Returns whether the balance covers the given number of the largest deliveries for each chain.
+   */
   public boolean isEnoughFor(int deliveries) {
     return balance.compareTo(cost(deliveries)) >= 0;
   }
@@ -36,7 +42,7 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
     return delivery.multiply(BigInteger.valueOf((long) deliveries * chains));
   }
 
-  /** For people: who has how much. */
+  /** Returns a description of the account and its balance, for operators. */
   public String describe() {
     String left =
         delivery.signum() == 0
@@ -50,7 +56,7 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
         + left;
   }
 
-  /** For people: how much to send where. */
+  /** Returns advice for operators on how much to send to the account. */
   public String remedy() {
     return "send "
         + coins(cost(DELIVERIES_ENOUGH).subtract(balance).max(BigInteger.ONE), RoundingMode.UP)

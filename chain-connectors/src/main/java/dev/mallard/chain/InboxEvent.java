@@ -6,22 +6,22 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What the Inbox of the local chain reported in one block; for progress and display, never for
- * safety.
+ * An event that the local chain's Inbox emitted. Events serve progress tracking and display; safety
+ * never depends on them.
  */
 public sealed interface InboxEvent {
-  /** The block that holds the event. */
+  /** Returns the block that contains the event. */
   BlockHead block();
 
-  /** The transaction that caused it. */
+  /** Returns the transaction that emitted the event. */
   Hash32 transaction();
 
   /**
-   * Entries of an incoming stream were accepted, each with its outcome.
+   * The Inbox accepted entries of an incoming stream, each with its outcome.
    *
    * @param firstIndex the first entry that this transaction newly accepted
    * @param sequence the last bundle accepted
-   * @param submitter whose transaction it was
+   * @param submitter the account that sent the transaction
    */
   record Delivered(
       BlockHead block,
@@ -37,17 +37,17 @@ public sealed interface InboxEvent {
   }
 
   /**
-   * An incoming entry failed; its {@link Delivered} follows.
+   * An incoming entry failed. The {@link Delivered} event that covers it follows.
    *
-   * @param reason what it reverted with, perhaps cut off
+   * @param reason the revert data, possibly truncated
    */
   record EntryFailed(BlockHead block, Hash32 transaction, long index, Bytes reason)
       implements InboxEvent {}
 
-  /** An incoming entry that had failed was run again, and is executed. */
+  /** A failed incoming entry was retried successfully. */
   record Retried(BlockHead block, Hash32 transaction, long index) implements InboxEvent {}
 
-  /** Outcomes of entries that this chain sent came back ([DLV-4]). */
+  /** A receipt arrived with the outcomes of entries that this chain sent ([DLV-4]). */
   record ReceiptReceived(
       BlockHead block, Hash32 transaction, long firstIndex, List<Outcome> outcomes)
       implements InboxEvent {
@@ -57,13 +57,13 @@ public sealed interface InboxEvent {
   }
 
   /**
-   * The sender of an entry was told what became of it ([DLV-4]); of most entries only if they were
-   * not executed.
+   * The Inbox notified an entry's sender of the outcome ([DLV-4]). For most entries, this happens
+   * only if they were not executed.
    *
-   * @param answer what the recipient has returned; of a failed entry what it reverted with, perhaps
-   *     cut off
-   * @param handled false if the sender did not take it: anybody may bring it again
-   * @param entry the incoming entry that brought it
+   * @param answer the recipient's return data, or the revert data of a failed entry, possibly
+   *     truncated
+   * @param handled false if the sender failed to handle the response; any account may then retry it
+   * @param entry the index of the incoming entry that carried the response
    */
   record AnswerReceived(
       BlockHead block,
@@ -76,19 +76,19 @@ public sealed interface InboxEvent {
       implements InboxEvent {}
 
   /**
-   * Tokens have arrived, and wait in the TokenBridge.
+   * The TokenBridge has delayed a token payout or refund.
    *
-   * @param index of the incoming entry that brought them, or of the outgoing one that they are the
-   *     refund of
+   * @param index the index of the incoming entry that carried the tokens or, for a refund, of the
+   *     outgoing entry that is refunded
    */
   record TransferDelayed(
       BlockHead block, Hash32 transaction, long index, boolean isRefund, TransferDelay delay)
       implements InboxEvent {}
 
   /**
-   * Tokens wait in the TokenBridge no more; of whichever stream.
+   * A delayed payout in the TokenBridge was released or cancelled. It may belong to any stream.
    *
-   * @param id of their {@link TransferDelay}
+   * @param id the id of the payout's {@link TransferDelay}
    */
   record DelayEnded(BlockHead block, Hash32 transaction, long id, TransferDelay.State end)
       implements InboxEvent {}

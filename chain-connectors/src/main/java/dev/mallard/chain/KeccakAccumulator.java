@@ -9,15 +9,18 @@ import org.bouncycastle.util.BigIntegers;
 import org.bouncycastle.util.Pack;
 
 /**
- * [OUT-1] as the EVM contracts compute it: {@code entryHash = keccak256(abi.encode(source,
- * destination, index, sender, recipient, gasLimit, flags, deadline, fee, keccak256(payload)))},
- * {@code acc_i = keccak256(acc_(i-1) ‖ entryHash)}.
+ * The accumulator ([OUT-1]) as the EVM contracts compute it: {@code entryHash =
+ * keccak256(abi.encode(source, destination, index, sender, recipient, gasLimit, flags, deadline,
+ * fee, keccak256(payload)))}, {@code acc_i = keccak256(acc_(i-1) ‖ entryHash)}.
  */
 public final class KeccakAccumulator implements Accumulator {
   private static final int WORD_BYTES = 32;
   private static final int WORDS = 10;
 
-  /** Making a digest costs about as much as hashing a block; finishing a hash resets it. */
+  /**
+   * One reusable digest for each thread, because creating a digest costs about as much as hashing a
+   * block of input. Finishing a hash resets the digest.
+   */
   private static final ThreadLocal<KeccakDigest> DIGESTS =
       ThreadLocal.withInitial(() -> new KeccakDigest(256));
 
@@ -26,7 +29,7 @@ public final class KeccakAccumulator implements Accumulator {
     return extend(acc, entryHash(stream, entry));
   }
 
-  /** As above, by the entry's hash. */
+  /** Returns the accumulator that follows {@code acc} for an entry with the given hash. */
   public static Hash32 extend(Hash32 acc, Hash32 entryHash) {
     byte[] pair = new byte[2 * WORD_BYTES];
     acc.copyTo(pair, 0);
@@ -34,7 +37,7 @@ public final class KeccakAccumulator implements Accumulator {
     return keccak(pair);
   }
 
-  /** The hash of one entry within its stream. */
+  /** Returns the hash of an entry of the given stream. */
   public Hash32 entryHash(StreamId stream, OutboxEntry entry) {
     return entryHash(stream, entry, keccak(entry.payload().toArrayUnsafe()));
   }
@@ -54,7 +57,7 @@ public final class KeccakAccumulator implements Accumulator {
     return keccak(words);
   }
 
-  /** keccak256 of bytes. */
+  /** Returns the keccak256 hash of the bytes. */
   public static Hash32 keccak(byte[] bytes) {
     KeccakDigest digest = DIGESTS.get();
     digest.update(bytes, 0, bytes.length);

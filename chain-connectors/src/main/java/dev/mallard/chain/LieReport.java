@@ -1,22 +1,28 @@
 package dev.mallard.chain;
 
 /**
- * Brings before its chain what one validator has signed, so that it loses its bond if that was
- * never sent ([EPOCH-7]). Not thread-safe.
+ * A misbehaviour report. It submits one validator's signed statements to that validator's chain,
+ * which slashes the bond if the chain never sent what they attest ([EPOCH-7]). Not thread-safe.
  */
 @FunctionalInterface
 public interface LieReport {
-  /** How far it is. */
+  /** The progress or final result of a report. */
   enum Stage {
-    /** Something is still to be done, or to be waited for. */
+    /** The report has further steps to take or to wait for. */
     OPEN("is being looked at"),
-    /** The bond is lost, whoever reported it. */
+    /** The validator was slashed, whether through this report or another. */
     BOND_LOST("has lost its bond"),
-    /** The validator has left and its bond is free, or it never had one. */
+    /** The validator has no bond to slash: its unbonding period has ended, or it never had one. */
     NO_BOND("has no bond any more that could be taken"),
-    /** The chain sent all that was signed: numbering bundles anew costs no bond. */
+    /**
+     * The evidence shows no misbehaviour, because the chain sent all that was signed. Renumbering
+     * bundles is not slashable.
+     */
     NO_LIE("keeps its bond: the chain has sent what it signed"),
-    /** So much was sent since that proving it costs too many transactions. */
+    /**
+     * So many entries were sent since the statement that the proof would take too many
+     * transactions.
+     */
     TOO_LATE("keeps its bond: too much was sent since to prove the misbehaviour on chain");
 
     private final String text;
@@ -25,18 +31,20 @@ public interface LieReport {
       this.text = text;
     }
 
-    /** What became of the validator: completes "validator X …". */
+    /** Returns a description of the stage that completes the sentence "validator X …". */
     public String text() {
       return text;
     }
   }
 
   /**
-   * Does what is due next, one transaction at the most. Blocks; to be called every few seconds
-   * until nothing is open any more.
+   * Takes the report's next step, which sends at most one transaction, and returns the resulting
+   * stage. Blocks. Call it every few seconds until the stage is no longer {@code OPEN}.
    *
-   * @param before how many others report first; each gets some minutes
-   * @throws ChainUnavailableException when no RPC answered, or the chain refuses what should hold
+   * @param before the number of other nodes whose turn to report comes first; each has a few
+   *     minutes
+   * @throws ChainUnavailableException if no RPC endpoint responded, or the chain rejects a step
+   *     that should be valid
    */
   Stage proceed(int before) throws ChainUnavailableException;
 }

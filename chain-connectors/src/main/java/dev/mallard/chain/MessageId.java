@@ -6,15 +6,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A message's name: {@code SOURCE-DESTINATION-INDEX}, as in {@code 31337-31338-7}.
+ * The id of a message, written {@code SOURCE-DESTINATION-INDEX}, as in {@code 31337-31338-7}.
  *
- * @param index its number in the stream, from 1 on
+ * @param index the message's position in its stream, starting at 1
  */
 public record MessageId(StreamId stream, long index) {
   private static final Pattern TEXT =
       Pattern.compile("([0-9]{1,19}-[0-9]{1,19})-([1-9][0-9]{0,18})");
 
-  /** Empty, or IllegalArgumentException, if it is anything else. */
+  /**
+   * Parses a message id. Returns empty if the text does not have the form of an id, and throws
+   * {@code IllegalArgumentException} if it has that form but its numbers are invalid.
+   */
   public static Optional<MessageId> parse(String text) {
     Matcher matcher = TEXT.matcher(text);
     return matcher.matches()

@@ -1,14 +1,14 @@
 package dev.mallard.chain;
 
 /**
- * One thing wrong with a configuration, for the person who can put it right.
+ * A configuration error, described for the operator who can fix it.
  *
- * @param key where it stands, for example {@code validator[2].stake (line 14)}
- * @param value what stands there, shortened; {@code (nothing)} if the key is missing
- * @param remedy what to write instead
+ * @param key the location of the error, for example {@code validator[2].stake (line 14)}
+ * @param value the configured value, shortened; {@code (nothing)} if the key is missing
+ * @param remedy advice on what to write instead
  */
 public record Mistake(String key, String value, String remedy) {
-  /** Shown where a key is missing. */
+  /** The value that is shown for a missing key. */
   public static final String NOTHING = "(nothing)";
 
   private static final int VALUE_CHARS_MAX = 100;
@@ -19,7 +19,8 @@ public record Mistake(String key, String value, String remedy) {
   }
 
   /**
-   * Cuts a long value and hides control characters: it comes from outside and goes to a terminal.
+   * Truncates a long value and masks control characters, because the text is untrusted and is
+   * printed to a terminal.
    */
   private static String printable(String value) {
     return Printable.of(Printable.cut(value, VALUE_CHARS_MAX));

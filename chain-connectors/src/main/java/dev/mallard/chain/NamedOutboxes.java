@@ -3,9 +3,9 @@ package dev.mallard.chain;
 import dev.mallard.stake.BridgeAddress;
 
 /**
- * The Outboxes of a connection whose attestations name their source ([CERT-1]).
+ * The Outboxes of a connection whose attestations name their source's Outbox ([CERT-1]).
  *
- * @param local named by attestations of the outgoing stream
- * @param remote named by attestations of the incoming stream
+ * @param local the Outbox that attestations of the outgoing stream name
+ * @param remote the Outbox that attestations of the incoming stream name
  */
 public record NamedOutboxes(BridgeAddress local, BridgeAddress remote) {}

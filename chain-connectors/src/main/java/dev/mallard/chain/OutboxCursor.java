@@ -3,10 +3,10 @@ package dev.mallard.chain;
 import dev.mallard.stake.Hash32;
 
 /**
- * How far a stream's Outbox has been read and proved ([OUT-2]).
+ * The position up to which a stream's Outbox has been read and verified ([OUT-2]).
  *
  * @param block the last finalized block that was read
- * @param count entries up to and including that block
- * @param acc the accumulator after them, {@link Hash32#ZERO} for none
+ * @param count the number of entries up to and including that block
+ * @param acc the accumulator after those entries; {@link Hash32#ZERO} if there are none
  */
 public record OutboxCursor(BlockRef block, long count, Hash32 acc) {}

@@ -4,18 +4,18 @@ import java.math.BigInteger;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * One cross-chain message as a dapp sent it ([OUT-1]); all fields enter the entry hash.
+ * One cross-chain message, as a dapp sent it ([OUT-1]). The entry hash covers all fields.
  *
- * @param index 1, 2, 3 … within its stream
+ * @param index the entry's position in its stream, starting at 1
  * @param sender the sending account on the source, 20 bytes on EVM chains
  * @param recipient the receiving account on the destination
- * @param gasLimit gas given to the recipient, bounded by the Outbox
- * @param flags {@link #RECEIPT}, {@link #REFUND}, {@link #ANSWER}, {@link #ASK}, {@link #KEEP},
- *     {@link #SYSTEM}; between ledgers also {@link PayloadHash#flag}
- * @param deadlineSeconds execute only while the destination's block time is not beyond it; 0 for
- *     none
- * @param fee wei credited to whoever executes it
- * @param payload opaque to the bridge, bounded by the Outbox
+ * @param gasLimit the gas given to the recipient, bounded by the Outbox
+ * @param flags a bit set of {@link #RECEIPT}, {@link #REFUND}, {@link #ANSWER}, {@link #ASK},
+ *     {@link #KEEP} and {@link #SYSTEM}; between ledgers also {@link PayloadHash#flag}
+ * @param deadlineSeconds the latest destination block time at which the entry may execute; 0 for no
+ *     deadline
+ * @param fee the delivery fee in wei, which is credited for executing the entry
+ * @param payload the application's data, opaque to the bridge and bounded by the Outbox
  */
 public record OutboxEntry(
     long index,
@@ -27,36 +27,45 @@ public record OutboxEntry(
     BigInteger fee,
     Bytes payload) {
 
-  /** The sender asked for the outcome to come back ([DLV-4]). */
+  /** The flag that requests a receipt with the entry's outcome ([DLV-4]). */
   public static final int RECEIPT = 0x01;
 
-  /** The sender asked to be told of a failure or an expiry, and of nothing else ([DLV-4]). */
+  /**
+   * The flag that requests a notification of the sender only if the entry fails or expires
+   * ([DLV-4]).
+   */
   public static final int REFUND = 0x02;
 
-  /** The sender is told the outcome, with what the recipient returned; comes with a receipt. */
+  /**
+   * The flag that requests a response to the sender, with the outcome and the recipient's return
+   * data. It implies a receipt.
+   */
   public static final int ANSWER = 0x04;
 
-  /** The recipient is only read; comes with an answer. */
+  /** The flag for a read-only call of the recipient. It implies {@link #ANSWER}. */
   public static final int ASK = 0x08;
 
-  /** A failed entry is kept by the Inbox, and anybody may run it again. */
+  /** The flag that makes the Inbox keep a failed entry, so that any account may retry it. */
   public static final int KEEP = 0x10;
 
-  /** Written by the bridge contracts themselves: receipts, validator set updates. */
+  /**
+   * The flag of entries that the bridge contracts write themselves, such as receipts and validator
+   * set updates.
+   */
   public static final int SYSTEM = 0x80;
 
-  /** Whether it has any of these flags. */
+  /** Returns whether any of the given flags is set. */
   public boolean has(int anyFlag) {
     return (flags & anyFlag) != 0;
   }
 
-  /** The same at another place in a stream, with more flags. */
+  /** Returns a copy with index {@code place}, and with {@code moreFlags} set in addition. */
   public OutboxEntry at(long place, int moreFlags) {
     return new OutboxEntry(
         place, sender, recipient, gasLimit, flags | moreFlags, deadlineSeconds, fee, payload);
   }
 
-  /** The same with another payload. */
+  /** Returns a copy with the given payload. */
   public OutboxEntry withPayload(Bytes other) {
     return new OutboxEntry(index, sender, recipient, gasLimit, flags, deadlineSeconds, fee, other);
   }

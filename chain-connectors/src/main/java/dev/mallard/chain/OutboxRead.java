@@ -2,17 +2,17 @@ package dev.mallard.chain;
 
 import java.util.List;
 
-/** What one reading of the Outbox gave ([OUT-2]). Only {@link Progress} moves the cursor. */
+/** The result of one read of the Outbox ([OUT-2]). Only {@link Progress} moves the cursor. */
 public sealed interface OutboxRead {
   /**
-   * Blocks whose entries extend the accumulator of the cursor exactly.
+   * A successful read, whose entries extend the cursor's accumulator exactly.
    *
-   * @param blocks those with entries, in order
-   * @param next the cursor behind them: its block may lie beyond the last of {@code blocks}, or
-   *     just before it if more of that one is to come ({@link #isLastOpen})
-   * @param passedBundles 0, unless the chain has dropped entries before {@code next}, which the
-   *     destination has executed: then there are no blocks, and this is the number of the last
-   *     bundle that they made
+   * @param blocks the blocks that contain entries, in order
+   * @param next the cursor after these entries. Its block may be later than the last of {@code
+   *     blocks}, or directly before it if that block has more entries to come ({@link #isLastOpen})
+   * @param passedBundles normally 0. If the chain has pruned entries before {@code next} that the
+   *     destination has executed, {@code blocks} is empty and this is the number of the last bundle
+   *     of those entries
    */
   record Progress(List<BlockEntries> blocks, OutboxCursor next, long passedBundles)
       implements OutboxRead {
@@ -20,20 +20,23 @@ public sealed interface OutboxRead {
       blocks = List.copyOf(blocks);
     }
 
-    /** With nothing passed over. */
+    /** Creates a result that skips no pruned bundles. */
     public Progress(List<BlockEntries> blocks, OutboxCursor next) {
       this(blocks, next, 0);
     }
 
-    /** Whether the last block may hold more entries; the next reading tells. */
+    /** Returns whether the last block may hold more entries, which the next read then returns. */
     public boolean isLastOpen() {
       return !blocks.isEmpty() && next.block().number() < blocks.getLast().block().ref().number();
     }
   }
 
-  /** The answers of the RPC do not fit together (dropped logs, stale head): read again later. */
+  /**
+   * The RPC's responses are inconsistent, for example because of missing logs or a stale head. The
+   * caller should retry later.
+   */
   record Suspect(String reason) implements OutboxRead {}
 
-  /** A block that was finalized is no longer on the chain: the stream halts, nothing is signed. */
+  /** A finalized block is no longer on the chain. The stream halts, and nothing more is signed. */
   record FinalityBroken(BlockRef expected, BlockRef found) implements OutboxRead {}
 }

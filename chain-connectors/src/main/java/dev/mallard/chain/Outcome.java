@@ -1,11 +1,11 @@
 package dev.mallard.chain;
 
 /**
- * What became of an entry on the destination chain ([DLV-1]); codes are those of the Inbox
+ * The result of an entry on the destination chain ([DLV-1]). The codes are those of the Inbox
  * contract.
  */
 public enum Outcome {
-  /** The recipient ran and returned. */
+  /** The recipient was called and returned successfully. */
   EXECUTED(1),
   /** The recipient reverted, ran out of its gas limit or has no code. */
   FAILED(2),
@@ -18,12 +18,15 @@ public enum Outcome {
     this.code = code;
   }
 
-  /** The byte in {@code Delivered.outcomes}. */
+  /** Returns the byte that represents this outcome in {@code Delivered.outcomes}. */
   public int code() {
     return code;
   }
 
-  /** The outcome of a contract's byte; IllegalArgumentException for a code that no Inbox writes. */
+  /**
+   * Returns the outcome with the given code. Throws {@code IllegalArgumentException} for an unknown
+   * code.
+   */
   public static Outcome ofCode(int code) {
     return switch (code) {
       case 1 -> EXECUTED;

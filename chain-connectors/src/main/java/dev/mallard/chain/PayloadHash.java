@@ -11,16 +11,16 @@ import java.util.zip.Checksum;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * How an entry's hash covers its payload; a flag of the entry selects it. Contracts know only
- * {@link #KECCAK}. With the others a <i>reference</i>, which names the digest, hashes like the
- * payload itself ([OUT-4]).
+ * The algorithm by which an entry's hash covers its payload; a flag of the entry selects it.
+ * Contracts support only {@link #KECCAK}. With the other algorithms, a <i>reference</i> that
+ * contains the payload's digest hashes like the payload itself ([OUT-4]).
  */
 public enum PayloadHash {
-  /** As the EVM computes it. */
+  /** Keccak-256, as the EVM computes it. */
   KECCAK(0),
-  /** Between ledgers that sign: several times faster than keccak. */
+  /** SHA-256, for ledgers whose nodes sign. It is several times faster than keccak. */
   SHA_256(0x20),
-  /** Between ledgers that sign nothing: the length, CRC-32C and CRC-32. */
+  /** The payload's length, CRC-32C and CRC-32, for ledgers whose nodes sign nothing. */
   CHECKSUM(0x40);
 
   private static final Bytes REFERENCE_PREFIX = Bytes.fromHexString("0x004d4c5244524546");
@@ -31,22 +31,24 @@ public enum PayloadHash {
     this.flag = flag;
   }
 
-  /** The bit in {@link OutboxEntry#flags}. */
+  /** Returns the bit in {@link OutboxEntry#flags} that selects this algorithm. */
   public int flag() {
     return flag;
   }
 
-  /** The one that an entry's flags select. */
+  /** Returns the algorithm that an entry's flags select. */
   public static PayloadHash of(OutboxEntry entry) {
     return entry.has(SHA_256.flag) ? SHA_256 : entry.has(CHECKSUM.flag) ? CHECKSUM : KECCAK;
   }
 
-  /** The digest of an entry's payload, or of the payload that it refers to. */
+  /** Returns the digest of an entry's payload, or of the payload that the entry refers to. */
   public static Hash32 digestOf(OutboxEntry entry) {
     return referenceIn(entry).orElseGet(() -> of(entry).digest(entry.payload()));
   }
 
-  /** The digest that an entry names in place of its payload, if it does. */
+  /**
+   * Returns the digest in an entry's payload if that payload is a reference, and empty otherwise.
+   */
   public static Optional<Hash32> referenceIn(OutboxEntry entry) {
     Bytes payload = entry.payload();
     int prefixBytes = REFERENCE_PREFIX.size();
@@ -57,12 +59,12 @@ public enum PayloadHash {
         : Optional.empty();
   }
 
-  /** What stands for the payload with this digest. */
+  /** Returns the reference that stands in for the payload with the given digest. */
   public static Bytes reference(Hash32 digest) {
     return Bytes.concatenate(REFERENCE_PREFIX, Bytes.wrap(digest.toBytes()));
   }
 
-  /** Hashes bytes. */
+  /** Returns the digest of a payload under this algorithm. */
   public Hash32 digest(Bytes payload) {
     byte[] bytes = payload.toArrayUnsafe();
     return switch (this) {

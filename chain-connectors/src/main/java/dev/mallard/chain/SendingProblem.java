@@ -1,9 +1,10 @@
 package dev.mallard.chain;
 
 /**
- * Why a node's transactions are not mined.
+ * The reason why a node's transactions are not being mined.
  *
- * @param detail quotes the chain node where it refused
- * @param remedy what the operator can do
+ * @param detail a description of the problem, which quotes the chain node's error if it rejected a
+ *     transaction
+ * @param remedy advice that tells the operator how to fix the problem
  */
 public record SendingProblem(String detail, String remedy) {}

@@ -6,14 +6,14 @@ import dev.mallard.stake.StreamId;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What a validator signed of a stream that leaves its chain, as the chain itself can judge it
- * ([CERT-1]).
+ * A validator's signed attestation about an outgoing stream, in the form that its own chain can
+ * check for misbehaviour ([CERT-1]).
  *
  * @param sequence the bundle's number
- * @param count entries of the stream up to and including the bundle
- * @param acc the accumulator after them
- * @param header hash of the bundle's header
- * @param signature 64 bytes (EIP-2098)
+ * @param count the number of entries in the stream, up to and including this bundle
+ * @param acc the accumulator after those entries
+ * @param header the hash of the bundle's header
+ * @param signature the compact 64-byte signature (EIP-2098)
  */
 public record SignedStatement(
     StreamId stream,

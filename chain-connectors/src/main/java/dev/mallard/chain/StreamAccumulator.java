@@ -4,8 +4,9 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 
 /**
- * The accumulator that nodes and ledgers run: {@link KeccakAccumulator}, except for entries whose
- * flags select another {@link PayloadHash} ([OUT-4]). No Outbox contract sends those.
+ * The accumulator that nodes and ledgers use. It matches {@link KeccakAccumulator}, except for
+ * entries whose flags select another {@link PayloadHash} ([OUT-4]). Outbox contracts never send
+ * such entries.
  */
 public final class StreamAccumulator implements Accumulator {
   @Override

@@ -2,33 +2,36 @@ package dev.mallard.chain;
 
 import dev.mallard.stake.Hash32;
 
-/** What the chain said to a delivery. Only {@link Sent} costs anything. */
+/** The result of submitting a delivery to the chain. Only {@link Sent} incurs a fee. */
 public sealed interface Submission {
-  /** Accepted into the chain's pool. */
+  /** The chain accepted the transaction into its pool. */
   record Sent(Hash32 transaction, long nonce) implements Submission {}
 
-  /** Somebody else delivered it first ([DLV-3]); nothing was sent. */
+  /** Another submitter has already delivered the entries ([DLV-3]), so no transaction was sent. */
   record AlreadyDelivered() implements Submission {}
 
   /**
-   * What is under way must be mined first. It stays under way, and this delivery may be submitted
-   * again with the next block.
+   * Pending transactions must be mined first. They remain pending, and the caller may submit this
+   * delivery again at the next block.
    */
   record NotYet(String reason) implements Submission {}
 
   /**
-   * It needs more gas than a transaction may have: come back with fewer bundles.
+   * The delivery needs more gas than the transaction gas limit allows. The caller should retry with
+   * fewer bundles.
    *
-   * @param gasNeeded at most; a smaller delivery may need a smaller share of it
+   * @param gasNeeded an upper bound on the delivery's gas; a smaller delivery may need less than
+   *     its proportional share
    */
   record TooLarge(long gasNeeded, long gasMax) implements Submission {}
 
-  /** The Inbox would refuse it; the reason is the contract's error by name. */
+  /** The Inbox would reject the delivery. The reason is the name of the contract's error. */
   record Refused(String reason) implements Submission {}
 
   /**
-   * It cannot be paid: the account has too little, or what it has is for the messages of other
-   * chains. Fewer bundles cost less. The remedy is in the message.
+   * The account cannot pay for the delivery: its balance is too low, or the rest is reserved for
+   * other chains' messages. A delivery with fewer bundles costs less. The reason includes the
+   * remedy.
    */
   record CannotPay(String reason) implements Submission {}
 }

@@ -2,17 +2,20 @@ package dev.mallard.chain;
 
 import dev.mallard.stake.Hash32;
 
-/** Where a sent transaction is. */
+/** The status of a submitted transaction. */
 public sealed interface SubmissionStatus {
   /**
-   * Not mined yet; {@code current} carries the newest hash if it was replaced with a raised fee.
+   * The transaction is not mined yet. If it was replaced with a higher fee, {@code current} holds
+   * the replacement's hash.
    */
   record Pending(Submission.Sent current) implements SubmissionStatus {}
 
-  /** In a block. */
+  /** The transaction is included in a block. */
   record Mined(Hash32 transaction, BlockRef block, boolean success, long gasUsed)
       implements SubmissionStatus {}
 
-  /** Another transaction took its place: what it carried may be submitted anew. */
+  /**
+   * Another transaction has taken this transaction's place, so its delivery may be submitted again.
+   */
   record Dropped() implements SubmissionStatus {}
 }

@@ -17,16 +17,19 @@ import org.apache.tuweni.bytes.Bytes;
 import org.bouncycastle.util.BigIntegers;
 
 /**
- * The entry by which a chain tells all others who validates it from there on ([EPOCH-1]): {@code
- * 03}, the epoch (8 bytes), the time until which anybody believes it in seconds (8), u and r (12
- * each), then a row for each validator, of its stake (12) and its key (20), in the order in which
- * certificates count them.
+ * Encodes and decodes a validator set update: the system entry with which a chain announces its
+ * next validator set to all connected chains ([EPOCH-1]).
+ *
+ * <p>The payload consists of the byte {@code 03}, the epoch (8 bytes), the end of the trusting
+ * period in seconds (8 bytes), u and r (12 bytes each), and one row for each validator with its
+ * stake (12 bytes) and key (20 bytes). The rows are in the order in which certificates index their
+ * signers.
  */
 public final class TableUpdate {
-  /** Of all stakes of a table together. */
+  /** The maximum bit length of a validator set's total stake. */
   public static final int STAKE_BITS_MAX = 96;
 
-  /** Validators of a table: it must fit one contract's code. */
+  /** The maximum size of a validator set, which must fit into the code of one contract. */
   public static final int VALIDATORS_MAX = 700;
 
   private static final byte KIND = 3;
@@ -37,27 +40,36 @@ public final class TableUpdate {
 
   private TableUpdate() {}
 
-  /** Whether an entry is one, sound or not: bundles and deliveries end behind it. */
+  /**
+   * Returns whether the entry is a validator set update, valid or not. Bundles and deliveries end
+   * after such an entry.
+   */
   public static boolean isIn(OutboxEntry entry) {
     return (entry.flags() & OutboxEntry.SYSTEM) != 0
         && !entry.payload().isEmpty()
         && entry.payload().get(0) == KIND;
   }
 
-  /** The last second in which anybody believes the validators of an update that was read. */
+  /**
+   * Returns the last second of the trusting period of the set in an update. The update must have
+   * been validated with {@code read}.
+   */
   public static long end(OutboxEntry update) {
     return update.payload().getLong(1 + Long.BYTES);
   }
 
-  /** How many validators an update names, sound or not. */
+  /**
+   * Returns the payload's length in rows, without validating the update. The header is counted too,
+   * so this is one more than the number of validators.
+   */
   static int rows(OutboxEntry update) {
     return update.payload().size() / ROW_BYTES;
   }
 
   /**
-   * The payload that says who validates.
+   * Encodes a validator set as the payload of an update.
    *
-   * @param end last time at which it counts, in seconds ([EPOCH-5]); only contracts look at it
+   * @param end the last second of the set's trusting period ([EPOCH-5]); only contracts enforce it
    * @throws IllegalArgumentException if a stake needs more than 96 bits
    */
   public static Bytes write(StakeTable table, long end) {
@@ -82,9 +94,9 @@ public final class TableUpdate {
   }
 
   /**
-   * Who validates a chain from the next bundle on, if an entry says so. Empty for any other entry,
-   * and for an update that no sound contract writes: then all stays as it is, here and in the
-   * Inbox.
+   * Decodes the validator set that takes effect with the next bundle. Returns empty if the entry is
+   * not an update, or is an invalid update that a correct contract would never write. In that case
+   * both the node and the Inbox keep the current set.
    */
   public static Optional<StakeTable> read(RsmId source, OutboxEntry entry) {
     Bytes payload = entry.payload();
@@ -110,7 +122,10 @@ public final class TableUpdate {
     }
   }
 
-  /** What the Inbox refuses must not change anything here: both go by the same table. */
+  /**
+   * Returns whether the Inbox would accept the set. Nodes must ignore a set that the Inbox rejects,
+   * so that both use the same set.
+   */
   private static boolean isTakenByContracts(StakeTable table) {
     boolean isAscending =
         IntStream.range(1, table.size())

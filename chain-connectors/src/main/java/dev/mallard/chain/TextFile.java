@@ -12,14 +12,17 @@ import java.util.Optional;
 
 /** Reads small files as editors and shells save them: UTF-8, or UTF-16 with a byte order mark. */
 public final class TextFile {
-  /** The largest configuration or chain file. */
+  /** The maximum size of a configuration or chain file, in bytes. */
   public static final int BYTES_MAX = 1 << 20;
 
   private static final String BYTE_ORDER_MARK = "\ufeff";
 
   private TextFile() {}
 
-  /** The file is there, but its content is of no use. */
+  /**
+   * Signals that the path exists but cannot be used: it is a folder, is too large, or does not
+   * contain text.
+   */
   public static final class UnusableException extends IOException {
     private final String reason;
 
@@ -28,19 +31,19 @@ public final class TextFile {
       this.reason = reason;
     }
 
-    /** The message without the file's name, as in "is a folder". */
+    /** Returns the message without the file name, for example "is a folder". */
     public String reason() {
       return reason;
     }
   }
 
-  /** The text without a byte order mark. */
+  /** Reads a text file of at most {@link #BYTES_MAX} bytes, and strips any byte order mark. */
   public static String read(Path file) throws IOException {
     return decode(bytes(file, BYTES_MAX))
         .orElseThrow(() -> new UnusableException(file, "is no text in UTF-8; save it as UTF-8"));
   }
 
-  /** All bytes of a file or a pipe, unless there are too many. */
+  /** Reads all bytes of a file or pipe. Fails if there are more than {@code bytesMax}. */
   public static byte[] bytes(Path file, int bytesMax) throws IOException {
     if (Files.isDirectory(file)) {
       throw new UnusableException(file, "is a folder; name a file");
@@ -55,7 +58,10 @@ public final class TextFile {
     }
   }
 
-  /** Empty if the bytes are no text. */
+  /**
+   * Decodes the bytes and strips any byte order mark. Returns empty if the encoding is invalid or
+   * the text contains a NUL character.
+   */
   public static Optional<String> decode(byte[] bytes) {
     try {
       String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();

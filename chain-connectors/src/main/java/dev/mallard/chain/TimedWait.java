@@ -7,13 +7,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** One wait of a command: it polls ever more slowly, reports progress, and has a timeout. */
+/**
+ * Paces a command that polls for a condition: the poll interval grows over time, progress is
+ * reported periodically, and the wait ends at a timeout.
+ */
 public final class TimedWait {
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
   private static final long POLL_MILLIS_MIN = 25;
   private static final long POLL_MILLIS_MAX = 1_000;
 
-  /** Polling adds at most this part to the time that was waited. */
+  /**
+   * The poll interval is the elapsed time divided by this number, which bounds the delay that
+   * polling adds.
+   */
   private static final int POLL_PART = 4;
 
   private final Duration timeout;
@@ -23,9 +29,9 @@ public final class TimedWait {
   private Duration reportAt = REPORT_INTERVAL;
 
   /**
-   * Starts now.
+   * Starts the wait at the current time.
    *
-   * @param progress receives a line every ten seconds
+   * @param progress receives a status line every ten seconds
    */
   public TimedWait(Duration timeout, Consumer<String> progress, InstantSource clock) {
     this.timeout = timeout;
@@ -34,12 +40,15 @@ public final class TimedWait {
     this.start = clock.instant();
   }
 
-  /** Since the start. */
+  /** Returns the time since the wait started. */
   public Duration elapsed() {
     return Duration.between(start, clock.instant());
   }
 
-  /** Reports the status if that is due; false after the timeout or an interrupt. */
+  /**
+   * Returns whether to keep waiting, which is false after the timeout or an interrupt. Also reports
+   * the status if a report is due.
+   */
   public boolean goesOn(String status) {
     Duration elapsed = elapsed();
     if (elapsed.compareTo(timeout) >= 0 || Thread.currentThread().isInterrupted()) {
@@ -52,7 +61,10 @@ public final class TimedWait {
     return true;
   }
 
-  /** As {@link #goesOn}, and sleeps until the next poll. */
+  /**
+   * Calls {@link #goesOn} and, if the wait continues, sleeps until the next poll. Returns whether
+   * to keep waiting.
+   */
   public boolean pause(String status) {
     boolean goesOn = goesOn(status);
     if (goesOn) {

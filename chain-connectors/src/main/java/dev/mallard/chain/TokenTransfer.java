@@ -7,10 +7,11 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Tokens on their way, as a TokenBridge writes them into its messages (TransferPayload.sol).
+ * A token transfer, as a TokenBridge encodes it in a message payload (TransferPayload.sol).
  *
- * @param head the first 100 bytes of the payload: home chain (8), token (20), amount (32), who gets
- *     a refund (20), recipient (20); 120 if the recipient is called: then who sends (20)
+ * @param head the first 100 bytes of the payload: origin chain (8), token (20), amount (32), refund
+ *     address (20) and recipient (20). If the transfer calls the recipient, the sender (20)
+ *     follows, for 120 bytes in total
  */
 public record TokenTransfer(Bytes head) {
   private static final int ADDRESS_BYTES = BridgeAddress.ADDRESS_BYTES;
@@ -23,7 +24,10 @@ public record TokenTransfer(Bytes head) {
     }
   }
 
-  /** The transfer in a TokenBridge's message; keeps nothing of the message's memory. */
+  /**
+   * Decodes the transfer in a TokenBridge message, or returns empty if the payload is truncated.
+   * The bytes are copied, so the result does not retain the payload.
+   */
   public static Optional<TokenTransfer> read(Bytes payload) {
     int length = payload.size() > HEAD_BYTES ? CALL_HEAD_BYTES : HEAD_BYTES;
     return payload.size() < length
@@ -31,45 +35,45 @@ public record TokenTransfer(Bytes head) {
         : Optional.of(new TokenTransfer(payload.slice(0, length).copy()));
   }
 
-  /** The chain that the token comes from. */
+  /** Returns the id of the token's origin chain. */
   public long homeChain() {
     return head.getLong(0);
   }
 
-  /** Its address there; zero for the chain's coin. */
+  /** Returns the token's address on its origin chain, or zero for that chain's native token. */
   public BridgeAddress homeToken() {
     return address(8);
   }
 
-  /** In the token's smallest unit. */
+  /** Returns the amount, in the token's smallest unit. */
   public BigInteger amount() {
     return head.slice(28, 32).toUnsignedBigInteger();
   }
 
-  /** Who gets it back if it fails. */
+  /** Returns the account that is refunded if the transfer fails. */
   public BridgeAddress refundTo() {
     return address(60);
   }
 
-  /** Who gets it. */
+  /** Returns the account that receives the tokens. */
   public BridgeAddress recipient() {
     return address(80);
   }
 
-  /** Whether the recipient's code is called. */
+  /** Returns whether the transfer also calls the recipient's code. */
   public boolean hasCall() {
     return head.size() > HEAD_BYTES;
   }
 
   /**
-   * Who sends it. Only a call's message names him; else it is who gets a refund: the sender, unless
-   * he has named somebody for whom he sends.
+   * Returns the sender. Only a transfer with a call encodes it. For other transfers this returns
+   * the refund address, which is the sender unless it sent on behalf of another account.
    */
   public BridgeAddress sender() {
     return hasCall() ? address(HEAD_BYTES) : refundTo();
   }
 
-  /** Everybody whose transfer it is, each once. */
+  /** Returns the sender, the refund address and the recipient, without duplicates. */
   public List<BridgeAddress> accounts() {
     return List.of(sender(), refundTo(), recipient()).stream().distinct().toList();
   }

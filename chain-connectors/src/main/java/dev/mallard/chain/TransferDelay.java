@@ -1,22 +1,23 @@
 package dev.mallard.chain;
 
 /**
- * Tokens that have arrived and wait in the TokenBridge (TokenPayouts.sol).
+ * A delayed payout: tokens that have arrived but are held in the TokenBridge (TokenPayouts.sol).
  *
- * @param id what its {@code release} takes
- * @param state what they wait for, or what has become of them
- * @param untilMillis when anybody may release them, by the chain's clock; 0 if no time is set
+ * @param id the id to pass to the TokenBridge's {@code release} function
+ * @param state the reason for the delay, or its outcome
+ * @param untilMillis the chain time from which any account may release the tokens; 0 if no time is
+ *     set
  */
 public record TransferDelay(long id, State state, long untilMillis) {
-  /** See {@link #state}. */
+  /** The reason why a payout is delayed, or how the delay ended. */
   public enum State {
-    /** The rate limit: their time has yet to come. */
+    /** The payout exceeded the rate limit, and waits for its release time. */
     LIMIT(1),
-    /** The end of a pause, or a recipient that takes them. */
+    /** The payout waits for a pause to end, or for the recipient to accept the tokens. */
     PAUSE(2),
-    /** They were paid. */
+    /** The tokens were paid out. */
     RELEASED(3),
-    /** The administrators took them back: they were forged. */
+    /** The administrators cancelled the payout because it was forged. */
     CANCELLED(4);
 
     private final int code;
@@ -25,12 +26,16 @@ public record TransferDelay(long id, State state, long untilMillis) {
       this.code = code;
     }
 
-    /** Its number on disk and between nodes. */
+    /** Returns the code that represents this state in storage and between nodes. */
     public int code() {
       return code;
     }
 
-    /** IllegalArgumentException for a number that none has. */
+    /**
+     * Returns the state with the given code.
+     *
+     * @throws IllegalArgumentException if the code is unknown
+     */
     public static State ofCode(int code) {
       return switch (code) {
         case 1 -> LIMIT;
@@ -42,12 +47,12 @@ public record TransferDelay(long id, State state, long untilMillis) {
     }
   }
 
-  /** Whether they are still there. */
+  /** Returns whether the payout is still pending: neither released nor cancelled. */
   public boolean isOpen() {
     return state == State.LIMIT || state == State.PAUSE;
   }
 
-  /** The same after its end. */
+  /** Returns a copy of this delay with the given final state. */
   public TransferDelay ended(State end) {
     return new TransferDelay(id, end, untilMillis);
   }

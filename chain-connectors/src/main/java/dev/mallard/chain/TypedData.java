@@ -6,7 +6,10 @@ import dev.mallard.stake.RsmId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** What keys sign, as the contracts hash it: the little of EIP-712 that fixed structs need. */
+/**
+ * Hashes signed data in the same way as the contracts. Implements the subset of EIP-712 that
+ * fixed-size structs need.
+ */
 public final class TypedData {
   private static final int WORD_BYTES = 32;
   private static final Hash32 DOMAIN_TYPE =
@@ -21,24 +24,24 @@ public final class TypedData {
 
   private TypedData() {}
 
-  /** Of a type or a name. */
+  /** Returns the keccak256 hash of an ASCII string, such as a type signature or a domain name. */
   public static Hash32 hash(String text) {
     return KeccakAccumulator.keccak(text.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** A number as a field. */
+  /** Encodes an unsigned number as a 32-byte word. */
   public static byte[] word(long value) {
     return ByteBuffer.allocate(WORD_BYTES).putLong(WORD_BYTES - Long.BYTES, value).array();
   }
 
-  /** An address as a field. */
+  /** Encodes an address as a left-padded 32-byte word. */
   public static byte[] word(BridgeAddress address) {
     byte[] word = new byte[WORD_BYTES];
     address.copyTo(word, WORD_BYTES - BridgeAddress.ADDRESS_BYTES);
     return word;
   }
 
-  /** keccak256 over words laid end to end. */
+  /** Returns the keccak256 hash of the concatenated 32-byte words. */
   public static Hash32 hash(byte[]... words) {
     ByteBuffer buffer = ByteBuffer.allocate(words.length * WORD_BYTES);
     for (byte[] word : words) {
@@ -47,13 +50,16 @@ public final class TypedData {
     return KeccakAccumulator.keccak(buffer.array());
   }
 
-  /** Of what validators of a chain sign for each other, and no contract checks. */
+  /**
+   * Returns the domain separator for messages that a chain's validators sign for each other and
+   * that no contract verifies.
+   */
   public static Hash32 domain(RsmId chain) {
     return hash(
         DOMAIN_TYPE.toBytes(), hash("Mallard").toBytes(), hash("1").toBytes(), word(chain.value()));
   }
 
-  /** Of what a contract checks. */
+  /** Returns the domain separator for messages that the given contract verifies. */
   public static Hash32 domain(RsmId chain, BridgeAddress contract) {
     return hash(
         CONTRACT_DOMAIN_TYPE.toBytes(),
@@ -63,7 +69,10 @@ public final class TypedData {
         word(contract));
   }
 
-  /** Of what a contract checks about one Outbox of another chain. */
+  /**
+   * Returns the version 2 domain separator for messages that the given contract verifies. Its salt
+   * binds a signature to one Outbox on the source chain.
+   */
   public static Hash32 domain(RsmId chain, BridgeAddress contract, BridgeAddress sourceOutbox) {
     return hash(
         SALTED_DOMAIN_TYPE.toBytes(),
@@ -74,7 +83,9 @@ public final class TypedData {
         word(sourceOutbox));
   }
 
-  /** What is signed, before it is hashed: 0x1901, the domain, the struct. */
+  /**
+   * Returns the bytes that are hashed and signed: 0x1901, the domain separator and the struct hash.
+   */
   public static byte[] text(Hash32 domain, Hash32 struct) {
     return ByteBuffer.allocate(2 + 2 * WORD_BYTES)
         .put((byte) 0x19)

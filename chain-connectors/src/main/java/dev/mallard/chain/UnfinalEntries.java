@@ -5,11 +5,11 @@ import dev.mallard.stake.StreamId;
 import java.util.List;
 
 /**
- * What was sent to one chain in a block that may still vanish: for display, never for anything that
- * is signed.
+ * A stream's entries in a block that is not finalized and may still be reorged. They are for
+ * display only, and must never be signed.
  *
- * @param millis the time of its block, since 1970
- * @param transactions one for each entry
+ * @param millis the block's timestamp, in milliseconds since the Unix epoch
+ * @param transactions the transaction hash of each entry
  */
 public record UnfinalEntries(
     StreamId stream,

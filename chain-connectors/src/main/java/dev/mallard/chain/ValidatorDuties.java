@@ -1,14 +1,18 @@
 package dev.mallard.chain;
 
-/** What a validator does for its place in its own chain's stake tables ([EPOCH-1], [EPOCH-2]). */
+/**
+ * A validator's periodic duties towards its own chain's validator set: sending heartbeats and
+ * ending epochs ([EPOCH-1], [EPOCH-2]).
+ */
 @FunctionalInterface
 public interface ValidatorDuties {
   /**
-   * Does what is due: says that this node runs, and ends the epoch once it may end. Blocks; to be
-   * called every few seconds. Whatever fails is tried again with a later call.
+   * Sends a heartbeat if one is due, and ends the epoch if it may end. This method blocks, and
+   * should be called every few seconds. A later call retries any step that fails.
    *
-   * @param before how many others end the epoch first; each gets some seconds
-   * @throws ChainUnavailableException when no RPC answered
+   * @param before the number of validators whose turn to end the epoch precedes this node's; each
+   *     turn lasts several seconds
+   * @throws ChainUnavailableException if no RPC endpoint responded
    */
   void perform(int before) throws ChainUnavailableException;
 }

@@ -8,19 +8,25 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Who validates a chain, as the chain itself tells. Blocks; asking again may help. */
+/**
+ * Reads a chain's validator sets from the chain itself. Calls block, and a failed call may succeed
+ * when retried.
+ */
 public interface ValidatorList {
-  /** The validators of the present epoch, with how to reach them. */
+  /** Returns the current epoch's validators and their network endpoints. */
   Registry read() throws IOException;
 
-  /** Who validated in an epoch. */
+  /** Returns the validator set of the given epoch. */
   StakeTable table(Epoch epoch) throws IOException;
 
-  /** When the trusting period of an epoch's validator set ends ([EPOCH-5]); empty if unknown. */
+  /**
+   * Returns the end of the trusting period of an epoch's validator set ([EPOCH-5]), or empty if it
+   * is unknown.
+   */
   default Optional<Instant> trustedUntil(Epoch epoch) throws IOException {
     return Optional.empty();
   }
 
-  /** Whether a key is to validate, or anything is still bonded for it. */
+  /** Returns whether the key is registered to validate, or still has stake bonded. */
   boolean isBonded(BridgeAddress key) throws IOException;
 }

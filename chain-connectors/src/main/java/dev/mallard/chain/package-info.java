@@ -1,7 +1,7 @@
 /**
- * What the bridge needs of a replicated state machine, and nothing of how one family provides it:
- * follow finalized blocks, read the outbox, read the inbox, submit deliveries
- * (docs/ARCHITECTURE.md). One sub-package a chain family.
+ * The operations that the bridge needs from a replicated state machine, independent of any chain
+ * family: follow finalized blocks, read the Outbox, read the Inbox and submit deliveries
+ * (docs/ARCHITECTURE.md). Each chain family has its own sub-package.
  */
 @NullMarked
 package dev.mallard.chain;

@@ -6,15 +6,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class DeliveryCostTest {
-  /** A whole delivery of one transfer, as {@code ./mallard gas} reports it. */
+  /** The gas of a complete delivery of one transfer, as {@code ./mallard gas} reports it. */
   private static final long MEASURED = 357_600;
 
   private static final long MEASURED_WITH_RECEIPT = 379_800;
 
-  /** What the Inbox holds back from a call: its constant {@code RESERVE_GAS}. */
+  /** The gas that the Inbox withholds from a call: its constant {@code RESERVE_GAS}. */
   private static final long RESERVE = 40_000;
 
-  /** Two slots that were zero before the stream's first delivery and receipt. */
+  /**
+   * The extra gas for two storage slots that are zero until the stream's first delivery and
+   * receipt.
+   */
   private static final long FIRST_USE = 2 * 17_100;
 
   @Test

@@ -8,15 +8,15 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The programs of the test networks, for tests of connectors. */
+/** Builds the test networks' Go programs for use in connector tests. */
 public final class GoModule {
   private static final Map<String, Path> BUILT = new HashMap<>();
 
   private GoModule() {}
 
   /**
-   * Builds {@code testnet/src/main/FOLDER}, once in this process. Go's cache shares the work with
-   * the test networks.
+   * Builds {@code testnet/src/main/FOLDER} once per process, and returns the executable's path. The
+   * test networks share Go's build cache with this build.
    */
   public static synchronized Path program(String folder) throws IOException, InterruptedException {
     if (!BUILT.containsKey(folder)) {

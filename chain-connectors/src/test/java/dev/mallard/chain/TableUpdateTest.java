@@ -49,7 +49,7 @@ final class TableUpdateTest {
     assertEquals(Optional.of(table), TableUpdate.read(SOURCE, update));
   }
 
-  /** A dapp may send any payload; only the contracts set the flag. */
+  /** A dapp can send any payload, but only the bridge's contracts can set the system flag. */
   @Test
   void adappCannotNameValidators() {
     Bytes payload = TableUpdate.write(table(BigInteger.TEN, 5), 7);
@@ -65,9 +65,10 @@ final class TableUpdateTest {
             Bytes.of(3),
             sound.slice(0, 41),
             sound.slice(0, sound.size() - 1),
-            Bytes.concatenate(sound, sound.slice(41, 32)), // a key that counts twice
+            Bytes.concatenate(sound, sound.slice(41, 32)), // A key is listed twice.
+            // The fault bound u is 10.
             Bytes.concatenate(sound.slice(0, 1), Bytes.wrap(new byte[8]), sound.slice(9)),
-            Bytes.concatenate(sound.slice(0, 17), sound.slice(41, 12), sound.slice(29))); // u of 10
+            Bytes.concatenate(sound.slice(0, 17), sound.slice(41, 12), sound.slice(29)));
     for (Bytes payload : unsound) {
       OutboxEntry entry = entry(OutboxEntry.SYSTEM, payload);
       assertTrue(TableUpdate.isIn(entry));

@@ -6,11 +6,14 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.security.SecureRandom;
 
-/** Ports for the servers that tests start. */
+/** Finds free ports for the servers that tests start. */
 public final class TestPorts {
   private TestPorts() {}
 
-  /** Below the ephemeral ports, which an outgoing connection may take before a server listens. */
+  /**
+   * Returns a free port below the ephemeral range. An outgoing connection could take an ephemeral
+   * port before the server binds it.
+   */
   public static int free() throws IOException {
     for (int attempt = 1; ; attempt++) {
       int port = new SecureRandom().nextInt(10_000, 20_000);

@@ -12,7 +12,7 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
 final class TokenTransferTest {
-  /** As TransferPayload.sol packs it. */
+  /** A transfer without a call, packed as by TransferPayload.sol. */
   private static final Bytes PLAIN =
       Bytes.fromHexString(
           "0x0000000000007a69"

@@ -4,11 +4,13 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.stake.BridgeAddress;
 import org.apache.tuweni.bytes.Bytes;
 
-/** The key that signs this node's transactions, so that the others know who has delivered. */
+/**
+ * The key that signs this node's transactions, so that other nodes can identify the submitter of a
+ * delivery.
+ */
 public interface AbciAccount {
-  /** Its address. */
   BridgeAddress address();
 
-  /** Signs the keccak256 of a text: 64 bytes (EIP-2098). */
+  /** Signs the keccak256 hash of the bytes, and returns a compact 64-byte signature (EIP-2098). */
   Bytes sign(byte[] text) throws ChainUnavailableException;
 }

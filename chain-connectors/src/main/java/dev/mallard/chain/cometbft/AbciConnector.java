@@ -43,15 +43,18 @@ import org.apache.tuweni.bytes.Bytes;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A CometBFT chain without contracts: the application in {@code testnet/src/main/abci}. All that is
- * read is proven against the app hash of a header which the light client has verified. See
- * docs/COMETBFT.md.
+ * Connects a CometBFT chain that has no contracts and runs the ABCI application in {@code
+ * testnet/src/main/abci}. Every value read is proven against the app hash of a header that the
+ * light client has verified. See docs/COMETBFT.md.
  */
 public final class AbciConnector implements ChainConnector, ValidatorList {
-  /** Entries of one reading ([G-4]). */
+  /** The maximum number of entries that one {@code readOutbox} call returns ([G-4]). */
   private static final int READ_ENTRIES_MAX = 256;
 
-  /** Another chain may write any end into its table. This one still fits a long as milliseconds. */
+  /**
+   * The cap on the end of a trusting period, which a remote chain may set to any value. The capped
+   * value still fits a long in milliseconds.
+   */
   private static final long END_SECONDS_MAX = Long.MAX_VALUE / 2_000;
 
   private final RsmId own;
@@ -61,10 +64,10 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
   private final Accumulator accumulator = new KeccakAccumulator();
 
   /**
-   * Asks nothing yet.
+   * Creates a connector without sending any request.
    *
-   * @param provenBlock the file where the light client notes how far it has come
-   * @param account empty for a connector that only reads
+   * @param provenBlock the file in which the light client saves a recently verified block
+   * @param account the signing key, or empty for a read-only connector
    */
   public AbciConnector(
       RsmId own,
@@ -196,8 +199,8 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
   // --- validators ---
 
   /**
-   * Stake is the voting power in {@code /validators}. The application adds bridge keys and
-   * endpoints.
+   * Returns the current validators. A validator's stake is its voting power in {@code /validators};
+   * its bridge key and endpoint come from the application's state.
    */
   @Override
   public Registry read() throws ChainUnavailableException {
@@ -234,7 +237,10 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
     return newest().table(own, epoch);
   }
 
-  /** Nothing is bonded here. Whoever has validated once may serve on ([EPOCH-4]). */
+  /**
+   * Returns whether the key has ever been a validator. This chain has no bonds, so any former
+   * validator may keep serving ([EPOCH-4]).
+   */
   @Override
   public boolean isBonded(BridgeAddress key) throws ChainUnavailableException {
     return newest().find("member/" + Bytes.wrap(key.toBytes()).toHexString()).isPresent();
@@ -244,7 +250,7 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
     return chain.advance().state();
   }
 
-  /** There are no hints: the node polls. */
+  /** Does nothing: this connector has no new-head notifications, so the node polls. */
   @Override
   public void onHeadHint(Runnable hint) {}
 

@@ -19,7 +19,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The application's values and transactions. What is read here has been proven. */
+/**
+ * Decodes the ABCI application's JSON state values, and encodes its transactions. Values reach this
+ * class only after their proofs have been verified.
+ */
 final class AbciJson {
   private AbciJson() {}
 
@@ -42,7 +45,7 @@ final class AbciJson {
         bytes(entry, "payload"));
   }
 
-  /** What one delivery did. */
+  /** Decodes the record of one delivery into Inbox events. */
   static List<InboxEvent> events(JsonNode arrival) {
     BlockHead block = head(arrival.required("block"));
     Hash32 transaction = hash(arrival, "tx");
@@ -68,7 +71,10 @@ final class AbciJson {
     return IntStream.range(0, codes.size()).mapToObj(i -> Outcome.ofCode(codes.get(i))).toList();
   }
 
-  /** The application takes this spelling only, with the fields in this order. */
+  /**
+   * Encodes a delivery transaction. The application accepts only this exact encoding, with the
+   * fields in this order.
+   */
   static Bytes transaction(Delivery delivery, long untilBlock, long salt) {
     ObjectNode transaction = JsonMapper.shared().createObjectNode();
     ArrayNode entries =
@@ -99,7 +105,10 @@ final class AbciJson {
     return Bytes.wrap(JsonMapper.shared().writeValueAsBytes(transaction));
   }
 
-  /** With all 64 bits: a sender may write the largest deadline for "never". */
+  /**
+   * Reads all 64 bits of an unsigned number, because a sender may use the maximum deadline to mean
+   * "never".
+   */
   static long number(JsonNode object, String field) {
     return object.required(field).bigIntegerValue().longValue();
   }

@@ -17,14 +17,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Hands deliveries to every RPC. What these answer is a hint: only the proven state says that a
- * delivery has run, or never will.
+ * Broadcasts delivery transactions to every RPC endpoint. Their responses are untrusted: only the
+ * proven state shows that a delivery has executed, or can no longer execute.
  */
 final class AbciSubmitter implements DeliverySubmitter {
   private static final Bytes PREFIX =
       Bytes.wrap("Mallard transaction\n".getBytes(StandardCharsets.US_ASCII));
 
-  /** A transaction runs within so many blocks, or never. */
+  /** The number of blocks after which an unexecuted transaction expires. */
   private static final int LIFE_BLOCKS = 30;
 
   private static final int REMEMBERED_MAX = 256;
@@ -37,7 +37,7 @@ final class AbciSubmitter implements DeliverySubmitter {
   private final AbciAccount account;
   private final AtomicLong submissions = new AtomicLong();
 
-  /** By the number of the submission. */
+  /** The recent attempts, keyed by submission number. */
   private final Map<Long, Attempt> attempts = new ConcurrentHashMap<>();
 
   private record Attempt(long lastIndex, long untilBlock) {}
@@ -84,7 +84,8 @@ final class AbciSubmitter implements DeliverySubmitter {
     }
     Attempt attempt = attempts.get(sent.nonce());
     if (attempt != null && accepted(tip) >= attempt.lastIndex()) {
-      // Another node was faster. What fails leaves no trace in the state, so this block stands in.
+      // Another node delivered first. A failed transaction leaves no record in the state, so the
+      // tip is reported as its block.
       return new SubmissionStatus.Mined(sent.transaction(), tip.head().ref(), false, 0);
     }
     return attempt == null || tip.height() >= attempt.untilBlock()

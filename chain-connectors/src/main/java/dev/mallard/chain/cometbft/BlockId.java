@@ -6,11 +6,11 @@ import dev.mallard.chain.generated.cometbft.PartSetHeader;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What validators vote for.
+ * The block identifier that validators sign in their votes.
  *
- * @param hash the header's; empty before the first block
- * @param parts pieces in which the block is sent
- * @param partsHash the root of their hashes
+ * @param hash the header's hash; empty for the parent of the first block
+ * @param parts the number of parts into which the block is split for gossip
+ * @param partsHash the Merkle root of those parts
  */
 record BlockId(Bytes hash, long parts, Bytes partsHash) {
   CanonicalBlockId proto() {

@@ -3,11 +3,11 @@ package dev.mallard.chain.cometbft;
 import java.io.IOException;
 import java.util.List;
 
-/** Somebody who has blocks and their signatures. Nothing that it says is believed. */
+/** An untrusted source of signed headers and validator sets. */
 interface BlockSource {
-  /** The header of a height and the votes for it. */
+  /** Returns the header at the given height, with its commit. */
   SignedHeader signedHeader(long height) throws IOException;
 
-  /** Who validates at a height, in the order of the set. */
+  /** Returns the validators at the given height, in the order of the set. */
   List<CometValidator> validators(long height) throws IOException;
 }

@@ -11,18 +11,21 @@ import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The light client's rules, in the order in which they are cheap. Nothing here asks, waits or
- * remembers.
+ * Applies the light client's verification rules, cheapest check first. It is stateless and performs
+ * no I/O.
  *
- * <p>Who has two thirds of the power signs no two blocks of one height, or loses its bond. That
- * holds only while the bond is there, hence the trusting period: it must be shorter than the time
- * that a validator waits for its bond.
+ * <p>Validators with 2/3 of the voting power cannot sign two blocks at one height without being
+ * slashed. That guarantee holds only while their stake is bonded, so the trusting period must be
+ * shorter than the unbonding period.
  */
 record BlockVerifier(Duration trustingPeriod) {
-  /** Clocks of validators and ours may differ by so much. */
+  /** The tolerated difference between the validators' clocks and the local clock. */
   static final Duration CLOCK_DRIFT_MAX = Duration.ofSeconds(10);
 
-  /** The first block of all, which an operator has named. */
+  /**
+   * Verifies the initial trusted block against the height and hash that the operator configured or
+   * an earlier run saved.
+   */
   Verdict verifyNamed(BlockRef named, UntrustedBlock block) {
     Bytes hash = Bytes.wrap(named.hash().toBytes());
     return block.header().height() == named.number() && block.header().hash().equals(hash)
@@ -30,7 +33,7 @@ record BlockVerifier(Duration trustingPeriod) {
         : new Verdict.Refused(Flaw.OTHER_HASH);
   }
 
-  /** A block that is newer than one that was verified. */
+  /** Verifies a block against an older block that is already verified. */
   Verdict verify(VerifiedBlock trusted, UntrustedBlock block, Instant now) {
     Header before = trusted.header();
     Header header = block.header();
@@ -54,10 +57,12 @@ record BlockVerifier(Duration trustingPeriod) {
   }
 
   /**
-   * Whether enough of the block's own validators signed it, and of those that are trusted already.
-   * The latter come first: anybody can name thousands of others, to keep us busy.
+   * Verifies that more than 2/3 of the block's own voting power signed it, and more than 1/3 of the
+   * trusted set's. The trusted validators' signatures are checked first, because an attacker could
+   * list thousands of other validators to waste CPU time.
    *
-   * @param trusted empty if the block's validators are known to be the right ones
+   * @param trusted the trusted validator set, or empty if the block's own set is already known to
+   *     be correct
    */
   private static Verdict verifySigned(UntrustedBlock block, Optional<ValidatorSet> trusted) {
     if (!isOwnCommit(block)) {
@@ -86,7 +91,10 @@ record BlockVerifier(Duration trustingPeriod) {
         && block.commit().block().hash().equals(block.header().hash());
   }
 
-  /** A vote counts for the validator at its place; one that is not good just doesn't count. */
+  /**
+   * Returns the validators that match {@code among} and validly signed the block. A vote belongs to
+   * the validator at the same index. Invalid votes are ignored.
+   */
   private static List<CometValidator> signers(
       UntrustedBlock block, Predicate<CometValidator> among) {
     List<CometValidator> signers = new ArrayList<>();

@@ -16,13 +16,19 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads CometBFT's JSON strictly. 64-bit numbers are strings there, hashes are hex without 0x. */
+/**
+ * Strictly parses CometBFT's JSON-RPC responses, in which 64-bit numbers are strings and hashes are
+ * hex without a 0x prefix.
+ */
 final class CometAnswers {
   private static final String KEY_TYPE = "tendermint/PubKeyEd25519";
   private static final int SHOWN_CHARS_MAX = 200;
   private static final int HASH_BYTES = 32;
 
-  /** Values of an answer ([G-4]): each takes memory beyond its bytes. */
+  /**
+   * The maximum number of JSON tokens in a response ([G-4]). Each parsed token takes more memory
+   * than its encoding.
+   */
   private static final int TOKENS_MAX = 1 << 18;
 
   private final JsonMapper json =
@@ -32,13 +38,16 @@ final class CometAnswers {
                   StreamReadConstraints.builder().maxTokenCount(TOKENS_MAX).build())
               .build());
 
-  /** Some of a height's validators, and how many there are. */
+  /** One page of a validator set, with the size of the whole set. */
   record Page(List<CometValidator> validators, int total) {}
 
-  /** What a mempool says to a transaction; the code is 0 if it takes it. */
+  /** The mempool's response to a transaction. Code 0 means that it was accepted. */
   record Admission(int code, String log) {}
 
-  /** Reads one part of an answer; throws whatever JSON, numbers and dates throw. */
+  /**
+   * Parses the result of a response. May throw the unchecked exceptions of JSON, number and date
+   * parsing.
+   */
   private interface Reading<T> {
     T from(JsonNode result) throws IOException;
   }
@@ -80,7 +89,8 @@ final class CometAnswers {
   }
 
   Admission admission(byte[] answer) throws IOException {
-    // An error, by CometBFT's word: the node has it from a peer already.
+    // CometBFT reports an error if the node already has the transaction from a peer, but that
+    // counts as accepted.
     if (new String(answer, StandardCharsets.UTF_8).contains("tx already exists in cache")) {
       return new Admission(0, "");
     }
@@ -174,7 +184,7 @@ final class CometAnswers {
     return Instant.parse(text(object, field));
   }
 
-  /** Empty or 32 bytes. */
+  /** Parses a hash field, which must be empty or 32 bytes long. */
   private static Bytes hash(JsonNode object, String field) {
     Bytes hash = hex(object, field);
     if (!hash.isEmpty() && hash.size() != HASH_BYTES) {

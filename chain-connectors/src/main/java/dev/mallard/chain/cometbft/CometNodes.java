@@ -13,17 +13,23 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
-/** The RPCs of a chain. One honest one among them is enough. Thread-safe. */
+/**
+ * Sends requests to a chain's CometBFT RPC endpoints, with failover. One honest endpoint is enough.
+ * Thread-safe.
+ */
 final class CometNodes {
   private static final Duration SLOW = Duration.ofSeconds(1);
 
-  /** Who was slow is passed over for so many times as long, while others answer. */
+  /**
+   * A slow endpoint is skipped for this multiple of its response time, as long as another endpoint
+   * responds.
+   */
   private static final int REST_TIMES = 10;
 
   private final List<Node> nodes;
   private final InstantSource clock;
 
-  /** Asks one RPC, and throws if the answer is not good. */
+  /** A request to one endpoint, which throws if the response is missing or invalid. */
   interface Question<T> {
     T ask(CometRpc rpc) throws IOException;
   }
@@ -44,12 +50,15 @@ final class CometNodes {
     this.clock = clock;
   }
 
-  /** The first good answer: for what can be proven. */
+  /** Returns the first valid response. Use it for data that comes with a proof. */
   <T> T any(Question<T> question) throws ChainUnavailableException {
     return ask(question, 1).getFirst();
   }
 
-  /** All good answers, at least one: for what a liar could keep back. */
+  /**
+   * Returns the valid responses of all endpoints that are not backed off, and at least one. Use it
+   * where a Byzantine endpoint could withhold data.
+   */
   <T> List<T> all(Question<T> question) throws ChainUnavailableException {
     return ask(question, nodes.size());
   }

@@ -9,13 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
-/** CometBFT's own RPC (port 26657 by default). Time and size of an answer are bounded ([G-4]). */
+/**
+ * A client for CometBFT's RPC (port 26657 by default). The time and size of each response are
+ * bounded ([G-4]).
+ */
 final class CometRpc implements BlockSource {
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
   private static final int ANSWER_BYTES_MAX = 4 << 20;
   private static final int PAGE_VALIDATORS = 100;
 
-  /** Validators of a chain at the most ([G-4]); CometBFT's own limit is there too. */
+  /** The maximum size of a validator set ([G-4]). CometBFT has the same limit. */
   private static final int VALIDATORS_MAX = 10_000;
 
   private final HttpEndpoint http;
@@ -46,7 +49,7 @@ final class CometRpc implements BlockSource {
     }
   }
 
-  /** The newest block that it claims to have. */
+  /** Returns the latest block height that the node claims to have. */
   long height() throws IOException {
     return answers.height(http.get("/status"));
   }
@@ -64,7 +67,7 @@ final class CometRpc implements BlockSource {
     return answers.admission(http.post(call.getBytes(StandardCharsets.US_ASCII)));
   }
 
-  /** Without credentials. */
+  /** Returns the endpoint's URL without credentials. */
   @Override
   public String toString() {
     return http.name();

@@ -7,9 +7,9 @@ import org.apache.tuweni.bytes.Bytes;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
- * A validator as a header's hash of the set knows it.
+ * A CometBFT validator, with the fields that a header's validator set hash covers.
  *
- * @param publicKey Ed25519, 32 bytes
+ * @param publicKey the 32-byte Ed25519 key
  */
 record CometValidator(Bytes publicKey, long power) {
   CometValidator {
@@ -29,10 +29,10 @@ record CometValidator(Bytes publicKey, long power) {
   }
 
   /**
-   * Whether a signature is this validator's, by RFC 8032. CometBFT is more generous (ZIP-215): it
-   * takes unusual encodings and ignores small factors. So whatever passes here passes there, and
-   * never the other way round. A validator that makes such odd signatures on purpose only withholds
-   * its own vote from us.
+   * Returns whether the signature is this validator's, according to RFC 8032. CometBFT is more
+   * permissive (ZIP-215): it accepts non-canonical encodings and ignores small-order components. So
+   * every signature that is valid here is valid for CometBFT, but not the reverse. A validator that
+   * deliberately creates such signatures only hides its own vote from this client.
    */
   boolean hasSigned(Bytes message, Bytes signature) {
     return signature.size() == Ed25519.SIGNATURE_SIZE

@@ -9,29 +9,32 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The votes that closed a height.
+ * The precommit votes that finalized a block.
  *
- * @param votes one a validator, in the order of the set; absent ones too
+ * @param votes one vote for each validator, absent validators included, in the order of the set
  */
 record Commit(long height, int round, BlockId block, List<Vote> votes) {
   Commit {
     votes = List.copyOf(votes);
   }
 
-  /** What a validator did. */
+  /** How a validator voted. */
   enum Choice {
-    /** Nothing was heard of it in time. */
+    /** The validator's vote did not arrive in time. */
     ABSENT,
-    /** It voted for this block. */
+    /** The validator voted for this block. */
     BLOCK,
-    /** It voted for none in this round. */
+    /** The validator voted for no block in this round. */
     NIL
   }
 
-  /** One validator's vote. Whose it is, its place in the list says. */
+  /** One validator's vote. Its index in the commit identifies the validator. */
   record Vote(Choice choice, Instant time, Bytes signature) {}
 
-  /** What a validator signs to vote for the block at that time ({@code CanonicalVote}). */
+  /**
+   * Returns the {@code CanonicalVote} bytes that a validator signs to vote for this block with the
+   * given timestamp.
+   */
   Bytes signedBytes(String chainId, Instant time) {
     ByteArrayOutputStream signed = new ByteArrayOutputStream();
     try {

@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A block's header with all that its hash covers. On chains with an EVM this hash is the Ethereum
- * block hash too.
+ * A block header, with every field that its hash covers. On chains with an EVM, that hash is also
+ * the Ethereum block hash.
  *
- * @param lastBlock the parent
- * @param validatorsHash of the set that signs this block
- * @param nextValidatorsHash of the set that signs the next one
- * @param appHash the chain's state <b>before</b> this block
- * @param lastResultsHash what the transactions of the parent gave
+ * @param lastBlock the parent block's id
+ * @param validatorsHash the hash of the validator set that signs this block
+ * @param nextValidatorsHash the hash of the validator set that signs the next block
+ * @param appHash the hash of the application state <b>before</b> this block
+ * @param lastResultsHash the hash of the results of the parent block's transactions
  */
 record Header(
     long blockVersion,
@@ -62,7 +62,10 @@ record Header(
             .toList());
   }
 
-  /** As the chain's JSON-RPC should name it. */
+  /**
+   * Returns the number, hash, parent hash and timestamp that the chain's JSON-RPC should report for
+   * this block.
+   */
   BlockHead head() {
     Hash32 parent =
         lastBlock.hash().isEmpty() ? Hash32.ZERO : Hash32.of(lastBlock.hash().toArrayUnsafe());

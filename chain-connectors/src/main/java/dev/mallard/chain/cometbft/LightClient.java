@@ -22,32 +22,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proves blocks of a CometBFT chain by its validators' signatures. It goes from a proven block
- * straight to the one that is asked for; where the validators have changed too much, it proves one
- * half-way first. A source that is unreachable, or whose proof is not good, hands over to the next.
+ * Proves that blocks of a CometBFT chain are final by verifying the validators' signatures. It
+ * skips from a verified block directly to the requested block. If the validator set has changed too
+ * much in between, it bisects: it first verifies the block halfway. If a source is unreachable or
+ * its proof is invalid, the next source is tried.
  */
 public final class LightClient implements FinalityProof {
-  /** Proven blocks that are remembered ([G-4]). */
+  /** The maximum number of verified blocks kept in memory ([G-4]). */
   private static final int KEPT_MAX = 64;
 
   /**
-   * Blocks looked at for one answer ([G-4]): enough to halve any distance until something is
-   * proven. That is kept, so that the next answer goes on from there.
+   * The maximum number of blocks fetched for one proof ([G-4]). That is enough to bisect any
+   * distance until a block is verified. The verified block is kept, so the next call continues from
+   * it.
    */
   private static final int STEPS_MAX = 64;
 
-  /** After that long a slow source has had its chance. */
+  /** The time after which a proof from a slow source is abandoned. */
   private static final Duration ANSWER_TIME_MAX = Duration.ofSeconds(10);
 
   private static final Duration NOTE_PAUSE = Duration.ofHours(1);
   private static final Logger LOG = LoggerFactory.getLogger(LightClient.class);
 
-  /** The one that answered last comes first. */
+  /** The block sources, starting with the one that most recently supplied a valid proof. */
   private final List<BlockSource> sources;
 
   private final TrustedBlock configured;
 
-  /** Holds a block that was proven a while ago, so that a restart needs no older trust. */
+  /**
+   * The file that holds a recently verified block, so that a restart does not depend on the older,
+   * configured block.
+   */
   private final Path file;
 
   private final BlockVerifier verifier;
@@ -56,9 +61,9 @@ public final class LightClient implements FinalityProof {
   private Instant notedAt;
 
   /**
-   * Asks nothing yet.
+   * Creates a light client without sending any request.
    *
-   * @param file where a proven block is noted every hour, for the next start
+   * @param file the file to which a verified block is saved every hour, for the next start
    */
   public LightClient(LightClientOptions options, Path file, InstantSource clock) {
     this(sources(options), options, file, clock);
@@ -109,7 +114,10 @@ public final class LightClient implements FinalityProof {
             + String.join("; ", failures));
   }
 
-  /** The block of a height, proven with what this source says. */
+  /**
+   * Returns the verified block at the given height, fetching any headers that the proof needs from
+   * the source.
+   */
   synchronized VerifiedBlock prove(BlockSource source, long height) throws IOException {
     if (proven.isEmpty()) {
       remember(start(source));
@@ -140,7 +148,10 @@ public final class LightClient implements FinalityProof {
     return trusted;
   }
 
-  /** The newest block that was vouched for, by this node's own earlier proof or its operator. */
+  /**
+   * Verifies and returns the initial trusted block. Tries the block saved by an earlier run and the
+   * configured block, the newer first.
+   */
   private VerifiedBlock start(BlockSource source) throws IOException {
     List<TrustedBlock> vouched =
         Stream.concat(noted().stream(), Stream.of(configured))
@@ -170,7 +181,10 @@ public final class LightClient implements FinalityProof {
     return new IOException("its proof of block " + height + " is not good: " + flaw.sentence());
   }
 
-  /** Validators change seldom: those that are known need not be asked for. */
+  /**
+   * Fetches a block. Validator sets rarely change, so the set is requested only if its hash differs
+   * from that of the known set.
+   */
   private static UntrustedBlock ask(BlockSource source, long height, Optional<ValidatorSet> known)
       throws IOException {
     SignedHeader signed = source.signedHeader(height);
@@ -197,7 +211,10 @@ public final class LightClient implements FinalityProof {
     }
   }
 
-  /** Empty if there is none, or none that can be read: the configured block serves as well. */
+  /**
+   * Returns the block saved by an earlier run. Returns empty if the file is missing or unreadable,
+   * in which case the configured block is used.
+   */
   private Optional<TrustedBlock> noted() {
     try {
       return TrustedBlock.parse(Files.readString(file));

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Where proofs come from and where they start.
+ * The light client's sources and root of trust.
  *
- * @param cometUrls CometBFT's RPC of any nodes of the chain; they need no trust
- * @param trustedBlock the operator's word for one block
- * @param trustingPeriod how long a proven block may vouch for newer ones; shorter than the time for
- *     which validators must leave their bond
+ * @param cometUrls the CometBFT RPC URLs of any nodes of the chain; they need not be trusted
+ * @param trustedBlock the block that the operator trusts, from which verification starts
+ * @param trustingPeriod how long a verified block may be used to verify newer blocks; must be
+ *     shorter than the chain's unbonding period
  */
 public record LightClientOptions(
     List<URI> cometUrls, TrustedBlock trustedBlock, Duration trustingPeriod) {

@@ -4,7 +4,10 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 
-/** CometBFT's Merkle trees: SHA-256, leaves and nodes told apart by a first byte (RFC 6962). */
+/**
+ * Computes the roots of CometBFT's Merkle trees, which use SHA-256 and a prefix byte that
+ * distinguishes leaves from inner nodes (RFC 6962).
+ */
 final class MerkleRoot {
   private static final Bytes LEAF = Bytes.of(0);
   private static final Bytes NODE = Bytes.of(1);

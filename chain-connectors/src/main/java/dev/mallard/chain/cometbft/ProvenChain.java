@@ -10,9 +10,10 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leads from the light client to the application's states. A header holds the app hash of the block
- * before it, so the tip is one block behind the chain. Its state names all former blocks and app
- * hashes: the light client never goes back. Thread-safe.
+ * Provides the ABCI application's states, proven against headers that the light client has
+ * verified. A header holds the app hash after the previous block, so the tip is one block behind
+ * the chain. The tip's state records all earlier blocks and app hashes, so the light client never
+ * has to verify backwards. Thread-safe.
  */
 final class ProvenChain {
   private final RsmId id;
@@ -23,7 +24,7 @@ final class ProvenChain {
   /**
    * The newest block whose state is proven.
    *
-   * @param validators of the next block, from {@code /validators}
+   * @param validators the validator set of the next block, from {@code /validators}
    */
   record Tip(BlockHead head, ProvenState state, ValidatorSet validators) {
     long height() {
@@ -37,7 +38,7 @@ final class ProvenChain {
     this.lightClient = lightClient;
   }
 
-  /** Asks every RPC for news. Never goes back. */
+  /** Polls the RPC endpoints, and returns the newest proven tip. The tip never moves backwards. */
   synchronized Tip advance() throws ChainUnavailableException {
     Tip known = tip;
     long heightMin = known == null ? 1 : known.height() + 1;
@@ -60,8 +61,9 @@ final class ProvenChain {
   }
 
   /**
-   * Of its newest block a node shows just enough votes. One validator could spoil that every time,
-   * with a signature that only CometBFT takes. The block before has the later votes too.
+   * Proves an endpoint's newest block, or else the block before it. For its newest block a node
+   * serves barely enough votes, so one validator could break every such proof with a signature that
+   * only CometBFT accepts. The previous block's commit also includes the votes that arrived later.
    */
   private VerifiedBlock newest(CometRpc rpc, long heightMin) throws IOException {
     long height = Math.max(heightMin, rpc.height());
@@ -75,7 +77,7 @@ final class ProvenChain {
     }
   }
 
-  /** This chain's block of a height. */
+  /** Returns the proven reference of the block at the given height. */
   BlockRef block(long height) throws ChainUnavailableException {
     Tip known = reach(height);
     return (known.height() == height

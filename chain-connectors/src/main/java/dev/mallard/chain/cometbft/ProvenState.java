@@ -14,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The application's state after one block. Every value is proven against its app hash. */
 record ProvenState(CometNodes nodes, Bytes appHash) {
-  /** Empty if it is proven that the key has no value. */
+  /** Returns the key's proven value, or empty if the key is proven to be absent. */
   Optional<JsonNode> find(String key) throws ChainUnavailableException {
     return nodes
         .any(rpc -> rpc.proof(appHash, key).verify(appHash, key))
@@ -25,7 +25,10 @@ record ProvenState(CometNodes nodes, Bytes appHash) {
     return find(key).orElseThrow(() -> new ChainUnavailableException("the chain has no " + key));
   }
 
-  /** How far the streams with another chain have come; empty if it is not connected. */
+  /**
+   * Returns the state of the two streams between this chain and another, or empty if the chains are
+   * not connected.
+   */
   Optional<JsonNode> findLink(RsmId other) throws ChainUnavailableException {
     return find("link/" + other.value());
   }
@@ -37,7 +40,10 @@ record ProvenState(CometNodes nodes, Bytes appHash) {
                 "chain " + other + " is not connected: this chain's validators must vote for it"));
   }
 
-  /** The entry that named validators, of this chain or another one. */
+  /**
+   * Returns the update entry that announced the given epoch's validator set, for this chain or a
+   * connected chain.
+   */
   OutboxEntry tableUpdate(RsmId chain, Epoch epoch) throws ChainUnavailableException {
     Bytes payload =
         Bytes.fromHexString(get("table/" + chain.value() + "/" + epoch.number()).stringValue());

@@ -1,4 +1,4 @@
 package dev.mallard.chain.cometbft;
 
-/** What {@code /commit} answers. Untrusted. */
+/** A header and its commit, as returned by {@code /commit}. It is not verified yet. */
 record SignedHeader(Header header, Commit commit) {}

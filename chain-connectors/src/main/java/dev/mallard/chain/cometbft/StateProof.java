@@ -7,17 +7,18 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The nodes from an app hash to a key, as an RPC gave them. The application's {@code tree.go} makes
- * them: a leaf is 0, the key's hash and the value; a fork is 1 and the hashes of two children.
+ * An unverified Merkle proof: the tree nodes on the path from an app hash to a key. The
+ * application's {@code tree.go} defines their encoding. A leaf is the byte 0, the key's hash and
+ * the value; an inner node is the byte 1 and the hashes of its two children.
  */
 record StateProof(List<Bytes> nodes) {
   private static final int HASH_BYTES = 32;
   private static final byte LEAF = 0;
 
   /**
-   * The key's value; empty if it is proven that there is none.
+   * Verifies the proof and returns the key's value, or empty if the key is proven to be absent.
    *
-   * @throws IOException if it proves neither
+   * @throws IOException if the proof does not match the app hash
    */
   Optional<Bytes> verify(Bytes appHash, String key) throws IOException {
     Bytes path = MerkleRoot.sha256(Bytes.wrap(key.getBytes(StandardCharsets.UTF_8)));

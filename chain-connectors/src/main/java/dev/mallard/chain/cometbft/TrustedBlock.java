@@ -7,12 +7,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A block that somebody vouches for: proofs start there. Written as {@code height:hash}. */
+/**
+ * The light client's root of trust: the block from which verification starts. Its text form is
+ * {@code height:hash}.
+ */
 public record TrustedBlock(BlockRef ref) {
   private static final Pattern FORM =
       Pattern.compile("([1-9][0-9]{0,17}):(?:0x)?([0-9a-fA-F]{64})");
 
-  /** Empty if the text has another form. */
+  /** Parses {@code height:hash}, or returns empty if the text is malformed. */
   public static Optional<TrustedBlock> parse(String text) {
     Matcher parts = FORM.matcher(text.strip());
     return parts.matches()
@@ -23,7 +26,10 @@ public record TrustedBlock(BlockRef ref) {
         : Optional.empty();
   }
 
-  /** What {@link #parse} reads, with the hash as CometBFT writes it. */
+  /**
+   * Returns the form that {@link #parse} accepts, with the hash in upper case as CometBFT prints
+   * it.
+   */
   @Override
   public String toString() {
     return ref.number() + ":" + ref.hash().toHex().substring(2).toUpperCase(Locale.ROOT);

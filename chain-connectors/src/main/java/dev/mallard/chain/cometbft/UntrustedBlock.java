@@ -2,7 +2,10 @@ package dev.mallard.chain.cometbft;
 
 import java.util.List;
 
-/** All that an RPC says to prove a block. {@link BlockVerifier} makes a verified one of it. */
+/**
+ * The header, commit and validators that an RPC endpoint supplies as proof of a block. {@link
+ * BlockVerifier} turns them into a {@code VerifiedBlock}.
+ */
 record UntrustedBlock(Header header, Commit commit, List<CometValidator> validators) {
   UntrustedBlock {
     validators = List.copyOf(validators);

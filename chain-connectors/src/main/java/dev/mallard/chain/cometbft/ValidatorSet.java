@@ -8,10 +8,11 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Validators that can be counted: each once, with power, and a sum that no arithmetic overflows.
+ * A valid CometBFT validator set: its keys are distinct, every voting power is positive, and the
+ * total is too small for arithmetic to overflow.
  */
 final class ValidatorSet {
-  /** CometBFT's own limit. */
+  /** The maximum total voting power. CometBFT has the same limit. */
   static final long POWER_MAX = Long.MAX_VALUE / 8;
 
   private final List<CometValidator> validators;
@@ -26,7 +27,10 @@ final class ValidatorSet {
     this.hash = hash(validators);
   }
 
-  /** Empty unless the validators can be counted. */
+  /**
+   * Creates a set, or returns empty if the list is empty, repeats a key, or has a non-positive
+   * power or an excessive total.
+   */
   static Optional<ValidatorSet> of(List<CometValidator> validators) {
     Map<Bytes, Long> powers = new LinkedHashMap<>();
     long sum = 0;
@@ -40,12 +44,12 @@ final class ValidatorSet {
     return sum == 0 ? Optional.empty() : Optional.of(new ValidatorSet(validators, powers, sum));
   }
 
-  /** As headers name a set. */
+  /** Returns the hash by which a header commits to these validators. */
   static Bytes hash(List<CometValidator> validators) {
     return MerkleRoot.of(validators.stream().map(CometValidator::proto).toList());
   }
 
-  /** In the order in which commits list their votes. */
+  /** Returns the validators in the order in which commits list their votes. */
   List<CometValidator> validators() {
     return validators;
   }
@@ -54,12 +58,15 @@ final class ValidatorSet {
     return hash;
   }
 
-  /** Whether this set knows the key, with whatever power. */
+  /** Returns whether this set contains the validator's key, regardless of voting power. */
   boolean has(CometValidator validator) {
     return powers.containsKey(validator.publicKey());
   }
 
-  /** Whether these hold more than {@code numerator / 3} of this set's power. */
+  /**
+   * Returns whether the given validators hold more than {@code numerator / 3} of this set's voting
+   * power.
+   */
   boolean isMoreThanThirds(int numerator, Collection<CometValidator> some) {
     long theirs =
         some.stream()

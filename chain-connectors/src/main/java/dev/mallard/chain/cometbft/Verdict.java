@@ -1,17 +1,23 @@
 package dev.mallard.chain.cometbft;
 
-/** What became of an {@link UntrustedBlock}. */
+/** The result of verifying an {@link UntrustedBlock}. */
 sealed interface Verdict {
-  /** It is final. */
+  /** The block is proven to be final. */
   record Verified(VerifiedBlock block) implements Verdict {}
 
-  /** The validators have changed too much since: prove one in between first. */
+  /**
+   * The validator set has changed too much since the trusted block, so an intermediate block must
+   * be verified first.
+   */
   record TooFar() implements Verdict {}
 
-  /** It proves nothing. */
+  /** The proof is invalid. */
   record Refused(Flaw flaw) implements Verdict {}
 
-  /** Why a block was refused. Each completes "the proof of block N is not good: …". */
+  /**
+   * The reason why a proof is invalid. Each message completes the sentence "its proof of block N is
+   * not good: …".
+   */
   enum Flaw {
     TRUST_EXPIRED(
         "the last proven block is older than chain.trusting-days; write a newer one, from a source"

@@ -1,4 +1,4 @@
 package dev.mallard.chain.cometbft;
 
-/** A block that is proven final. Only {@link BlockVerifier} makes one. */
+/** A block that is proven to be final. Only {@link BlockVerifier} creates instances. */
 record VerifiedBlock(Header header, ValidatorSet validators) {}

@@ -1,10 +1,11 @@
 /**
- * A light client for CometBFT: the validators' signatures prove which block is final, so that no
- * RPC needs to be believed about it. {@link dev.mallard.chain.cometbft.BlockVerifier} holds the
- * rules and has neither clock nor IO; what it has not passed is an {@code UntrustedBlock}. Rules
- * and names are those of CometBFT's light client specification.
+ * A light client for CometBFT. The validators' signatures prove that a block is final, so no RPC
+ * endpoint has to be trusted for finality. {@link dev.mallard.chain.cometbft.BlockVerifier} holds
+ * the verification rules, and uses neither a clock nor I/O. A block that it has not verified is an
+ * {@code UntrustedBlock}. Rules and names follow CometBFT's light client specification.
  *
- * <p>{@link dev.mallard.chain.cometbft.AbciConnector} builds on it, for a chain without contracts.
+ * <p>{@link dev.mallard.chain.cometbft.AbciConnector} uses the light client to connect a chain
+ * without contracts.
  */
 @NullMarked
 package dev.mallard.chain.cometbft;

@@ -36,9 +36,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What an etcd member's address says of who asks: {@code
- * https://USER@host:2379/mallard/?password-file=F&cacert=F&cert=F&key=F}. All of it may be left
- * out. The last three are PEM files, named as etcdctl names them. Thread-safe.
+ * Loads the client credentials that an etcd member's URL specifies: {@code
+ * https://USER@host:2379/mallard/?password-file=F&cacert=F&cert=F&key=F}. All credentials are
+ * optional. The last three options are PEM files, and have the same names as in etcdctl.
+ * Thread-safe.
  */
 final class EtcdAccess {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdAccess.class);
@@ -73,7 +74,10 @@ final class EtcdAccess {
     }
   }
 
-  /** The request to log in; empty without a user. The password's file is read anew each time. */
+  /**
+   * Returns the authentication request, or empty if the URL has no user. Each call reads the
+   * password file again.
+   */
   Optional<AuthenticateRequest> login() throws IOException {
     String[] parts = userInfo.split(":", 2);
     Path file = files.get("password-file");
@@ -85,12 +89,13 @@ final class EtcdAccess {
             AuthenticateRequest.newBuilder().setName(parts[0]).setPassword(password).build());
   }
 
-  /** Whom a client trusts, and what it shows. */
+  /** The authorities that the client trusts, and the certificate that it presents. */
   record Tls(TrustManagerFactory trust, KeyManagerFactory keys, SSLContext context) {}
 
   /**
-   * Reads the files again, so that each connection uses renewed certificates. While they are half
-   * replaced, those that were read before stay in use.
+   * Returns the TLS configuration. Each call reads the files again, so that new connections use
+   * renewed certificates. If the files are unusable, for example during their replacement, the last
+   * valid configuration is returned.
    */
   synchronized Tls tls() throws IOException {
     try {
@@ -108,7 +113,9 @@ final class EtcdAccess {
     return lastGood;
   }
 
-  /** Without {@code cacert} a client trusts whom Java trusts. */
+  /**
+   * Reads the TLS files. Without {@code cacert}, the client trusts the JVM's default authorities.
+   */
   private Tls readTls() throws IOException {
     try {
       KeyStore trusted = emptyStore();

@@ -37,15 +37,16 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * One member of an etcd cluster. Reads are linearizable: they show all that any member has
- * confirmed before. Works with etcd 3.4 to 3.6. Calls block; thread-safe.
+ * A client for one member of an etcd cluster, for etcd 3.4 to 3.6. Reads are linearizable: they
+ * reflect every write that any member has acknowledged. Calls block. Thread-safe.
  */
 public final class EtcdClient implements AutoCloseable {
-  /** In the place of a revision: the newest. */
+  /** The revision argument that selects the latest revision. */
   public static final long NOW = 0;
 
   /**
-   * Of anything in an answer, which has a limit in bytes too.
+   * The maximum number of elements of a repeated field in a response. The response's size in bytes
+   * is limited too.
    *
    * @deprecated only {@link ProtoMessage} needs it
    */
@@ -66,10 +67,10 @@ public final class EtcdClient implements AutoCloseable {
   private volatile String token = "";
 
   /**
-   * Asks nothing yet.
+   * Creates a client without connecting.
    *
-   * @param member its client address, as {@link EtcdAccess} reads it
-   * @throws IOException if files that it names are of no use
+   * @param member the member's client URL, in the format of {@link EtcdAccess}
+   * @throws IOException if a file that the URL names is unusable
    */
   public EtcdClient(URI member) throws IOException {
     this.access = new EtcdAccess(member);
@@ -77,40 +78,44 @@ public final class EtcdClient implements AutoCloseable {
     this.status = new StatusReader(channel, access);
   }
 
-  /** Where it is, without credentials. */
+  /** Returns the member's URL without credentials. */
   public String name() {
     return channel.name();
   }
 
   /**
-   * Keys as they were in one revision.
+   * The result of a read: keys as they were at one revision.
    *
-   * @param revision the newest of the cluster
-   * @param count how many there are, of which {@code found} has the first
+   * @param revision the cluster's latest revision at the time of the read
+   * @param count the total number of matching keys, of which {@code found} holds the first
    */
   public record Reading(long revision, NavigableMap<Key, KeyValue> found, long count) {
-    /** One of them, if it exists. */
+    /** Returns the given key's entry, if the read found it. */
     public Optional<KeyValue> get(Key key) {
       return Optional.ofNullable(found.get(key));
     }
 
-    /** When one was last changed; 0 if it does not exist. */
+    /**
+     * Returns the revision in which the key was last modified, or 0 if the read did not find it.
+     */
     public long revisionOf(Key key) {
       return get(key).map(KeyValue::revision).orElse(0L);
     }
 
-    /** Whether the range has no more. */
+    /** Returns whether the result holds all matching keys. */
     public boolean isAll() {
       return found.size() == count;
     }
   }
 
-  /** A key, if it exists. */
+  /** Reads one key at the latest revision, or returns empty if it does not exist. */
   public Optional<KeyValue> get(Key key) throws IOException {
     return range(KeyRange.of(key), 1, NOW).get(key);
   }
 
-  /** The first keys of a range; fewer than {@code keysMax} if they are long. */
+  /**
+   * Reads the first {@code keysMax} keys of a range, or fewer if the response would be too large.
+   */
   public Reading range(KeyRange keys, int keysMax, long revision) throws IOException {
     try {
       RangeResponse answer =
@@ -129,10 +134,10 @@ public final class EtcdClient implements AutoCloseable {
   }
 
   /**
-   * Up to 128 keys at once.
+   * Reads up to 128 keys in one transaction.
    *
-   * @param keys whose values are wanted, and short
-   * @param bare whose values are left out
+   * @param keys the keys to read with their values, which must be small
+   * @param bare the keys to read without their values
    */
   public Reading read(Collection<Key> keys, Collection<Key> bare, long revision)
       throws IOException {
@@ -147,7 +152,7 @@ public final class EtcdClient implements AutoCloseable {
         answer.getResponsesList().stream().map(ResponseOp::getResponseRange).toList());
   }
 
-  /** A few short keys as they are now. */
+  /** Reads a few keys with small values at the latest revision. */
   public Reading read(Key... keys) throws IOException {
     return read(List.of(keys), List.of(), NOW);
   }
@@ -173,10 +178,10 @@ public final class EtcdClient implements AutoCloseable {
   }
 
   /**
-   * Makes a transaction's writes.
+   * Commits a transaction.
    *
-   * @return their revision; empty if a condition did not hold
-   * @throws IOException if it is not known whether they were made
+   * @return the revision of its writes, or empty if a condition failed
+   * @throws IOException if the request fails; the transaction may or may not have been committed
    */
   public OptionalLong commit(Transaction transaction) throws IOException {
     TxnResponse answer = call(EtcdMethod.TXN, transaction.toRequest());
@@ -186,11 +191,11 @@ public final class EtcdClient implements AutoCloseable {
   }
 
   /**
-   * All changes of some keys, from a revision on. It asks for no fragments: etcd takes minutes to
-   * cut those of a large deletion.
+   * Watches a range of keys, starting at the given revision. It does not request fragmented
+   * responses, because etcd takes minutes to fragment the events of a large deletion.
    */
   public EtcdWatch watch(KeyRange keys, long revision) throws IOException {
-    get(Key.EMPTY.next()); // logs in, if that is due
+    get(Key.EMPTY.next()); // This read authenticates the client if necessary.
     WatchRequest request =
         WatchRequest.newBuilder()
             .setCreateRequest(
@@ -203,7 +208,7 @@ public final class EtcdClient implements AutoCloseable {
         channel.stream(EtcdMethod.WATCH.name(), request.toByteArray(), token, ANSWER_TIMEOUT));
   }
 
-  /** Makes a lease, and returns its id; with an id of 0 etcd chooses one. */
+  /** Grants a lease and returns its id. If {@code id} is 0, etcd chooses the id. */
   public long grant(long id, long seconds) throws IOException {
     return call(
             EtcdMethod.LEASE_GRANT,
@@ -211,7 +216,7 @@ public final class EtcdClient implements AutoCloseable {
         .getId();
   }
 
-  /** Lets a lease begin anew; false if it has ended. */
+  /** Renews a lease. Returns false if the lease has expired. */
   public boolean keepAlive(long lease) throws IOException {
     return call(
                 EtcdMethod.LEASE_KEEP_ALIVE,
@@ -220,22 +225,22 @@ public final class EtcdClient implements AutoCloseable {
         > 0;
   }
 
-  /** The seconds that a lease was granted for; 0 if it has ended. */
+  /** Returns the TTL in seconds with which a lease was granted, or 0 if it has expired. */
   public long leaseSeconds(long lease) throws IOException {
     return call(
             EtcdMethod.LEASE_TIME_TO_LIVE, LeaseTimeToLiveRequest.newBuilder().setId(lease).build())
         .getGrantedTtl();
   }
 
-  /** The member's size and quota, and the cluster's alarms. */
+  /** Returns the member's database size and quota, and the cluster's alarms. */
   public EtcdStatus status() throws IOException {
     return status.read(this);
   }
 
   /**
-   * Makes the cluster forget its history before a revision, and returns when this member has freed
-   * the space. It is no error if that history is forgotten already. Recent releases of etcd allow
-   * it only to role {@code root}.
+   * Compacts the cluster's history before a revision, and returns when this member has freed the
+   * space. Does nothing if that history is already compacted. Recent etcd releases require role
+   * {@code root}.
    */
   public void compact(long revision) throws IOException {
     try {
@@ -251,16 +256,16 @@ public final class EtcdClient implements AutoCloseable {
   }
 
   /**
-   * Shrinks this member's database file to what is in use. The member serves nothing meanwhile.
-   * Needs role {@code root}.
+   * Shrinks this member's database file to the size in use. The member serves no requests
+   * meanwhile. Requires role {@code root}.
    */
   public void defragment() throws IOException {
     call(EtcdMethod.DEFRAGMENT, DefragmentRequest.getDefaultInstance(), MAINTENANCE_TIMEOUT);
   }
 
   /**
-   * Clears this member's {@code NOSPACE} alarm, if it has raised one. Recent releases of etcd allow
-   * it only to role {@code root}.
+   * Clears this member's {@code NOSPACE} alarm, if it has raised one. Recent etcd releases require
+   * role {@code root}.
    */
   public void disarmNoSpace() throws IOException {
     call(
@@ -273,18 +278,19 @@ public final class EtcdClient implements AutoCloseable {
   }
 
   /**
-   * Any method with one answer. Logs in when etcd asks for it.
+   * Calls a unary gRPC method. If etcd demands authentication, logs in and retries.
    *
-   * @throws EtcdException if it is refused
+   * @throws EtcdException if etcd rejects the request
    */
   public <Q extends MessageLite, A> A call(EtcdMethod<Q, A> method, Q request) throws IOException {
     return call(method, request, ANSWER_TIMEOUT);
   }
 
   /**
-   * Any method with one answer, such as {@code Auth/RoleList}. Logs in when etcd asks for it.
+   * Calls a unary gRPC method by name, such as {@code Auth/RoleList}. If etcd demands
+   * authentication, logs in and retries.
    *
-   * @throws EtcdException if it is refused
+   * @throws EtcdException if etcd rejects the request
    * @deprecated use {@link #call(EtcdMethod, MessageLite)}
    */
   @Deprecated
@@ -316,7 +322,9 @@ public final class EtcdClient implements AutoCloseable {
     return parse(EtcdMethod.AUTHENTICATE, answer).getToken();
   }
 
-  /** Keys and values stay in the answer's array until they are taken out. */
+  /**
+   * Parses a response without copying: the message's keys and values share the response's array.
+   */
   private static <A> A parse(EtcdMethod<?, A> method, byte[] answer) throws IOException {
     CodedInputStream in = UnsafeByteOperations.unsafeWrap(answer).newCodedInput();
     in.enableAliasing(true);
@@ -327,7 +335,7 @@ public final class EtcdClient implements AutoCloseable {
     }
   }
 
-  /** Ends all calls and watches. */
+  /** Closes the connections, which ends all calls and watches. */
   @Override
   public void close() {
     channel.close();

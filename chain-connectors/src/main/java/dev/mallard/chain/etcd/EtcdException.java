@@ -3,7 +3,10 @@ package dev.mallard.chain.etcd;
 import java.io.IOException;
 import java.util.Map;
 
-/** etcd has answered, and the answer is no. */
+/**
+ * Signals that etcd rejected a request or ended a watch, or that its response exceeded the size
+ * limit.
+ */
 public final class EtcdException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -36,17 +39,20 @@ public final class EtcdException extends IOException {
                 .orElse(""));
   }
 
-  /** Changes that were wanted are forgotten. */
+  /** Returns an exception that reports that the requested revision has been compacted. */
   public static EtcdException compacted() {
     return new EtcdException(COMPACTED);
   }
 
-  /** Whether the revision that was asked for is forgotten. */
+  /** Returns whether the requested revision has been compacted. */
   public boolean isCompacted() {
     return says(COMPACTED);
   }
 
-  /** etcd's errors are known by their words, to its own clients too. */
+  /**
+   * Returns whether the error message contains the given text. etcd's own clients also identify
+   * errors by their message.
+   */
   public boolean says(String words) {
     return String.valueOf(getMessage()).contains(words);
   }

@@ -15,14 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocks in an etcd cluster: each has a key, whose name ends with its number. One more key is
- * written with every block, so that its version counts them. A transaction writes both if nobody
- * was faster.
+ * A ledger stored in an etcd cluster. Each block has its own key, which ends with the block number.
+ * A counter key is written with every block, so its etcd version equals the number of blocks. One
+ * transaction writes both keys, on the condition that no other writer has appended that block
+ * first.
  */
 public final class EtcdLedger implements Ledger {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdLedger.class);
 
-  /** Blocks that are asked for together. */
+  /** The maximum number of blocks in one read request. */
   private static final int READ_MAX = 12;
 
   private static final Duration WATCH_AGAIN = Duration.ofSeconds(1);
@@ -34,10 +35,10 @@ public final class EtcdLedger implements Ledger {
   private final List<Thread> watchers = new CopyOnWriteArrayList<>();
 
   /**
-   * Asks nothing yet.
+   * Creates a ledger without connecting.
    *
-   * @param place the client address of a member. Its path is the prefix of all keys of the bridge,
-   *     where nobody else writes: {@code http://127.0.0.1:2379/mallard/}
+   * @param place a member's client URL, such as {@code http://127.0.0.1:2379/mallard/}. Its path is
+   *     the prefix of all the bridge's keys, under which no other client may write
    */
   public EtcdLedger(URI place) throws IOException {
     this.member = new EtcdClient(place);
@@ -46,12 +47,12 @@ public final class EtcdLedger implements Ledger {
     this.blocksPrefix = prefix.plus("blocks/");
   }
 
-  /** Whom it asks. */
+  /** Returns the client for the etcd member that this ledger uses. */
   public EtcdClient member() {
     return member;
   }
 
-  /** Of all keys of the bridge. */
+  /** Returns the prefix of all the bridge's keys. */
   public Key prefix() {
     return prefix;
   }
@@ -120,7 +121,7 @@ public final class EtcdLedger implements Ledger {
     member.close();
   }
 
-  /** Keys are in the order of their numbers. */
+  /** Returns a block's key. The number is fixed-width hex, so that keys sort in block order. */
   private Key key(long number) {
     return blocksPrefix.plus(HexFormat.of().toHexDigits(number));
   }

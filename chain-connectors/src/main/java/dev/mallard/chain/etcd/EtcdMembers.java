@@ -14,14 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a stake table of a cluster's members ([EPOCH-1]). Each node writes down beside which member
- * it runs. Those of the members that vote validate.
+ * Derives the validator set from an etcd cluster's membership ([EPOCH-1]). Each bridge node
+ * registers under the id of the member that it runs beside. The nodes of the voting members are the
+ * validators.
  */
 public final class EtcdMembers {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdMembers.class);
   private static final int MEMBERS_MAX = 100;
 
-  /** The newest version of blocks that this node reads. */
+  /** The newest block format version that this node can read. */
   private static final String FORMAT = "2";
 
   private final EtcdClient member;
@@ -29,7 +30,6 @@ public final class EtcdMembers {
   private final Key formatsPrefix;
   private final LedgerDesk desk;
 
-  /** Asks nothing yet. */
   public EtcdMembers(EtcdLedger ledger, LedgerDesk desk) {
     this.member = ledger.member();
     this.prefix = ledger.prefix().plus("members/");
@@ -38,11 +38,11 @@ public final class EtcdMembers {
   }
 
   /**
-   * Says that this node runs beside its member, in the place of whichever did before, and beside no
-   * other.
+   * Registers this node for its etcd member. This replaces the member's previous node, and removes
+   * this key's registrations for other members.
    */
   public void register(BridgeAddress key, Endpoint endpoint) throws IOException {
-    desk.hasEpoch(); // throws if the cluster is another chain
+    desk.hasEpoch(); // This call throws if the cluster has another chain id.
     Key own = ownKey();
     Transaction writes =
         new Transaction().put(own, key.toHex() + "@" + endpoint).put(formatKeyOf(own), FORMAT);
@@ -55,10 +55,10 @@ public final class EtcdMembers {
   }
 
   /**
-   * Whether any node has registered beside this node's member, under the id that the member has
-   * now. A restore from a snapshot can change the id.
+   * Returns whether any node is registered under the current id of this node's member. Restoring a
+   * snapshot can change the id.
    *
-   * @param key this node's
+   * @param key this node's bridge key
    */
   public boolean isRegistered(BridgeAddress key) throws IOException {
     Optional<KeyValue> node = member.get(ownKey());
@@ -68,8 +68,9 @@ public final class EtcdMembers {
   }
 
   /**
-   * Whether nodes have registered, and all of them read version 2 of blocks. Such a node writes its
-   * format with its registration; an older one that takes its place writes only the registration.
+   * Returns whether at least one node is registered, and all registered nodes can read block format
+   * 2. Such a node writes its format key in the same revision as its registration; an older node
+   * that replaces it writes only the registration.
    */
   public boolean isUpgraded() throws IOException {
     EtcdClient.Reading nodes = nodes();
@@ -82,7 +83,9 @@ public final class EtcdMembers {
   }
 
   /**
-   * Begins an epoch if members or their nodes have changed. The first one waits for all of them.
+   * Starts a new epoch if the members or their nodes have changed, and deletes the registrations of
+   * removed members. The first epoch needs a registered node for every voting member; later epochs
+   * need a majority.
    */
   public void follow() throws IOException {
     Map<Key, KeyValue> nodes = new HashMap<>(nodes().found());
@@ -132,7 +135,7 @@ public final class EtcdMembers {
     return member.range(KeyRange.below(prefix), MEMBERS_MAX, EtcdClient.NOW);
   }
 
-  /** As etcdctl writes a member's id. */
+  /** Returns a member's registration key, which ends with its id in hex, as etcdctl prints it. */
   private Key keyOf(long memberId) {
     return prefix.plus(Long.toHexString(memberId));
   }

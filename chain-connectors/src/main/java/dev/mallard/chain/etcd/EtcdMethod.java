@@ -42,15 +42,15 @@ import dev.mallard.chain.generated.etcd.WatchRequest;
 import dev.mallard.chain.generated.etcd.WatchResponse;
 
 /**
- * A method of etcd's gRPC API with its generated messages, for {@link EtcdClient#call(EtcdMethod,
- * MessageLite)}. The service stubs of Vert.x cannot take their place: they have no way to send a
- * login's token.
+ * Describes a method of etcd's gRPC API and its generated message types, for {@link
+ * EtcdClient#call(EtcdMethod, MessageLite)}. Vert.x's service stubs are not used because they
+ * cannot send an authentication token.
  *
- * @param <Q> the request
- * @param <A> the answer
- * @param name of the service and the method, such as {@code KV/Range}
+ * @param <Q> the request type
+ * @param <A> the response type
+ * @param name the service and method name, such as {@code KV/Range}
  */
-@SuppressWarnings("UnusedTypeParameter") // it lets the compiler check requests
+@SuppressWarnings("UnusedTypeParameter") // Q lets the compiler check the request type.
 public record EtcdMethod<Q extends MessageLite, A>(String name, Parser<A> answers) {
   /** Adds a member. */
   public static final EtcdMethod<MemberAddRequest, MemberAddResponse> MEMBER_ADD =
@@ -64,11 +64,11 @@ public record EtcdMethod<Q extends MessageLite, A>(String name, Parser<A> answer
   public static final EtcdMethod<MemberListRequest, MemberListResponse> MEMBER_LIST =
       new EtcdMethod<>("Cluster/MemberList", MemberListResponse.parser());
 
-  /** Whether authentication is on; since etcd 3.5. */
+  /** Reports whether authentication is enabled. Available since etcd 3.5. */
   public static final EtcdMethod<AuthStatusRequest, AuthStatusResponse> AUTH_STATUS =
       new EtcdMethod<>("Auth/AuthStatus", AuthStatusResponse.parser());
 
-  /** Logs in. */
+  /** Authenticates a user and returns a token. */
   public static final EtcdMethod<AuthenticateRequest, AuthenticateResponse> AUTHENTICATE =
       new EtcdMethod<>("Auth/Authenticate", AuthenticateResponse.parser());
 
@@ -80,12 +80,12 @@ public record EtcdMethod<Q extends MessageLite, A>(String name, Parser<A> answer
   public static final EtcdMethod<AuthRoleListRequest, AuthRoleListResponse> ROLE_LIST =
       new EtcdMethod<>("Auth/RoleList", AuthRoleListResponse.parser());
 
-  /** Gives a role a permission. */
+  /** Grants a permission to a role. */
   public static final EtcdMethod<AuthRoleGrantPermissionRequest, AuthRoleGrantPermissionResponse>
       ROLE_GRANT =
           new EtcdMethod<>("Auth/RoleGrantPermission", AuthRoleGrantPermissionResponse.parser());
 
-  /** Takes a permission from a role. */
+  /** Revokes a permission from a role. */
   public static final EtcdMethod<AuthRoleRevokePermissionRequest, AuthRoleRevokePermissionResponse>
       ROLE_REVOKE =
           new EtcdMethod<>("Auth/RoleRevokePermission", AuthRoleRevokePermissionResponse.parser());

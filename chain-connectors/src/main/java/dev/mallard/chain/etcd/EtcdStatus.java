@@ -3,14 +3,14 @@ package dev.mallard.chain.etcd;
 import java.util.List;
 
 /**
- * How full a member is.
+ * An etcd member's version, storage usage and alarms.
  *
- * @param version of etcd, such as {@code 3.6.16}
- * @param revision the newest that the member has applied
- * @param dbBytes the size of its database file, which the quota limits
- * @param inUseBytes what would be left of the file after defragmentation
- * @param quotaBytes 0 if unknown, {@link Long#MAX_VALUE} if the quota is disabled
- * @param alarms those of the whole cluster, each named once, such as {@code NOSPACE}
+ * @param version the etcd version, such as {@code 3.6.16}
+ * @param revision the latest revision that the member has applied
+ * @param dbBytes the size of the database file, which the quota limits
+ * @param inUseBytes the size that the file would have after defragmentation
+ * @param quotaBytes the quota; 0 if unknown, {@link Long#MAX_VALUE} if disabled
+ * @param alarms the distinct alarms of the whole cluster, such as {@code NOSPACE}
  */
 public record EtcdStatus(
     String version,
@@ -20,7 +20,6 @@ public record EtcdStatus(
     long inUseBytes,
     long quotaBytes,
     List<String> alarms) {
-  /** Copies the list. */
   public EtcdStatus {
     alarms = List.copyOf(alarms);
   }

@@ -9,14 +9,15 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of keys in the order in which they were made. For one thread; an interrupt ends its
- * waiting. One answer of etcd can have any number of changes, so they are parsed one at a time.
+ * A stream of key changes, in the order in which etcd made them. One etcd response can hold any
+ * number of changes, so they are parsed one at a time. Not thread-safe; an interrupt ends a blocked
+ * call.
  */
 public final class EtcdWatch implements AutoCloseable {
   private final GrpcStream answers;
   private final CodedInputStream in;
 
-  /** What {@link CodedInputStream#popLimit} needs at the end of an answer. */
+  /** The value to pass to {@link CodedInputStream#popLimit} at the end of a response. */
   private int outerLimit;
 
   private @Nullable KeyValue next;
@@ -29,9 +30,9 @@ public final class EtcdWatch implements AutoCloseable {
   }
 
   /**
-   * Waits for the next change, and leaves it there.
+   * Waits for the next change, and returns it without consuming it.
    *
-   * @throws EtcdException if etcd has compacted it, or ends the watch
+   * @throws EtcdException if etcd has compacted the change or cancelled the watch
    */
   public KeyValue peek() throws IOException {
     while (next == null) {
@@ -46,14 +47,17 @@ public final class EtcdWatch implements AutoCloseable {
     return next;
   }
 
-  /** The same, and takes it. */
+  /** Waits for the next change, and consumes it. */
   public KeyValue take() throws IOException {
     KeyValue change = peek();
     next = null;
     return change;
   }
 
-  /** Whether the revision of the change that was taken last has another one. */
+  /**
+   * Returns whether another change of the given revision follows. The revision must be that of the
+   * change taken last.
+   */
   public boolean hasMoreOf(long revision) throws IOException {
     while (next == null && isWithinAnswer()) {
       readField();
@@ -68,11 +72,14 @@ public final class EtcdWatch implements AutoCloseable {
   private void beginAnswer() throws IOException {
     in.popLimit(outerLimit);
     in.resetSizeCounter();
-    in.readRawByte(); // says whether it is compressed, which was not asked for
+    in.readRawByte(); // Skip the compression flag: the client never requests compression.
     outerLimit = in.pushLimit(Integer.reverseBytes(in.readRawLittleEndian32()));
   }
 
-  /** Why a watch is cancelled stands behind the flag that says so. */
+  /**
+   * Reads one field of a response. A cancellation is recorded instead of thrown, because its reason
+   * follows the flag.
+   */
   private void readField() throws IOException {
     int tag = in.readTag();
     switch (WireFormat.getTagFieldNumber(tag)) {

@@ -15,8 +15,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * gRPC with one etcd member: connects when a call needs it, and again after a failure. A member
- * without a leader refuses at once, and ends its watches. Calls block; thread-safe.
+ * A gRPC channel to one etcd member. It connects on demand, and reconnects after a failure. A
+ * member without a Raft leader rejects calls immediately, and cancels its watches. Calls block.
+ * Thread-safe.
  */
 final class GrpcChannel implements AutoCloseable {
   private static final Duration CONNECT_WAIT = Duration.ofSeconds(8);
@@ -30,7 +31,10 @@ final class GrpcChannel implements AutoCloseable {
   private final ReentrantLock connecting = new ReentrantLock();
   private final AtomicLong connectionsMade = new AtomicLong();
 
-  /** The last takes new calls; the others end with the calls that they have. */
+  /**
+   * The connections, oldest first. Only the last accepts new calls; the others close when their
+   * calls finish.
+   */
   private final List<GrpcConnection> connections = new CopyOnWriteArrayList<>();
 
   GrpcChannel(URI member, EtcdAccess access) throws IOException {
@@ -39,11 +43,11 @@ final class GrpcChannel implements AutoCloseable {
     this.access = access;
     this.isSecure = "https".equals(member.getScheme());
     if (isSecure) {
-      access.tls(); // throws if the files are of no use
+      access.tls(); // This call fails early if the TLS files are unusable.
     }
   }
 
-  /** Without credentials. */
+  /** Returns the member's URL without credentials. */
   String name() {
     return origin;
   }
@@ -53,18 +57,18 @@ final class GrpcChannel implements AutoCloseable {
   }
 
   /**
-   * Calls a method with one answer.
+   * Calls a unary method and returns its response.
    *
-   * @param token of a login; empty without one
+   * @param token the authentication token, or an empty string if there is none
    */
   byte[] call(String method, byte[] request, String token, Duration timeout) throws IOException {
     return enter().call(method, request, token, timeout);
   }
 
   /**
-   * Calls a method with many answers.
+   * Calls a method that streams its responses.
    *
-   * @param timeout for the first
+   * @param timeout the maximum wait for the response stream to begin
    */
   GrpcStream stream(String method, byte[] request, String token, Duration timeout)
       throws IOException {
@@ -90,7 +94,7 @@ final class GrpcChannel implements AutoCloseable {
     }
   }
 
-  /** Tries each address of the host, as the system resolves it. */
+  /** Connects to the first reachable address of the host, in the order of the system's resolver. */
   private void connect() throws IOException {
     int port = member.getPort() >= 0 ? member.getPort() : isSecure ? HTTPS_PORT : HTTP_PORT;
     Optional<EtcdAccess.Tls> tls = isSecure ? Optional.of(access.tls()) : Optional.empty();
@@ -121,7 +125,7 @@ final class GrpcChannel implements AutoCloseable {
     }
   }
 
-  /** Ends all calls. */
+  /** Closes all connections, which ends their calls. */
   @Override
   public void close() {
     connections.forEach(GrpcConnection::close);

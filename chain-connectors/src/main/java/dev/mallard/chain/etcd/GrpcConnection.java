@@ -32,29 +32,41 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/2 connection to an etcd member. Once a call has failed on it, or it has idled, it is
- * retired: it takes no more calls, and closes after the last. Thread-safe.
+ * An HTTP/2 connection to an etcd member. After a transport failure or an idle period it is
+ * retired: it accepts no new calls, and closes when the last call finishes. Thread-safe.
  */
 final class GrpcConnection {
-  /** Of an answer, and of one change in a watch ([G-4]). */
+  /** The maximum size of a unary response, and of one change in a watch ([G-4]). */
   static final int ANSWER_BYTES_MAX = 6 << 20;
 
-  /** In front of a method's name. */
+  /** The protobuf package that prefixes every method name. */
   static final String PACKAGE = "etcdserverpb.";
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(8);
 
-  /** etcd hangs up on whoever pings more often than every five seconds, or without any calls. */
+  /**
+   * The keepalive interval. etcd disconnects a client that pings more often than every five
+   * seconds, or without making any calls.
+   */
   private static final Duration PING = Duration.ofSeconds(10);
 
-  /** What etcd may send on one call ahead of its reader. */
+  /**
+   * The flow control window of one call: the number of bytes that etcd may send ahead of the
+   * reader.
+   */
   private static final int CALL_WINDOW_BYTES = 1 << 20;
 
-  /** So large that watches which nobody reads hold up no other call. */
+  /**
+   * The flow control window of the connection. It is large enough that unread watches do not block
+   * other calls.
+   */
   private static final int CONNECTION_WINDOW_BYTES = 1 << 30;
 
-  /** Over TLS a server may choose HTTP/1.1, which has one call at a time. */
+  /**
+   * Rejects a connection on which the server chose HTTP/1.1 in the TLS handshake, since that allows
+   * only one call at a time.
+   */
   private static final Expectation<HttpClientConnection> HTTP_2 =
       ((Expectation<HttpClientConnection>) http -> http.maxActiveStreams() > 1)
           .wrappingFailure((_, _) -> new IOException("it does not speak HTTP/2"));
@@ -77,7 +89,10 @@ final class GrpcConnection {
     checkLater();
   }
 
-  /** Vert.x has no factory that takes both a connection and a limit. */
+  /**
+   * A gRPC client with a maximum message size. Vert.x has no factory that accepts both a connection
+   * and that limit.
+   */
   private static final class Limited extends GrpcClientImpl {
     Limited(HttpClientConnection http) {
       super(
@@ -88,7 +103,7 @@ final class GrpcConnection {
     }
   }
 
-  /** Connects, and counts a first call as {@link #enter} does. */
+  /** Opens a connection with one call already reserved, as if by {@link #enter}. */
   static GrpcConnection open(String host, InetSocketAddress address, Optional<EtcdAccess.Tls> tls)
       throws IOException {
     HttpConnectOptions server =
@@ -133,7 +148,9 @@ final class GrpcConnection {
     return options;
   }
 
-  /** Counts a call, which must follow; false if it takes no more. */
+  /**
+   * Reserves a call, which the caller must then make. Returns false if the connection is retired.
+   */
   synchronized boolean enter() {
     if (!isRetired) {
       calls++;
@@ -159,7 +176,10 @@ final class GrpcConnection {
     GrpcLoop.vertx().setTimer(PING.toMillis(), _ -> check());
   }
 
-  /** Notices a member that has gone without a word. */
+  /**
+   * Closes the connection if it is idle or the last ping went unanswered, and otherwise sends a
+   * ping. This detects a member that has disappeared without closing the connection.
+   */
   private synchronized void check() {
     if (isClosed || isPinged || (calls == 0 && !wasUsed)) {
       close();
@@ -175,7 +195,7 @@ final class GrpcConnection {
     isPinged = false;
   }
 
-  /** A call with one answer. */
+  /** Makes a unary call and returns its response. */
   byte[] call(String method, byte[] request, String token, Duration timeout) throws IOException {
     Buffer message = Buffer.buffer(request);
     CompletableFuture<Buffer> answer = new CompletableFuture<>();
@@ -229,7 +249,7 @@ final class GrpcConnection {
         });
   }
 
-  /** A call with many answers; it counts until the stream is closed. */
+  /** Starts a streaming call, which stays reserved until the returned stream is closed. */
   GrpcStream stream(String method, byte[] request, String token, Duration timeout)
       throws IOException {
     GrpcStream answers = new GrpcStream(this::leave);
@@ -249,7 +269,10 @@ final class GrpcConnection {
     }
   }
 
-  /** What etcd wants to know with every call. */
+  /**
+   * Adds the metadata of every call: the requirement that the member has a Raft leader, and the
+   * authentication token if there is one.
+   */
   static void addHeaders(MultiMap headers, String token) {
     headers.set("hasleader", "true");
     if (!token.isEmpty()) {
@@ -257,7 +280,7 @@ final class GrpcConnection {
     }
   }
 
-  /** Why a call has ended. */
+  /** Returns an exception with the gRPC status message with which a call ended. */
   static EtcdException refusal(MultiMap headers, MultiMap trailers) {
     MultiMap end = headers.contains(GrpcHeaderNames.GRPC_STATUS) ? headers : trailers;
     String reason = Objects.requireNonNullElse(end.get(GrpcHeaderNames.GRPC_MESSAGE), "");
@@ -268,7 +291,7 @@ final class GrpcConnection {
     return isClosed;
   }
 
-  /** Ends all calls. */
+  /** Closes the connection, which ends all its calls. */
   synchronized void close() {
     isRetired = true;
     if (!isClosed) {

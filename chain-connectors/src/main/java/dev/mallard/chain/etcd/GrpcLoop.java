@@ -15,13 +15,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The event loop that all etcd clients of a process share. It starts with the first connection and
- * keeps no process alive. Callers encode and parse messages on their own threads.
+ * The event loop that all etcd clients of a process share. It starts with the first connection, and
+ * its daemon threads do not keep the process alive. Callers encode and parse messages on their own
+ * threads.
  */
 final class GrpcLoop {
-  /** A class of its own, because the thread that it waits for needs the outer one initialized. */
+  /**
+   * Holds the lazily started loop. It is a separate class because its initializer waits for a
+   * thread that needs the outer class to be initialized.
+   */
   private static final class Shared {
-    /** Made on a new thread: a thread of another Vert.x instance would lend it its own executor. */
+    /**
+     * The loop's context. It is created on a new thread, because on a thread of another Vert.x
+     * instance it would inherit that thread's executor.
+     */
     static final Context LOOP =
         CompletableFuture.supplyAsync(
                 GrpcLoop::start, task -> Thread.ofPlatform().daemon().start(task))
@@ -49,12 +56,15 @@ final class GrpcLoop {
     return Shared.LOOP.owner();
   }
 
-  /** Tasks run in the order in which they were handed in. */
+  /** Runs a task on the loop. Tasks run in submission order. */
   static void run(Runnable task) {
     Shared.LOOP.runOnContext(_ -> task.run());
   }
 
-  /** Waits for what the loop does; an interrupt ends the waiting. */
+  /**
+   * Waits for a result from the loop, and converts a failure, timeout or interrupt to an {@code
+   * IOException}.
+   */
   static <T> T await(CompletableFuture<T> outcome, Duration timeout) throws IOException {
     try {
       return outcome.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -67,7 +77,7 @@ final class GrpcLoop {
     }
   }
 
-  /** Leaves the thread interrupted. */
+  /** Restores the thread's interrupt flag, and returns an exception to throw. */
   static InterruptedIOException interrupted() {
     Thread.currentThread().interrupt();
     return new InterruptedIOException("interrupted");

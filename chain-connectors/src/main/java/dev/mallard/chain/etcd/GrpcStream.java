@@ -19,19 +19,20 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers to a call as they arrive, each behind gRPC's prefix: a byte of flags, and its length
- * in four. Vert.x gRPC would hold each answer whole, and one of a watch can be larger than the
- * heap. etcd sends only as fast as this is read. It never returns -1, but throws why it has ended.
+ * The raw response bytes of a streaming gRPC call. Each message has gRPC's prefix: one byte of
+ * flags and a four-byte length. Vert.x gRPC is not used because it buffers whole messages, and a
+ * watch response can be larger than the heap. Flow control makes etcd send only as fast as this
+ * stream is read. A read never returns -1; it throws the reason why the call ended.
  *
- * <p>One thread reads, and an interrupt wakes it; any may close.
+ * <p>Only one thread may read, and an interrupt wakes it. Any thread may close the stream.
  */
 final class GrpcStream extends InputStream {
   private static final String GRPC = "application/grpc";
 
-  /** Of HTTP/2, each up to 16 KiB. */
+  /** The maximum number of buffered HTTP/2 frames, each of up to 16 KiB. */
   private static final int FRAMES_MAX = 64;
 
-  /** Behind the last frame. */
+  /** The sentinel that is queued after the last frame. */
   private final Buffer end = Buffer.buffer(0);
 
   private final BlockingQueue<Buffer> frames = new ArrayBlockingQueue<>(FRAMES_MAX + 1);
@@ -49,7 +50,10 @@ final class GrpcStream extends InputStream {
     this.onClosed = onClosed;
   }
 
-  /** Sends the only request. The result is there when the answers begin. */
+  /**
+   * Sends the call's single request. The returned future completes when the response headers
+   * arrive.
+   */
   CompletableFuture<?> start(
       HttpClientConnection http, String method, byte[] request, String token) {
     Buffer body =
@@ -110,7 +114,8 @@ final class GrpcStream extends InputStream {
     return length;
   }
 
-  @SuppressWarnings("ReferenceEquality") // a frame may be empty too
+  // The sentinel is compared by identity, because a real frame may also be empty.
+  @SuppressWarnings("ReferenceEquality")
   private void awaitBytes() throws IOException {
     while (position == frame.length()) {
       Throwable reason = ending.get();

@@ -7,23 +7,22 @@ import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A key of etcd: any bytes, in etcd's order.
+ * An etcd key: an arbitrary byte string, ordered lexicographically as in etcd.
  *
- * @param chars a character for each byte
+ * @param chars the key's bytes, with one ISO-8859-1 character for each byte
  */
 public record Key(String chars) implements Comparable<Key> {
-  /** The prefix of all keys; not a key itself. */
+  /** The empty prefix, which matches all keys. It is not a valid key. */
   public static final Key EMPTY = new Key("");
 
-  /** Behind all keys; not a key itself. */
+  /** A bound that sorts after all keys. It is not a valid key. */
   public static final Key END = new Key(Character.toString(0x100));
 
-  /** Of text, in UTF-8. */
+  /** Returns the key that consists of the text's UTF-8 bytes. */
   public static Key of(String text) {
     return of(Bytes.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** Of bytes. */
   public static Key of(Bytes bytes) {
     return new Key(new String(bytes.toArrayUnsafe(), StandardCharsets.ISO_8859_1));
   }
@@ -36,18 +35,18 @@ public record Key(String chars) implements Comparable<Key> {
     return ByteString.copyFrom(chars, StandardCharsets.ISO_8859_1);
   }
 
-  /** Its bytes. */
   public Bytes toBytes() {
     return Bytes.wrap(chars.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  /** How many. */
+  /** Returns the key's length in bytes. */
   public int size() {
     return chars.length();
   }
 
   /**
-   * With more behind it. Plus {@link #END} is the first key behind all that begin with this one.
+   * Returns this key with a suffix appended. Appending {@link #END} gives the first key after all
+   * keys that start with this key.
    */
   public Key plus(Key more) {
     if (!more.equals(END)) {
@@ -61,32 +60,34 @@ public record Key(String chars) implements Comparable<Key> {
     return END;
   }
 
-  /** With text behind it. */
+  /** Returns this key with the text's UTF-8 bytes appended. */
   public Key plus(String text) {
     return plus(of(text));
   }
 
-  /** What {@link #plus} has added to a prefix. */
+  /**
+   * Returns this key without the prefix, or {@link #END} if it does not start with the prefix. This
+   * is the inverse of {@link #plus}.
+   */
   public Key after(Key prefix) {
     return startsWith(prefix) ? new Key(chars.substring(prefix.size())) : END;
   }
 
-  /** The very next key. */
+  /** Returns the smallest key that is greater than this key. */
   public Key next() {
     return new Key(chars + '\0');
   }
 
-  /** No more than its first bytes. */
+  /** Returns this key, truncated to at most {@code bytesMax} bytes. */
   public Key cut(int bytesMax) {
     return size() <= bytesMax ? this : new Key(chars.substring(0, bytesMax));
   }
 
-  /** Whether it lies below a prefix. */
   public boolean startsWith(Key prefix) {
     return chars.startsWith(prefix.chars);
   }
 
-  /** Whether it comes before another one. */
+  /** Returns whether this key sorts before the other key. */
   public boolean isBefore(Key other) {
     return compareTo(other) < 0;
   }
@@ -96,7 +97,10 @@ public record Key(String chars) implements Comparable<Key> {
     return chars.compareTo(other.chars);
   }
 
-  /** Safe for terminals and logs: what can't be printed is {@code \xNN}. */
+  /**
+   * Returns a form that is safe for terminals and logs: unprintable bytes and backslashes are
+   * escaped as {@code \xNN}.
+   */
   @Override
   public String toString() {
     return chars

@@ -6,7 +6,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** The keys of some ranges in order, with one page in memory. One thread. */
+/**
+ * Iterates over the keys of several ranges in order, with one page in memory at a time. Not
+ * thread-safe.
+ */
 public final class KeyCursor {
   private static final int PAGE_KEYS_MIN = 16;
   private static final int PAGE_KEYS_MAX = 2_048;
@@ -19,10 +22,11 @@ public final class KeyCursor {
   private int pageKeys = PAGE_KEYS_MIN;
 
   /**
-   * Asks nothing yet.
+   * Creates a cursor without sending any request.
    *
-   * @param ranges ascending
-   * @param revision or {@link EtcdClient#NOW}, for the newest one at each page
+   * @param ranges the ranges, in ascending order
+   * @param revision the revision to read, or {@link EtcdClient#NOW} to read each page at the latest
+   *     revision
    */
   public KeyCursor(EtcdClient etcd, List<KeyRange> ranges, long revision) {
     this.pager = new RangePager(etcd);
@@ -30,7 +34,7 @@ public final class KeyCursor {
     this.revision = revision;
   }
 
-  /** The next key, which stays there; empty at the end. */
+  /** Returns the next key without consuming it, or empty at the end. */
   public Optional<KeyValue> peek() throws IOException {
     while (page.isEmpty() && !ranges.isEmpty()) {
       KeyRange rest = ranges.getFirst();
@@ -50,12 +54,11 @@ public final class KeyCursor {
     return Optional.ofNullable(page.peekFirst());
   }
 
-  /** Whether there is a next key. */
   public boolean hasNext() throws IOException {
     return peek().isPresent();
   }
 
-  /** Takes the next key. */
+  /** Consumes and returns the next key. */
   public KeyValue take() throws IOException {
     peek();
     return page.removeFirst();

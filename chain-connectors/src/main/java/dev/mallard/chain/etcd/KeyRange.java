@@ -5,44 +5,47 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
-/** The keys from one on, and before another. */
+/** A range of keys, from {@code from} (inclusive) to {@code to} (exclusive). */
 public record KeyRange(Key from, Key to) {
-  /** In requests it stands for "no limit", at either end. */
+  /** The single zero byte, which means "unbounded" at either end of a range in etcd's requests. */
   private static final Key OPEN = Key.EMPTY.next();
 
-  /** A single key. */
+  /** Returns the range that contains only the given key. */
   public static KeyRange of(Key key) {
     return new KeyRange(key, key.next());
   }
 
-  /** All keys that begin so. */
+  /** Returns the range of all keys that start with the prefix. */
   public static KeyRange below(Key prefix) {
     return new KeyRange(prefix, prefix.plus(Key.END));
   }
 
-  /** Of a key and a range's end as etcd writes them. */
+  /** Decodes a range from etcd's {@code key} and {@code range_end} fields. */
   public static KeyRange read(Bytes key, Bytes end) {
     return end.isEmpty()
         ? of(Key.of(key))
         : new KeyRange(Key.of(key), Key.of(end).equals(OPEN) ? Key.END : Key.of(end));
   }
 
-  /** Whether no key can lie in it. None is empty, so none comes before a zero byte. */
+  /**
+   * Returns whether the range can contain no key. etcd has no empty key, so no key sorts before a
+   * single zero byte.
+   */
   public boolean isEmpty() {
     return !from.isBefore(to) || to.equals(Key.EMPTY.next());
   }
 
-  /** Whether a key can lie in both. */
+  /** Returns whether the two ranges intersect. */
   public boolean overlaps(KeyRange other) {
     return from.isBefore(other.to) && other.from.isBefore(to);
   }
 
-  /** The same keys with a prefix in front. */
+  /** Returns this range with the prefix prepended to both bounds. */
   public KeyRange within(Key prefix) {
     return new KeyRange(prefix.plus(from), prefix.plus(to));
   }
 
-  /** What is left of it: up to two ranges, none of them empty. */
+  /** Returns the parts of this range outside {@code hole}: up to two non-empty ranges. */
   public List<KeyRange> without(KeyRange hole) {
     Stream<KeyRange> parts =
         overlaps(hole)
@@ -51,7 +54,7 @@ public record KeyRange(Key from, Key to) {
     return parts.filter(part -> !part.isEmpty()).toList();
   }
 
-  /** The {@code key} of requests to read, delete and watch. */
+  /** Returns the {@code key} field for range, delete and watch requests. */
   ByteString wireKey() {
     if (isEmpty()) {
       throw new IllegalArgumentException("etcd would take " + this + " for other keys");
@@ -59,7 +62,7 @@ public record KeyRange(Key from, Key to) {
     return (from.size() == 0 ? OPEN : from).toWire();
   }
 
-  /** Their {@code range_end}. */
+  /** Returns the {@code range_end} field for range, delete and watch requests. */
   ByteString wireEnd() {
     return to.equals(from.next()) ? ByteString.EMPTY : (to.equals(Key.END) ? OPEN : to).toWire();
   }

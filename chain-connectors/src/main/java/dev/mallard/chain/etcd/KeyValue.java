@@ -5,21 +5,25 @@ import java.nio.charset.StandardCharsets;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A key as etcd has it.
+ * An etcd key with its value and metadata.
  *
- * @param revision of its last change: etcd's {@code mod_revision}
- * @param version how often it was written since it was made; 0 if it was deleted
- * @param lease with which it ends; 0 for none
- * @param createRevision in which it was made; 0 if it was deleted, or if that is not known
+ * @param revision the revision of the key's last change: etcd's {@code mod_revision}
+ * @param version the number of writes since the key was created; 0 if it was deleted
+ * @param lease the id of the attached lease; 0 for none
+ * @param createRevision the revision in which the key was created; 0 if it was deleted or the
+ *     revision is unknown
  */
 public record KeyValue(
     Key key, Bytes value, long revision, long version, long lease, long createRevision) {
-  /** Without the revision in which it was made. */
+  /** Creates an entry whose creation revision is unknown. */
   public KeyValue(Key key, Bytes value, long revision, long version, long lease) {
     this(key, value, revision, version, lease, 0);
   }
 
-  /** Copies the value, so that it keeps no more in memory than itself. */
+  /**
+   * Converts a protobuf entry. The value is copied, so that it does not retain the whole response
+   * in memory.
+   */
   static KeyValue read(StoredKey pair) {
     return new KeyValue(
         Key.read(pair.getKey()),
@@ -30,12 +34,12 @@ public record KeyValue(
         pair.getCreateRevision());
   }
 
-  /** Whether a watch tells of its end. */
+  /** Returns whether this is a watch event for the key's deletion. */
   public boolean isDeleted() {
     return version == 0;
   }
 
-  /** Its value, where that is text. */
+  /** Returns the value decoded as UTF-8. */
   public String text() {
     return new String(value.toArrayUnsafe(), StandardCharsets.UTF_8);
   }

@@ -10,12 +10,18 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A member's {@code /metrics} page, for what its gRPC API withholds. It needs no login. */
+/**
+ * An etcd member's {@code /metrics} page, which supplies values that the gRPC API does not expose.
+ * Reading it needs no authentication.
+ */
 record MemberMetrics(String page) {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final int PAGE_BYTES_MAX = 4 << 20;
 
-  /** Has no metrics if the member serves the page on another port, or not in time. */
+  /**
+   * Fetches the page. The result is empty if the member serves its metrics on another port, or does
+   * not respond in time.
+   */
   static MemberMetrics fetch(String origin, EtcdAccess access) throws IOException {
     HttpClient.Builder client = HttpEndpoint.client(TIMEOUT).proxy(HttpClient.Builder.NO_PROXY);
     if (origin.startsWith("https:")) {
@@ -29,14 +35,14 @@ record MemberMetrics(String page) {
     }
   }
 
-  /** A gauge without labels; 0 if there is none. */
+  /** Returns the value of a gauge without labels, or 0 if the page lacks it. */
   long gauge(String name) {
     return find(name + " (-?\\d+(\\.\\d+)?(e\\+\\d+)?)$")
         .map(value -> (long) Double.parseDouble(value))
         .orElse(0L);
   }
 
-  /** Empty if there is none. */
+  /** Returns the etcd version, or an empty string if the page lacks it. */
   String version() {
     return find("etcd_server_version\\{server_version=\"([\\w.+-]+)\"").orElse("");
   }

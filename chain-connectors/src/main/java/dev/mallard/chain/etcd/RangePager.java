@@ -5,33 +5,36 @@ import java.math.BigInteger;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Reads a large range page by page in linear time. Whatever a request's limit, etcd visits every
- * key of its range to count them. So each request covers only about as much of the key space as the
- * last page did, and more while it finds little. One thread.
+ * Reads a large range page by page in linear time. etcd visits every key of a requested range to
+ * count them, regardless of the request's limit. So each request covers only a window of the key
+ * space, sized from the span of the last page and widened while few keys are found. Not
+ * thread-safe.
  */
 public final class RangePager {
-  /** Keys are numbers by their first bytes. */
+  /**
+   * The number of leading bytes of a key that are interpreted as a number, to compute window
+   * widths.
+   */
   private static final int PRECISION_BYTES = 512;
 
-  /** So many pages are asked for without a bound. */
+  /** Requests use no window if the remaining keys fill at most this many pages. */
   private static final int UNBOUNDED_PAGES = 8;
 
-  /** After so many empty responses the width grows by a byte at a time. */
+  /** The number of empty responses after which the window grows by a factor of 256 instead of 4. */
   private static final int SMALL_STEPS = 8;
 
   private final Source source;
   private KeyRange last = KeyRange.below(Key.EMPTY);
   private BigInteger width = BigInteger.ONE;
 
-  /** An estimate of the keys behind the last page. */
+  /** An estimate of the number of keys after the last page. */
   private long remaining;
 
-  /** As {@link EtcdClient#range}. */
+  /** Reads a range as {@link EtcdClient#range} does. */
   interface Source {
     EtcdClient.Reading range(KeyRange keys, int keysMax, long revision) throws IOException;
   }
 
-  /** Asks nothing yet. */
   public RangePager(EtcdClient etcd) {
     this(etcd::range);
   }
@@ -41,8 +44,9 @@ public final class RangePager {
   }
 
   /**
-   * The first keys of a range, at least one if it has any. The reading's count only tells whether
-   * more may follow. Fast if the range continues the last one.
+   * Returns the first keys of a range, and at least one unless the range has none. The result's
+   * count only indicates whether more keys may follow. The read is fast if the range continues the
+   * previous call's range.
    */
   public EtcdClient.Reading read(KeyRange rest, int keysMax, long revision) throws IOException {
     if (!rest.to().equals(last.to()) || rest.from().isBefore(last.from())) {
@@ -74,7 +78,7 @@ public final class RangePager {
     }
   }
 
-  /** The key that lies one width behind another. */
+  /** Returns the exclusive end of the window that starts at the given key. */
   private Key behind(Key from) {
     byte[] sum = number(from).add(width).toByteArray();
     Bytes digits = Bytes.wrap(sum).trimLeadingZeros();

@@ -8,9 +8,15 @@ import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Gathers an {@link EtcdStatus} from wherever a version of etcd tells it. Thread-safe. */
+/**
+ * Assembles an {@link EtcdStatus} from the gRPC API or the metrics page, depending on what the
+ * member's etcd version exposes. Thread-safe.
+ */
 final class StatusReader {
-  /** Among the errors of a status. Listing alarms instead would write to the cluster's log. */
+  /**
+   * Matches an alarm among the errors of a status response. Listing the alarms instead would write
+   * to the cluster's Raft log.
+   */
   private static final Pattern ALARM = Pattern.compile("alarm:(\\w+)");
 
   private static final String QUOTA = "etcd_server_quota_backend_bytes";
@@ -19,7 +25,10 @@ final class StatusReader {
   private final EtcdAccess access;
   private volatile Quota known = new Quota(0, 0);
 
-  /** A quota changes only with a restart, which ends the connection. */
+  /**
+   * A quota that is cached for one connection. The quota changes only when etcd restarts, which
+   * closes the connection.
+   */
   private record Quota(long connection, long bytes) {}
 
   StatusReader(GrpcChannel channel, EtcdAccess access) {
@@ -51,7 +60,10 @@ final class StatusReader {
             .toList());
   }
 
-  /** The first releases of etcd 3.6 tell their status only to role root. */
+  /**
+   * Reads the status from the metrics page and unprivileged calls. Early releases of etcd 3.6 allow
+   * the status call only for role root.
+   */
   private EtcdStatus readWithoutRoot(EtcdClient etcd, EtcdException denied) throws IOException {
     MemberMetrics metrics = MemberMetrics.fetch(channel.name(), access);
     if (metrics.version().isEmpty()) {

@@ -11,9 +11,10 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Writes that etcd makes in one revision, in this order, if all conditions hold. No two may touch
- * the same key. By default etcd takes 128 operations, counted along the way into nested
- * transactions; so nested, some ten thousand fit.
+ * Builds an etcd transaction: writes that are applied in order and in one revision, if all
+ * conditions hold. No two writes may touch the same key. By default etcd allows 128 operations,
+ * summed along each path of nested transactions. This class nests large transactions automatically,
+ * so tens of thousands of operations fit.
  */
 public final class Transaction {
 
@@ -22,7 +23,10 @@ public final class Transaction {
   private final List<Compare> conditions = new ArrayList<>();
   private final List<RequestOp> operations = new ArrayList<>();
 
-  /** Only if a key was last changed in this revision; 0 if it must not exist. */
+  /**
+   * Adds the condition that the key was last modified in the given revision. Revision 0 requires
+   * that the key does not exist.
+   */
   public Transaction ifUnchanged(Key key, long revision) {
     conditions.add(
         Compare.newBuilder()
@@ -33,7 +37,10 @@ public final class Transaction {
     return this;
   }
 
-  /** Only if a key was written so often; 0 if it must not exist. */
+  /**
+   * Adds the condition that the key has the given etcd version (its number of writes). Version 0
+   * requires that the key does not exist.
+   */
   Transaction ifVersion(Key key, long version) {
     conditions.add(
         Compare.newBuilder()
@@ -44,17 +51,17 @@ public final class Transaction {
     return this;
   }
 
-  /** Writes a key. */
+  /** Adds a write of a key without a lease. */
   public Transaction put(Key key, Bytes value) {
     return put(key, value, 0);
   }
 
-  /** Writes text. */
+  /** Adds a write of a UTF-8 text value. */
   public Transaction put(Key key, String text) {
     return put(key, Key.of(text).toBytes());
   }
 
-  /** Writes a key that ends with a lease. */
+  /** Adds a write of a key that is attached to the given lease. */
   public Transaction put(Key key, Bytes value, long lease) {
     return add(
         RequestOp.newBuilder()
@@ -65,7 +72,7 @@ public final class Transaction {
                     .setLease(lease)));
   }
 
-  /** Lets a key that exists end with a lease. */
+  /** Adds a write that attaches an existing key to a lease, and keeps its value. */
   public Transaction attach(Key key, long lease) {
     return add(
         RequestOp.newBuilder()
@@ -73,7 +80,7 @@ public final class Transaction {
                 PutRequest.newBuilder().setKey(key.toWire()).setLease(lease).setIgnoreValue(true)));
   }
 
-  /** Deletes keys. */
+  /** Adds the deletion of a range of keys. */
   public Transaction delete(KeyRange keys) {
     return add(
         RequestOp.newBuilder()
@@ -83,7 +90,7 @@ public final class Transaction {
                     .setRangeEnd(keys.wireEnd())));
   }
 
-  /** Another one within this one: its conditions are only for its own writes. */
+  /** Adds a nested transaction, whose conditions apply only to its own writes. */
   public Transaction nest(Transaction inner) {
     return add(RequestOp.newBuilder().setRequestTxn(inner.toRequest()));
   }

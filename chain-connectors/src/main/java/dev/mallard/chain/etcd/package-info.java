@@ -1,4 +1,4 @@
-/** etcd clusters as ledgers, over the gRPC API. */
+/** Uses etcd clusters as ledgers, through etcd's gRPC API. */
 @NullMarked
 package dev.mallard.chain.etcd;
 

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * ABI-encoded bytes of a contract's answer or event, read word by word. A claimed length is checked
- * against what is there before anything is copied; whatever is not canonical is a fault of the
- * endpoint.
+ * Decodes the ABI-encoded return data or event data of a contract, word by word. Every declared
+ * length is checked against the available bytes before anything is copied. Malformed or
+ * out-of-range data counts as a fault of the endpoint.
  */
 final class AbiReader {
   private static final int WORD_BYTES = 32;
 
   private final byte[] bytes;
 
-  /** Where word 0 stands, from which offsets count. */
+  /** The byte position of word 0, to which ABI offsets are relative. */
   private final int start;
 
   AbiReader(byte[] bytes) {
@@ -30,12 +30,12 @@ final class AbiReader {
     this.start = start;
   }
 
-  /** The unsigned number in the given word, of at most {@code bits} bits. */
+  /** Returns the unsigned number in the given word, which must fit in {@code bits} bits. */
   BigInteger unsigned(int word, int bits) throws EndpointFaultException {
     return unsignedAt(at(word), bits);
   }
 
-  /** A number below 2^63 in the given word. */
+  /** Returns the number in the given word, which must be below 2^63. */
   long number(int word) throws EndpointFaultException {
     return unsigned(word, Long.SIZE - 1).longValue();
   }
@@ -46,7 +46,8 @@ final class AbiReader {
   }
 
   BridgeAddress address(int word) throws EndpointFaultException {
-    BigInteger _ = unsigned(word, BridgeAddress.ADDRESS_BYTES * Byte.SIZE); // or it throws
+    // This throws unless the padding is zero.
+    BigInteger _ = unsigned(word, BridgeAddress.ADDRESS_BYTES * Byte.SIZE);
     return BridgeAddress.of(bytes, at(word + 1) - BridgeAddress.ADDRESS_BYTES);
   }
 
@@ -54,7 +55,7 @@ final class AbiReader {
     return unsigned(word, 1).signum() != 0;
   }
 
-  /** The dynamic bytes whose offset stands in the given word. */
+  /** Returns the dynamic byte array whose offset is in the given word. */
   byte[] dynamicBytes(int word) throws EndpointFaultException {
     int at = follow(word);
     int length = lengthAt(at);
@@ -65,7 +66,10 @@ final class AbiReader {
     return Arrays.copyOfRange(bytes, from, from + length);
   }
 
-  /** The dynamic array of words whose offset stands in the given word; each is its own word 0. */
+  /**
+   * Returns a reader for each element of the dynamic array of words whose offset is in the given
+   * word. Each element is word 0 of its reader.
+   */
   List<AbiReader> array(int word) throws EndpointFaultException {
     int at = follow(word);
     return IntStream.rangeClosed(1, elementsAt(at))
@@ -73,7 +77,10 @@ final class AbiReader {
         .toList();
   }
 
-  /** The dynamic array of dynamic tuples whose offset stands in the given word. */
+  /**
+   * Returns a reader for each element of the dynamic array of dynamic tuples whose offset is in the
+   * given word.
+   */
   List<AbiReader> tuples(int word) throws EndpointFaultException {
     int at = follow(word);
     int length = elementsAt(at);

@@ -7,33 +7,39 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What each stream may spend of the account that pays for all. While there is enough for all, any
- * may spend it. What is left then is divided: each has an equal part of it, until there is enough
- * again. So a chain whose validators certify whatever they like can't stop the messages of others.
+ * Limits how much each incoming stream may spend from the account that pays for all deliveries.
+ * While the balance is sufficient for all streams, any stream may spend it. Below that level, the
+ * remainder is divided equally among the streams until the balance is sufficient again. So a
+ * Byzantine source chain, whose validators can certify anything, cannot block other chains'
+ * messages by draining the account.
  *
- * <p>What an entry says of its fee helps nobody here: such a chain can write any, in coins that it
- * makes itself.
+ * <p>The fees that entries declare are ignored, because such a chain can declare any fee, in a
+ * native token that it mints itself.
  */
 final class AccountShares {
-  /** By each connected stream, since there was enough for all; wei. */
+  /** The wei that each connected stream has spent since the balance was last sufficient for all. */
   private final Map<StreamId, BigInteger> spent = new HashMap<>();
 
-  /** Has a part from now on. */
+  /** Registers a stream, which has a share from now on. */
   void connect(StreamId stream) {
     spent.putIfAbsent(stream, BigInteger.ZERO);
   }
 
-  /** A block holds a delivery; what it offered counts, which is more than it has cost. */
+  /**
+   * Charges a mined delivery to its stream. The cost is the maximum that the transaction offered,
+   * which exceeds the fee actually paid.
+   */
   void onMined(StreamId stream, BigInteger cost) {
     spent.merge(stream, cost, BigInteger::add);
   }
 
   /**
-   * Whether a stream may spend so much more.
+   * Returns whether the stream may send one more transaction.
    *
-   * @param own what the stream's transactions offer that no block holds yet, with this one
-   * @param left of the balance when all are paid that no block holds yet, with this one
-   * @param delivery wei for the largest delivery at the present price
+   * @param own the maximum cost of the stream's pending transactions, including the new one
+   * @param left the balance that remains after paying for all pending transactions, including the
+   *     new one
+   * @param delivery the cost of the largest delivery at the current gas price, in wei
    */
   boolean allows(
       StreamId stream, BigInteger own, BigInteger left, BigInteger balance, BigInteger delivery) {

@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The paying account and the price of gas, as one endpoint sees them.
+ * The paying account's nonces and balance, and the gas price, as one endpoint reports them.
  *
- * @param mined nonces that blocks hold
- * @param pending the same and what the pool holds without a gap; no more than {@code mined} on
- *     chains that do not show their pool
+ * @param mined the account's nonce in the latest block: the number of its mined transactions
+ * @param pending the nonce after the account's gapless transactions in the pool; at most {@code
+ *     mined} on chains that do not expose their pool
  */
 record AccountState(GasPrice price, long mined, long pending, BigInteger balance) {
-  /** Reads it from an endpoint that is not behind. */
+  /** Reads the state from an endpoint that does not lag behind the known chain tip. */
   static AccountState read(RpcPool pool, BridgeAddress account) throws ChainUnavailableException {
     ChainTip tip = pool.tip();
     RpcPool.Reading<AccountState> reading =
@@ -24,7 +24,8 @@ record AccountState(GasPrice price, long mined, long pending, BigInteger balance
           return state;
         };
     AccountState state = tip.fresh(() -> pool.read("the account " + account, reading));
-    if (pool.quorum() == 1) { // else one endpoint could make all others look stale
+    if (pool.quorum() == 1) {
+      // With a larger quorum, one endpoint must not raise the tip and make all others look stale.
       tip.raise(state.block());
     }
     return state;

@@ -10,25 +10,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a stream was at former counts, by the Outbox's logs: what a signed accumulator is compared
- * with, and how the StakeRegistry is shown the right one ([EPOCH-7]).
+ * Reconstructs a stream's past accumulators from the Outbox's logs. They are compared with signed
+ * accumulators, and used to prove the correct value to the StakeRegistry ([EPOCH-7]).
  */
 record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId stream) {
-  /** Entries of one log query, as {@link OutboxScan#ENTRIES_MAX}. */
+  /** The maximum number of entries in one log query, equal to {@link OutboxScan#ENTRIES_MAX}. */
   private static final int QUERY_ENTRIES = OutboxScan.ENTRIES_MAX;
 
   private static final KeccakAccumulator ACCUMULATOR = new KeccakAccumulator();
 
   /**
-   * Leads back from an accumulator to a former one.
+   * A hash chain proof that links an accumulator to an earlier one.
    *
-   * @param entryHashes of the entries behind the former one
+   * @param to the earlier count and accumulator
+   * @param entryHashes the hashes of the entries between the two, oldest first
    */
   record Way(OutboxLogs.Tally to, List<Hash32> entryHashes) {}
 
   /**
-   * The accumulator after so many entries, which blocks up to this one hold; empty if that was too
-   * many blocks ago.
+   * Returns the accumulator after {@code count} entries, searching backwards from the given block.
+   * Returns empty if that entry was sent too many blocks earlier.
    */
   Optional<Hash32> acc(long count, long block) throws ChainUnavailableException {
     return pool.read(
@@ -39,7 +40,10 @@ record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId stream) {
                 .findFirst());
   }
 
-  /** The way back to a count; the entries that were read give the accumulator at its other end. */
+  /**
+   * Builds the proof from {@code from} back to an earlier count, and verifies that the entries read
+   * reproduce the accumulator of {@code from}.
+   */
   Way back(OutboxLogs.Tally from, long count, long block) throws ChainUnavailableException {
     return pool.read(
         "the entries of stream " + stream + " up to " + from.count(),

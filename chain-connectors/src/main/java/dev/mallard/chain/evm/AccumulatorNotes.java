@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * Has the StakeRegistry note a former accumulator of a stream, with which it can judge what was
- * signed: first the present one, then hashes of entries lead back from there, step by step.
+ * Builds the calls that make the StakeRegistry record a stream's past accumulator, which it needs
+ * to check a signed statement for misbehaviour. The first call records the current accumulator.
+ * Each further call proves an earlier one with the entry hashes in between.
  */
 final class AccumulatorNotes {
   private final AccumulatorHistory past;
@@ -24,13 +25,15 @@ final class AccumulatorNotes {
   private final RsmId destination;
   private final int stepEntries;
 
-  /** Counts where an accumulator may be noted by now, the lowest first. */
+  /**
+   * The counts at which the registry may have recorded an accumulator by now, in ascending order.
+   */
   private List<Long> hopes = List.of();
 
   /**
-   * Knows of no note yet.
+   * Creates an instance that knows of no recorded accumulator yet.
    *
-   * @param stepEntries entry hashes in a transaction
+   * @param stepEntries the maximum number of entry hashes in one transaction
    */
   AccumulatorNotes(AccumulatorHistory past, BridgeAddress registry, int stepEntries) {
     this.past = past;
@@ -40,11 +43,12 @@ final class AccumulatorNotes {
   }
 
   /**
-   * The call that comes next; empty if the accumulator is noted.
+   * Returns the calldata of the next call, or empty if the registry has recorded an accumulator at
+   * or below {@code count}.
    *
-   * @param count where the accumulator is wanted
-   * @param block the newest one
-   * @param last where the last call of the registry is
+   * @param count the count whose accumulator is needed
+   * @param block the latest block number
+   * @param last the mined status of the last call to the registry, if there is one
    */
   Optional<String> next(long count, long block, Optional<SubmissionStatus.Mined> last)
       throws ChainUnavailableException {
@@ -89,7 +93,10 @@ final class AccumulatorNotes {
     return Optional.empty();
   }
 
-  /** The counts that the stream had in a block: at one of them the present one was noted. */
+  /**
+   * Returns every count that the stream had during a block. A {@code noteAcc} call in that block
+   * recorded the accumulator at one of them.
+   */
   private List<Long> countsIn(RpcEndpoint endpoint, BlockRef block) throws EndpointFaultException {
     BridgeAddress outbox = past.outbox();
     var stream = BridgeAbi.stream(destination);

@@ -1,8 +1,9 @@
 package dev.mallard.chain.evm;
 
 /**
- * How large a request to one endpoint may be. It halves after a refusal and doubles after a run of
- * successes, because the refusal may have had a passing cause. Thread-safe.
+ * An adaptive limit on the size of requests to one endpoint. It halves after a rejection, and
+ * doubles after a run of successes, because the rejection may have had a temporary cause.
+ * Thread-safe.
  */
 final class AdaptiveLimit {
   private static final int SUCCESSES_TO_GROW = 32;

@@ -7,14 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Collects responses until a quorum of endpoints agrees on one ([OUT-5]). Serves one read. */
+/**
+ * Collects responses until a quorum of endpoints agrees on a result ([OUT-5]). An instance serves a
+ * single read.
+ */
 final class Agreement<T> implements RpcPool.Collector<T, T> {
 
-  /** Finds what two responses have in common. */
+  /** Reconciles the responses of two endpoints. */
   @FunctionalInterface
   interface Merge<T> {
 
-    /** Returns empty if they contradict each other. */
+    /** Returns the part that both responses confirm, or empty if they contradict each other. */
     Optional<T> of(T one, T other);
   }
 

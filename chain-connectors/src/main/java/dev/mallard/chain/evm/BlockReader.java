@@ -8,11 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads headers from one endpoint; a header is checked against what it was asked for. */
+/**
+ * Reads block headers from one endpoint, and checks that each header is the one that was requested.
+ */
 final class BlockReader {
   private BlockReader() {}
 
-  /** The header in the answer to {@link RpcCall#block(String)} and its like. */
+  /**
+   * Parses the header in the response to an {@code eth_getBlockBy*} call.
+   *
+   * @param what names the block in error messages
+   */
   static BlockHead head(RpcAnswer answer, String what) throws EndpointFaultException {
     RpcObject block = answer.object("block " + what);
     return new BlockHead(
@@ -21,7 +27,7 @@ final class BlockReader {
         block.number("timestamp"));
   }
 
-  /** As above, of exactly that number. */
+  /** Parses the header in a response, and fails unless it has the requested block number. */
   static BlockHead head(RpcAnswer answer, long number) throws EndpointFaultException {
     BlockHead head = head(answer, Long.toString(number));
     if (head.ref().number() != number) {
@@ -30,12 +36,15 @@ final class BlockReader {
     return head;
   }
 
-  /** The newest finalized block. */
+  /** Returns the endpoint's newest finalized block. */
   static BlockRef finalized(RpcEndpoint endpoint) throws EndpointFaultException {
     return head(endpoint.ask(RpcCall.block("finalized")), "finalized").ref();
   }
 
-  /** The headers of blocks {@code from..to}, each the parent of the next. */
+  /**
+   * Returns the headers of blocks {@code from..to}, after checking that each is the parent of the
+   * next.
+   */
   static List<BlockHead> linked(RpcEndpoint endpoint, long from, long to)
       throws EndpointFaultException {
     List<RpcCall> calls = new ArrayList<>();
@@ -54,7 +63,10 @@ final class BlockReader {
     return heads;
   }
 
-  /** [OUT-2]: the parent hash of a block is the hash of the block before. */
+  /**
+   * Fails unless {@code child} directly follows {@code parent}, by number and by parent hash
+   * ([OUT-2]).
+   */
   static void checkLink(BlockRef parent, BlockHead child) throws EndpointFaultException {
     boolean linked =
         child.ref().number() == parent.number() + 1 && child.parentHash().equals(parent.hash());
@@ -64,7 +76,7 @@ final class BlockReader {
     }
   }
 
-  /** The headers of these blocks, asked for by hash. */
+  /** Requests the given blocks by hash and returns their headers. */
   static Map<BlockRef, BlockHead> byHash(RpcEndpoint endpoint, Set<BlockRef> blocks)
       throws EndpointFaultException {
     List<BlockRef> order = List.copyOf(blocks);
@@ -82,7 +94,10 @@ final class BlockReader {
     return heads;
   }
 
-  /** Only coreth and subnet-evm have this header field, and neither builds empty blocks. */
+  /**
+   * Returns whether a header comes from Avalanche. Only coreth and subnet-evm have the field {@code
+   * blockGasCost}, and neither builds empty blocks.
+   */
   static boolean isAvalanche(RpcObject block) {
     return block.has("blockGasCost");
   }

@@ -18,10 +18,11 @@ import org.web3j.tx.TransactionManager;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * The calls and events that the connector speaks, from the generated wrappers ([OUT-1], [DLV-1]).
+ * The contract calls and event topics that the connector uses, taken from the generated wrappers
+ * ([OUT-1], [DLV-1]).
  */
 final class BridgeAbi {
-  @SuppressWarnings("NullAway") // encoding needs no connection
+  @SuppressWarnings("NullAway") // Encoding a call needs no connection.
   private static final Web3j OFFLINE = null;
 
   private static final String NOWHERE = BridgeAddress.ZERO.toHex();
@@ -29,42 +30,53 @@ final class BridgeAbi {
       new ReadonlyTransactionManager(OFFLINE, NOWHERE);
   private static final DefaultGasProvider NO_GAS = new DefaultGasProvider();
 
-  /** {@code Sent}: an entry left this chain ([OUT-1]). */
+  /** The topic of {@code Sent}, which the Outbox emits for each outgoing entry ([OUT-1]). */
   static final Hash32 SENT = topic(Outbox.SENT_EVENT);
 
-  /** {@code Delivered}: entries were accepted here ([DLV-1]). */
+  /** The topic of {@code Delivered}, which the Inbox emits when it accepts entries ([DLV-1]). */
   static final Hash32 DELIVERED = topic(Inbox.DELIVERED_EVENT);
 
-  /** {@code EntryFailed}: why an entry failed. */
+  /** The topic of {@code EntryFailed}, which carries the reason why an entry failed. */
   static final Hash32 ENTRY_FAILED = topic(Inbox.ENTRYFAILED_EVENT);
 
-  /** {@code Retried}: a message that had failed was run again. */
+  /**
+   * The topic of {@code Retried}, which the Inbox emits when a failed message is executed again.
+   */
   static final Hash32 RETRIED = topic(Inbox.RETRIED_EVENT);
 
-  /** {@code ReceiptReceived}: outcomes of entries of ours came back ([DLV-4]). */
+  /**
+   * The topic of {@code ReceiptReceived}, which carries the outcomes of entries that this chain
+   * sent ([DLV-4]).
+   */
   static final Hash32 RECEIPT_RECEIVED = topic(Inbox.RECEIPTRECEIVED_EVENT);
 
-  /** {@code AnswerReceived}: the sender of an entry was told what became of it. */
+  /**
+   * The topic of {@code AnswerReceived}, which the Inbox emits when it reports a message's outcome
+   * to the sender.
+   */
   static final Hash32 ANSWER_RECEIVED = topic(Inbox.ANSWERRECEIVED_EVENT);
 
-  // These only encode calls: responses are untrusted, and go through AbiReader.
+  // These wrappers only encode calls. Responses are untrusted, so AbiReader decodes them.
   static final Outbox OUTBOX = Outbox.load(NOWHERE, OFFLINE, NO_SENDER, NO_GAS);
   static final Inbox INBOX = Inbox.load(NOWHERE, OFFLINE, NO_SENDER, NO_GAS);
   static final StakeRegistry REGISTRY = StakeRegistry.load(NOWHERE, OFFLINE, NO_SENDER, NO_GAS);
 
   private BridgeAbi() {}
 
-  /** {@code stream(uint64)} of Outbox and Inbox alike; the answers differ. */
+  /**
+   * Returns the call {@code stream(uint64)}. The Outbox and the Inbox share its encoding, but
+   * return different fields.
+   */
   static RemoteFunctionCall<?> stream(RsmId other) {
     return OUTBOX.stream(id(other));
   }
 
-  /** The chain id as a topic. */
+  /** Encodes a chain id as a log topic. */
   static Hash32 topic(RsmId other) {
     return Hash32.of(TypedData.word(other.value()));
   }
 
-  /** A number as a topic. */
+  /** Encodes a number as a 32-byte word in hex, the form of a log topic. */
   static String word(long number) {
     return String.format(Locale.ROOT, "0x%064x", number);
   }
@@ -73,17 +85,20 @@ final class BridgeAbi {
     return Hash32.fromHex(EventEncoder.encode(event));
   }
 
-  /** Reads an unsigned 64-bit value whose top bit may be set. */
+  /** Converts a {@code long} to a number, treating its 64 bits as unsigned. */
   static BigInteger unsigned(long value) {
     return new BigInteger(Long.toUnsignedString(value));
   }
 
-  /** A chain's id as the wrappers take it. */
+  /** Converts a chain id to the type that the generated wrappers take. */
   static BigInteger id(RsmId chain) {
     return unsigned(chain.value());
   }
 
-  /** Whether deployed code, in hex, pushes a function's selector, as its dispatcher does. */
+  /**
+   * Returns whether deployed code, given in hex, appears to implement a function: a dispatcher
+   * contains a {@code PUSH4} of each function's selector.
+   */
   static boolean dispatches(String code, RemoteFunctionCall<?> call) {
     String push4 = "63";
     return code.toLowerCase(Locale.ROOT)

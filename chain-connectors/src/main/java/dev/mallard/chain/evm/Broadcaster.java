@@ -16,14 +16,20 @@ import java.util.concurrent.Semaphore;
 
 /**
  * Offers signed transactions to all endpoints, because an endpoint can accept a transaction and
- * never relay it. The caller waits only for the first that accepts. Thread-safe.
+ * never relay it. The caller normally waits only for the first endpoint that accepts. Thread-safe.
  */
 final class Broadcaster {
 
-  /** Transactions of which the responses are remembered: more than can be pending ([G-4]). */
+  /**
+   * The number of transactions for which the responding endpoints are remembered. It exceeds the
+   * number that can be pending ([G-4]).
+   */
   private static final int REMEMBERED_MAX = 128;
 
-  /** Offers that may wait for one endpoint in the background; later ones are left out ([G-4]). */
+  /**
+   * The maximum number of concurrent background offers to one endpoint. Further offers are dropped
+   * ([G-4]).
+   */
   private static final int BACKGROUND_MAX = 8;
 
   private final RpcPool pool;
@@ -33,7 +39,7 @@ final class Broadcaster {
   /**
    * The combined result of offering a transaction to the endpoints.
    *
-   * @param response the one to act on
+   * @param response the response that the caller should act on
    * @param isPooled whether any endpoint accepted the transaction
    */
   record Outcome(RpcAnswer response, boolean isPooled) {}
@@ -43,11 +49,12 @@ final class Broadcaster {
   }
 
   /**
-   * Offers a transaction.
+   * Offers a transaction to the endpoints in turn until one accepts it, and to the rest in the
+   * background.
    *
-   * @param isStrict whether to wait for all sound endpoints, and to report a refusal that another
-   *     fee or size would overcome although another endpoint accepted. This is for a queue that
-   *     stands still, where acceptance has proved to mean nothing
+   * @param isStrict whether to wait for all sound endpoints, and to report a refusal that a
+   *     different fee or size would overcome even if another endpoint accepted. A stalled queue
+   *     sets this, because acceptance has not got its transactions mined
    * @throws ChainUnavailableException if no endpoint responded
    */
   Outcome offer(SenderAccount.Signed signed, boolean isStrict) throws ChainUnavailableException {
@@ -76,8 +83,8 @@ final class Broadcaster {
   }
 
   /**
-   * Offers a pending transaction to the sound endpoints that have not responded to it. Returns
-   * whether one of them accepts it: then it deserves more time at its present fee.
+   * Offers a pending transaction to the sound endpoints that have not responded to it yet. Returns
+   * whether any of them accepts it, in which case the caller should wait longer before a fee bump.
    */
   boolean offerToRemaining(SenderAccount.Signed signed) {
     boolean isAccepted = false;
@@ -105,7 +112,8 @@ final class Broadcaster {
   private boolean offerTo(EndpointState endpoint, SenderAccount.Signed signed) {
     try {
       boolean isAccepted = isAccepted(endpoint.read(rpc -> send(rpc, signed)));
-      if (isAccepted) { // a refusal may only mean that it has yet to see the preceding nonce
+      if (isAccepted) {
+        // A refusal is not recorded: the endpoint may not have seen the preceding nonce yet.
         onResponse(signed, endpoint);
       }
       return isAccepted;
@@ -138,7 +146,10 @@ final class Broadcaster {
     return new Outcome(objection.orElseGet(accepted::get), true);
   }
 
-  /** Refusals that the sender can act on come first, and those that say nothing last. */
+  /**
+   * Returns the sort rank of a refusal. Refusals that the sender can act on come first, and
+   * unrecognized ones last.
+   */
   private static int rank(SendVerdict verdict) {
     if (verdict == SendVerdict.OUTBID || isCurable(verdict)) {
       return 0;
@@ -165,7 +176,10 @@ final class Broadcaster {
     return responded.getOrDefault(signed.hash(), Set.of()).contains(endpoint);
   }
 
-  /** A gateway may pass a transaction on and still report an error: the hash tells. */
+  /**
+   * Sends a raw transaction. A gateway may forward it and still report an error, so after such an
+   * error the transaction is looked up by hash.
+   */
   private static RpcAnswer send(RpcEndpoint endpoint, SenderAccount.Signed signed)
       throws EndpointFaultException {
     try {

@@ -18,16 +18,21 @@ public final class BundleLimitsReader {
   private BundleLimitsReader() {}
 
   /**
-   * Whether deployed code, in hex, is an Outbox that predates recorded limits: its dispatcher has
-   * {@code firstEpoch} but not {@code limits}. A failed call proves nothing, because an endpoint's
-   * own failure can look like a revert.
+   * Returns whether deployed code, given in hex, is a version 1 Outbox, which records no limits:
+   * its dispatcher has {@code firstEpoch} but not {@code limits}. The code is inspected because a
+   * failed call proves nothing: an endpoint's own failure can look like a revert.
    */
   public static boolean isVersion1(String outboxCode) {
     return BridgeAbi.dispatches(outboxCode, OUTBOX.firstEpoch(BigInteger.ZERO))
         && !BridgeAbi.dispatches(outboxCode, OUTBOX.limits(BigInteger.ZERO));
   }
 
-  /** The limits at a finalized block; unavailable as long as they can still change. */
+  /**
+   * Returns a stream's bundle limits at a finalized block.
+   *
+   * @throws ChainUnavailableException if the read fails, or if the stream is not connected yet, so
+   *     that its limits can still change
+   */
   static BundleLimits read(RpcPool pool, BridgeAddress outbox, StreamId stream, BlockRef finalized)
       throws ChainUnavailableException {
     return pool.confirmed(

@@ -4,13 +4,13 @@ import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.MutableBytes;
 
 /**
- * A certificate as the Inbox reads it: the parity of each signature, which EIP-2098 hides in the
- * highest bit of s, stands with the validator's bit, so that a signature goes to the precompile as
- * it is.
+ * A certificate in the encoding that the Inbox reads. EIP-2098 stores a signature's y-parity in the
+ * highest bit of s. This encoding moves it next to the signer's bit, so that the Inbox can pass r
+ * and s to the precompile unchanged.
  *
- * @param signers two bits a validator, from the highest of the first byte on: 00 has not signed, 10
- *     and 11 have, with an even or odd point
- * @param signatures r and s, 32 bytes each
+ * @param signers two bits per validator, starting at the highest bit of the first byte: 00 if it
+ *     has not signed, 10 if it has signed with even parity, 11 with odd parity
+ * @param signatures r and s of each signature, 32 bytes each
  */
 record CertificateCallData(Bytes signers, Bytes signatures) {
   private static final int SIGNATURE_BYTES = 64;
@@ -20,8 +20,8 @@ record CertificateCallData(Bytes signers, Bytes signatures) {
   private static final int HAS_SIGNED = 0b10;
 
   /**
-   * From a bitmap of validators and their compact signatures; a signature that is missing counts as
-   * none, and the Inbox refuses what doesn't fit.
+   * Converts a bitmap of signers and their compact (EIP-2098) signatures. The number of signatures
+   * is not checked: a missing one is encoded with even parity, and the Inbox rejects the mismatch.
    */
   static CertificateCallData of(Bytes bitmap, Bytes compact) {
     byte[] codes = new byte[bitmap.size() * Byte.SIZE / CODES_A_BYTE];

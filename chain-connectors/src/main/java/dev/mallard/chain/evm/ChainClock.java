@@ -16,7 +16,7 @@ final class ChainClock {
   private final BooleanSupplier hasEmptyBlocks;
   private long timestamp = -1;
 
-  // In seconds of the local clock.
+  // Both times are in seconds of the local clock.
   private long producedAt;
   private long polledAt;
 
@@ -25,7 +25,10 @@ final class ChainClock {
     this.hasEmptyBlocks = hasEmptyBlocks;
   }
 
-  /** The chain's time in seconds, given the timestamp of the newest block, just polled. */
+  /**
+   * Returns the estimated chain time in seconds, given the timestamp of the newest block from a
+   * poll that was just made.
+   */
   long seconds(long newestTimestamp) {
     long now = clock.instant().getEpochSecond();
     if (newestTimestamp != timestamp) {

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** Detects a chain's {@link ChainProfile} with requests that only read. Used once. */
+/**
+ * Detects a chain's {@link ChainProfile} with read-only requests. An instance serves a single
+ * probe.
+ */
 final class ChainProbe {
   /** The mixHash of every IBFT and QBFT block, in Besu and GoQuorum. */
   private static final Hash32 BFT_DIGEST =
@@ -27,16 +30,22 @@ final class ChainProbe {
           "ibft_getValidatorsByBlockNumber",
           "istanbul_getValidators");
 
-  /** A tag that still names the genesis block at this height does not advance. */
+  /**
+   * If the {@code finalized} tag still names the genesis block at this height, the probe concludes
+   * that the tag never advances.
+   */
   private static final long FIRST_FINALITY_BLOCKS_MAX = 1_024;
 
-  /** EIP-7825. */
+  /** The cap on a transaction's gas limit since the Osaka hard fork (EIP-7825). */
   private static final long OSAKA_TRANSACTION_GAS_MAX = 1 << 24;
 
-  /** GoQuorum's Raft counts nanoseconds. */
+  /**
+   * Block timestamps above this value cannot be seconds. GoQuorum's Raft consensus uses
+   * nanoseconds.
+   */
   private static final long TIMESTAMP_SECONDS_MAX = 100_000_000_000L;
 
-  /** By default geth and Besu refuse a transaction that may cost more. */
+  /** The default fee cap of geth and Besu, which refuse a transaction that may cost more. */
   private static final BigInteger USUAL_FEE_CAP_WEI = BigInteger.TEN.pow(18);
 
   private static final long GOQUORUM_TRANSACTION_BYTES = 64 * 1024;
@@ -50,7 +59,12 @@ final class ChainProbe {
   private final List<String> warnings = new ArrayList<>();
   private ChainProfile profile;
 
-  /** {@code endpoint} must pass the tag {@code finalized} on as it is. */
+  /**
+   * Creates a probe.
+   *
+   * @param endpoint must send the tag {@code finalized} unchanged, without replacing it by {@code
+   *     latest}
+   */
   ChainProbe(RpcEndpoint endpoint, ChainProfile overrides) {
     this.endpoint = endpoint;
     this.overrides = overrides;
@@ -58,7 +72,12 @@ final class ChainProbe {
     overrides.settings().keySet().forEach(key -> evidence.put(key, "override"));
   }
 
-  /** {@code withRpcLimits}: also measures what readers otherwise learn as they go. */
+  /**
+   * Probes the chain and returns the findings.
+   *
+   * @param withRpcLimits whether to also measure the batch size and log range, which readers
+   *     otherwise learn at run time
+   */
   ProbeReport run(Instant now, boolean withRpcLimits) throws EndpointFaultException {
     RpcAnswer latest = ask(RpcCall.block("latest"));
     BlockHead head = BlockReader.head(latest, "latest");
@@ -115,7 +134,11 @@ final class ChainProbe {
     }
   }
 
-  /** A genesis block proves nothing: its mixHash is whatever its author copied. */
+  /**
+   * Returns a description of the evidence that the chain runs IBFT or QBFT, or empty if there is
+   * none. The genesis block is no evidence, because its author may have copied the mixHash from
+   * elsewhere.
+   */
   private Optional<String> bftEvidence(RpcObject header, long latest)
       throws EndpointFaultException {
     if (latest > 0 && header.has("mixHash") && header.hash("mixHash").equals(BFT_DIGEST)) {
@@ -153,7 +176,10 @@ final class ChainProbe {
     }
   }
 
-  /** A trial that fails for another cause gives an older version, whose build runs everywhere. */
+  /**
+   * Detects the EVM version by running opcodes. A trial that fails for an unrelated reason yields
+   * an older version, which is safe because contracts built for it also run on newer ones.
+   */
   private EvmVersion evmVersion() throws EndpointFaultException {
     Optional<EvmVersion> version = EvmTrial.version(endpoint);
     if (version.isPresent()) {
@@ -175,13 +201,17 @@ final class ChainProbe {
     return version.orElse(EvmVersion.ISTANBUL);
   }
 
-  /** An override only lowers it: bundles that are cut for a wrong limit block their stream. */
+  /**
+   * Detects the highest gas limit of one transaction. An override can only lower it, because a
+   * bundle that is cut for too high a limit blocks its stream.
+   */
   private void gasLimit(GasPrice price, EvmVersion version, String client)
       throws EndpointFaultException {
     long limit = price.blockGasMax();
     String how = "the block gas limit";
     Optional<Long> ofSonic = optional(SonicRules.CALL).flatMap(SonicRules::transactionGasMax);
-    if (ofSonic.isPresent()) { // under Osaka's rules it replaces the cap of EIP-7825
+    if (ofSonic.isPresent()) {
+      // On Sonic this limit replaces the EIP-7825 cap, also under Osaka's rules.
       if (ofSonic.get() < limit) {
         limit = ofSonic.get();
         how = "Sonic's event gas limit, from eth_getRules";
@@ -205,7 +235,10 @@ final class ChainProbe {
     }
   }
 
-  /** No method reports it. A chain with instant finality that hides its client may be GoQuorum. */
+  /**
+   * Infers the transaction size limit from the client's name, because no RPC method reports it. A
+   * chain with instant finality that hides its client is assumed to run GoQuorum.
+   */
   private void sizeLimit(String client) {
     if (client.contains("quorum") || (client.isEmpty() && profile.isFinalityInstant())) {
       detect(
@@ -234,7 +267,8 @@ final class ChainProbe {
       isOnDemand = block.has("gasUsed") && block.number("gasUsed") > 0;
     }
     detect(ProfileKey.EMPTY_BLOCKS, true, isOnDemand ? "assumed" : "no sign of blocks on demand");
-    if (isOnDemand && !overrides.has(ProfileKey.EMPTY_BLOCKS)) { // a halted chain looks the same
+    if (isOnDemand && !overrides.has(ProfileKey.EMPTY_BLOCKS)) {
+      // A halted chain looks the same, so the probe only warns.
       warnings.add(
           "the newest block is old and no recent one is empty: unless the chain is halted or its node is syncing, set empty-blocks to false");
     }
@@ -254,7 +288,10 @@ final class ChainProbe {
     }
   }
 
-  /** An unknown block is no refusal: the newest one may have been reorged away. */
+  /**
+   * Records a problem if the endpoint refuses a call that uses a required feature. An unknown-block
+   * error does not count, because a reorg may have removed the newest block.
+   */
   private void require(String feature, RpcCall call) throws EndpointFaultException {
     if (ask(call) instanceof RpcAnswer.Failure failure
         && (failure.isUnexplained() || failure.code() == RpcAnswer.NO_SUCH_METHOD)) {
@@ -307,7 +344,10 @@ final class ChainProbe {
     return RpcRetry.ask(endpoint, call);
   }
 
-  /** The result of a method that an endpoint may lack, or its gateway forbid. */
+  /**
+   * Returns the result of a call, or empty if it fails. The endpoint may lack the method, or its
+   * gateway may forbid it.
+   */
   private Optional<JsonNode> optional(RpcCall call) {
     try {
       return Optional.of(endpoint.ask(call).value());

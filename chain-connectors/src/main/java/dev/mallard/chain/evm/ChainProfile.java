@@ -12,20 +12,24 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * What differs between EVM chains. A probe detects the settings, and files override them. Where a
- * setting is absent, senders and readers follow the chain; finality alone is never inferred at run
- * time.
+ * The settings that differ between EVM chains. A probe detects them, and configuration files
+ * override them. If a setting is absent, senders and readers adapt to the chain at run time; only
+ * finality is never inferred that way.
  *
  * @param settings values in the canonical form of {@link ProfileKey#parse}
  */
 public record ChainProfile(Map<ProfileKey, String> settings) {
-  /** Sets nothing. */
+  /** The profile without any settings. */
   public static final ChainProfile NONE = new ChainProfile(Map.of());
 
-  /** The newest block is final. */
+  /** The profile that only declares instant finality: the newest block is final. */
   public static final ChainProfile INSTANT = NONE.with(ProfileKey.FINALITY, "instant");
 
-  /** Throws IllegalArgumentException, with the remedy, for a value that its key does not take. */
+  /**
+   * Validates the settings and converts them to canonical form.
+   *
+   * @throws IllegalArgumentException if a value is invalid; the message gives the remedy
+   */
   public ChainProfile {
     Map<ProfileKey, String> checked = new EnumMap<>(ProfileKey.class);
     settings.forEach((key, value) ->
@@ -40,9 +44,10 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
   }
 
   /**
-   * Reads every key from a file or from flags.
+   * Reads a profile from a file or from flags, skipping invalid values.
    *
-   * @param errors receives each key whose value is wrong, with the remedy
+   * @param values returns the configured value of a key, if any
+   * @param errors receives each key whose value is invalid, with the remedy
    */
   public static ChainProfile read(
       Function<ProfileKey, Optional<Object>> values, BiConsumer<ProfileKey, String> errors) {
@@ -58,59 +63,73 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
     return profile;
   }
 
-  /** The same with one setting replaced. */
+  /** Returns a copy of this profile with one setting added or replaced. */
   public ChainProfile with(ProfileKey key, Object value) {
     return overriddenBy(new ChainProfile(Map.of(key, value.toString())));
   }
 
-  /** The settings of both; those of {@code overrides} win. */
+  /**
+   * Returns the settings of both profiles merged, with those of {@code overrides} taking
+   * precedence.
+   */
   public ChainProfile overriddenBy(ChainProfile overrides) {
     Map<ProfileKey, String> merged = new HashMap<>(settings);
     merged.putAll(overrides.settings);
     return new ChainProfile(merged);
   }
 
-  /** Whether the setting is present. */
+  /** Returns whether this profile has a value for the key. */
   public boolean has(ProfileKey key) {
     return settings.containsKey(key);
   }
 
-  /** Whether the newest block is final, as under QBFT and IBFT. */
+  /** Returns whether the newest block is final, as under QBFT and IBFT. */
   public boolean isFinalityInstant() {
     return "instant".equals(settings.get(ProfileKey.FINALITY));
   }
 
-  /** Whether transactions carry one gas price; empty to go by the newest block's base fee. */
+  /**
+   * Returns whether to send legacy transactions, which carry a single gas price. If the setting is
+   * absent, the result is empty and senders decide by whether the newest block has a base fee.
+   */
   public Optional<Boolean> isLegacy() {
     return text(ProfileKey.TRANSACTION_TYPE).map("legacy"::equals);
   }
 
-  /** Whether the chain produces blocks without transactions. */
+  /**
+   * Returns whether the chain produces blocks without transactions, or empty if the setting is
+   * absent.
+   */
   public Optional<Boolean> hasEmptyBlocks() {
     return text(ProfileKey.EMPTY_BLOCKS).map(Boolean::valueOf);
   }
 
-  /** The newest version if the setting is absent. */
+  /** Returns the chain's EVM version, or the newest version if the setting is absent. */
   public EvmVersion evmVersion() {
     return text(ProfileKey.EVM_VERSION)
         .map(word -> EvmVersion.valueOf(word.toUpperCase(Locale.ROOT)))
         .orElse(EvmVersion.CANCUN);
   }
 
-  /** The highest gas limit of one transaction; unbounded if the setting is absent. */
+  /**
+   * Returns the highest gas limit of one transaction, or {@code Long.MAX_VALUE} if the setting is
+   * absent.
+   */
   public long transactionGasMax() {
     return number(ProfileKey.TRANSACTION_GAS_MAX).orElse(Long.MAX_VALUE);
   }
 
-  /** The largest transaction, in bytes. */
+  /**
+   * Returns the maximum size of a transaction in bytes, or geth's limit if the setting is absent.
+   */
   public long transactionBytesMax() {
     return number(ProfileKey.TRANSACTION_BYTES_MAX).orElse(DeliveryBudget.TRANSACTION_BYTES_USUAL);
   }
 
   /**
-   * Fees that follow the chain's price within this profile's bounds.
+   * Returns fee options that follow the chain's gas price within this profile's bounds.
    *
-   * @param gasMax the sender's own limit for one transaction
+   * @param gasMax the sender's own gas limit for one transaction
    */
   public FeeOptions fees(long gasMax) {
     BigInteger max =
@@ -137,7 +156,7 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
     return Optional.ofNullable(settings.get(key));
   }
 
-  /** One line for each setting. */
+  /** Returns the settings as TOML, one line each. */
   public String toToml() {
     StringBuilder toml = new StringBuilder();
     settings.forEach(

@@ -20,7 +20,7 @@ final class ChainTip {
     T run() throws ChainUnavailableException;
   }
 
-  /** Fails if a response is from an older block than an earlier response was. */
+  /** Fails if a response comes from a block below the highest one seen so far. */
   void require(long block) throws EndpointFaultException {
     long known = height.get();
     if (block < known) {
@@ -29,7 +29,10 @@ final class ChainTip {
     }
   }
 
-  /** Sends calls about the newest state, and fails if the backend that serves them is behind. */
+  /**
+   * Sends calls that read the newest state, and fails if the backend that serves them is behind the
+   * known height.
+   */
   List<RpcAnswer> ask(RpcEndpoint endpoint, List<RpcCall> calls) throws EndpointFaultException {
     if (height.get() == 0) {
       return endpoint.ask(calls);
@@ -46,8 +49,8 @@ final class ChainTip {
   }
 
   /**
-   * Runs a read that calls {@link #require}. If no endpoint reaches the height, the chain has
-   * become shorter or the height was wrong, so the read is repeated without it.
+   * Runs a read that calls {@link #require}. If no endpoint reaches the known height, the chain has
+   * become shorter or the height was wrong, so the height is reset and the read is repeated.
    */
   <T> T fresh(Read<T> read) throws ChainUnavailableException {
     try {

@@ -4,14 +4,18 @@ import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.OutboxRead;
 import java.util.Optional;
 
-/** Finds what two endpoints' readings of an Outbox from the same cursor agree on ([OUT-5]). */
+/**
+ * Finds the part on which two endpoints agree, after both have read an Outbox from the same cursor
+ * ([OUT-5]).
+ */
 final class CommonProgress {
 
   private CommonProgress() {}
 
   /**
-   * Returns the shorter reading if the longer one begins with it: the same entries in the same
-   * blocks, and therefore the same accumulators. Returns empty if they contradict each other.
+   * Returns the shorter result if it is a prefix of the longer one: the same entries in the same
+   * blocks, and therefore the same accumulators. Returns empty if the results contradict each
+   * other.
    */
   static Optional<OutboxRead.Progress> of(OutboxRead.Progress one, OutboxRead.Progress other) {
     long difference = one.next().count() - other.next().count();

@@ -16,7 +16,10 @@ import dev.mallard.stake.StreamId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what contracts version 2 record about a connection. Thread-safe. */
+/**
+ * Reads what contracts of version 2 and later record about a connection to a remote chain.
+ * Thread-safe.
+ */
 final class ConnectionReader {
   private final RpcPool pool;
   private final BridgeAddress outbox;
@@ -29,13 +32,18 @@ final class ConnectionReader {
     this.inbox = inbox;
   }
 
-  /** [CERT-1] at a finalized block; unavailable until the stream is connected, which fixes it. */
+  /**
+   * Returns the Outboxes that the stream's attestations name, as of a finalized block, or empty for
+   * the version 1 signing domain ([CERT-1]). Connecting the stream fixes the result; until then the
+   * read fails.
+   */
   Optional<NamedOutboxes> namedOutboxes(StreamId outgoing, BlockRef finalized)
       throws ChainUnavailableException {
     if (!version().has(OPENING)) {
       return Optional.empty();
     }
-    BundleLimits _ = BundleLimitsReader.read(pool, outbox, outgoing, finalized); // or it throws
+    // This call throws unless the stream is connected.
+    BundleLimits _ = BundleLimitsReader.read(pool, outbox, outgoing, finalized);
     RpcCall call = RpcCall.view(outbox, OUTBOX.outboxAt(id(outgoing.destination())), finalized);
     BridgeAddress remote =
         pool.confirmedView(
@@ -45,7 +53,10 @@ final class ConnectionReader {
         : Optional.of(new NamedOutboxes(outbox, remote));
   }
 
-  /** As ChainConnector.recovery ([EPOCH-9]). */
+  /**
+   * Returns the Inbox's record of replacements of the source's validator set, up to the given block
+   * ([EPOCH-9]).
+   */
   InboxRecovery recovery(StreamId incoming, BlockRef at) throws ChainUnavailableException {
     if (!version().has(REWIND)) {
       return InboxRecovery.NONE;
@@ -70,7 +81,10 @@ final class ConnectionReader {
     return known;
   }
 
-  /** An endpoint that has not reached the deployment must not make it look like version 1. */
+  /**
+   * Reads the contracts' version. Fails if the Outbox has no code, so that an endpoint that has not
+   * synced up to the deployment does not make it look like version 1.
+   */
   private ContractsVersion readVersion(RpcEndpoint endpoint) throws EndpointFaultException {
     return ContractsVersion.read(
         call -> {

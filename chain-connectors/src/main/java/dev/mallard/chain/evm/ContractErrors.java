@@ -12,24 +12,25 @@ import org.web3j.abi.TypeReference;
 import org.web3j.abi.datatypes.Address;
 
 /**
- * What calls of the bridge's contracts revert with, by selector: a name for operators, a sentence
- * for those who sent a message.
+ * Decodes the revert data of the bridge's contracts, into an error name for operators or a sentence
+ * for the sender of a message.
  */
 public final class ContractErrors {
-  /** {@code Error(string)}, what {@code require} reverts with. */
+  /** The selector of {@code Error(string)}, with which Solidity's {@code require} reverts. */
   private static final String TEXT = "08c379a0";
 
   private static final int SELECTOR_BYTES = 4;
   private static final int WORD_BYTES = 32;
   private static final int TEXT_BYTES_MAX = 200;
 
-  /** Knows all of them. */
+  /** Creates a decoder for the errors of all bridge contracts. */
   public ContractErrors() {}
 
   /**
-   * The error's name, or its selector if no contract of ours has it.
+   * Returns the error's name for use in a message, or its selector if no bridge contract declares
+   * it.
    *
-   * @param data revert data as hex, possibly empty or not hex at all
+   * @param data revert data in hex; may be empty or malformed
    */
   String nameOf(String data) {
     int end = 2 + 2 * SELECTOR_BYTES;
@@ -41,8 +42,8 @@ public final class ContractErrors {
   }
 
   /**
-   * What programs tell failures apart by: the error's name, or its selector if no contract of ours
-   * has it.
+   * Returns a machine-readable identifier of the error: its name, or its selector if no bridge
+   * contract declares it.
    */
   public String nameOf(byte[] data) {
     if (data.length < SELECTOR_BYTES) {
@@ -59,9 +60,9 @@ public final class ContractErrors {
   }
 
   /**
-   * Why a call was refused, as a sentence.
+   * Returns a sentence that explains why a call reverted.
    *
-   * @param data what it reverted with; third parties choose it, and its end may be cut off
+   * @param data the revert data, which third parties control and which may be truncated
    */
   public String explain(byte[] data) {
     if (data.length < SELECTOR_BYTES) {
@@ -95,14 +96,20 @@ public final class ContractErrors {
         : new BigInteger(1, data, from, WORD_BYTES).toString();
   }
 
-  /** Of seconds; the largest numbers stand for never. */
+  /**
+   * Formats Unix seconds as an instant. The contracts use very large numbers for "never", which are
+   * shown as an unknown time.
+   */
   private static String time(String seconds) {
     return seconds.matches("[0-9]{1,11}")
         ? Instant.ofEpochSecond(Long.parseLong(seconds)).toString()
         : "a time that is not known yet";
   }
 
-  /** The text of {@code Error(string)}: printable letters only, because it ends in terminals. */
+  /**
+   * Returns the message of an {@code Error(string)}, restricted to printable ASCII because it is
+   * shown in terminals.
+   */
   private static String text(byte[] data) {
     int from = SELECTOR_BYTES + 2 * WORD_BYTES;
     if (data.length < from) {

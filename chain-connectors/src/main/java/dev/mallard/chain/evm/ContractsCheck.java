@@ -11,13 +11,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks the contracts whether they are those that the options name. Outbox and Inbox of a chain name
- * each other, so that one of them is enough to correct the other.
+ * Checks the configured contract addresses and deployment block against the chain. The Outbox and
+ * the Inbox each store the other's address, so one correct address is enough to suggest the other.
  */
 record ContractsCheck(RpcPool pool, EvmOptions options) {
   private static final int WORD_BYTES = 32;
 
-  /** As ChainConnector.mistakes. */
+  /**
+   * Returns the configuration errors that the contracts reveal, or an empty list if there are none.
+   */
   List<Mistake> mistakes(StreamId outgoing) throws ChainUnavailableException {
     return pool.confirmed("what the contracts say of each other", rpc -> mistakes(rpc, outgoing));
   }
@@ -69,7 +71,10 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
         wrong("inbox", inbox, "write the address of this chain's Inbox"));
   }
 
-  /** Messages that were sent before reading starts would be missing for ever. */
+  /**
+   * Reports an error if the stream already had entries before the configured deployment block. The
+   * node would never read those entries.
+   */
   private List<Mistake> lateStart(RpcEndpoint endpoint, StreamId outgoing)
       throws EndpointFaultException {
     long start = options.deploymentBlock();
@@ -83,7 +88,7 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
                 BridgeAbi.stream(outgoing.destination()),
                 RpcCall.quantity(start - 1)));
     if (before instanceof RpcAnswer.Failure || data(before).length == 0) {
-      return List.of(); // a state that is not kept, or not deployed yet
+      return List.of(); // The state is pruned, or the Outbox was not deployed yet.
     }
     long missed = OutboxLogs.tally(before, options.outbox()).count();
     return missed == 0
@@ -101,7 +106,10 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
     return new Mistake(key, value.toString(), remedy);
   }
 
-  /** The contract that another one names; empty if there is none, or it names address zero. */
+  /**
+   * Returns the address that a getter returned, or empty if the result is not a single word or is
+   * the zero address.
+   */
   private static Optional<BridgeAddress> named(RpcAnswer answer) throws EndpointFaultException {
     byte[] data = data(answer);
     if (data.length != WORD_BYTES) {
@@ -110,7 +118,10 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
     return Optional.of(new AbiReader(data).address(0)).filter(a -> !a.equals(BridgeAddress.ZERO));
   }
 
-  /** Empty where nothing answers: another contract reverts, and an account has no code. */
+  /**
+   * Returns a call's return data. The data is empty if the call reverted, as it does on an
+   * unrelated contract, or if the account has no code.
+   */
   private static byte[] data(RpcAnswer answer) throws EndpointFaultException {
     boolean isReverted = answer instanceof RpcAnswer.Failure failure && failure.isRevert();
     return isReverted ? new byte[0] : answer.object("a contract's answer").asData();

@@ -1,68 +1,76 @@
 package dev.mallard.chain.evm;
 
 /**
- * All that differs between versions of the contracts. Nodes and commands ask {@link
- * ContractsVersion#has}, and never compare version numbers.
+ * The features that differ between versions of the contracts. Nodes and commands test for them with
+ * {@link ContractsVersion#has}, and never compare version numbers.
  */
 public enum ContractsFeature {
   /**
-   * {@code Outbox.open} names the remote contracts, attestations can name their Outbox, and {@code
-   * addSource} works once. Before: {@code addSource} opens the stream, and can be repeated until
-   * the first delivery.
+   * {@code Outbox.open} records the remote contracts, attestations can name their Outbox, and
+   * {@code addSource} works only once. In earlier versions {@code addSource} opens the stream, and
+   * can be repeated until the first delivery.
    */
   OPENING(2),
 
   /**
-   * A validator set is replaced after an announcement; the Outbox names the TokenBridge, and pauses
-   * tell their end. Before: an expired set is replaced at once.
+   * Replacing a remote validator set requires an announcement and a notice period. The Outbox also
+   * records the TokenBridge's address, and a pause exposes its end time. In earlier versions an
+   * expired set is replaced immediately.
    */
   NOTICE(2),
 
-  /** {@code Inbox.reanchor}, void entries and {@code recoveryOf}. Before: a forgery is final. */
+  /**
+   * The Inbox can be rewound after a forgery, with {@code Inbox.reanchor}, void entries and {@code
+   * recoveryOf}. In earlier versions a forgery is irreversible.
+   */
   REWIND(2),
 
   /**
-   * A payout names its entry, cancellations open claims, and a failed transfer is refunded once.
-   * Before: a cancelled payout is lost, and every answer is refunded.
+   * A payout records its entry, cancelling a payout opens a claim, and a failed transfer is
+   * refunded only once. In earlier versions a cancelled payout is lost, and every answer to a
+   * failed transfer triggers a refund.
    */
   CLAIMS(2),
 
-  /** The cap on new bonds, admission, the floor, and slashed stake that can be read. */
+  /**
+   * The StakeRegistry has a cap on new bonds, admission of validators and a floor on total stake,
+   * and it exposes the slashed stake.
+   */
   STAKE_LIMITS(2),
 
   /**
-   * A part of a fee pays for its delivery: half in version 2.0, and 15/16 later. Before: all is
-   * shared by stake.
+   * Part of a message's fee pays for its delivery: half in version 2.0, and 15/16 in later
+   * versions. In earlier versions the whole fee is shared by stake.
    */
   DELIVERY_FEES(2),
 
   /**
-   * An announcement is reported to the other chain, and {@code Outbox.isUnderNotice} closes
-   * deposits on both. Before: only the announcing chain refuses deposits.
+   * An announced replacement is reported to the other chain, and {@code Outbox.isUnderNotice}
+   * closes deposits on both chains. In earlier versions only the announcing chain refuses deposits.
    */
   SHARED_NOTICE(2, 1),
 
   /**
-   * An announcement lapses {@code REPLACEMENT_SECONDS} after its notice, and any account may then
-   * withdraw it. Before: it can be used at any later time.
+   * An announcement lapses {@code REPLACEMENT_SECONDS} after its notice period, and any account may
+   * then withdraw it. In earlier versions it can be used at any later time.
    */
   LAPSING_NOTICE(2, 1),
 
   /**
-   * Only transfers in {@code TokenBridge.isSent} are refunded. Before: the answer to a forged
-   * transfer is refunded too.
+   * Only transfers recorded in {@code TokenBridge.isSent} are refunded. In earlier versions the
+   * answer to a forged transfer also triggers a refund.
    */
   RECORDED_TRANSFERS(2, 1),
 
   /**
-   * Bonds that return to the set have an allowance of their own, and a top-up needs admission.
-   * Before: they return as new stake, and only a new owner needs admission.
+   * Bonds that return to the validator set have their own allowance, and a top-up needs admission.
+   * In earlier versions they count as new stake, and only a new owner needs admission.
    */
   RETURNING_BONDS(2, 1),
 
   /**
-   * A cancellation above the rate of governance entries waits for {@code Outbox.sendCancellation}.
-   * Before: each is sent at once.
+   * A cancellation that exceeds the rate limit of governance entries waits for a call of {@code
+   * Outbox.sendCancellation}. In earlier versions every cancellation is sent immediately.
    */
   DEFERRED_CANCELLATIONS(2, 1);
 

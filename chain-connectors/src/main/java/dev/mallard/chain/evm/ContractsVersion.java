@@ -14,15 +14,16 @@ import org.web3j.protocol.core.methods.response.EthGetCode;
 import org.web3j.utils.Numeric;
 
 /**
- * The version of a deployment, which its Outbox reports. A higher minor version only adds.
+ * The version of a deployment's contracts, as its Outbox reports it.
  *
- * @param major changes what nodes must sign or submit
+ * @param major increases when nodes must sign or submit something different
+ * @param minor increases with backward-compatible additions
  */
 public record ContractsVersion(long major, long minor) {
-  /** Of an Outbox without {@code VERSION()}. */
+  /** The version assigned to an Outbox that has no {@code VERSION()} function. */
   public static final ContractsVersion UNVERSIONED = new ContractsVersion(1, 0);
 
-  /** What this program deploys. */
+  /** The version that this release deploys. */
   public static final ContractsVersion CURRENT = new ContractsVersion(2, 1);
 
   private static final List<String> WEAKNESSES_OF_1 =
@@ -43,13 +44,16 @@ public record ContractsVersion(long major, long minor) {
           "delivering a large message can earn a validator less than not delivering it",
           "the gateway of release 0.2.0 sends towards an expired validator set, with no refund");
 
-  /** Sends one request. */
+  /** Sends one JSON-RPC call. */
   @FunctionalInterface
   interface Rpc {
     RpcAnswer ask(RpcCall call) throws EndpointFaultException;
   }
 
-  /** The code decides whether to call: an endpoint's own failure can look like a revert. */
+  /**
+   * Reads the version of an Outbox. Its code is searched for {@code VERSION()} first, because a
+   * failed call proves nothing: an endpoint's own failure can look like a revert.
+   */
   static ContractsVersion read(Rpc rpc, BridgeAddress outbox) throws EndpointFaultException {
     byte[] code = rpc.ask(RpcCall.code(outbox, "latest")).object("the Outbox's code").asData();
     if (!BridgeAbi.dispatches(Numeric.toHexString(code), OUTBOX.VERSION())) {
@@ -61,9 +65,10 @@ public record ContractsVersion(long major, long minor) {
   }
 
   /**
-   * Reads it through a web3j client.
+   * Reads the version of an Outbox through a web3j client.
    *
-   * @throws IOException when the chain node does not answer
+   * @throws IOException if the chain node does not respond, or the contract reports no valid
+   *     version
    */
   public static ContractsVersion read(Web3j web3j, String outbox) throws IOException {
     EthGetCode code = web3j.ethGetCode(outbox, DefaultBlockParameterName.LATEST).send();
@@ -87,12 +92,15 @@ public record ContractsVersion(long major, long minor) {
     return response.getResult();
   }
 
-  /** Whether the deployment has a function or rule that earlier versions lack. */
+  /** Returns whether contracts of this version have the feature. */
   public boolean has(ContractsFeature feature) {
     return isAtLeast(feature.sinceMajor(), feature.sinceMinor());
   }
 
-  /** Whether an earlier release deployed it. Its contracts cannot be mixed with current ones. */
+  /**
+   * Returns whether this version is older than {@link #CURRENT}. Such contracts cannot be mixed
+   * with current ones.
+   */
   public boolean isOutdated() {
     return !isAtLeast(CURRENT.major, CURRENT.minor);
   }
@@ -101,12 +109,18 @@ public record ContractsVersion(long major, long minor) {
     return major > otherMajor || (major == otherMajor && minor >= otherMinor);
   }
 
-  /** False for version 1, which gives holders no notice. See also {@link #weaknesses}. */
+  /**
+   * Returns whether token holders get a notice period before a validator set is replaced. Version 1
+   * gives none. See also {@link #weaknesses}.
+   */
   public boolean protectsHolders() {
     return major >= 2;
   }
 
-  /** What holders and operators of such a deployment must be told; one sentence each. */
+  /**
+   * Returns the known security weaknesses of this version, one sentence each, for display to token
+   * holders and operators.
+   */
   public List<String> weaknesses() {
     if (!protectsHolders()) {
       return WEAKNESSES_OF_1;
@@ -114,7 +128,10 @@ public record ContractsVersion(long major, long minor) {
     return isAtLeast(2, 1) ? List.of() : WEAKNESSES_OF_2_0;
   }
 
-  /** Why this program must not use the deployment, with the remedy. */
+  /**
+   * Returns why this release must not use contracts of this version, with the remedy, or empty if
+   * it supports them.
+   */
   public Optional<String> problem() {
     return major <= CURRENT.major
         ? Optional.empty()

@@ -7,14 +7,13 @@ import org.web3j.crypto.Credentials;
 import org.web3j.crypto.Hash;
 import org.web3j.crypto.Sign;
 
-/** Signs with a key in memory, as web3j loads it from a keystore. */
+/** Signs with an in-memory private key, such as one that web3j has loaded from a keystore. */
 public final class CredentialsSigner implements TransactionSigner {
   private static final int V_ODD = 28;
   private static final int S_AT = 32;
 
   private final Credentials credentials;
 
-  /** Takes the key as it is. */
   public CredentialsSigner(Credentials credentials) {
     this.credentials = credentials;
   }
@@ -29,7 +28,9 @@ public final class CredentialsSigner implements TransactionSigner {
     return sign(Hash32.of(Hash.sha3(transaction)));
   }
 
-  /** Signs a digest. */
+  /**
+   * Signs a digest without hashing it again, and returns the 64-byte compact signature (EIP-2098).
+   */
   public Bytes sign(Hash32 digest) {
     Sign.SignatureData signature =
         Sign.signMessage(digest.toBytes(), credentials.getEcKeyPair(), false);

@@ -14,20 +14,21 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Asks the chain's own simulation how much gas a delivery needs, or why the Inbox would refuse it
- * ([DLV-2]). The answer is sound: the Inbox reverts unless every recipient gets all that its sender
- * allowed, so the least gas with which it does not revert is enough for all recipients.
+ * Simulates a delivery on the chain node, to find how much gas it needs or why the Inbox would
+ * reject it ([DLV-2]). The Inbox reverts unless every recipient gets the full gas limit that its
+ * sender set, so the lowest gas limit that does not revert is enough for all recipients.
  */
 record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip) {
 
   /**
-   * A guess is used only if it is not enough without this part: some chains charge for unused gas.
+   * A guessed gas limit is used only if the call fails with a fifth less. This bounds the excess,
+   * because some chains charge for unused gas.
    */
   private static final int GUESS_EXCESS_PART = 5;
 
   private static final long INVALID_PARAMS = -32602;
 
-  /** Errors that only more gas fixes. */
+  /** The names of the Inbox errors that only a higher gas limit fixes. */
   private static final Set<String> LACKS_GAS =
       Set.of(Inbox.INSUFFICIENTGAS_ERROR.getName(), Inbox.TABLENOTSTORED_ERROR.getName());
 
@@ -38,28 +39,32 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
       new Submission.NotYet("the validator set that certifies it is in a pending delivery");
 
   /**
-   * What it said.
+   * The result of a simulation.
    *
-   * @param refusal why nothing is to be sent; empty to go ahead
-   * @param gas the least that is enough
+   * @param refusal why the delivery must not be sent; empty if it may be sent
+   * @param gas a gas limit that is sufficient, or a value above the allowed maximum if none is
    */
   record Verdict(Optional<Submission> refusal, long gas) {
     private static Verdict refused(Submission refusal) {
       return new Verdict(Optional.of(refusal), 0);
     }
 
-    /** The RPC can't look ahead: one delivery at a time. */
+    /**
+     * Returns whether the endpoint cannot simulate on top of a pending delivery, because it lacks
+     * state overrides. Only one delivery can then be in flight at a time.
+     */
     boolean isBlind() {
       return refusal.equals(Optional.of(BLIND));
     }
   }
 
   /**
-   * Asks one endpoint.
+   * Simulates a delivery at one endpoint, as if the pending deliveries before it were already
+   * accepted.
    *
-   * @param guess tried first; 0 for none
-   * @param gasMax more is never needed
-   * @param behind nonce of the delivery that this one stands behind, if one is in flight
+   * @param guess a gas limit to try before {@code eth_estimateGas}; 0 for none
+   * @param gasMax the highest gas limit to consider
+   * @param behind the nonce of the preceding delivery, if one is in flight
    */
   Verdict ask(
       RpcEndpoint endpoint,
@@ -127,8 +132,8 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
     if (isAhead && name.equals(Inbox.WRONGEPOCH_ERROR.getName())) {
       return Verdict.refused(NEXT_EPOCH);
     }
-    // The bridge's contracts give a reason for whatever they refuse: who has none has run out of
-    // gas within another's call.
+    // The bridge's contracts always revert with a reason, so a revert without one means that a
+    // nested call ran out of gas.
     if (hasReason ? LACKS_GAS.contains(name) : isReverted || text.contains("gas")) {
       return new Verdict(Optional.empty(), gasMax + 1);
     }

@@ -15,7 +15,10 @@ import org.slf4j.LoggerFactory;
  */
 final class EndpointCheck {
 
-  /** Only a fault that lasts for all attempts counts, which also tolerates a short lag. */
+  /**
+   * A fault counts only if it persists through this many attempts, which also tolerates a short
+   * lag.
+   */
   private static final int ATTEMPTS = 3;
 
   private static final Duration ATTEMPT_PAUSE = Duration.ofSeconds(1);
@@ -25,7 +28,7 @@ final class EndpointCheck {
   private final HeadReader heads;
   private final List<Part> parts;
 
-  /** Checks the contracts at an endpoint's own newest block. */
+  /** One part of a check, which examines a contract at the endpoint's own newest block. */
   @FunctionalInterface
   interface Part {
     void check(RpcEndpoint endpoint, BlockRef latest) throws EndpointFaultException;
@@ -65,7 +68,8 @@ final class EndpointCheck {
 
   private HeadView check(RpcEndpoint endpoint, HeadView.Known known) throws EndpointFaultException {
     HeadView view = heads.view(endpoint, known, List.of());
-    // The lower of the two, in case the chain has become shorter or a height was wrong.
+    // The lower of the earlier and the current height applies, because the chain may have become
+    // shorter or a height may have been wrong.
     long newest =
         Math.min(
             known.latest().map(BlockRef::number).orElse(0L),

@@ -6,8 +6,8 @@ import dev.mallard.chain.OutboxRead;
 import java.io.IOException;
 
 /**
- * One endpoint gave no usable answer; another one may. Stays inside this package: callers see a
- * ChainUnavailableException that names all endpoints.
+ * Signals that one endpoint gave no usable response, although another endpoint may. It stays inside
+ * this package: callers see a {@code ChainUnavailableException} that names all endpoints.
  */
 sealed class EndpointFaultException extends IOException {
   EndpointFaultException(String message) {
@@ -18,17 +18,19 @@ sealed class EndpointFaultException extends IOException {
     super(message, cause);
   }
 
-  /** Whether the same endpoint may well succeed in a moment. */
+  /** Returns whether a retry at the same endpoint is likely to succeed shortly. */
   boolean mayPass() {
     return this instanceof BlockUnknown || this instanceof Behind || this instanceof Suspect;
   }
 
-  /** Whether this fault alone proves that the endpoint is faulty, whatever was requested. */
+  /**
+   * Returns whether this fault alone proves that the endpoint is faulty, regardless of the request.
+   */
   boolean isConclusive() {
     return this instanceof Unreachable || this instanceof WrongChain || this instanceof Forked;
   }
 
-  /** The state of an endpoint that keeps showing this fault. */
+  /** Returns the state of an endpoint that keeps showing this fault. */
   EndpointStatus.State state() {
     return switch (this) {
       case WrongChain _ -> EndpointStatus.State.WRONG_CHAIN;
@@ -39,21 +41,24 @@ sealed class EndpointFaultException extends IOException {
     };
   }
 
-  /** Well-formed answers that do not fit together: dropped logs, a stale or foreign head. */
+  /**
+   * The endpoint's responses are well-formed but inconsistent, for example through missing logs or
+   * a head that is stale or from another chain.
+   */
   static final class Suspect extends EndpointFaultException {
     Suspect(String message) {
       super(message);
     }
   }
 
-  /** The endpoint does not know a block (yet): others may, or itself in a moment. */
+  /** The endpoint does not know a block. Another endpoint may know it, and this one may shortly. */
   static final class BlockUnknown extends EndpointFaultException {
     BlockUnknown(String message) {
       super(message);
     }
   }
 
-  /** The endpoint has dropped the logs or blocks that were requested. */
+  /** The endpoint has pruned the logs or blocks that were requested. */
   static final class Pruned extends EndpointFaultException {
     Pruned(String message) {
       super(message);
@@ -88,14 +93,19 @@ sealed class EndpointFaultException extends IOException {
     }
   }
 
-  /** A log query that covered too much for the endpoint or for our limit. */
+  /**
+   * A log query or its response exceeded the endpoint's limit or this node's response size limit.
+   */
   static final class TooMuch extends EndpointFaultException {
     TooMuch(String message) {
       super(message);
     }
   }
 
-  /** Asked again, the endpoint insists that a finalized block was replaced. */
+  /**
+   * The endpoint reports that a finalized block was replaced, and has confirmed that in a second
+   * request.
+   */
   static final class Forked extends EndpointFaultException {
     private final transient OutboxRead.FinalityBroken fork;
 

@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one record of how an endpoint behaves. Selection, failover and status all derive from its
- * {@link State}.
+ * Tracks the health of one endpoint. Endpoint selection, failover and status reports all derive
+ * from its {@link State}.
  *
- * <p>A read that proves a fault sets the state at once. Any other failed read only makes a check
- * due ({@link EndpointCheck}), which decides. Only a passed check makes a faulty endpoint healthy
+ * <p>A read that proves a fault sets the state immediately. Any other failed read only schedules an
+ * {@link EndpointCheck}, whose result decides. Only a passed check makes a faulty endpoint healthy
  * again, and checks never stop, so no state outlasts its cause. Thread-safe.
  */
 final class EndpointState {
@@ -29,10 +29,12 @@ final class EndpointState {
 
   private static final Duration FIRST_CHECK_DELAY = Duration.ofSeconds(5);
 
-  /** How long a fault is shown that a check cannot reproduce, unless it recurs. */
+  /** How long a fault that checks cannot reproduce stays in effect, unless it recurs. */
   private static final Duration HOLD = Duration.ofSeconds(30);
 
-  /** An endpoint whose state alternates would fill the log. */
+  /**
+   * The minimum time between two logged faults, so that a flapping endpoint does not fill the log.
+   */
   private static final Duration LOG_PAUSE = Duration.ofMinutes(10);
 
   private static final Logger LOG = LoggerFactory.getLogger(EndpointState.class);
@@ -49,7 +51,10 @@ final class EndpointState {
   private Instant checkDueAt;
   private boolean isChecking;
 
-  /** Faults since it last stayed healthy from one check to the next; they space out the checks. */
+  /**
+   * The number of faults since the endpoint last stayed healthy from one check to the next. It sets
+   * the back-off between checks.
+   */
   private int faultsInARow;
 
   private long failures;
@@ -71,7 +76,11 @@ final class EndpointState {
     return endpoint.name();
   }
 
-  /** A URL may lead to another chain at any time, so every surprise checks the chain id again. */
+  /**
+   * Runs a read at this endpoint, after verifying the chain id if necessary. A URL may start to
+   * serve another chain at any time, so a forked, stale or inconsistent response causes the chain
+   * id to be verified again.
+   */
   <T> T read(RpcPool.Reading<T> reading) throws EndpointFaultException {
     if (!isChainIdChecked) {
       requireChainId(endpoint);
@@ -99,25 +108,35 @@ final class EndpointState {
     return state;
   }
 
-  /** Whether it is on another chain, so that nothing it says is of use. */
+  /**
+   * Returns whether the endpoint is on a fork or on another chain, which makes all its responses
+   * unusable.
+   */
   synchronized boolean isForeign() {
     return state == State.FORKED || state == State.WRONG_CHAIN;
   }
 
   /**
-   * Endpoints have finalized a further block on the node's chain, which speaks against a fork that
-   * this one reports. Repeating an old block would not: a stalled endpoint does that after a reorg.
+   * Records that the given endpoints have finalized a further block on the node's chain, which
+   * overrules a fork that this endpoint reports. Confirming an old block again would not be enough,
+   * because a stalled endpoint does that after a real reorg.
    */
   synchronized void onFinalityAdvanced(Set<RpcEndpoint> confirming) {
     isForkOverruled = !confirming.contains(endpoint) && (isForkOverruled || state == State.FORKED);
   }
 
-  /** Whether the node's chain has gone on at other endpoints since this one reported its fork. */
+  /**
+   * Returns whether other endpoints have finalized further blocks on the node's chain since this
+   * endpoint reported its fork.
+   */
   synchronized boolean isForkOverruled() {
     return isForkOverruled;
   }
 
-  /** Another block at the same height is a new fork, which no endpoint has contradicted yet. */
+  /**
+   * Records a reported fork. A different block at the same height is a new fork, which no endpoint
+   * has overruled yet.
+   */
   private synchronized void onFork(OutboxRead.FinalityBroken reported) {
     if (fork != null && fork.expected().equals(reported.expected()) && !fork.equals(reported)) {
       isForkOverruled = false;
@@ -125,7 +144,9 @@ final class EndpointState {
     fork = reported;
   }
 
-  /** Whether reads prefer it to the faulty endpoints. */
+  /**
+   * Returns whether the endpoint is fit for reads, so that they try it before the faulty endpoints.
+   */
   synchronized boolean servesReads() {
     return state.isSound() || state == State.REFUSING;
   }
@@ -143,13 +164,13 @@ final class EndpointState {
     }
   }
 
-  /** A read has given up on this endpoint. */
+  /** Records that a read has failed at this endpoint and will not retry it. */
   synchronized void onFailure(EndpointFaultException fault) {
     isChainIdChecked = false;
     failures++;
     lastError = String.valueOf(fault.getMessage());
     if (!servesReads()) {
-      return; // its checks are due already, and know more
+      return; // Checks of a faulty endpoint are already scheduled, and diagnose it better.
     }
     if (fault.isConclusive()) {
       onFault(fault.state(), lastError);
@@ -158,13 +179,16 @@ final class EndpointState {
     }
   }
 
-  /** Something suggests a fault. */
+  /** Brings the next check forward, because a fault is suspected. */
   synchronized void checkSoon() {
     Instant soon = clock.instant().plus(limits.backoffMin());
     checkDueAt = soon.isBefore(checkDueAt) ? soon : checkDueAt;
   }
 
-  /** Its response differs from one that a quorum of endpoints gave. */
+  /**
+   * Marks the endpoint as inconsistent, because its response differs from that of a quorum of
+   * endpoints.
+   */
   synchronized void onOutvoted(String what) {
     if (!isForeign()) {
       onFault(State.INCONSISTENT, "a quorum of endpoints contradicts it about " + what);
@@ -172,7 +196,7 @@ final class EndpointState {
     }
   }
 
-  /** It refused a transaction that another endpoint accepted. */
+  /** Records that the endpoint refused a transaction that another endpoint accepted. */
   synchronized void onRefusal(String response) {
     if (servesReads()) {
       enter(State.REFUSING, "it refused a transaction that another endpoint accepted: " + response);
@@ -182,7 +206,9 @@ final class EndpointState {
 
   // --- checks ---
 
-  /** Returns true if a check is due; the caller then owes {@link #onChecked}. */
+  /**
+   * Starts a check and returns true if one is due. The caller must then call {@link #onChecked}.
+   */
   synchronized boolean beginCheck() {
     if (isChecking || clock.instant().isBefore(checkDueAt)) {
       return false;

@@ -9,13 +9,18 @@ import java.util.Map;
 import org.web3j.protocol.Service;
 import tools.jackson.databind.JsonNode;
 
-/** Lets web3j's requests take the path of all others, through an {@link RpcEndpoint}. */
+/**
+ * A web3j service that sends its requests through an {@link RpcEndpoint}, like all other requests
+ * of the connector.
+ */
 abstract class EndpointWeb3jService extends Service {
   EndpointWeb3jService() {
     super(false);
   }
 
-  /** The response to one call; an exception names the endpoint. */
+  /**
+   * Sends one call and returns its response. The message of a thrown exception names the endpoint.
+   */
   abstract RpcAnswer ask(RpcCall call) throws IOException;
 
   @Override

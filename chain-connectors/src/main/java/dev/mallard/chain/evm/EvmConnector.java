@@ -44,8 +44,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * An EVM chain as its bridge nodes see it. It works only when called; any read may start checks of
- * endpoints in the background. Opening it never fails because a chain is unreachable.
+ * The {@link ChainConnector} for an EVM chain, over JSON-RPC. It does no polling of its own, but
+ * any read may start endpoint checks in the background. Creating it succeeds even if the chain is
+ * unreachable.
  */
 public final class EvmConnector implements ChainConnector {
 
@@ -65,11 +66,11 @@ public final class EvmConnector implements ChainConnector {
   private final List<Runnable> hints = new CopyOnWriteArrayList<>();
 
   /**
-   * A connector that has not asked anything yet.
+   * Creates a connector without profile overrides. It sends no JSON-RPC request over HTTP yet.
    *
-   * @param finality what it takes for a block to be final
-   * @param accumulator the one that this chain's Outbox computes
-   * @param signer pays for deliveries
+   * @param finality the proof that a block needs to count as final
+   * @param accumulator the hash chain that this chain's Outbox computes
+   * @param signer the key of the account that pays for deliveries
    */
   public EvmConnector(
       EvmOptions options,
@@ -81,9 +82,10 @@ public final class EvmConnector implements ChainConnector {
   }
 
   /**
-   * As above, with overrides.
+   * Creates a connector with profile overrides and an RPC quorum of one.
    *
-   * @param profile its fee and gas bounds apply through {@link ChainProfile#fees} in the options
+   * @param profile the chain's settings; its fee and gas bounds take effect only if the caller has
+   *     put {@link ChainProfile#fees} into the options
    */
   public EvmConnector(
       EvmOptions options,
@@ -103,9 +105,11 @@ public final class EvmConnector implements ChainConnector {
   }
 
   /**
-   * As above, with a quorum and an environment, which the connector closes.
+   * Creates a connector with an RPC quorum and an environment. Closing the connector closes the
+   * environment.
    *
-   * @param quorum how many endpoints must confirm what the node attests or forgets ([OUT-5])
+   * @param quorum how many endpoints must confirm the data on which the node attests or prunes
+   *     ([OUT-5])
    */
   public EvmConnector(
       EvmOptions options,
@@ -199,7 +203,8 @@ public final class EvmConnector implements ChainConnector {
       return fork.get();
     }
     OutboxRead read = outboxReader.read(stream, cursor, finalized, blocksMax);
-    // A cursor before the first entry may be one endpoint's invention, and nothing depends on it.
+    // A cursor before the first entry is ignored here: a single endpoint may have made it up, and
+    // nothing depends on it.
     if (read instanceof OutboxRead.FinalityBroken replaced && cursor.count() > 0) {
       heads.anchor().onCursorReplaced(replaced);
     }

@@ -14,13 +14,16 @@ import java.util.Optional;
 import org.web3j.protocol.Web3j;
 
 /**
- * One node of an EVM chain, asked by itself: no other one takes its place. For users of the chain,
- * who believe the node that they ask, and for whoever looks how a node does.
+ * A client for a single node of an EVM chain, without failover. It serves commands that trust the
+ * node they query, and diagnostics of one particular node.
  */
 public final class EvmNode {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** Years of a contract's events are read at once. */
+  /**
+   * The maximum size of a response. It is large because a command may read years of a contract's
+   * events at once.
+   */
   private static final int ANSWER_BYTES_MAX = 1 << 28;
 
   /** How long a command's request waits for a rate limit to pass. */
@@ -31,17 +34,20 @@ public final class EvmNode {
   private final HttpEndpoint http;
   private final RpcEndpoint endpoint;
 
-  /** At an address; asks nothing yet. */
+  /** Creates a client for the URL; sends nothing yet. */
   public EvmNode(URI url) {
     this(url, ChainProfile.NONE);
   }
 
-  /** The same with overrides. */
+  /** Creates a client for the URL with profile overrides; sends nothing yet. */
   public EvmNode(URI url, ChainProfile overrides) {
     this(new HttpEndpoint(url, PATIENCE, ANSWER_BYTES_MAX), THROTTLED_MAX, overrides);
   }
 
-  /** The same with other limits for each answer. */
+  /**
+   * Creates a client with a custom timeout and size limit for each response. The timeout also
+   * bounds the wait for a rate limit to pass.
+   */
   public EvmNode(URI url, Duration patience, int answerBytesMax) {
     this(new HttpEndpoint(url, patience, answerBytesMax), patience, ChainProfile.NONE);
   }
@@ -56,7 +62,7 @@ public final class EvmNode {
   /**
    * Detects the chain's profile; sends no transaction.
    *
-   * @param withRpcLimits also measures the log range and the batch size
+   * @param withRpcLimits whether to also measure the log range and the batch size
    */
   public ProbeReport probe(boolean withRpcLimits) throws IOException {
     ChainProfile tagged = overrides.with(ProfileKey.FINALITY, "node");
@@ -64,34 +70,42 @@ public final class EvmNode {
         .run(Instant.now(), withRpcLimits);
   }
 
-  /** Sends transactions here. */
+  /** Returns a client that sends transactions through this node. */
   public TransactionClient transactions(RsmId chain) {
     return new TransactionClient(chain, endpoint, overrides);
   }
 
-  /** Finds a contract's logs with these leading topics, in hex. */
+  /** Returns a search for a contract's logs that start with the given topics, which are in hex. */
   public LogSearch logs(BridgeAddress contract, List<String> topics) {
     List<Object> wanted = List.copyOf(topics);
     return new LogSearch(endpoint, (from, to) -> RpcCall.logs(contract, wanted, from, to));
   }
 
-  /** Finds any contract's logs of these kinds whose second indexed argument is a word, in hex. */
+  /**
+   * Returns a search for logs of any contract, filtered by event and by second indexed argument.
+   *
+   * @param kinds the event topics to match, in hex
+   * @param secondArgument the required second indexed argument, as a 32-byte word in hex
+   */
   public LogSearch logsAnywhere(List<String> kinds, String secondArgument) {
     List<Object> wanted = Arrays.asList(List.copyOf(kinds), null, secondArgument);
     return new LogSearch(endpoint, (from, to) -> RpcCall.logs(wanted, from, to));
   }
 
-  /** Its address without credentials; what its methods throw doesn't repeat it. */
+  /**
+   * Returns the node's URL without credentials. Exceptions from this class's own requests do not
+   * include it, so callers add it to their messages.
+   */
   public String name() {
     return http.name();
   }
 
-  /** Of the chain that it serves. */
+  /** Returns the id of the chain that the node serves. */
   public long chainId() throws IOException {
     return RpcRetry.ask(endpoint, RpcCall.chainId()).object("the chain id").asNumber();
   }
 
-  /** Number of its newest block. */
+  /** Returns the number of the node's newest block. */
   public long blockNumber() throws IOException {
     return endpoint
         .ask(new RpcCall("eth_blockNumber", List.of()))
@@ -100,7 +114,7 @@ public final class EvmNode {
   }
 
   /**
-   * A block, if it has one.
+   * Returns the header of the block with the given tag, or empty if the node has no such block.
    *
    * @param tag {@code latest} or {@code finalized}
    */
@@ -112,33 +126,43 @@ public final class EvmNode {
     }
   }
 
-  /** Whether there is a contract at an address. */
+  /** Returns whether a contract is deployed at the address. */
   public boolean hasCode(BridgeAddress contract) throws IOException {
     RpcAnswer code = RpcRetry.ask(endpoint, RpcCall.code(contract, "latest"));
     return code.object("the code").asData().length > 0;
   }
 
-  /** The version of the deployment that an Outbox belongs to. */
+  /** Returns the version of the deployment that an Outbox belongs to. */
   public ContractsVersion contractsVersion(BridgeAddress outbox) throws IOException {
     return ContractsVersion.read(call -> RpcRetry.ask(endpoint, call), outbox);
   }
 
-  /** Makes a test chain do something; IOException if it refuses. */
+  /**
+   * Calls a control method of a test chain, such as {@code anvil_mine}, and discards the result.
+   *
+   * @throws IOException if the call fails
+   */
   public void order(String method, Object... params) throws IOException {
     String _ = ask(method, params);
   }
 
-  /** What a method answers that chains for tests have; empty if that is no text. */
+  /**
+   * Calls any JSON-RPC method, typically one of a test chain. Returns the result as a string, or an
+   * empty string if it has no text form.
+   */
   public String ask(String method, Object... params) throws IOException {
     return endpoint.ask(new RpcCall(method, List.of(params))).value().asString("");
   }
 
-  /** For generated wrappers of contracts. To be shut down. */
+  /** Returns a web3j client for the generated contract wrappers. The caller must shut it down. */
   public Web3j web3j() {
     return Web3j.build(new RetryingWeb3jService(endpoint));
   }
 
-  /** The same for many who ask at once: their questions go together. */
+  /**
+   * Returns a web3j client for many concurrent callers, which combines their calls into JSON-RPC
+   * batches. The caller must shut it down.
+   */
   public Web3j web3jForMany() {
     return Web3j.build(
         new GatheringService(new RpcEndpoint(http, new JsonRpcWire(), throttledMax, overrides)));

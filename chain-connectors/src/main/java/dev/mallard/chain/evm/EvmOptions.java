@@ -9,15 +9,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One EVM chain and how to reach it.
+ * The configuration of a connector for one EVM chain.
  *
- * @param chain its chain id, which every endpoint must report
- * @param rpcUrls http or https, in order of preference; user info becomes basic authentication
- * @param webSocketUrl ws or wss, for hints about new heads; the connector works without
+ * @param chain the chain id, which every endpoint must report
+ * @param rpcUrls http or https URLs, in order of preference; user info is sent as basic
+ *     authentication
+ * @param webSocketUrl a ws or wss URL for new-head notifications; the connector also works without
+ *     one
  * @param registry the StakeRegistry, which lists the chain's validators and holds their bonds
- * @param tokenBridge if it is known: its payments that wait are told with the Inbox's events
- * @param deploymentBlock the block that holds the Outbox's deployment; 0 to search for it
- * @param headAgeMax a newest block older than this lets the connector look for a fresher endpoint
+ * @param tokenBridge the TokenBridge, if known; its delayed payouts are reported along with the
+ *     Inbox's events
+ * @param deploymentBlock the block in which the Outbox was deployed; 0 to search for it
+ * @param headAgeMax the age of the newest block above which the connector looks for a more
+ *     up-to-date endpoint
  */
 public record EvmOptions(
     RsmId chain,
@@ -32,7 +36,7 @@ public record EvmOptions(
     RpcLimits limits,
     FeeOptions fees) {
 
-  /** Most endpoints of one chain. */
+  /** The maximum number of RPC URLs of one chain. */
   public static final int RPC_URLS_MAX = 16;
 
   public EvmOptions {

@@ -16,9 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings deliveries of one stream into the Inbox, several one behind the other ([DLV-2]): simulates
- * each as if those before it were accepted, and hands it to the account's {@link FlightQueue}.
- * Submitting twice is harmless: the Inbox refuses what it has ([DLV-3]).
+ * Submits one stream's deliveries to the Inbox, with several in flight at a time ([DLV-2]). Each
+ * delivery is simulated as if its predecessors were accepted, and then handed to the account's
+ * {@link FlightQueue}. A duplicate submission is harmless, because the Inbox rejects entries that
+ * it already has ([DLV-3]).
  */
 final class EvmSubmitter implements DeliverySubmitter {
   private static final int ATTEMPTS_MAX = 4;
@@ -32,7 +33,7 @@ final class EvmSubmitter implements DeliverySubmitter {
   private final GasChoice gasChoice;
   private final RecoveryProbe probe;
 
-  /** First entry of the last delivery that no RPC simulated in time. */
+  /** The first entry index of the last delivery that no endpoint simulated in time, or -1. */
   private volatile long unansweredFrom = -1;
 
   private final DeliverySimulation simulation;
@@ -63,8 +64,8 @@ final class EvmSubmitter implements DeliverySubmitter {
     String data = InboxCalls.deliver(delivery);
     long allowed = DeliveryCost.gas(delivery);
     long gasMax = queue.gasMax();
-    // What can't be made smaller may take what a transaction may have, even if chains have new
-    // prices.
+    // A single bundle cannot be split, so it may use a transaction's full gas limit. It then still
+    // gets through if the chain has repriced its opcodes.
     boolean isOneBundle = delivery.sequence() - delivery.previousSequence() == 1;
     long most = isOneBundle ? gasMax : Math.min(allowed, gasMax);
     String refused = "";
@@ -104,7 +105,10 @@ final class EvmSubmitter implements DeliverySubmitter {
     throw new ChainUnavailableException("the chain takes no transaction: " + refused);
   }
 
-  /** An RPC may simulate less gas than blocks hold; the cost model then decides. */
+  /**
+   * Returns whether the endpoint caps simulations below the given gas. Such a cap may be lower than
+   * the block gas limit, and the cost model then sets the gas.
+   */
   private boolean isSimulationCapped(long gas) throws ChainUnavailableException {
     return pool.read("the RPC's gas cap", endpoint -> EvmTrial.isGasCapped(endpoint, gas));
   }
@@ -143,7 +147,8 @@ final class EvmSubmitter implements DeliverySubmitter {
         unansweredFrom = delivery.firstIndex();
         throw unanswered;
       }
-      // Code that is slow to simulate can't keep a delivery away that fits whatever it does.
+      // The simulation has failed twice, but the worst-case gas fits. Using that value keeps a
+      // recipient that is slow to simulate from blocking the delivery.
       return new DeliverySimulation.Verdict(Optional.empty(), allowed);
     }
     if (verdict.refusal().isEmpty() && verdict.gas() != guess) {

@@ -5,28 +5,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs a few opcodes as creation code in {@code eth_call}: it needs no contract and is free. */
+/**
+ * Tests an EVM's features by running a few opcodes as creation code in {@code eth_call}, which
+ * needs no deployed contract and costs nothing.
+ */
 final class EvmTrial {
-  /** Returns the word on top of the stack. */
+  /** Bytecode that returns the word on top of the stack. */
   private static final String RETURN_TOP = "60005260206000f3";
 
   private static final String PUSH_ONE = "6001";
   private static final String GAS = "5a";
   private static final long TRIAL_GAS = 100_000;
 
-  /** A creation costs 53,000 gas and its bytes before the first opcode. */
+  /**
+   * An upper bound on the gas spent before the first opcode: 53,000 for a contract creation, plus
+   * the cost of its bytes.
+   */
   private static final long INTRINSIC_GAS_MAX = 54_000;
 
   private static final int WORD_BYTES = 32;
 
   private EvmTrial() {}
 
-  /** Whether the endpoint runs creation code at all. */
+  /** Returns whether the endpoint runs creation code in {@code eth_call} at all. */
   static boolean isPossible(RpcEndpoint endpoint) throws EndpointFaultException {
     return runs(endpoint, "");
   }
 
-  /** The newest version whose opcodes run; empty if not even the oldest one's do. */
+  /**
+   * Returns the newest EVM version whose opcodes run, or empty if even those of the oldest version
+   * fail.
+   */
   static Optional<EvmVersion> version(RpcEndpoint endpoint) throws EndpointFaultException {
     for (EvmVersion version : List.of(EvmVersion.values()).reversed()) {
       String opcodes =
@@ -43,12 +52,15 @@ final class EvmTrial {
     return Optional.empty();
   }
 
-  /** Osaka, known by its opcode CLZ, caps the gas of a transaction (EIP-7825). */
+  /**
+   * Returns whether the chain runs the Osaka hard fork, which caps a transaction's gas (EIP-7825).
+   * Osaka is recognized by its opcode CLZ.
+   */
   static boolean isOsaka(RpcEndpoint endpoint) throws EndpointFaultException {
     return runs(endpoint, PUSH_ONE + "1e");
   }
 
-  /** Whether the endpoint gives a call less than this much gas. */
+  /** Returns whether the endpoint gives an {@code eth_call} less than the requested gas. */
   static boolean isGasCapped(RpcEndpoint endpoint, long gas) throws EndpointFaultException {
     Optional<BigInteger> left = run(endpoint, GAS, gas);
     return left.isPresent()

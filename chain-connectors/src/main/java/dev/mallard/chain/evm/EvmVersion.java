@@ -2,18 +2,24 @@ package dev.mallard.chain.evm;
 
 import java.util.Locale;
 
-/** The newest hard fork whose opcodes a chain executes, oldest first. */
+/**
+ * The newest hard fork whose opcodes a chain executes. The constants are ordered from oldest to
+ * newest.
+ */
 public enum EvmVersion {
-  /** Has {@code CHAINID}. Berlin added no opcode. */
+  /** Istanbul, which added {@code CHAINID}. It also covers Berlin, which added no opcode. */
   ISTANBUL,
-  /** Has {@code BASEFEE}. Paris added no opcode. */
+  /** London, which added {@code BASEFEE}. It also covers Paris, which added no opcode. */
   LONDON,
-  /** Has {@code PUSH0}. */
+  /** Shanghai, which added {@code PUSH0}. */
   SHANGHAI,
-  /** Has {@code MCOPY} and transient storage. Prague added no opcode. */
+  /**
+   * Cancun, which added {@code MCOPY} and transient storage. It also covers Prague, which added no
+   * opcode.
+   */
   CANCUN;
 
-  /** As files and flags spell it. */
+  /** Returns the lower-case name that configuration files and flags use. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

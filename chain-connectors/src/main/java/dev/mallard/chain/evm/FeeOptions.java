@@ -3,15 +3,15 @@ package dev.mallard.chain.evm;
 import java.math.BigInteger;
 
 /**
- * What a delivery transaction may cost and when its fee is raised (EIP-1559). All fees are wei per
- * gas.
+ * The fee and gas bounds of a delivery transaction (EIP-1559), and when its fee is bumped. All fees
+ * are in wei per gas.
  *
- * @param priorityFeeMin tip that is always offered
- * @param priorityFeeMax tip beyond which no RPC's suggestion is followed
- * @param feePerGasMax never offered more, whatever the base fee
- * @param bumpAfterBlocks blocks without inclusion after which the fee is raised
- * @param gasMax of one delivery transaction; should the model ask for more, the chain's simulation
- *     decides whether this is enough
+ * @param priorityFeeMin the lowest tip that is offered
+ * @param priorityFeeMax the cap on the tip that an endpoint suggests
+ * @param feePerGasMax the highest total fee that is offered, regardless of the base fee
+ * @param bumpAfterBlocks the number of blocks without inclusion after which the fee is bumped
+ * @param gasMax the highest gas limit of one delivery transaction; if the cost model asks for more,
+ *     a simulation decides whether this is enough
  */
 public record FeeOptions(
     BigInteger priorityFeeMin,
@@ -22,7 +22,10 @@ public record FeeOptions(
 
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
 
-  /** Tip of 1 to 20 gwei, at most 500 gwei, raised every third block, 12 million gas. */
+  /**
+   * The defaults: a tip of 1 to 20 gwei, a total fee of at most 500 gwei, a bump after 3 blocks,
+   * and 12 million gas.
+   */
   public static final FeeOptions DEFAULT =
       new FeeOptions(
           GWEI,

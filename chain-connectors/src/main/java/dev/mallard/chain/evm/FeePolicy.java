@@ -3,33 +3,43 @@ package dev.mallard.chain.evm;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** Which fees to offer, and how to raise them. Pure. */
+/** Computes the fees of new transactions and of replacements. All methods are pure functions. */
 record FeePolicy(FeeOptions options) {
-  /** Stands for a fee bound that is not configured. */
+  /** The value that stands for a fee bound that is not configured. */
   static final BigInteger UNBOUNDED = BigInteger.TWO.pow(128);
 
-  /** Without a configured bound, bumps end at this multiple of a first offer, or at 500 gwei. */
+  /**
+   * Without a configured bound, fee bumps stop at this multiple of the currently suggested fee, or
+   * at 500 gwei if that is more.
+   */
   private static final BigInteger PRICE_TIMES_MAX = BigInteger.TEN;
 
-  /** Where the search for an unstated minimum tip starts: 0.001 gwei. */
+  /** The smallest tip increase, 0.001 gwei, in the search for a pool's undisclosed minimum tip. */
   private static final BigInteger TIP_STEP_MIN = BigInteger.TEN.pow(6);
 
-  /** A bump adds a 32nd of the price to the tip at least: an eighth of a few wei moves nothing. */
+  /**
+   * A bump adds at least 1/32 of the suggested fee to the tip, because raising a tip of a few wei
+   * by 1/8 has no effect.
+   */
   private static final int TIP_STEP_SHIFT = 5;
 
   private static final BigInteger EIGHT = BigInteger.valueOf(8);
   private static final BigInteger NINE = BigInteger.valueOf(9);
 
   /**
-   * Headroom for the base fee to double, and a tip within the configured bounds.
+   * Returns the fees of a new transaction: headroom for the base fee to double, plus a tip within
+   * the configured bounds.
    *
-   * @param tipSuggested by the RPC, which may say anything
+   * @param tipSuggested the endpoint's suggestion, which is untrusted
    */
   Fees suggest(BigInteger baseFee, BigInteger tipSuggested) {
     return offer(baseFee.shiftLeft(1), tipSuggested);
   }
 
-  /** Headroom for one block only: a legacy transaction pays all of it, and RPCs cap the total. */
+  /**
+   * Returns fees with headroom for only one block's base fee increase. They suit legacy
+   * transactions, which pay the full offer, and endpoints that cap the total fee.
+   */
   Fees lean(BigInteger baseFee, BigInteger tipSuggested) {
     return offer(baseFee.multiply(NINE).divide(EIGHT), tipSuggested);
   }
@@ -41,9 +51,9 @@ record FeePolicy(FeeOptions options) {
   }
 
   /**
-   * Fees that replace a transaction: an eighth more than before at least (pools want a tenth), and
-   * what the chain asks now. Empty once the maximum does not allow that, and where gas is free:
-   * GoQuorum refuses any other price than zero.
+   * Returns the fees of a replacement transaction: at least 1/8 above the previous fees (pools
+   * require 10 %), and at least the currently suggested fees. Returns empty if the maximum fee does
+   * not allow that, or if gas is free, since GoQuorum then refuses any price other than zero.
    */
   Optional<Fees> raise(Fees before, Fees now) {
     BigInteger least = anEighthMore(before.feePerGas());
@@ -58,7 +68,10 @@ record FeePolicy(FeeOptions options) {
     return Optional.of(new Fees(tip.min(bounded), bounded));
   }
 
-  /** Twice the tip, for a pool whose minimum is above its own suggestion; empty at the maximum. */
+  /**
+   * Returns fees with the tip at least doubled, up to the maximum fee, for a pool whose minimum tip
+   * is above its own suggestion. Returns empty if the fees cannot rise further.
+   */
   Optional<Fees> doubleTip(Fees refused, Fees now) {
     BigInteger step =
         refused.priorityFee().max(TIP_STEP_MIN).max(now.feePerGas().shiftRight(TIP_STEP_SHIFT));
@@ -67,7 +80,7 @@ record FeePolicy(FeeOptions options) {
     return more.equals(refused) ? Optional.empty() : Optional.of(more);
   }
 
-  /** The highest fee per gas that is offered while the chain asks for {@code now}. */
+  /** Returns the highest fee per gas that may be offered, given the currently suggested fees. */
   private BigInteger max(Fees now) {
     return options.feePerGasMax().equals(UNBOUNDED)
         ? now.feePerGas().multiply(PRICE_TIMES_MAX).max(FeeOptions.DEFAULT.feePerGasMax())

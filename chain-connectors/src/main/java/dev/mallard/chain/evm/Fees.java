@@ -3,13 +3,13 @@ package dev.mallard.chain.evm;
 import java.math.BigInteger;
 
 /**
- * What a transaction offers (EIP-1559), in wei per gas.
+ * The fees that a transaction offers (EIP-1559), in wei per gas.
  *
- * @param priorityFee to the block's proposer
- * @param feePerGas base fee and priority fee together, at most
+ * @param priorityFee the tip for the block's proposer
+ * @param feePerGas the cap on the sum of base fee and priority fee
  */
 record Fees(BigInteger priorityFee, BigInteger feePerGas) {
-  /** What outbids neither offers less than this. */
+  /** Returns the component-wise maximum, which a transaction must exceed to replace both offers. */
   Fees max(Fees other) {
     return new Fees(priorityFee.max(other.priorityFee), feePerGas.max(other.feePerGas));
   }

@@ -5,18 +5,21 @@ import dev.mallard.chain.BlockRef;
 import java.util.List;
 
 /**
- * Whether an endpoint really says that a finalized block was replaced. A block that differs once
- * may be a confused answer; a fork is only what an endpoint repeats, under its own finalized head,
- * and with blocks that link ([OUT-2]).
+ * Verifies an endpoint's claim that a finalized block was replaced ([OUT-2]). A single differing
+ * block may be a garbled response. It counts as a fork only if the endpoint repeats it, at or below
+ * its own finalized head, and with parent hashes that link.
  */
 final class FinalityCheck {
   private FinalityCheck() {}
 
   /**
-   * To be called when an answer named {@code found} at the height of {@code expected}.
+   * Queries the endpoint again after it has served {@code found} at the height of {@code expected},
+   * and returns the fault for the caller to throw.
    *
-   * @throws EndpointFaultException.Forked when the endpoint insists
-   * @throws EndpointFaultException.Suspect when it does not
+   * @return a {@link EndpointFaultException.Forked} if the endpoint confirms the replacement,
+   *     otherwise a {@link EndpointFaultException.Suspect}
+   * @throws EndpointFaultException if a request fails, or the next block does not link to {@code
+   *     found}
    */
   static EndpointFaultException contradiction(
       RpcEndpoint endpoint, BlockRef expected, BlockRef found) throws EndpointFaultException {

@@ -7,27 +7,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest finalized block that this node knows. Every endpoint's chain must contain it
- * ([OUT-2]). While none does, the node is <i>detached</i>: it shows the heads that it gets, and
- * acts on none of them. That ends only when a quorum of endpoints has this block again.
- * Thread-safe.
+ * Holds the anchor: the newest finalized block that this node knows, which every endpoint's chain
+ * must contain ([OUT-2]). While no endpoint has it, the node is <i>detached</i>: it displays the
+ * heads that it reads, but does not act on them. That ends only when a quorum of endpoints has the
+ * anchor again. Thread-safe.
  */
 final class FinalizedAnchor {
 
-  /** How well a block is established. */
+  /** The strength of the evidence for a block's hash. */
   enum Proof {
-    /** An endpoint named it once; the response may have been garbled. Its parent is certain. */
+    /**
+     * An endpoint named the block once, so the response may have been garbled. Its parent is
+     * certain.
+     */
     NAMED,
-    /** An endpoint served it twice, or a later block links to it. */
+    /** An endpoint served the block twice, or a later block links to it. */
     SERVED,
-    /** It comes from the node's store, and no endpoint has been compared with it yet. */
+    /** The block comes from the node's store, and has not been compared with any endpoint yet. */
     STORED
   }
 
   /**
-   * A finalized block.
+   * A finalized block with the evidence for it.
    *
-   * @param parent known for a block that is only {@link Proof#NAMED}
+   * @param parent the parent block; present if the proof is only {@link Proof#NAMED}
    */
   record Block(BlockRef ref, Proof proof, Optional<BlockRef> parent) {
     Block(BlockRef ref, Proof proof) {
@@ -44,51 +47,64 @@ final class FinalizedAnchor {
     return Optional.ofNullable(block);
   }
 
-  /** The store names this block. */
+  /**
+   * Adopts a block from the node's store as the anchor, if it is higher than the current anchor.
+   */
   synchronized void onStored(BlockRef stored) {
     if (block == null || block.ref().number() < stored.number()) {
       block = new Block(stored, Proof.STORED);
     }
   }
 
-  /** A stream's cursor is not on the endpoints' chain, whatever their heads seemed to follow. */
+  /**
+   * Records that a stream's cursor is not on the endpoints' chain, even if their heads seemed to
+   * follow the anchor. The cursor's block becomes the anchor, and the node is detached.
+   */
   synchronized void onCursorReplaced(OutboxRead.FinalityBroken replaced) {
     block = new Block(replaced.expected(), Proof.SERVED);
     onFork(replaced);
   }
 
-  /** A quorum of endpoints has replaced the block. */
+  /** Records that a quorum of endpoints has replaced the anchor, and detaches the node. */
   synchronized void onFork(OutboxRead.FinalityBroken replaced) {
     fork = fork == null ? replaced : fork;
     isDetached = true;
   }
 
-  /** The endpoints' chain ends before the block; returns whether to show their heads anyway. */
+  /**
+   * Records that the endpoints' chain ends before the anchor, which detaches the node if the anchor
+   * comes from the store. Returns whether the node is detached, in which case the caller displays
+   * the endpoints' heads anyway.
+   */
   synchronized boolean onShorterChain() {
     isDetached |= block != null && block.proof() == Proof.STORED;
     return isDetached;
   }
 
   /**
-   * A quorum of endpoints has finalized a block that follows {@code checked}.
+   * Advances the anchor to a block that a quorum of endpoints has finalized on top of it, and
+   * reattaches the node.
    *
-   * @param checked what {@link #block} returned when the read began
+   * @param checked the value of {@link #block} when the read began
    */
   synchronized void onConfirmed(Optional<Block> checked, Block finalized) {
     if (!checked.equals(block())) {
-      return; // another thread was faster, or a stored block has come
+      return; // Another thread has moved the anchor meanwhile, or a stored block has replaced it.
     }
     block = finalized;
     isDetached = false;
     fork = null;
   }
 
-  /** Present while a reorg of a finalized block is suspected. */
+  /** Returns the suspected reorg of a finalized block, or empty if none is suspected. */
   synchronized Optional<OutboxRead.FinalityBroken> fork() {
     return Optional.ofNullable(fork);
   }
 
-  /** An endpoint has served the state of this block, so its hash was not garbled. */
+  /**
+   * Records that an endpoint has served the state of a block, which proves that its hash was not
+   * garbled.
+   */
   synchronized void onServed(BlockRef ref) {
     if (block != null && block.proof() == Proof.NAMED && block.ref().equals(ref)) {
       block = new Block(ref, Proof.SERVED);
@@ -102,7 +118,7 @@ final class FinalizedAnchor {
     return isDetached ? new Continuity.Unreached() : new Continuity.Confirmed();
   }
 
-  /** Whether the heads that were last read follow the block. */
+  /** Returns whether the most recently read heads descend from the anchor. */
   synchronized boolean isAttached() {
     return !isDetached;
   }

@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A delivery on its way into the chain, under one hash or, with raised fees or other nonces,
- * several.
+ * A submitted delivery, or another contract call, that awaits inclusion in a block. Each fee bump
+ * or change of nonce adds another transaction hash to it.
  */
 final class Flight {
-  /** Hashes that are kept of one delivery: the newest, and the one that a pool took last. */
+  /**
+   * The maximum number of hashes kept for one delivery. Eviction removes the oldest hash, except
+   * for the first one and the one that a pool accepted last.
+   */
   static final int TRANSACTIONS_MAX = 60;
 
   private final Parcel parcel;
@@ -24,7 +27,7 @@ final class Flight {
   private Instant missedAt = Instant.MAX;
   private boolean isTooLarge;
 
-  /** One that a pool took. */
+  /** Creates a pending delivery from the first transaction that a pool accepted. */
   Flight(Parcel parcel, SenderAccount.Signed signed) {
     this.parcel = parcel;
     this.current = new Submission.Sent(signed.hash(), signed.nonce());
@@ -32,11 +35,15 @@ final class Flight {
     hashes.add(signed.hash());
   }
 
-  /** It is about to be sent again, and may arrive whatever is answered. */
+  /**
+   * Records a replacement transaction before it is sent, because it may be mined regardless of the
+   * response.
+   */
   void onOffered(SenderAccount.Signed signed) {
     hashes.add(signed.hash());
     if (hashes.size() > TRANSACTIONS_MAX) {
-      // The first one stays too: callers that have not checked since know the flight by it.
+      // The first hash is kept too, because callers that have not checked since then identify the
+      // delivery by it.
       hashes.stream()
           .skip(1)
           .filter(hash -> !hash.equals(current.transaction()))
@@ -45,25 +52,34 @@ final class Flight {
     }
   }
 
-  /** A pool took it. */
+  /** Records that a pool has accepted this transaction, which becomes the current version. */
   void onAccepted(SenderAccount.Signed signed) {
     current = new Submission.Sent(signed.hash(), signed.nonce());
     this.signed = signed;
   }
 
-  /** Its nonce is used, and no block is known to hold it: for how many blocks by now. */
+  /**
+   * Records that the nonce is used but no receipt was found, and returns the number of blocks since
+   * that was first observed.
+   */
   long onMissed(long block) {
     missedAtBlock = Math.min(missedAtBlock, block);
     return block - missedAtBlock;
   }
 
-  /** The same in time. */
+  /**
+   * Records that the nonce is used but no receipt was found, and returns the time since that was
+   * first observed.
+   */
   Duration onMissed(Instant now) {
     missedAt = now.isBefore(missedAt) ? now : missedAt;
     return Duration.between(missedAt, now);
   }
 
-  /** A limit has fallen, or the price has risen, so that no pool takes it again. */
+  /**
+   * Records that pools now refuse the transaction as too large, because a limit has fallen or the
+   * gas price has risen.
+   */
   void onTooLarge() {
     isTooLarge = true;
   }
@@ -92,7 +108,7 @@ final class Flight {
     return signed.fees();
   }
 
-  /** The version that a pool took last. */
+  /** Returns the transaction that a pool accepted last. */
   SenderAccount.Signed signed() {
     return signed;
   }

@@ -26,25 +26,31 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The paying account's transactions, in the order of their nonces; all streams into one chain share
- * it. What blocks hold is the truth. No transaction is believed lost while its nonce is free: some
- * chains do not show their pool.
+ * Manages the paying account's transactions in nonce order. All streams into one chain share the
+ * queue. Only blocks are authoritative: a transaction is never considered lost while its nonce is
+ * unused, because some chains do not expose their pool.
  *
- * <p>A queue that stands still is sent again, from the first free nonce on and with raised fees.
- * That is the one cure for whatever keeps it: a fee that is too low, a transaction that a pool has
- * lost, a nonce that nobody uses, or one that an earlier run has left behind.
+ * <p>If the queue stalls, its transactions are sent again with bumped fees, starting at the first
+ * unused nonce. This single remedy covers every cause: a fee that is too low, a transaction that a
+ * pool has dropped, a gap in the nonces, or a transaction left by an earlier run.
  */
 final class FlightQueue {
-  /** Transactions that no block holds yet; pools take about 64 of one account. */
+  /** The maximum number of unmined transactions. Pools accept about 64 per account. */
   private static final int UNMINED_MAX = 32;
 
-  /** Blocks after which a used nonce without a receipt was somebody else's. */
+  /**
+   * If a used nonce has no receipt for this many blocks, another transaction is assumed to have
+   * used it.
+   */
   private static final int MISSED_BLOCKS_MAX = 2;
 
-  /** Ends each wait that counts blocks: some chains make none unless a transaction arrives. */
+  /**
+   * The time limit on every wait that is counted in blocks, because some chains produce no block
+   * unless a transaction arrives.
+   */
   static final Duration BLOCKS_TIMEOUT = Duration.ofSeconds(20);
 
-  /** A queue that stands still for this long is a health problem. */
+  /** The time without progress after which the queue reports a health problem. */
   static final Duration STALLED_AFTER = Duration.ofMinutes(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(FlightQueue.class);
@@ -58,10 +64,16 @@ final class FlightQueue {
   private final TransactionLookup lookup;
   private final AccountShares shares = new AccountShares();
 
-  /** By nonce. Some may be mined and not asked for yet. */
+  /**
+   * The tracked transactions, sorted by nonce. Some may be mined already without having been
+   * checked yet.
+   */
   private final List<Flight> flights = new ArrayList<>();
 
-  /** What pools may hold of ours. A nonce that no flight has is free: its delivery was given up. */
+  /**
+   * The last offer under each nonce, which pools may still hold. A nonce without a pending delivery
+   * is free for reuse, because its delivery was abandoned.
+   */
   private final NavigableMap<Long, Offer> offers = new TreeMap<>();
 
   /** Whether transactions had to be sent again since the last one was mined. */
@@ -72,25 +84,29 @@ final class FlightQueue {
   private Instant stillSince;
   private Instant sentAt;
 
-  /** Of one transaction, by the last block that was seen. */
+  /** The highest gas limit of one transaction, derived from the last block that was read. */
   private volatile long gasMax;
 
-  /** The log has told of this one that it is not mined; what is tried for it after is no news. */
+  /**
+   * The last nonce that was logged as stalled. Further fee bumps for it are logged at debug level.
+   */
   private long stillNonce = -1;
 
   /**
-   * What was last offered under a nonce.
+   * The transaction that was last offered under a nonce.
    *
-   * @param isTooLow the pool said so
+   * @param isTooLow whether the next offer must outbid this one, normally because a pool has
+   *     refused it as an underpriced replacement
    */
   private record Offer(Parcel parcel, Fees fees, boolean isTooLow) {}
 
   /**
-   * What came of sending.
+   * The result of an attempt to send a transaction.
    *
-   * @param submission empty if the chain did not take it: simulate it and try again
-   * @param reason why it did not
-   * @param isTooLarge a smaller transaction may pass
+   * @param submission the outcome; empty if the chain refused the transaction, so that the caller
+   *     should simulate it and try again
+   * @param reason why the chain refused the transaction
+   * @param isTooLarge whether a smaller transaction may be accepted
    */
   record Attempt(Optional<Submission> submission, String reason, boolean isTooLarge) {
     private static Attempt ended(Submission submission) {
@@ -115,7 +131,10 @@ final class FlightQueue {
     this.lookup = new TransactionLookup(pool);
   }
 
-  /** This stream's deliveries are paid from the account, too. */
+  /**
+   * Registers a stream whose deliveries this account pays for, which gives it a share of the
+   * balance.
+   */
   synchronized void connect(StreamId stream) {
     shares.connect(stream);
   }
@@ -125,8 +144,9 @@ final class FlightQueue {
   }
 
   /**
-   * Offers a refused delivery again under the same nonce, so that at most one version is mined. It
-   * gets no flight, and the next delivery may replace it. Empty if the nonce is used by now.
+   * Offers a refused delivery again under the same nonce, so that at most one version is mined. The
+   * queue does not track it, and the next delivery may replace it. Returns empty if the nonce has
+   * been used meanwhile.
    */
   synchronized Optional<TransactionSender.Broadcast> offerAgain(Parcel parcel, long nonce)
       throws ChainUnavailableException {
@@ -138,7 +158,10 @@ final class FlightQueue {
     return Optional.of(broadcast(offer.parcel(), nonce, offer.fees(), state.price(), signed -> {}));
   }
 
-  /** The highest gas limit of a transaction; read again wherever the chain's blocks set it. */
+  /**
+   * Returns the highest gas limit of a transaction. While the block gas limit keeps it below the
+   * configured maximum, each call reads it from the chain again.
+   */
   long gasMax() throws ChainUnavailableException {
     if (gasMax < options.gasMax()) {
       onPrice(sender.price());
@@ -146,7 +169,10 @@ final class FlightQueue {
     return gasMax;
   }
 
-  /** As ChainConnector.funds. */
+  /**
+   * Returns an account's balance, together with the cost of the largest delivery at the current gas
+   * price.
+   */
   Funds funds(BridgeAddress payer, int chains) throws ChainUnavailableException {
     List<RpcCall> calls = new ArrayList<>(GasPrice.calls());
     calls.add(new RpcCall("eth_getBalance", List.of(payer.toHex(), "latest")));
@@ -169,14 +195,20 @@ final class FlightQueue {
     health.onPrice(sender.boundProblem(price));
   }
 
-  // --- what is under way ---
+  // --- pending transactions ---
 
-  /** Frees the nonces of a stream's deliveries that begin at an entry or behind it. */
+  /**
+   * Abandons a stream's deliveries that begin at or after the given entry, which frees their
+   * nonces.
+   */
   synchronized void giveUp(StreamId stream, long firstIndex) {
     flights.removeIf(flight -> isOf(flight, stream) && flight.parcel().firstIndex() >= firstIndex);
   }
 
-  /** The nonce behind which a stream's next delivery stands. */
+  /**
+   * Returns the highest nonce among a stream's tracked deliveries, which its next delivery must
+   * follow.
+   */
   synchronized OptionalLong last(StreamId stream) {
     return flights.stream().filter(flight -> isOf(flight, stream)).mapToLong(Flight::nonce).max();
   }
@@ -185,7 +217,10 @@ final class FlightQueue {
     return flight.parcel().stream().equals(Optional.of(stream));
   }
 
-  /** What a transaction carries; empty if it was given up, or sent by an earlier run. */
+  /**
+   * Returns the call that a transaction carries, or empty if it was abandoned or sent by an earlier
+   * run.
+   */
   synchronized Optional<Parcel> parcel(Submission.Sent sent) {
     return flight(sent).map(Flight::parcel);
   }
@@ -224,16 +259,21 @@ final class FlightQueue {
 
   // --- sending ---
 
-  /** Signs and sends. */
+  /** Assigns a nonce to a call, then signs and broadcasts it. */
   Attempt send(Parcel parcel) throws ChainUnavailableException {
     return send(parcel, nonce -> {});
   }
 
-  /** As above; {@code beforeOffer} receives the nonce if an endpoint is about to be asked. */
+  /**
+   * Assigns a nonce to a call, then signs and broadcasts it.
+   *
+   * @param beforeOffer receives the nonce just before the transaction is offered to an endpoint
+   */
   synchronized Attempt send(Parcel parcel, LongConsumer beforeOffer)
       throws ChainUnavailableException {
     AccountState state = look();
-    sendAgainIfStill(state); // nobody may ask any more for what is in the way
+    // Callers may no longer be checking the transactions that block the queue.
+    sendAgainIfStill(state);
     List<Flight> before = unmined();
     if (before.size() >= UNMINED_MAX) {
       return Attempt.ended(
@@ -265,7 +305,10 @@ final class FlightQueue {
     };
   }
 
-  /** An error that is not clear may have come after the pool took it: the offer is remembered. */
+  /**
+   * Broadcasts a transaction and records it as the nonce's last offer. The record stays after an
+   * ambiguous error, because a pool may have accepted the transaction before the error.
+   */
   private TransactionSender.Broadcast broadcast(
       Parcel parcel,
       long nonce,
@@ -285,7 +328,8 @@ final class FlightQueue {
             beforeSending.andThen(
                 signed -> offers.put(nonce, new Offer(parcel, signed.fees(), false))),
             isStalled);
-    // An unanswered offer that proves too large may be pooled elsewhere, so it must be outbid too.
+    // An offer that got no response and now proves too large may be in another pool, so it must be
+    // outbid too.
     boolean isRepeat = last != null && last.parcel().equals(parcel) && !last.isTooLow();
     if (sent.verdict() == SendVerdict.OUTBID || (isRepeat && sent.verdict().isTooLarge())) {
       offers.put(nonce, new Offer(parcel, sent.signed().fees(), true));
@@ -295,7 +339,10 @@ final class FlightQueue {
     return sent;
   }
 
-  /** The lowest that is free and behind the stream's other ones; no nonce is left out. */
+  /**
+   * Returns the lowest free nonce after those of the stream's other deliveries, so that no gap
+   * remains. A nonce that a pool may hold is reused only if its fee can still be outbid.
+   */
   private long nonceFor(Parcel parcel, AccountState state) {
     OptionalLong last = parcel.stream().map(this::last).orElse(OptionalLong.empty());
     long from = Math.max(mined, last.orElse(-1) + 1);
@@ -311,7 +358,10 @@ final class FlightQueue {
     return Math.max(behind, state.pending());
   }
 
-  /** In place of another one; a delivery whose sending went unanswered is sent again as it was. */
+  /**
+   * Returns the offer to make under a nonce, with fees that outbid the nonce's last offer where
+   * possible. A delivery whose last broadcast got no response is repeated unchanged.
+   */
   private Offer offer(Parcel parcel, @Nullable Offer last, GasPrice price) {
     if (last == null) {
       return new Offer(parcel, sender.suggest(price), false);
@@ -321,7 +371,8 @@ final class FlightQueue {
             && !last.isTooLow()
             && last.parcel().gas() <= gasMax
             && last.fees().feePerGas().compareTo(price.total()) >= 0;
-    // Unless a pool has said that it holds the last one, failures alone must not drive the fee up.
+    // Failures alone must not drive the fee up, so the bump is capped unless a pool has reported
+    // that it holds the last offer.
     Optional<Fees> raised =
         last.isTooLow()
             ? sender.raise(last.fees(), price)
@@ -330,13 +381,17 @@ final class FlightQueue {
   }
 
   private Submission add(Flight flight) {
-    flights.removeIf(old -> old.nonce() < mined - UNMINED_MAX); // nobody asks for it any more
+    // No caller checks such old transactions any longer.
+    flights.removeIf(old -> old.nonce() < mined - UNMINED_MAX);
     flights.add(flight);
     flights.sort(Comparator.comparingLong(Flight::nonce));
     return flight.current();
   }
 
-  /** Why the account does not pay for an offer; empty if it does. */
+  /**
+   * Returns why the account cannot pay for an offer, from its balance or from the stream's share of
+   * it, or empty if it can.
+   */
   private Optional<Submission> refusal(Offer offer, List<Flight> before, AccountState state) {
     BigInteger all = cost(offer).add(cost(before));
     BigInteger left = state.balance().subtract(all);
@@ -361,7 +416,8 @@ final class FlightQueue {
   }
 
   /**
-   * Too little money, unless there is some in what is under way, which costs less than it offers.
+   * Returns the result for an insufficient balance. It is {@code NotYet} while transactions are
+   * pending, because they cost less than they reserve and so release funds when mined.
    */
   private Submission cannotPay(String why, List<Flight> underWay) {
     String reason = "fund account " + account.address() + ", it cannot pay a delivery: " + why;
@@ -386,9 +442,12 @@ final class FlightQueue {
     return sender.suggest(price).feePerGas().multiply(BigInteger.valueOf(sender.gasMax(price)));
   }
 
-  // --- watching ---
+  // --- status checks and fee bumps ---
 
-  /** As {@link dev.mallard.chain.DeliverySubmitter#check}. */
+  /**
+   * Returns the status of a transaction, and resends the queue if it has stalled. Implements {@link
+   * dev.mallard.chain.DeliverySubmitter#check}.
+   */
   synchronized SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
     Optional<Flight> found = flight(sent);
     if (found.isEmpty()) {
@@ -401,13 +460,16 @@ final class FlightQueue {
     }
     sendAgainIfStill(state);
     if (flight.isTooLarge()) {
-      flights.remove(flight); // a smaller delivery takes its nonce
+      flights.remove(flight); // A smaller delivery will reuse its nonce.
       return new SubmissionStatus.Dropped();
     }
     return new SubmissionStatus.Pending(flight.current());
   }
 
-  /** A transaction that was given up, or is of an earlier run. */
+  /**
+   * Looks up the status of a transaction that the queue does not track, because it was abandoned or
+   * sent by an earlier run.
+   */
   private SubmissionStatus lookFor(Submission.Sent sent) throws ChainUnavailableException {
     TransactionLookup.Sight sight = lookup.look(List.of(sent.transaction()));
     if (sight.mined().isPresent()) {
@@ -462,9 +524,11 @@ final class FlightQueue {
   }
 
   /**
-   * For more than was offered before, for this delivery and under this nonce.
+   * Resends a delivery under the given nonce, and returns whether it was accepted. Within the fee
+   * bounds, it outbids both the delivery's and the nonce's earlier offers.
    *
-   * @param isPassedOver blocks were made without it
+   * @param isPassedOver whether blocks were produced without the transaction, as opposed to a mere
+   *     timeout
    */
   private boolean isSentAgain(Flight flight, long nonce, GasPrice price, boolean isPassedOver)
       throws ChainUnavailableException {

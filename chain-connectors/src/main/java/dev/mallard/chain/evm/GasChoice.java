@@ -4,53 +4,58 @@ import dev.mallard.chain.Delivery;
 import dev.mallard.chain.OutboxEntry;
 
 /**
- * How much gas the transactions of one stream get ([DLV-2]): what the simulation says and an eighth
- * more, for blocks fill by what is allowed, not by what is used.
+ * Chooses the gas limit of one stream's delivery transactions ([DLV-2]). The limit is normally the
+ * simulated gas plus 1/8. It is kept that tight because blocks are filled by gas limit, not by gas
+ * used.
  *
- * <p>The eighth is for what changes before a block holds the transaction. A transfer takes 14,000
- * to 35,000, and 17,100 more if its recipient has spent the last token meanwhile: that may happen
- * to one in five. And the simulation always leaves the last recipient all that its sender allowed,
- * which hardly any uses.
+ * <p>The margin covers state changes before the transaction is mined. A token transfer uses 14,000
+ * to 35,000 gas, and 17,100 more if its recipient's balance has dropped to zero meanwhile; the
+ * margin allows that for one transfer in five. In addition, the simulation always leaves the last
+ * recipient its full gas limit, which few recipients use.
  *
- * <p>Recipients can tell a simulation from a block, and may use more there on purpose. So a
- * delivery that was simulated well and failed all the same gets the sum of what senders allow, and
- * some after it too, twice as many if that happens again soon: that makes them small, and no
- * recipient can stop them.
+ * <p>A recipient can tell a simulation from a block, and may deliberately use more gas in the
+ * block. So if a delivery passes simulation and still fails, it and a number of later deliveries
+ * get the worst-case gas, the sum of their entries' gas limits. That number doubles if another
+ * failure follows soon. These deliveries carry fewer entries, but no recipient can make them fail.
  */
 final class GasChoice {
   private static final int MARGIN_PART = 8;
   private static final int CAREFUL_MIN = 16;
   private static final int CAREFUL_MAX = 4096;
 
-  /** Deliveries whose need is guessed before it is estimated again. */
+  /**
+   * The number of deliveries whose gas is extrapolated from the last estimate before a new estimate
+   * is made.
+   */
   private static final int GUESSES_MAX = 16;
 
   private final long gasMax;
   private long failedAt = -1;
   private long sentTo;
 
-  // Deliveries that get all that is allowed: how many still, how many the last time, and since
-  // then.
+  // These count deliveries: how many still get the worst-case gas, how many got it after the last
+  // failure, and how many were sent normally since.
   private int careful;
   private int carefulLast;
   private int since;
 
-  // Of the last estimate: what it found beyond the last recipient's part, and what was allowed.
+  // These describe the last estimate: its gas beyond the largest gas limit of an entry, and the
+  // worst-case gas of that delivery.
   private long spent;
   private long spentOf = 1;
   private int guesses = GUESSES_MAX;
 
-  /** Of transactions with {@code gasMax} at the most. */
+  /** Creates a policy for transactions with a gas limit of at most {@code gasMax}. */
   GasChoice(long gasMax) {
     this.gasMax = gasMax;
   }
 
-  /** A delivery that begins at this entry is in a block and has failed. */
+  /** Records that the delivery which begins at the given entry was mined and reverted. */
   synchronized void onFailed(long firstIndex) {
     failedAt = firstIndex;
   }
 
-  /** A pool took a delivery up to this entry. */
+  /** Records that a pool has accepted a delivery which ends at the given entry. */
   synchronized void onSent(long lastIndex) {
     sentTo = Math.max(sentTo, lastIndex);
     if (careful > 0) {
@@ -60,7 +65,7 @@ final class GasChoice {
     }
   }
 
-  /** The least that a delivery needs was found out. */
+  /** Records the result of a gas estimate, from which later guesses are extrapolated. */
   synchronized void onEstimated(Delivery delivery, long needed, long allowed) {
     spent = Math.max(0, needed - promised(delivery));
     spentOf = allowed;
@@ -68,8 +73,8 @@ final class GasChoice {
   }
 
   /**
-   * What may be enough, going by the last estimate; 0 if it is time for another one. To try one
-   * amount costs a chain node a tenth of finding the least.
+   * Returns a gas limit extrapolated from the last estimate, or 0 if a new estimate is due. Testing
+   * one value costs the chain node about a tenth as much as searching for the minimum.
    */
   synchronized long guess(Delivery delivery, long allowed) {
     guesses++;
@@ -83,13 +88,15 @@ final class GasChoice {
   }
 
   /**
-   * What to allow; more than a transaction may have if it does not fit.
+   * Returns the gas limit for a delivery. A result above a transaction's maximum means that the
+   * delivery does not fit.
    *
-   * @param needed as simulated
-   * @param allowed the sum of what senders allow
+   * @param needed the gas that the simulation found necessary
+   * @param allowed the worst-case gas, which includes the full gas limit of every entry
    */
   synchronized long limit(long firstIndex, long needed, long allowed) {
-    // A stranger may have delivered the first entries of what failed.
+    // A third party may have delivered the first entries of the failed delivery, so the retry can
+    // begin at a later entry.
     if (failedAt >= 0 && firstIndex >= failedAt && firstIndex <= sentTo) {
       failedAt = -1;
       boolean isSoon = since < carefulLast;

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the chain asks for gas right now, in wei per gas.
+ * The chain's current gas price, in wei per gas.
  *
- * @param block the newest block
- * @param baseFee of that block; 0 on chains without one
- * @param tip that the RPC suggests on top of it
- * @param blockGasMax the block's gas limit
+ * @param block the number of the newest block
+ * @param baseFee that block's base fee; 0 on chains without one
+ * @param tip the priority fee that the endpoint suggests on top of the base fee
+ * @param blockGasMax that block's gas limit
  */
 record GasPrice(
     long block, boolean hasBaseFee, BigInteger baseFee, BigInteger tip, long blockGasMax) {
@@ -22,7 +22,10 @@ record GasPrice(
     return read(endpoint, endpoint.ask(calls()));
   }
 
-  /** The answers to {@link #calls}; where they name no price, {@code eth_gasPrice} does. */
+  /**
+   * Parses the responses to {@link #calls}. If they give no usable tip, it is derived from {@code
+   * eth_gasPrice}.
+   */
   static GasPrice read(RpcEndpoint endpoint, List<RpcAnswer> answers)
       throws EndpointFaultException {
     return read(answers, () -> endpoint.ask(new RpcCall("eth_gasPrice", List.of())));
@@ -52,7 +55,10 @@ record GasPrice(
         : Optional.empty();
   }
 
-  /** Chains without a limit report none, zero, or 2^64 − 1. */
+  /**
+   * Returns a block's gas limit, or {@code Long.MAX_VALUE} if the chain has no limit. Such chains
+   * omit the field, or report zero or 2^64 − 1.
+   */
   private static long gasLimit(RpcObject block) throws EndpointFaultException {
     BigInteger limit =
         block.has("gasLimit") ? block.field("gasLimit").asQuantity() : BigInteger.ZERO;
@@ -61,7 +67,10 @@ record GasPrice(
         : limit.longValueExact();
   }
 
-  /** What a transaction in the newest block would have paid. */
+  /**
+   * Returns the base fee plus the tip: the price that a transaction in the newest block would have
+   * paid.
+   */
   BigInteger total() {
     return baseFee.add(tip);
   }

@@ -16,19 +16,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * web3j's way to a node that many ask at once. While one request is under way the questions of all
- * others gather, and go together in the next: so a crowd waits hardly longer than one.
+ * A web3j service that batches the calls of concurrent callers. Calls that arrive while a request
+ * is in flight are queued and sent together in the next request, so many callers wait hardly longer
+ * than a single one.
  */
 final class GatheringService extends EndpointWeb3jService {
   private static final int WAITING_MAX = 4_096;
 
-  /** From a question to its answer. */
+  /** The maximum time from queuing a call to receiving its response. */
   private static final Duration PATIENCE = Duration.ofSeconds(6);
 
   private final RpcEndpoint node;
   private final BlockingQueue<Question> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
 
-  /** One round runs and one may wait, which takes along whatever has come before it begins. */
+  /**
+   * Runs one round of batches at a time and queues at most one more. Further tasks can be
+   * discarded, because the queued round sends every call that arrives before it starts.
+   */
   private final ExecutorService rounds =
       new ThreadPoolExecutor(
           1,

@@ -13,9 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Chooses heads where one endpoint's word suffices. Another endpoint's claim to be ahead is no
- * reason to leave the preferred one, because it may be forged. The others are consulted only when
- * the preferred endpoint looks stalled by its own responses. Thread-safe.
+ * Chooses which endpoint's heads to use when the RPC quorum is one. Another endpoint's claim to be
+ * ahead is no reason to leave the preferred endpoint, because the claim may be forged. The others
+ * are consulted only when the preferred endpoint's own responses suggest that it has stalled.
+ * Thread-safe.
  */
 final class HeadFailover {
 
@@ -25,14 +26,17 @@ final class HeadFailover {
   private final Map<EndpointState, Pace> paces = new HashMap<>();
 
   /**
-   * How an endpoint's heads have moved.
+   * The observed progress of one endpoint's heads.
    *
-   * @param movedAt when its newest block was first seen
-   * @param usualLagSeconds the least distance that was seen between its two heads
+   * @param movedAt when the endpoint's newest block was first seen
+   * @param usualLagSeconds the smallest observed difference between the timestamps of its newest
+   *     and its finalized block
    */
   private record Pace(BlockRef latest, Instant movedAt, long usualLagSeconds) {}
 
-  /** A response, and which of its heads look stalled. */
+  /**
+   * An endpoint's heads, with flags for whether its newest and its finalized block appear stalled.
+   */
   private record Candidate(
       EndpointState endpoint, HeadView view, boolean isHeadOld, boolean isFinalityOld) {
 
@@ -83,7 +87,7 @@ final class HeadFailover {
     paces.put(endpoint, new Pace(latest.ref(), movedAt, Math.min(lag, before.usualLagSeconds())));
     long age = wallClock.instant().getEpochSecond() - latest.timestampSeconds();
     boolean isHeadOld = age > ageMax.toSeconds() || movedAt.plus(ageMax).isBefore(now);
-    // Where finality moves an epoch at a time, the lag varies by less than a factor of two.
+    // On chains that finalize an epoch at a time, the lag varies by less than a factor of two.
     boolean isFinalityOld = lag > 2 * before.usualLagSeconds() + ageMax.toSeconds();
     return new Candidate(endpoint, view, isHeadOld, isFinalityOld);
   }

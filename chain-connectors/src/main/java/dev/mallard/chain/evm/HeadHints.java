@@ -29,17 +29,21 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Listens for new heads over a WebSocket and says only that something happened, and what to look
- * for: what is true, is read by polling. A lost connection is reopened indefinitely, with back-off;
- * one that fell silent is pinged and, without an answer, given up. Runs on one virtual thread.
+ * Subscribes to new-head notifications over a WebSocket. A notification is untrusted: it only
+ * triggers a poll and suggests a block hash to query. A lost connection is reopened indefinitely,
+ * with back-off. A silent connection is pinged, and closed if it does not respond. Runs on one
+ * virtual thread.
  */
 final class HeadHints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HeadHints.class);
 
-  /** Request time-outs of silence after which a ping asks for a sign of life. */
+  /** The length of silence, in request timeouts, after which the connection is pinged. */
   private static final int SILENCE_FACTOR = 3;
 
-  /** Longest message that is taken in pieces before the connection is given up. */
+  /**
+   * The maximum length of a message, summed over its fragments. A longer message closes the
+   * connection.
+   */
   private static final int MESSAGE_CHARS_MAX = 1 << 18;
 
   private final URI url;
@@ -119,7 +123,10 @@ final class HeadHints implements AutoCloseable {
     }
   }
 
-  /** Listens until the connection ends, and returns whether the subscription was confirmed. */
+  /**
+   * Subscribes and listens until the connection ends. Returns whether the server responded to the
+   * subscription request.
+   */
   private boolean listen(WebSocket socket, Session session) throws InterruptedException {
     try {
       RpcCall subscribe = new RpcCall("eth_subscribe", List.of("newHeads"));
@@ -141,7 +148,10 @@ final class HeadHints implements AutoCloseable {
     return sending.get(limits.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** The block's hash, if the message is a new-head notification and names one. Untrusted. */
+  /**
+   * Returns the block hash in a new-head notification, or empty if the message has none. The hash
+   * is untrusted.
+   */
   static Optional<Hash32> blockIn(String message) {
     try {
       RpcObject notification = new RpcObject(JsonMapper.shared().readTree(message));
@@ -151,14 +161,20 @@ final class HeadHints implements AutoCloseable {
     }
   }
 
-  /** One connection. Its callbacks only count. */
+  /**
+   * The listener of one connection. Its callbacks record activity and forward notifications, and
+   * never block.
+   */
   private final class Session implements WebSocket.Listener {
     private final Semaphore signs = new Semaphore(0);
     private volatile boolean ended;
     private volatile boolean subscribed;
     private final StringBuilder message = new StringBuilder();
 
-    /** Waits for a sign of life; after a long silence asks for one. */
+    /**
+     * Waits for activity on the connection, and pings it after a long silence. Returns whether the
+     * connection is still alive.
+     */
     private boolean isAlive(WebSocket socket)
         throws InterruptedException, ExecutionException, TimeoutException {
       Duration answerTime = limits.requestTimeout();

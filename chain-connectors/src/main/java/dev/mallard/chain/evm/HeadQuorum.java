@@ -9,14 +9,22 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** Chooses the highest heads that a quorum of endpoints has on its chain ([OUT-5]). One poll. */
+/**
+ * Chooses the highest heads that a quorum of endpoints has on its chain ([OUT-5]). An instance
+ * serves a single poll.
+ */
 final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
 
   private final int quorum;
   private final Optional<BlockHead> previous;
   private final List<HeadView> views = new ArrayList<>();
 
-  /** {@code previous} is the newest block of the last poll; it stands while the tips differ. */
+  /**
+   * Creates a collector for one poll.
+   *
+   * @param previous the newest block of the last poll, which is kept while the endpoints disagree
+   *     about their newest blocks
+   */
   HeadQuorum(int quorum, Optional<BlockHead> previous) {
     this.previous = previous;
     this.quorum = quorum;
@@ -25,7 +33,7 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
   @Override
   public Optional<HeadView> add(EndpointState endpoint, HeadView view) {
     views.add(view);
-    return Optional.empty(); // a later endpoint may be further ahead
+    return Optional.empty(); // A later endpoint may be further ahead.
   }
 
   @Override
@@ -47,7 +55,11 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
         });
   }
 
-  /** The last poll may have seen another chain, or blocks that were replaced since. */
+  /**
+   * Returns whether the previous poll's newest block is above the finalized head and still on some
+   * endpoint's chain. That poll may have seen another chain, or blocks that a reorg has since
+   * replaced.
+   */
   private boolean isStillServed(BlockHead head, BlockHead finalized) {
     long number = head.ref().number();
     return number > finalized.ref().number()

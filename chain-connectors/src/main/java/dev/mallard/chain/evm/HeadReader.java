@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Reads the newest and the finalized block. The finalized head never goes back: an endpoint that
- * lacks the {@link FinalizedAnchor} is passed over. Thread-safe.
+ * Reads the newest and the finalized block. The finalized head never moves backwards, because an
+ * endpoint whose chain lacks the {@link FinalizedAnchor} is skipped. Thread-safe.
  */
 final class HeadReader {
 
@@ -39,7 +39,10 @@ final class HeadReader {
     this.profile = profile;
   }
 
-  /** While the node is detached, returns the endpoints' heads so that an operator can see them. */
+  /**
+   * Polls the endpoints for their heads and advances the anchor. While the node is detached from
+   * the anchor, the endpoints' heads are still returned, so that an operator can see them.
+   */
   ChainHeads read() throws ChainUnavailableException {
     HeadView.Known known = known();
     try {
@@ -66,7 +69,7 @@ final class HeadReader {
     }
   }
 
-  /** What endpoints are compared with at present. */
+  /** Returns the known blocks against which the endpoints' heads are currently checked. */
   HeadView.Known known() {
     return new HeadView.Known(anchor.block(), latest(), anchor.fork().isPresent());
   }
@@ -75,17 +78,24 @@ final class HeadReader {
     return anchor;
   }
 
-  /** The newest block of the last successful poll. */
+  /** Returns the newest block of the last successful poll. */
   Optional<BlockRef> latest() {
     return latestHead.map(BlockHead::ref);
   }
 
-  /** As ChainConnector.hasEmptyBlocks. */
+  /**
+   * Returns whether the chain produces empty blocks. Unless the profile says otherwise, all chains
+   * but Avalanche are assumed to.
+   */
   boolean hasEmptyBlocks() {
     return profile.hasEmptyBlocks().orElse(!isAvalanche);
   }
 
-  /** {@code onPassed} receives each endpoint whose heads follow the known blocks. */
+  /**
+   * Polls the endpoints and selects the heads to use, by failover or by quorum.
+   *
+   * @param onPassed receives each endpoint whose heads follow the known blocks
+   */
   private HeadView select(HeadView.Known known, Consumer<RpcEndpoint> onPassed)
       throws ChainUnavailableException {
     boolean isSingle = pool.quorum() == 1;

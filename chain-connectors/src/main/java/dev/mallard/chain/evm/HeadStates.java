@@ -19,34 +19,43 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What both contracts said at the newest blocks, always asked for by hash. A hint that names the
- * newest block lets its states be asked for in the same request as the heads; and a block that
- * becomes final was the newest one a little earlier, nearly always, so that its states are known
- * then. A hint only chooses what is asked: a wrong one costs two calls, and where hints name blocks
- * that nobody knows (cosmos/evm 0.7 does), they are soon no longer used. Thread-safe.
+ * Caches the stream state of the Inbox and the Outbox at recent blocks, always requested by block
+ * hash. When a new-head notification names the newest block, that block's state is fetched in the
+ * same request as the heads. A block that becomes final was nearly always the newest block shortly
+ * before, so its state is then already cached.
+ *
+ * <p>A notification only selects the block to query, so a wrong one merely wastes two calls per
+ * remote chain. If notifications keep naming unknown blocks, as those of cosmos/evm 0.7 do, they
+ * are soon ignored. Thread-safe.
  */
 final class HeadStates {
-  /** Blocks whose states are kept ([G-4]). */
+  /** The maximum number of blocks whose state is cached ([G-4]). */
   private static final int BLOCKS_MAX = 64;
 
-  /** Unknown blocks in a row after which hints are no longer used. */
+  /** The number of consecutive unknown blocks after which notifications are ignored. */
   private static final int UNKNOWN_MAX = 3;
 
-  /** A response may be wrong, and an idle chain would never replace it. */
+  /**
+   * How long a response stays cached. It must expire because it may be wrong, and an idle chain
+   * would never replace it.
+   */
   private static final Duration LIFETIME = Duration.ofSeconds(10);
 
   private final InstantSource clock;
   private final BridgeAddress outbox;
   private final BridgeAddress inbox;
 
-  /** Answers by block and other chain, not looked at yet: the Inbox's, then the Outbox's. */
+  /** The undecoded responses by block and remote chain: first the Inbox's, then the Outbox's. */
   private final SequencedMap<BlockRef, Map<RsmId, Kept>> kept = new LinkedHashMap<>();
 
   private final Set<RsmId> watched = new TreeSet<>();
   private @Nullable Hash32 hinted;
   private int unknown;
 
-  /** Calls that may go along with others: two for each chain that is asked about. */
+  /**
+   * The calls that read the state at one block, two for each remote chain. They may be batched with
+   * other calls.
+   */
   record Question(List<RsmId> others, Hash32 block, List<RpcCall> calls) {}
 
   private record Kept(List<RpcAnswer> answers, Instant until) {}
@@ -57,19 +66,25 @@ final class HeadStates {
     this.inbox = inbox;
   }
 
-  /** There may be a new block of this hash. */
+  /** Records the block hash from the latest new-head notification. */
   synchronized void onHint(Hash32 block) {
     hinted = block;
   }
 
-  /** The states at the block that a hint named; empty without one, and until anybody asks. */
+  /**
+   * Returns the query for the block that the latest notification named. It is empty if there was no
+   * notification, if no stream has been read yet, or if notifications are being ignored.
+   */
   synchronized Optional<Question> expected() {
     return watched.isEmpty() || hinted == null || unknown >= UNKNOWN_MAX
         ? Optional.empty()
         : Optional.of(question(List.copyOf(watched), hinted));
   }
 
-  /** The states of the streams with {@code other} at a block; from now on these are of interest. */
+  /**
+   * Returns the query for the streams with a remote chain at a block, and includes that chain in
+   * future prefetches.
+   */
   synchronized Question about(RsmId other, BlockRef block) {
     watched.add(other);
     return question(List.of(other), block.hash());
@@ -85,7 +100,10 @@ final class HeadStates {
     return new Question(others, block, calls);
   }
 
-  /** Keeps answers if it was this block that was asked about, and it is known there. */
+  /**
+   * Caches the responses to a query, provided that the query was for the given block and all its
+   * calls succeeded.
+   */
   synchronized void keep(Question asked, BlockRef block, List<RpcAnswer> answers) {
     boolean known = answers.stream().allMatch(RpcAnswer.Result.class::isInstance);
     unknown = known ? 0 : unknown + 1;
@@ -101,22 +119,22 @@ final class HeadStates {
     }
   }
 
-  /** The chains whose streams have been read. */
+  /** Returns the remote chains whose streams have been read. */
   synchronized List<RsmId> watched() {
     return List.copyOf(watched);
   }
 
-  /** A response about this block has turned out to be doubtful. */
+  /** Evicts a block, because a response about it has turned out to be unreliable. */
   synchronized void forget(BlockRef block) {
     kept.remove(block);
   }
 
-  /** What the Inbox said of its streams with {@code other}. */
+  /** Returns the Inbox's cached response about the stream from a remote chain at a block. */
   synchronized Optional<RpcAnswer> inbox(RsmId other, BlockRef at) {
     return answers(other, at).map(List::getFirst);
   }
 
-  /** What the Outbox said of its stream to {@code other}. */
+  /** Returns the Outbox's cached response about the stream to a remote chain at a block. */
   synchronized Optional<RpcAnswer> outbox(RsmId other, BlockRef at) {
     return answers(other, at).map(List::getLast);
   }

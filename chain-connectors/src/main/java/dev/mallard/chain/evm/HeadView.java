@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /**
  * The heads of one endpoint, checked against each other and against the anchor.
  *
- * @param anchor its finalized head, as the next anchor
- * @param extras the responses to the calls that went along with the request
+ * @param anchor the endpoint's finalized head, as a candidate for the next anchor
+ * @param extras the responses to the extra calls that were batched with the request
  */
 record HeadView(
     RpcEndpoint endpoint,
@@ -32,11 +32,15 @@ record HeadView(
    * The known blocks against which an endpoint's heads are checked.
    *
    * @param latest the newest block of the previous poll
-   * @param isForkSuspected whether only the anchor's own header may confirm it
+   * @param isForkSuspected whether a reorg is suspected; the endpoint must then serve the anchor's
+   *     header, and pruning is no excuse
    */
   record Known(Optional<Block> anchor, Optional<BlockRef> latest, boolean isForkSuspected) {}
 
-  /** Takes one request if each head has moved by at most one block, and otherwise two. */
+  /**
+   * Reads and checks an endpoint's heads. This takes one request if each head has advanced by at
+   * most one block, and otherwise two.
+   */
   static HeadView read(RpcEndpoint endpoint, Known known, FinalityProof proof, List<RpcCall> extras)
       throws EndpointFaultException {
     Optional<Block> named = known.anchor().filter(block -> block.proof() == Proof.NAMED);
@@ -90,7 +94,8 @@ record HeadView(
     Optional<String> objection;
     try {
       objection = proof.objection(finalized);
-    } catch (ChainUnavailableException e) { // a proof may come a moment later than its block
+    } catch (ChainUnavailableException e) {
+      // A finality proof may become available shortly after its block.
       throw new EndpointFaultException.BlockUnknown(String.valueOf(e.getMessage()));
     }
     if (objection.isPresent()) {
@@ -103,7 +108,10 @@ record HeadView(
     return before.filter(ref -> ref.equals(head.ref()) || ref.equals(parent)).isPresent();
   }
 
-  /** The endpoint must serve both heads by number too, and have the anchor at its height. */
+  /**
+   * Fails unless the endpoint serves the same heads by number as by tag, and has the anchor at the
+   * anchor's height.
+   */
   private static void requireByNumber(
       RpcEndpoint endpoint, BlockHead finalized, BlockHead latest, Known known)
       throws EndpointFaultException {
@@ -127,7 +135,7 @@ record HeadView(
         anchor.get().proof() == Proof.STORED
             || finalized.ref().number() - expected.number() > PRUNABLE_DEPTH;
     if (!OutboxHistory.isRetained(header) && mayBePruned && !known.isForkSuspected()) {
-      return; // the accumulator still ties each cursor to this chain ([CATCH-2])
+      return; // The accumulator still ties each cursor to this chain ([CATCH-2]).
     }
     BlockHead found = BlockReader.head(header, expected.number());
     BlockRef parent = new BlockRef(Math.max(0, expected.number() - 1), found.parentHash());

@@ -16,10 +16,13 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The environment of a connector in production. */
+/** The production {@link RpcEnvironment}, with the JDK's HTTP client and real threads. */
 final class HttpEnvironment implements RpcEnvironment {
 
-  /** Callers wait for their responses, which keeps the number of tasks far below this ([G-4]). */
+  /**
+   * The maximum number of HTTP client threads ([G-4]). Callers wait for their responses, which
+   * keeps the number of tasks far below it.
+   */
   private static final int THREADS_MAX = 64;
 
   private static final long THREAD_IDLE_SECONDS = 60;
@@ -27,7 +30,10 @@ final class HttpEnvironment implements RpcEnvironment {
   private final RpcLimits limits;
   private final InstantSource clock;
 
-  /** Platform threads: the tasks are short, many, and mostly one after the other. */
+  /**
+   * The HTTP client's executor. It uses platform threads, because its tasks are short, numerous and
+   * mostly sequential.
+   */
   private final ExecutorService executor =
       new ThreadPoolExecutor(
           0,
@@ -41,7 +47,10 @@ final class HttpEnvironment implements RpcEnvironment {
   private final HttpClient http;
   private final List<HeadHints> subscriptions = new CopyOnWriteArrayList<>();
 
-  /** A clock other than the system's also measures ages, so that its owner can advance them. */
+  /**
+   * Creates an environment. A clock other than the system clock also serves as the steady clock, so
+   * that advancing it advances ages and deadlines.
+   */
   HttpEnvironment(RpcLimits limits, InstantSource clock) {
     this.limits = limits;
     this.clock = clock;
@@ -82,7 +91,10 @@ final class HttpEnvironment implements RpcEnvironment {
     return clock.equals(InstantSource.system()) ? RpcEnvironment.super.steadyClock() : clock;
   }
 
-  /** The HTTP client's pool is not used: tasks that wait for responses could exhaust it. */
+  /**
+   * Runs the task on a new virtual thread. The HTTP client's pool is not used, because tasks that
+   * wait for responses could exhaust it.
+   */
   @Override
   public void execute(Runnable task) {
     Thread.ofVirtual().name("rpc-background").start(task);

@@ -11,11 +11,11 @@ import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.List;
 
-/** Call data for the Inbox, for programs that send their own transactions. */
+/** Encodes call data for the Inbox, also for programs that send their own transactions. */
 public final class InboxCalls {
   private InboxCalls() {}
 
-  /** The call of {@code Inbox.deliver}, in hex ([DLV-1]). */
+  /** Returns the call data of {@code Inbox.deliver}, in hex ([DLV-1]). */
   public static String deliver(Delivery delivery) {
     CertificateCallData signed = CertificateCallData.of(delivery.signers(), delivery.signatures());
     Inbox.Certificate certificate =
@@ -29,7 +29,7 @@ public final class InboxCalls {
     return INBOX.deliver(id(delivery.stream().source()), entries, certificate).encodeFunctionCall();
   }
 
-  /** An entry as the Inbox's functions take it. */
+  /** Converts an entry to the struct that the Inbox's functions take. */
   public static Inbox.Entry entry(OutboxEntry entry) {
     return new Inbox.Entry(
         BigInteger.valueOf(entry.index()),

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Events of the Inbox as values. */
+/** Decodes the Inbox's logs into {@link InboxEvent}s. */
 final class InboxEventDecoder {
-  /** What is asked for. */
+  /** The topics of the events that this class decodes. */
   static final List<Hash32> EVENTS =
       List.of(
           BridgeAbi.DELIVERED,
@@ -20,14 +20,18 @@ final class InboxEventDecoder {
           BridgeAbi.RECEIPT_RECEIVED,
           BridgeAbi.ANSWER_RECEIVED);
 
-  /** No transaction delivers as many entries; only a Byzantine chain names more. */
+  /**
+   * The maximum number of outcomes in a receipt. No transaction delivers that many entries, so only
+   * a Byzantine chain reports more.
+   */
   static final int OUTCOMES_MAX = 16_384;
 
   private InboxEventDecoder() {}
 
   /**
-   * Reads one. A Byzantine chain chooses what its outcomes and answers say, and the Inbox repeats
-   * it: what makes no sense there is passed over, for events are only shown to people.
+   * Decodes one log. The Inbox emits receipts and answers as the remote chain sent them, so a
+   * Byzantine chain can make them malformed. Such an event yields an empty result instead of a
+   * fault, because events are only used for display.
    */
   static Optional<InboxEvent> decode(LogRecord log, BlockHead head) throws EndpointFaultException {
     Hash32 event = log.topics().getFirst();

@@ -28,7 +28,10 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the Inbox: its state by block hash, its events for display, its stake tables. */
+/**
+ * Reads the Inbox: its state by block hash, its events for display, and the remote validator sets
+ * that it stores.
+ */
 final class InboxReader {
   private static final int STAKE_BITS = 96;
   private static final Logger LOG = LoggerFactory.getLogger(InboxReader.class);
@@ -40,7 +43,7 @@ final class InboxReader {
   private final Optional<PayoutEvents> payouts;
 
   /**
-   * One that has read nothing yet.
+   * Creates a reader.
    *
    * @param bridge the chain's TokenBridge, if it is known
    */
@@ -57,7 +60,10 @@ final class InboxReader {
     this.payouts = bridge.map(PayoutEvents::new);
   }
 
-  /** As ChainConnector.inbox ([GC-3]). */
+  /**
+   * Returns the Inbox's state of an incoming stream at a block, from the cache if possible
+   * ([GC-3]).
+   */
   InboxState state(StreamId stream, BlockRef at) throws ChainUnavailableException {
     HeadStates.Question question = states.about(stream.source(), at);
     Optional<RpcAnswer> told = states.inbox(stream.source(), at);
@@ -82,10 +88,13 @@ final class InboxReader {
 
   private record Response(InboxState state, List<RpcAnswer> answers) {}
 
-  /** As ChainConnector.confirmInbox. */
+  /**
+   * Checks a finalized Inbox state against the log of its last delivery, before the node prunes
+   * executed bundles. Returns that state, or the correct state at the same block.
+   */
   InboxState confirm(StreamId stream, InboxState claimed) throws ChainUnavailableException {
     RpcCall call = RpcCall.view(inbox, BridgeAbi.stream(stream.source()), claimed.at());
-    // What a quorum has confirmed is not replaced on the word of one endpoint.
+    // A single endpoint must not override a state that a quorum has confirmed.
     RpcPool.Reading<InboxState> own =
         endpoint -> pool.quorum() > 1 ? claimed : state(stream, claimed.at(), endpoint.ask(call));
     InboxState confirmed = witness.confirm(pool, stream.source(), claimed, own);
@@ -96,11 +105,14 @@ final class InboxReader {
     return confirmed;
   }
 
-  /** The Inbox's part of an {@link EndpointCheck}. */
+  /**
+   * Checks an endpoint's newest Inbox state for every watched source, as part of an {@link
+   * EndpointCheck}.
+   */
   void check(RpcEndpoint endpoint, RsmId chain, BlockRef latest) throws EndpointFaultException {
     for (RsmId source : states.watched()) {
       RpcAnswer answer = endpoint.ask(RpcCall.view(inbox, BridgeAbi.stream(source), latest));
-      if (words(answer).number(2) > 0) { // else the source is not connected yet
+      if (words(answer).number(2) > 0) { // Epoch 0 means that the source is not connected yet.
         witness.checkNewest(endpoint, source, state(new StreamId(source, chain), latest, answer));
       }
     }
@@ -121,7 +133,10 @@ final class InboxReader {
     return new InboxState(at, words.number(0), words.number(1), new Epoch(epoch), words.hash(3));
   }
 
-  /** As ChainConnector.remoteStakeTable; at a finalized block, where an epoch never changes. */
+  /**
+   * Returns the source's validator set of an epoch, as the Inbox stores it. It is read at the
+   * finalized block, where an epoch's set never changes.
+   */
   StakeTable stakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
     RpcCall call =
         RpcCall.view(inbox, INBOX.stakeTable(id(source), unsigned(epoch.number())), "finalized");
@@ -168,7 +183,10 @@ final class InboxReader {
             + "): check its address, or wait for finality");
   }
 
-  /** As ChainConnector.inboxEvents. */
+  /**
+   * Returns the events about an incoming stream and its reverse in blocks {@code from..to}, both
+   * included.
+   */
   List<InboxEvent> events(StreamId incoming, long from, long to) throws ChainUnavailableException {
     Hash32 other = BridgeAbi.topic(incoming.source());
     return pool.read(

@@ -10,14 +10,16 @@ import java.util.Map;
 import org.web3j.crypto.Hash;
 
 /**
- * Where a stream stands, as the Inbox stores it: {@code Inbox.Source}. Only simulations of what
- * stands behind a delivery under way need to know.
+ * The storage slots in which the Inbox keeps a stream's position, the struct {@code Inbox.Source}.
+ * They are needed only to build state overrides, for simulating a delivery that follows a pending
+ * one.
  *
- * @param at the first of the two slots
- * @param head from the highest bit: a mark, 40 bits of sequence, 48 of count, the table's address
+ * @param at the index of the first of the two slots; the second holds the accumulator
+ * @param head the value of the first slot; from the highest bit: a marker, 40 bits of bundle
+ *     number, 48 bits of entry count, and the address of the validator set
  */
 record InboxSlots(BigInteger at, BigInteger head) {
-  /** Of the mapping {@code sources} among the Inbox' variables. */
+  /** The storage slot of the Inbox's mapping {@code sources}. */
   private static final long MAPPING = 3;
 
   private static final int COUNT_SHIFT = 160;
@@ -29,23 +31,26 @@ record InboxSlots(BigInteger at, BigInteger head) {
     return new RpcCall("eth_getStorageAt", List.of(inbox.toHex(), word(slot(source)), "latest"));
   }
 
-  /** The answer to {@link #call}. */
+  /** Parses the response to {@link #call}. */
   static InboxSlots read(RsmId source, RpcAnswer answer) throws EndpointFaultException {
     Hash32 head = answer.object("a slot of the Inbox").asHash();
     return new InboxSlots(slot(source), new BigInteger(1, head.toBytes()));
   }
 
-  /** Entries accepted. */
+  /** Returns the number of entries that the Inbox has accepted. */
   long count() {
     return part(COUNT_SHIFT, COUNT_BITS).longValueExact();
   }
 
-  /** The last bundle accepted. */
+  /** Returns the number of the last bundle that the Inbox has accepted. */
   long sequence() {
     return part(SEQUENCE_SHIFT, SEQUENCE_BITS).longValueExact();
   }
 
-  /** What a simulation is to find there instead: all that comes before a delivery is accepted. */
+  /**
+   * Returns the state overrides, by slot, under which the Inbox has accepted everything before the
+   * given delivery.
+   */
   Map<String, String> asBefore(Delivery delivery) {
     BigInteger same =
         head.subtract(part(COUNT_SHIFT, COUNT_BITS).shiftLeft(COUNT_SHIFT))

@@ -13,15 +13,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the Inbox's state against the log of its last delivery. A node forgets the bundles that a
- * finalized state calls executed ([GC-3]), so one wrong response must not be enough. Thread-safe.
+ * Checks the Inbox's state against the log of its last delivery. A node prunes the bundles that a
+ * finalized state reports as executed ([GC-3]), so a single wrong response must not be enough.
+ * Thread-safe.
  */
 final class InboxWitness {
 
   private static final int FIRST_WINDOW_BLOCKS = 16;
   private static final int WINDOW_GROWTH = 12;
 
-  /** A state whose last delivery is older than this is taken if two requests agree on it. */
+  /**
+   * How many blocks are searched for the last delivery. A state with an older last delivery is
+   * accepted if two requests agree on it.
+   */
   private static final int SEARCHED_BLOCKS_MAX = 2_000;
 
   private static final int PAGES_MAX = 16;
@@ -41,13 +45,16 @@ final class InboxWitness {
   private record Delivered(Position position, long block) {}
 
   /**
-   * The last finalized state that passed.
+   * The last finalized state that passed verification.
    *
-   * @param delivery the event that led to it, if that was found
+   * @param delivery the event that produced the state, if it was found
    */
   private record Verified(InboxState state, Optional<Delivered> delivery) {}
 
-  /** The newest event in the blocks from {@code searchedFrom} on. */
+  /**
+   * The result of a log search: the newest delivery, if any, in the blocks from {@code
+   * searchedFrom} on.
+   */
   private record Search(Optional<Delivered> newest, long searchedFrom) {}
 
   InboxWitness(BridgeAddress inbox, long deploymentBlock) {
@@ -56,10 +63,11 @@ final class InboxWitness {
   }
 
   /**
-   * Returns a finalized state that an endpoint's logs lead to.
+   * Returns a finalized state that an endpoint's logs confirm: the claimed state, or a corrected
+   * one at the same block.
    *
-   * @param own reads an endpoint's own state at that block, for one whose logs contradict the
-   *     claim: another endpoint or response may have been the wrong one
+   * @param own reads an endpoint's own state at that block. It is used if the endpoint's logs
+   *     contradict the claim, which may have come from a faulty endpoint or response
    */
   InboxState confirm(
       RpcPool pool, RsmId source, InboxState claimed, RpcPool.Reading<InboxState> own)
@@ -86,7 +94,8 @@ final class InboxWitness {
   }
 
   /**
-   * A state needs a log that leads to it or, if no log is recent enough, a second equal response.
+   * Verifies a state by the log of the delivery that produced it or, if no log is recent enough, by
+   * a second, equal response.
    */
   private Verified verify(
       RpcEndpoint endpoint, RsmId source, InboxState state, RpcPool.Reading<InboxState> own)
@@ -114,7 +123,10 @@ final class InboxWitness {
     Optional<Delivered> _ = check(endpoint, source, state, blocks);
   }
 
-  /** Fails if the events of these blocks lack the last delivery that was confirmed. */
+  /**
+   * Fails if the last confirmed delivery is in blocks {@code from..to}, but the given events have
+   * none from its block.
+   */
   void requireLastDelivery(RsmId source, List<InboxEvent> events, long from, long to)
       throws EndpointFaultException {
     Optional<Long> block =
@@ -154,7 +166,7 @@ final class InboxWitness {
         return search.newest();
       }
       if (claimed.count() <= logged.count() && wasReplaced(endpoint, source, state)) {
-        return Optional.empty(); // a rewind changes the state without a delivery ([EPOCH-9])
+        return Optional.empty(); // A rewind changes the state without a delivery ([EPOCH-9]).
       }
       throw disagreement(
           state,
@@ -184,7 +196,10 @@ final class InboxWitness {
             + logs);
   }
 
-  /** Searches backwards in growing windows. Older logs that are refused may have been pruned. */
+  /**
+   * Searches backwards for the newest delivery, in growing windows. A refusal of older logs ends
+   * the search without a fault, because they may have been pruned.
+   */
   private Search search(RpcEndpoint endpoint, RsmId source, long last, int blocksMax)
       throws EndpointFaultException {
     long oldest = Math.max(deploymentBlock, last - blocksMax + 1);
@@ -226,7 +241,10 @@ final class InboxWitness {
     return LogRecord.read(answer, inbox, List.of(BridgeAbi.DELIVERED), topic);
   }
 
-  /** Whether the administrator has ever replaced the source's validator set; never on version 1. */
+  /**
+   * Returns whether the administrator has ever replaced the source's validator set. Always false
+   * for contracts version 1.
+   */
   private boolean wasReplaced(RpcEndpoint endpoint, RsmId source, InboxState state)
       throws EndpointFaultException {
     RpcAnswer answer =

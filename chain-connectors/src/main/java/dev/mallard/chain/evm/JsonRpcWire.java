@@ -21,20 +21,26 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** JSON-RPC 2.0 as bytes: batches out, answers matched to their calls by id, in whatever order. */
+/**
+ * Encodes JSON-RPC 2.0 requests and decodes their responses. The responses in a batch may arrive in
+ * any order, and are matched to their calls by id.
+ */
 final class JsonRpcWire {
-  /** Of an answer that cannot be read. */
+  /** How many bytes of an unparsable response are quoted in the error message. */
   private static final int SHOWN_BYTES = 40;
 
   private static final int ERROR_CHARS_MAX = 300;
 
   /**
-   * Values of an answer ([G-4]): honest ones have a tenth of it, and each takes memory beyond its
-   * bytes.
+   * The maximum number of JSON tokens in a response ([G-4]), because each token takes memory beyond
+   * its bytes. Honest responses have about a tenth as many.
    */
   private static final int TOKENS_MAX = 1 << 18;
 
-  /** What grows with a block and is nothing to us: passed over, so that it takes no memory. */
+  /**
+   * Fields that grow with a block's size and that a node never uses. The parser skips them, so they
+   * take no memory.
+   */
   private static final Set<String> PASSED_OVER =
       Set.of("transactions", "withdrawals", "uncles", "logs", "logsBloom");
 
@@ -43,7 +49,10 @@ final class JsonRpcWire {
   private final JsonMapper json;
   private final Set<String> passedOver;
 
-  /** For a node: bounded, and without the contents of blocks and receipts. */
+  /**
+   * Creates a codec for a bridge node, which bounds the number of tokens and skips the contents of
+   * blocks and receipts.
+   */
   JsonRpcWire() {
     this(TOKENS_MAX, PASSED_OVER);
   }
@@ -54,12 +63,18 @@ final class JsonRpcWire {
     this.json = new JsonMapper(JsonFactory.builder().streamReadConstraints(bounds).build());
   }
 
-  /** For commands, which read whole blocks and receipts. */
+  /**
+   * Returns a codec without a token limit or skipped fields, for commands that read whole blocks
+   * and receipts.
+   */
   static JsonRpcWire unfiltered() {
     return new JsonRpcWire(Long.MAX_VALUE, Set.of());
   }
 
-  /** The JSON-RPC error in the body of a response with an HTTP error status. */
+  /**
+   * Returns the JSON-RPC error in the body of a response with an HTTP error status, or empty if the
+   * body has none.
+   */
   Optional<RpcAnswer.Failure> error(String body) {
     try {
       return Optional.ofNullable(parse(body.getBytes(StandardCharsets.UTF_8)).get("error"))
@@ -79,7 +94,7 @@ final class JsonRpcWire {
     return json.writeValueAsBytes(batch.size() == 1 ? batch.getFirst() : batch);
   }
 
-  /** One answer a call, in the order of the calls. */
+  /** Decodes an HTTP response body into one response per call, in the order of the calls. */
   List<RpcAnswer> decode(byte[] body, int calls) throws EndpointFaultException {
     JsonNode root = parse(body);
     if (calls == 1 && root.isObject()) {
@@ -154,7 +169,8 @@ final class JsonRpcWire {
     // Nodes put revert data into "data" itself or one level deeper.
     JsonNode outer = error.path("data");
     String data = (outer.isObject() ? outer.path("data") : outer).stringValue("");
-    // Nethermind writes "Reverted 0x…" there, and some nodes the cause in words.
+    // Nethermind writes "Reverted 0x…" into "data", and some nodes describe the cause there in
+    // words.
     Matcher hex = REVERT_DATA.matcher(data);
     boolean isHex = hex.matches();
     return new RpcAnswer.Failure(
@@ -163,12 +179,15 @@ final class JsonRpcWire {
         isHex ? hex.group(1) : "");
   }
 
-  /** An endpoint's text, short and without control characters, for logs and terminals. */
+  /**
+   * Truncates text from an endpoint and replaces its control characters, so that it is safe for
+   * logs and terminals.
+   */
   static String quotable(String text) {
     return Printable.cut(text, ERROR_CHARS_MAX).replaceAll("[\\p{Cc}\\p{Cf}]", " ").strip();
   }
 
-  /** Everything but what is passed over. */
+  /** A token filter that drops the skipped fields and keeps everything else. */
   private final class Needed extends TokenFilter {
     @Override
     public @Nullable TokenFilter includeProperty(String name) {

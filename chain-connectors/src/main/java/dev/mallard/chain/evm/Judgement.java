@@ -6,29 +6,37 @@ import dev.mallard.stake.Hash32;
 import java.util.Optional;
 
 /**
- * Whether a chain has sent what one of its validators signed, by what is final on it ([EPOCH-7]).
- * The same rules as the StakeRegistry's, but for one: nodes may see blocks a little later than
- * others, so a count that is not reached is a lie only after a while.
+ * The result of checking a validator's signed statement against its chain's finalized state:
+ * whether the chain really sent what the validator signed ([EPOCH-7]). The rules are those of the
+ * StakeRegistry, with one exception. A node may see blocks later than its peers, so a count that
+ * the stream has not reached is misbehaviour only after a delay.
  */
 enum Judgement {
   TRUE,
   LIE,
-  /** The count may be final soon. */
+  /**
+   * The stream has not reached the signed count, but may do so in a block that is finalized soon.
+   */
   TOO_EARLY,
-  /** So much was sent since that nobody looks it up. */
+  /**
+   * So many entries were sent since the signed count that its accumulator is no longer looked up.
+   */
   TOO_LATE;
 
-  /** Knows former accumulators, but for those of long ago. */
+  /**
+   * Looks up the accumulator that a stream had at an earlier count. The result is empty for a count
+   * that is too far back.
+   */
   @FunctionalInterface
   interface Past {
     Optional<Hash32> acc(long count) throws ChainUnavailableException;
   }
 
   /**
-   * Judges one statement.
+   * Checks one statement against the slashing conditions.
    *
-   * @param sent entries that are final
-   * @param isOld whether the last final block is younger than the statement
+   * @param sent the number of entries that the stream has in finalized blocks
+   * @param isOld whether the newest finalized block was produced after the statement was signed
    */
   static Judgement of(SignedStatement said, long sent, boolean isOld, Past past)
       throws ChainUnavailableException {

@@ -4,15 +4,18 @@ import dev.mallard.chain.TypedData;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 
-/** What a bridge key signs to agree to its registration: EIP-712, checked by the StakeRegistry. */
+/**
+ * The EIP-712 message that a bridge key signs to consent to its registration. The StakeRegistry
+ * verifies the signature.
+ */
 public final class KeyProof {
   private KeyProof() {}
 
   /**
-   * The text that is signed.
+   * Returns the EIP-712 encoding of the message to sign.
    *
    * @param registry the StakeRegistry on that chain
-   * @param owner who bonds for the key
+   * @param owner the account that bonds stake for the key
    */
   public static byte[] text(
       RsmId chain, BridgeAddress registry, BridgeAddress owner, BridgeAddress key) {

@@ -18,15 +18,21 @@ import org.web3j.abi.TypeReference;
 import org.web3j.abi.datatypes.CustomError;
 import org.web3j.abi.datatypes.generated.Uint256;
 
-/** The contracts' errors with their sentences. Loaded on the first revert: wrappers are large. */
+/**
+ * Maps the contracts' custom errors to explanatory sentences. This is a separate class so that the
+ * large generated wrappers are loaded only on the first revert.
+ */
 final class KnownErrors {
-  /** Built into Solidity, so no wrapper has it. */
+  /** Solidity's built-in {@code Panic(uint256)}, which no generated wrapper declares. */
   private static final CustomError PANIC =
       new CustomError("Panic", List.of(TypeReference.create(Uint256.class)));
 
   private static final Map<String, Known> BY_SELECTOR = new HashMap<>();
 
-  /** In a sentence {@code {0}} stands for the first argument, {@code {0 time}} for it as a time. */
+  /**
+   * An error with its sentence. In the sentence, {@code {0}} stands for the first argument, and
+   * {@code {0 time}} for that argument formatted as a time.
+   */
   record Known(CustomError error, String sentence) {}
 
   static {
@@ -40,7 +46,7 @@ final class KnownErrors {
 
   private KnownErrors() {}
 
-  /** By its selector: eight lower-case hex digits. */
+  /** Returns the error with the given selector, which is eight lower-case hex digits. */
   static Optional<Known> find(String selector) {
     return Optional.ofNullable(BY_SELECTOR.get(selector));
   }
@@ -296,7 +302,7 @@ final class KnownErrors {
         "the contract waits for no outcome of a message {1} to chain {0}");
   }
 
-  /** An error that only nodes meet: its name stands in for a sentence. */
+  /** Registers an error that only nodes encounter, with its name in place of a sentence. */
   private static void add(CustomError error) {
     add(error, error.getName());
   }

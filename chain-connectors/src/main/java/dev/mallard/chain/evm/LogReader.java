@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads logs from one endpoint in ranges that it serves, for nodes and commands alike. The wording
- * of a refusal does not matter: if a range fails while a single block succeeds, the range was too
- * wide. Thread-safe.
+ * Reads logs from one endpoint, splitting block ranges to the width that the endpoint serves. Both
+ * nodes and commands use it. It does not depend on the wording of a refusal: if a range fails while
+ * a single block succeeds, the range was too wide. Thread-safe.
  */
 final class LogReader {
-  /** How often a log that must exist is requested: some endpoints return none now and then. */
+  /**
+   * How many times a log that must exist is requested, because some endpoints occasionally return
+   * an empty result.
+   */
   static final int EMPTY_ATTEMPTS = 3;
 
   private final AdaptiveLimit blocks;
@@ -17,10 +20,10 @@ final class LogReader {
   private final boolean confirmsRefusals;
 
   /**
-   * A reader that starts with the widest range.
+   * Creates a reader that starts with the widest allowed range.
    *
-   * @param confirmsRefusals whether a range is requested again before it counts as too wide: an
-   *     outage may have ended between it and the single block
+   * @param confirmsRefusals whether a refused range is requested again before it counts as too
+   *     wide, since an outage may have ended between that request and the one for a single block
    */
   LogReader(int rangeBlocksMax, boolean confirmsRefusals) {
     this.blocks = new AdaptiveLimit(rangeBlocksMax);
@@ -36,18 +39,24 @@ final class LogReader {
   /** The logs of blocks {@code from..to}. */
   record Page<T>(long from, long to, List<T> logs) {}
 
-  /** As many of the oldest blocks of a range as one request covers. */
+  /**
+   * Returns the logs of the oldest blocks in {@code from..to}, for as many blocks as one request
+   * covers.
+   */
   <T> Page<T> oldest(long from, long to, Query<T> query) throws EndpointFaultException {
     return page(
         to - from + 1, size -> new Page<>(from, from + size - 1, query.in(from, from + size - 1)));
   }
 
-  /** The same from the newest block backwards. */
+  /**
+   * Returns the logs of the newest blocks in {@code from..to}, for as many blocks as one request
+   * covers.
+   */
   <T> Page<T> newest(long from, long to, Query<T> query) throws EndpointFaultException {
     return page(to - from + 1, size -> new Page<>(to - size + 1, to, query.in(to - size + 1, to)));
   }
 
-  /** The whole range, in order. */
+  /** Returns all logs of blocks {@code from..to} in order, with as many requests as necessary. */
   <T> List<T> all(long from, long to, Query<T> query) throws EndpointFaultException {
     List<T> logs = new ArrayList<>();
     long next = from;

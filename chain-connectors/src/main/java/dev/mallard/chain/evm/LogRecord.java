@@ -7,24 +7,24 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** An event as an endpoint tells it: well-formed, from the contract that was asked about. */
+/** A log from an endpoint, checked to be well-formed and to come from the requested contract. */
 record LogRecord(
     BlockRef block, Hash32 transaction, long logIndex, List<Hash32> topics, AbiReader data) {
-  /** Most topics that the EVM writes. */
+  /** The maximum number of topics in an EVM log. */
   private static final int TOPICS_MAX = 4;
 
-  /** In which the chain has written them. */
+  /** Orders logs as the chain emitted them: by block number, then by log index. */
   static final Comparator<LogRecord> ORDER =
       Comparator.comparingLong((LogRecord log) -> log.block.number())
           .thenComparingLong(LogRecord::logIndex);
 
   /**
-   * The events in an answer of eth_getLogs, in chain order. An endpoint that ignores the filter is
-   * at fault, like one that tells of removed logs. One that refuses the query may have limits of
-   * its own: it is asked for less.
+   * Parses an {@code eth_getLogs} response and returns its logs in chain order. An endpoint that
+   * ignores the filter or returns removed logs is at fault. An unexplained refusal is reported as
+   * an exceeded limit, so that the caller requests less.
    *
-   * @param events the first topics that were asked for
-   * @param other the second topic that was asked for
+   * @param events the requested alternatives for the first topic
+   * @param other the requested second topic
    */
   static List<LogRecord> read(
       RpcAnswer answer, BridgeAddress contract, List<Hash32> events, Hash32 other)
@@ -38,7 +38,10 @@ record LogRecord(
     return logs;
   }
 
-  /** As above, of events with a second topic, whatever it is. */
+  /**
+   * Parses an {@code eth_getLogs} response and returns its logs in chain order. Each log must be
+   * one of the given events, and have a second topic of any value.
+   */
   static List<LogRecord> read(RpcAnswer answer, BridgeAddress contract, List<Hash32> events)
       throws EndpointFaultException {
     if (answer instanceof RpcAnswer.Failure failure && failure.isUnexplained()) {
@@ -56,7 +59,9 @@ record LogRecord(
     return logs;
   }
 
-  /** An indexed argument, counted from 1, as word 0 of a reader. */
+  /**
+   * Returns a reader whose word 0 is the indexed argument at the given position, counted from 1.
+   */
   AbiReader topic(int place) throws EndpointFaultException {
     if (place >= topics.size()) {
       throw new EndpointFaultException("malformed answer: an event without its topics");
@@ -64,7 +69,10 @@ record LogRecord(
     return new AbiReader(topics.get(place).toBytes());
   }
 
-  /** Of the entry that an event is about: Outbox, Inbox and TokenBridge all index it second. */
+  /**
+   * Returns the index of the entry that the event is about. It is the second indexed argument in
+   * the Outbox, the Inbox and the TokenBridge.
+   */
   long entryIndex() throws EndpointFaultException {
     return topic(2).number(0);
   }

@@ -21,12 +21,17 @@ public final class LogSearch {
     this.ofBlocks = ofBlocks;
   }
 
-  /** Those of blocks {@code from..to}, in order. */
+  /** Returns all matching logs of blocks {@code from..to}, in order. */
   public List<Log> all(long from, long to) throws IOException {
     return RpcRetry.run(() -> endpoint.logs().all(from, to, this::query));
   }
 
-  /** The newest one in blocks {@code from..to} that fits; IOException when the wait times out. */
+  /**
+   * Returns the newest log in blocks {@code from..to} that satisfies the predicate, searching
+   * backwards.
+   *
+   * @throws IOException if a request fails or the wait times out
+   */
   public Optional<Log> newest(long from, long to, Predicate<Log> fits, TimedWait wait)
       throws IOException {
     long next = to;

@@ -2,11 +2,14 @@ package dev.mallard.chain.evm;
 
 import java.io.IOException;
 
-/** Nobody validates on a chain yet: its administrator has not begun the first epoch. */
+/**
+ * Signals that a chain has no validator set yet, because its administrator has not started the
+ * first epoch.
+ */
 public final class NoEpochException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /** What to do about it. */
+  /** The advice to the operator that ends the exception's message. */
   public static final String REMEDY = "wait until the administrators have run `mallard connect`";
 
   NoEpochException(String what) {

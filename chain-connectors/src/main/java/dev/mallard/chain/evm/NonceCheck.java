@@ -8,21 +8,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds out which transaction used one nonce of an account. A missing receipt does not tell: an
- * index may lag, and a gateway may ask another backend each time. The finalized blocks do.
+ * Finds out which transaction used one nonce of an account. A missing receipt proves nothing,
+ * because an index may lag and a gateway may use a different backend each time. Only finalized
+ * blocks are conclusive.
  *
- * <p>It searches the blocks' transactions and needs no historical state. geth keeps the state of
- * 128 blocks, and Ethereum's finalized block is already 64 to 95 blocks old. Not thread-safe.
+ * <p>The check searches the blocks' transactions, so it needs no historical state: geth keeps the
+ * state of only 128 blocks, and Ethereum's finalized block is already 64 to 95 blocks old. Not
+ * thread-safe.
  */
 final class NonceCheck {
-  /** The most blocks that one search reads. Ethereum finalizes 32 at a time. */
+  /** The maximum number of blocks that one search reads. Ethereum finalizes 32 at a time. */
   private static final int BLOCKS_MAX = 128;
 
   private final RpcPool pool;
   private final BridgeAddress account;
   private final long nonce;
 
-  /** Blocks up to this one are not read again. */
+  /** The highest block that has been searched. Later searches read only newer blocks. */
   private long searchedUpTo;
 
   /** The finalized transaction with the nonce, once it is found. */
@@ -35,8 +37,9 @@ final class NonceCheck {
   }
 
   /**
-   * True if a recent finalized block holds a transaction with the nonce that is none of {@code
-   * own}. A reorg may replace any newer block by one that holds one of them.
+   * Returns whether a recent finalized block holds a transaction with the nonce that is not in
+   * {@code own}. Newer blocks do not count, because a reorg may replace them with a block that
+   * holds one of the caller's transactions.
    */
   boolean isTakenByAnother(Set<Hash32> own) throws ChainUnavailableException {
     if (finalized.isEmpty()) {
@@ -61,7 +64,10 @@ final class NonceCheck {
     return Optional.empty();
   }
 
-  /** Saves a search that would find nothing. If the block's state is pruned, the newest decides. */
+  /**
+   * Returns whether the nonce may have been used by the given block, to avoid a search that would
+   * find nothing. If that block's state is pruned, the newest state is used instead.
+   */
   private boolean mayBeUsed(RpcEndpoint endpoint, long block) throws EndpointFaultException {
     RpcAnswer count = endpoint.ask(RpcCall.nonce(account, RpcCall.quantity(block)));
     if (count instanceof RpcAnswer.Failure) {

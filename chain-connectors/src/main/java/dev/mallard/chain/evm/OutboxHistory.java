@@ -24,7 +24,10 @@ record OutboxHistory(OutboxLogs logs) {
     }
   }
 
-  /** As ChainConnector.resume, for a position in block {@code from} or later. */
+  /**
+   * Returns a cursor from which reading resumes after a checkpoint's position, which is in block
+   * {@code from} or later. Fails if the finalized Outbox contradicts the position.
+   */
   OutboxCursor cursorAfter(OutboxLogs.Tally position, long from, BlockRef finalized)
       throws EndpointFaultException {
     OutboxLogs.Tally target = logs.tally(logs.endpoint().ask(logs.tallyCall(finalized)));
@@ -48,7 +51,8 @@ record OutboxHistory(OutboxLogs logs) {
   }
 
   /**
-   * Returns a cursor before the next entry, if its log is in the cursor's block or an earlier one.
+   * Searches the cursor's block and up to {@code blocksMax} earlier ones for the next entry's log.
+   * Returns a cursor just before the block that holds it, or empty if it is not found.
    */
   Optional<OutboxCursor> cursorBehind(OutboxCursor cursor, int blocksMax)
       throws EndpointFaultException {
@@ -62,7 +66,7 @@ record OutboxHistory(OutboxLogs logs) {
     return Optional.of(cursorAt(new OutboxLogs.Tally(cursor.count(), cursor.acc()), number));
   }
 
-  /** The cursor before a block. */
+  /** Returns a cursor with the given position at the parent of block {@code number}. */
   private OutboxCursor cursorAt(OutboxLogs.Tally position, long number)
       throws EndpointFaultException {
     BlockHead head = BlockReader.head(logs.endpoint().ask(RpcCall.block(number)), number);
@@ -71,8 +75,9 @@ record OutboxHistory(OutboxLogs logs) {
   }
 
   /**
-   * Searches from the newest block backwards, so that the pruning horizon need not be known and may
-   * move. The window doubles until the first refusal and halves with each one.
+   * Returns the number of the block that holds an entry's log. The search runs backwards from the
+   * newest block, so the pruning horizon need not be known and may move. The window doubles until
+   * the first refusal, and halves with each refusal.
    */
   private long blockOf(long index, long from, long to) throws EndpointFaultException {
     OutboxLogs.Wanted wanted = new OutboxLogs.Wanted(index, index);
@@ -100,7 +105,10 @@ record OutboxHistory(OutboxLogs logs) {
         "the log of entry " + index + " is in no block after " + end + refusal);
   }
 
-  /** Clients word pruning freely, and an unrecognised refusal of logs arrives as TooMuch. */
+  /**
+   * Returns whether a fault may mean that the requested logs are pruned. Clients word that error
+   * freely, and an unrecognized refusal of logs arrives as {@link EndpointFaultException.TooMuch}.
+   */
   static boolean isRefusal(EndpointFaultException fault) {
     return fault instanceof EndpointFaultException.Pruned
         || fault instanceof EndpointFaultException.BlockUnknown
@@ -108,7 +116,10 @@ record OutboxHistory(OutboxLogs logs) {
         || fault instanceof EndpointFaultException.TooMuch;
   }
 
-  /** Whether the endpoint served a header; for a pruned one clients return null or an error. */
+  /**
+   * Returns whether the endpoint served a header. For a pruned header, clients return null or an
+   * error.
+   */
   static boolean isRetained(RpcAnswer header) {
     return header instanceof RpcAnswer.Result result && !result.value().isNull();
   }

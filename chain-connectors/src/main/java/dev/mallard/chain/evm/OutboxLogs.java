@@ -11,12 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** What one endpoint says of one stream of the Outbox: its state and its events. */
+/** Reads the state and the {@code Sent} logs of one Outbox stream from one endpoint. */
 record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
-  /** Log queries of one search backwards: half a million blocks with the usual range. */
+  /**
+   * The maximum number of log queries in one backward search. With the default range they cover
+   * half a million blocks.
+   */
   private static final int RANGES_BACK_MAX = 256;
 
-  /** The contract's count and accumulator at one block. */
+  /** A stream's entry count and accumulator in the Outbox at one block. */
   record Tally(long count, Hash32 acc) {}
 
   RpcCall tallyCall(BlockRef at) {
@@ -27,7 +30,10 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
     return tally(answer, outbox);
   }
 
-  /** The tally in an answer of the Outbox at that address. */
+  /**
+   * Parses the response to a call of {@code Outbox.stream}. The address is used only in error
+   * messages.
+   */
   static Tally tally(RpcAnswer answer, BridgeAddress outbox) throws EndpointFaultException {
     AbiReader words =
         answer.abi(
@@ -36,7 +42,10 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
     return new Tally(words.number(0), words.hash(1));
   }
 
-  /** The contract's state where the endpoint still has it: pruned nodes keep few blocks. */
+  /**
+   * Returns the stream's state at each block, or empty for a block whose state the endpoint no
+   * longer has. Pruned nodes keep the state of only a few blocks.
+   */
   List<Optional<Tally>> talliesWhereKept(List<BlockRef> blocks) throws EndpointFaultException {
     List<Optional<Tally>> tallies = new ArrayList<>(blocks.size());
     for (RpcAnswer answer : endpoint.ask(blocks.stream().map(this::tallyCall).toList())) {
@@ -46,7 +55,10 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
     return tallies;
   }
 
-  /** The entries {@code wanted} as far as exactly these blocks hold them, one list a block. */
+  /**
+   * Returns the entries of the index range that the given blocks hold, as one list per block. The
+   * logs are requested by block hash.
+   */
   List<List<SentLog>> sentIn(List<BlockRef> blocks, Wanted wanted) throws EndpointFaultException {
     List<Object> topics = topics(wanted);
     List<RpcAnswer> answers =
@@ -67,16 +79,17 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
   }
 
   /**
-   * Entries to ask for by their indexes, which are a topic: so an answer has a size that we choose,
-   * whatever blocks hold.
+   * An inclusive range of entry indexes to request. The index is a log topic, so the caller
+   * controls the size of a response, however many entries the blocks hold.
    */
   record Wanted(long first, long last) {}
 
   /**
-   * Where the wanted entries are, from block {@code from} to at most {@code to}: an index to find
-   * blocks by, not yet verified. Stops at the first range that completes it.
+   * Returns the blocks in {@code from..to} that hold entries of the index range. The result is
+   * unverified, and serves only to find the blocks. The search stops as soon as the last entry is
+   * found.
    *
-   * @param blocksMax enough
+   * @param blocksMax the maximum number of blocks to return
    */
   List<Located> locate(long from, long to, Wanted wanted, int blocksMax)
       throws EndpointFaultException {
@@ -91,7 +104,8 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
   }
 
   /**
-   * Whether an entry's log is in the newest blocks up to {@code to}, as far as one query covers.
+   * Returns whether an entry's log is in the last {@code blocks} blocks up to {@code to}. Only as
+   * many of them are searched as one query covers.
    */
   boolean isInNewest(long index, long to, int blocks) throws EndpointFaultException {
     LogReader.Query<LogRecord> query = query(new Wanted(index, index));
@@ -102,7 +116,7 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
     return !found.isEmpty() && found.getLast().lastIndex() >= wanted.last();
   }
 
-  /** A block that holds entries, and the last of those that were wanted. */
+  /** A block that holds requested entries, and the index of the last such entry in it. */
   record Located(long block, long lastIndex) {}
 
   private LogReader.Query<LogRecord> query(Wanted wanted) {
@@ -130,8 +144,8 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
   }
 
   /**
-   * The entries {@code wanted}, all of them, looked for from a block backwards; none if they lie
-   * more than {@link #RANGES_BACK_MAX} queries before it.
+   * Returns all entries of the index range, searching backwards from a block. Returns an empty list
+   * if {@link #RANGES_BACK_MAX} queries do not reach the first of them.
    */
   List<SentLog> sentBefore(long block, Wanted wanted) throws EndpointFaultException {
     Deque<SentLog> sent = new ArrayDeque<>();

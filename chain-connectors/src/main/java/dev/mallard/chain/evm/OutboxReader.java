@@ -15,19 +15,22 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reads streams of the Outbox ([OUT-2]). A reading that is inconsistent is repeated at another
- * endpoint, and the caller hears of it only if too few endpoints give a sound one. An idle stream
+ * Reads the Outbox's streams ([OUT-2]). An inconsistent read is repeated at another endpoint, and
+ * is reported to the caller only if too few endpoints give a consistent result. An idle stream
  * costs no request while {@link HeadStates} has the contract's state. Thread-safe.
  */
 final class OutboxReader {
 
   /**
-   * A cursor that lies further behind moves on even if nothing was sent, so that what is sent next
-   * is found in one request.
+   * How many blocks an idle stream's cursor may lag behind the finalized head. Beyond that it
+   * advances even if nothing was sent, so that the next entry is found in one request.
    */
   private static final int STILL_BLOCKS_MAX = 8;
 
-  /** How far behind the cursor an entry is sought that a stale state has hidden. */
+  /**
+   * How many blocks before the cursor are searched for an entry that was missed because of a stale
+   * state.
+   */
   private static final int HIDDEN_BLOCKS_MAX = 16_384;
 
   private final RpcPool pool;
@@ -36,7 +39,10 @@ final class OutboxReader {
   private final HeadStates states;
   private final OutboxWitness witness;
 
-  /** Where the last sound reading of each stream ended: at a finalized head of this chain. */
+  /**
+   * The cursor of each stream whose last read succeeded and ended at a finalized head of this
+   * chain.
+   */
   private final Map<StreamId, OutboxCursor> readTo = new ConcurrentHashMap<>();
 
   OutboxReader(
@@ -52,7 +58,10 @@ final class OutboxReader {
     this.witness = witness;
   }
 
-  /** As ChainConnector.readOutbox. */
+  /**
+   * Reads a stream from the cursor towards the finalized head, and returns the verified entries of
+   * at most {@code blocksMax} blocks.
+   */
   OutboxRead read(StreamId stream, OutboxCursor cursor, BlockHead finalized, int blocksMax)
       throws ChainUnavailableException {
     if (finalized.ref().number() < cursor.block().number()) {
@@ -118,7 +127,10 @@ final class OutboxReader {
     }
   }
 
-  /** As ChainConnector.resume. */
+  /**
+   * Returns a cursor after entry {@code count}, which a checkpoint places in the given block with
+   * accumulator {@code acc}. That block may be pruned.
+   */
   OutboxCursor resume(StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
       throws ChainUnavailableException {
     return pool.confirmed(
@@ -135,7 +147,9 @@ final class OutboxReader {
   }
 
   /**
-   * As ChainConnector.isAllReported. A state from before the last entry holds no fee for it either.
+   * Returns whether receipts have arrived for all messages of a stream, which is the case when the
+   * Outbox holds no fees for it. A state from before the last entry would hold no fee either, so it
+   * is rejected as stale.
    */
   boolean isAllReported(StreamId stream) throws ChainUnavailableException {
     long count = witness.count(stream);
@@ -155,7 +169,7 @@ final class OutboxReader {
         });
   }
 
-  /** The next reading of each stream must compare its cursor with the chain. */
+  /** Makes the next read of each stream check its cursor against the chain. */
   void forgetCursors() {
     readTo.clear();
   }
@@ -166,9 +180,9 @@ final class OutboxReader {
   }
 
   /**
-   * Whether the contract's state at this very block shows no new entry. The cursor then stays where
-   * it is, so a stale state hides nothing. Its block needs no check: it was a finalized head, and
-   * each newer head was checked to follow the one before.
+   * Returns whether the cached state at exactly this finalized block shows no new entry. The cursor
+   * then stays in place, so a stale state cannot make it skip an entry. The cursor's block needs no
+   * check: it was a finalized head, and each newer head was checked to follow its predecessor.
    */
   private boolean isStill(StreamId stream, OutboxCursor cursor, BlockRef finalized) {
     return finalized.number() - cursor.block().number() <= STILL_BLOCKS_MAX
@@ -176,7 +190,10 @@ final class OutboxReader {
             .equals(Optional.of(new OutboxLogs.Tally(cursor.count(), cursor.acc())));
   }
 
-  /** The contract's state at a block that was the newest one a little earlier. */
+  /**
+   * Returns a stream's cached state at a block that was recently the newest, or empty if none is
+   * cached.
+   */
   Optional<OutboxLogs.Tally> cached(StreamId stream, BlockRef at) {
     try {
       Optional<RpcAnswer> answer = states.outbox(stream.destination(), at);

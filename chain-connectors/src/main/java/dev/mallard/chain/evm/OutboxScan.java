@@ -15,22 +15,31 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One reading of one stream from one endpoint ([OUT-2]), in four steps: the cursor's block and the
- * finalized head must be on the endpoint's chain; the contract's count at the head tells whether
- * there is anything to read; the blocks that hold it are found (all of them when they are few, by
- * an index of logs after a long absence) and checked to link; their logs are read by block hash and
- * must extend the accumulator without a gap to what the contract says.
+ * A single read of one Outbox stream from one endpoint ([OUT-2]). The endpoint is untrusted, so the
+ * scan has four steps.
  *
- * <p>A reading has {@link #ENTRIES_MAX} entries at the most, and may end within a block: no block
- * that a chain can make is too large.
+ * <ol>
+ *   <li>It checks that the cursor's block and the finalized head are on the endpoint's chain.
+ *   <li>It reads the contract's count at the head, which shows whether there are new entries.
+ *   <li>It selects the blocks to read and checks their parent links. These are all new blocks if
+ *       there are few, and otherwise the blocks that a log query locates.
+ *   <li>It reads their logs by block hash. The entries must extend the accumulator, without a gap,
+ *       to the value that the contract reports.
+ * </ol>
+ *
+ * <p>A scan returns at most {@link #ENTRIES_MAX} entries and may end within a block, so no block is
+ * too large to read.
  */
 final class OutboxScan {
-  /** Up to this many blocks are all looked at, header by header. */
+  /**
+   * With up to this many new blocks, the scan reads every header instead of locating blocks with a
+   * log query.
+   */
   static final int LINKED_BLOCKS_MAX = 32;
 
   /**
-   * Entries of a reading ([G-4]): with the longest payloads 4.5 MB of JSON. An endpoint that finds
-   * this too much is asked for fewer.
+   * The maximum number of entries in one scan ([G-4]), which is 4.5 MB of JSON with the longest
+   * payloads. If an endpoint refuses that much, the scan requests fewer.
    */
   static final int ENTRIES_MAX = 128;
 
@@ -43,14 +52,17 @@ final class OutboxScan {
   private final int blocksMax;
   private final Optional<OutboxLogs.Tally> told;
 
-  /** Without the header of its block, only the accumulator ties the cursor to this chain. */
+  /**
+   * Whether the endpoint has pruned the header of the cursor's block. Only the accumulator then
+   * ties the cursor to this chain.
+   */
   private boolean isCursorPruned;
 
   /**
-   * A reading that has not begun.
+   * Creates a scan.
    *
-   * @param told what the contract is known to say at the finalized head, if the block before that
-   *     is where the cursor stands: then both ends are known, and nothing has to be asked of them
+   * @param told the cached state at the finalized head, given only if the cursor is at that head's
+   *     parent. Both ends of the scan are then known, and neither has to be requested
    */
   OutboxScan(
       OutboxLogs logs,
@@ -68,9 +80,9 @@ final class OutboxScan {
   }
 
   /**
-   * Blocks that hold what is read next.
+   * The blocks whose logs are read next.
    *
-   * @param last index of the entry at which they, or what is wanted of them, must end
+   * @param last the index of the last requested entry that these blocks must contain
    */
   private record Candidates(List<BlockHead> heads, long last) {}
 
@@ -112,7 +124,10 @@ final class OutboxScan {
     return progress(read, target);
   }
 
-  /** Both ends on this endpoint's chain, and the contract's tally at the far one. */
+  /**
+   * Checks that the cursor's block and the finalized head are on the endpoint's chain, and returns
+   * the stream's state at the head.
+   */
   private OutboxLogs.Tally anchor() throws EndpointFaultException {
     List<RpcAnswer> answers =
         logs.endpoint()
@@ -126,13 +141,17 @@ final class OutboxScan {
       requireOnChain(cursor.block(), answers.getFirst());
     }
     BlockRef head = BlockReader.head(answers.get(1), finalized.ref().number()).ref();
-    if (!head.equals(finalized.ref())) { // whether that is a fork is for the next poll to find out
+    if (!head.equals(finalized.ref())) {
+      // The next poll of the heads finds out whether this is a fork.
       throw new EndpointFaultException.Suspect("it has block " + head + ", not " + finalized.ref());
     }
     return logs.tally(answers.get(2));
   }
 
-  /** A single refusal may be transient and must not waive the check for a reorg. */
+  /**
+   * Requests a header a second time, and returns whether it is still unavailable. A single refusal
+   * may be transient, and must not waive the check for a reorg.
+   */
   private boolean isPruned(BlockRef block) throws EndpointFaultException {
     return !OutboxHistory.isRetained(logs.endpoint().ask(RpcCall.block(block.number())));
   }
@@ -163,7 +182,10 @@ final class OutboxScan {
     return new Candidates(heads, wanted.last());
   }
 
-  /** After a long absence: only blocks that an index names, each linked to its parent. */
+  /**
+   * Returns only the blocks that a log query locates, each checked against its parent. This is used
+   * when the cursor is far behind or old blocks are pruned.
+   */
   private Candidates located(long from, long to, OutboxLogs.Wanted wanted)
       throws EndpointFaultException {
     List<OutboxLogs.Located> index = new OutboxHistory(logs).locate(from, to, wanted, blocksMax);
@@ -185,7 +207,10 @@ final class OutboxScan {
     return new Candidates(heads, index.getLast().lastIndex());
   }
 
-  /** The oldest retained block has no parent to compare with, unless that is the cursor's. */
+  /**
+   * Parses a block's header and checks its link to its parent. The check is skipped if the parent
+   * is pruned, unless the parent is the cursor's block.
+   */
   private BlockHead linkedHead(long number, List<RpcAnswer> answers) throws EndpointFaultException {
 
     BlockHead head = BlockReader.head(answers.getLast(), number);
@@ -198,8 +223,8 @@ final class OutboxScan {
   }
 
   /**
-   * The entries of the candidates, as far as they extend the cursor without a gap. Entries before a
-   * gap are kept, so that one dropped log does not undo a whole reading.
+   * Returns the candidate blocks' entries, as far as they extend the cursor without a gap. Blocks
+   * before a gap are kept, so that one missing log does not void the whole scan.
    */
   private List<BlockEntries> verified(Candidates candidates, OutboxLogs.Wanted wanted)
       throws EndpointFaultException {
@@ -231,7 +256,10 @@ final class OutboxScan {
     return blocks;
   }
 
-  /** While entries are missing, the blocks that came back without logs are requested again. */
+  /**
+   * Returns the logs of each candidate block. While entries are missing, blocks that came back
+   * without logs are requested again, a limited number of times.
+   */
   private List<List<SentLog>> sentIn(Candidates candidates, OutboxLogs.Wanted wanted)
       throws EndpointFaultException {
     List<BlockRef> blocks = candidates.heads().stream().map(BlockHead::ref).toList();
@@ -250,7 +278,8 @@ final class OutboxScan {
   }
 
   /**
-   * {@link BlockEntries#accs} of a block's entries, each of which must give what its event says.
+   * Computes {@link BlockEntries#accs} for one block. Fails unless the entries are consecutive and
+   * each yields the accumulator in its event.
    */
   private List<Hash32> extended(Hash32 before, BlockHead head, List<SentLog> sent, long countBefore)
       throws EndpointFaultException {
@@ -275,8 +304,9 @@ final class OutboxScan {
   }
 
   /**
-   * The contract's own word on each block before the head, where its state is still kept. The last
-   * block of a reading that ends early may have more entries than were read.
+   * Compares each block that was read, other than the head, with the contract's state at that
+   * block, if the endpoint retains it. The last block of a partial scan may have more entries than
+   * were read.
    */
   private void requireContractAgrees(List<BlockEntries> read, OutboxLogs.Tally target)
       throws EndpointFaultException {
@@ -302,8 +332,8 @@ final class OutboxScan {
   }
 
   /**
-   * A reading that ends early leaves the last block open: the next reading begins in it, so that
-   * nothing of it can be passed over.
+   * Builds the result of the scan. After a partial scan the cursor points before the last block, so
+   * that the next scan begins in that block and skips none of its entries.
    */
   private OutboxRead.Progress progress(List<BlockEntries> read, OutboxLogs.Tally target)
       throws EndpointFaultException {

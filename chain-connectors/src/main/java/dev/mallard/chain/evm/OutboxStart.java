@@ -8,10 +8,11 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 
 /**
- * Where reading begins: the block before the Outbox's deployment or, where that is pruned, before
- * the stream's first entry ([CATCH-2]).
+ * Finds the cursor from which a stream is first read: the block before the Outbox's deployment or,
+ * if that is pruned, the block before the stream's first entry ([CATCH-2]).
  *
- * @param deploymentBlock 0 to search for it, which asks for old state
+ * @param deploymentBlock the Outbox's deployment block; 0 to search for it, which needs historical
+ *     state
  */
 record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
   OutboxCursor find(StreamId stream, HeadReader heads) throws ChainUnavailableException {
@@ -22,7 +23,8 @@ record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
       if (pool.quorum() == 1) {
         throw unconfirmed;
       }
-      // Pruned and unpruned endpoints start at different blocks, but agree on the first entry's.
+      // Pruned and unpruned endpoints start at different blocks, but agree on the block of the
+      // first entry.
       BlockRef finalized = heads.read().finalized().ref();
       OutboxLogs.Tally none = new OutboxLogs.Tally(0, Hash32.ZERO);
       return pool.confirmed(
@@ -50,8 +52,8 @@ record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
   }
 
   /**
-   * The first block at which the contract has code: bisection, a few dozen calls. 0 if the endpoint
-   * has pruned that state.
+   * Returns the first block at which the Outbox has code, found by a binary search of a few dozen
+   * calls. Returns 0 if the endpoint has pruned the necessary state.
    */
   private long search(RpcEndpoint endpoint, long finalized) throws EndpointFaultException {
     if (!hasCode(code(endpoint, finalized))) {

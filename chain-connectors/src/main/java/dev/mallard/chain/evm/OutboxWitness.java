@@ -13,15 +13,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks an endpoint's Outbox state against its own logs, and both against what the node has read.
- * Reads alone would take a state that has stopped moving for an idle stream. Thread-safe.
+ * Checks an endpoint's Outbox state against its own logs, and both against the entries that the
+ * node has read. Without this check, a state that has stopped advancing would look like an idle
+ * stream. Thread-safe.
  */
 final class OutboxWitness implements EndpointCheck.Part {
 
-  /** The newest blocks that are searched for an entry that the state omits. */
+  /** The number of newest blocks that are searched for an entry that the state omits. */
   private static final int SEARCHED_BLOCKS = 256;
 
-  /** Every chain node keeps the logs of so many blocks. */
+  /** The number of newest blocks whose logs every chain node is assumed to retain. */
   private static final int RETAINED_BLOCKS = 64;
 
   private final BridgeAddress outbox;
@@ -32,7 +33,10 @@ final class OutboxWitness implements EndpointCheck.Part {
     this.outbox = outbox;
   }
 
-  /** The stream has been read up to this cursor, ending with these blocks. */
+  /**
+   * Records that a stream has been read up to the cursor, and the blocks with entries that the read
+   * returned.
+   */
   void onRead(StreamId stream, OutboxCursor cursor, List<BlockEntries> blocks) {
     cursors.put(stream, cursor);
     if (!blocks.isEmpty()) {
@@ -40,7 +44,7 @@ final class OutboxWitness implements EndpointCheck.Part {
     }
   }
 
-  /** The entries of a stream that have been read. */
+  /** Returns the number of a stream's entries that have been read. */
   long count(StreamId stream) {
     return Optional.ofNullable(cursors.get(stream)).map(OutboxCursor::count).orElse(0L);
   }

@@ -6,13 +6,13 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * What the transactions of a delivery have in common, whatever their nonce and fee.
+ * The contract call that all transactions of one delivery share, regardless of their nonce and fee.
  *
  * @param to the contract that is called
- * @param stream of the delivery; empty for another call of a validator
- * @param firstIndex of its entries
- * @param data call data as hex
- * @param gas limit
+ * @param stream the delivery's stream; empty for a validator's other calls, such as a heartbeat
+ * @param firstIndex the index of the delivery's first entry
+ * @param data the call data, in hex
+ * @param gas the gas limit
  */
 record Parcel(BridgeAddress to, Optional<StreamId> stream, long firstIndex, String data, long gas) {
   Parcel withGasAtMost(long gasMax) {

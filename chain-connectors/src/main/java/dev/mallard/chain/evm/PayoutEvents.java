@@ -10,10 +10,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the TokenBridge says of tokens that have arrived and must wait (TokenPayouts.sol), as
- * values.
+ * Requests and decodes the TokenBridge's events about delayed payouts (TokenPayouts.sol).
  *
- * @param bridge its address
+ * @param bridge the TokenBridge's address
  */
 record PayoutEvents(BridgeAddress bridge) {
   private static final Hash32 DELAYED = BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT);
@@ -21,15 +20,19 @@ record PayoutEvents(BridgeAddress bridge) {
   private static final Hash32 CANCELLED = BridgeAbi.topic(TokenBridge.DELAYEDCANCELLED_EVENT);
   private static final List<Hash32> EVENTS = List.of(DELAYED, RELEASED, CANCELLED);
 
-  /** Of all streams: a payment that ends does not say from where it came. */
+  /**
+   * Returns the log query for blocks {@code from..to}. It covers all streams, because the events
+   * that end a delay do not name the source chain.
+   */
   RpcCall call(long from, long to) {
     return RpcCall.logs(bridge, List.of(EVENTS.stream().map(Hash32::toHex).toList()), from, to);
   }
 
   /**
-   * Those that may be about streams with one other chain.
+   * Returns the logs that may concern one remote chain: its delays, and all releases and
+   * cancellations.
    *
-   * @param other its id as a topic
+   * @param other the remote chain's id as a topic
    */
   List<LogRecord> read(RpcAnswer answer, Hash32 other) throws EndpointFaultException {
     return LogRecord.read(answer, bridge, EVENTS).stream()
@@ -46,10 +49,10 @@ record PayoutEvents(BridgeAddress bridge) {
   }
 
   /**
-   * One of them as a value.
+   * Decodes a payout event.
    *
-   * @param next the Inbox's or the TokenBridge's next event: right behind the delay of a refund the
-   *     Inbox says that the sender was told
+   * @param next the Inbox's and the TokenBridge's logs that follow. A delayed payout is a refund if
+   *     {@code AnswerReceived} for the same entry comes directly after it
    */
   static InboxEvent decode(LogRecord log, BlockHead head, List<LogRecord> next)
       throws EndpointFaultException {

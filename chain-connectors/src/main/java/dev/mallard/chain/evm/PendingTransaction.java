@@ -15,13 +15,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One transaction of a command, from its first broadcast to its receipt. Unlike a delivery it must
- * not run twice, so it never moves to another nonce.
+ * Tracks one transaction of a command from its first broadcast to its receipt. Unlike a delivery,
+ * it must not execute twice, so it never moves to another nonce.
  */
 final class PendingTransaction {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
-  /** Refusals of a transaction that no pool shows, after which waiting ends. */
+  /**
+   * The number of refusals after which the wait ends, if no pool is known to hold the transaction.
+   */
   private static final int REFUSALS_MAX = 5;
 
   private final TransactionSender sender;
@@ -30,7 +32,7 @@ final class PendingTransaction {
   private final TransactionTemplate template;
   private final Consumer<Hash32> beforeSending;
 
-  /** Of all versions; the timeout bounds their number. */
+  /** The hashes of all versions of the transaction. The timeout bounds their number. */
   private final Set<Hash32> hashes = new LinkedHashSet<>();
 
   private GasPrice price;
@@ -39,15 +41,15 @@ final class PendingTransaction {
   private int refusals;
   private String status = "";
 
-  /** Set once the chain node has reported another transaction with the nonce. */
+  /** The chain node's refusal, once it has reported another transaction with the same nonce. */
   private @Nullable String nonceRefusal;
 
   private enum State {
-    /** Nothing has left this program. */
+    /** No version has been sent yet. */
     UNSENT,
-    /** It has left, and no pool is known to hold it. */
+    /** A version has been sent, but no pool is known to hold it. */
     IN_DOUBT,
-    /** A pool has taken one of its versions. */
+    /** A pool has accepted one of the versions. */
     ACCEPTED
   }
 
@@ -67,7 +69,10 @@ final class PendingTransaction {
     this.beforeSending = beforeSending;
   }
 
-  /** As {@link TransactionClient#transact}. */
+  /**
+   * Broadcasts the transaction and waits until it is mined, resending it with fee bumps as needed.
+   * See {@link TransactionClient#transact} for the exceptions.
+   */
   SubmissionStatus.Mined await(TransactionLookup check, NonceCheck nonces, TimedWait wait)
       throws IOException {
     Duration sentAt = Duration.ZERO;
@@ -101,8 +106,8 @@ final class PendingTransaction {
   }
 
   /**
-   * The exception for a refused broadcast: an {@link UnconfirmedException} unless the refusal is
-   * final. A refusal of the last version says nothing about earlier ones.
+   * Returns the exception for a refused broadcast: an {@link UnconfirmedException} unless the
+   * refusal is final. A refusal of the last version says nothing about earlier versions.
    *
    * @param versions the hashes of all versions that were offered
    */
@@ -122,7 +127,10 @@ final class PendingTransaction {
     return state == State.ACCEPTED || nonceRefusal != null || refusals < REFUSALS_MAX;
   }
 
-  /** Returns the refusal if the pool rejects the first broadcast, so that waiting is useless. */
+  /**
+   * Broadcasts the transaction. Returns an exception if the pool rejects the very first broadcast,
+   * which makes waiting pointless.
+   */
   private Optional<IOException> broadcast() {
     boolean isFirst = state == State.UNSENT;
     try {

@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a probe has found out about a chain.
+ * The findings of a probe of an EVM chain.
  *
- * @param client the chain node's name and version; empty if it does not tell
- * @param profile what was detected, with the overrides on top; finality is absent if it is unknown
- * @param evidence how each setting was found
- * @param gasPrice base fee and suggested tip together, in wei
- * @param problems why a bridge cannot run there, each with its remedy
- * @param warnings what may delay a bridge
+ * @param client the chain node's name and version; empty if it does not report them
+ * @param profile the detected settings with the overrides applied; finality is absent if it is
+ *     unknown
+ * @param evidence how each setting was determined
+ * @param gasPrice the base fee plus the suggested tip, in wei
+ * @param problems the reasons why a bridge cannot run on the chain, each with its remedy
+ * @param warnings the conditions that may delay a bridge
  */
 public record ProbeReport(
     String client,
@@ -27,7 +28,10 @@ public record ProbeReport(
     warnings = List.copyOf(warnings);
   }
 
-  /** The settings that belong in a file, because a running node does not detect them. */
+  /**
+   * Returns the settings that must be written to a configuration file, because a running node does
+   * not detect them.
+   */
   public ChainProfile toRecord() {
     ChainProfile recorded = profile.isFinalityInstant() ? ChainProfile.INSTANT : ChainProfile.NONE;
     if (profile.transactionBytesMax() < recorded.transactionBytesMax()) {

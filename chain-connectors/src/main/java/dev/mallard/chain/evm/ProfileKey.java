@@ -8,21 +8,27 @@ import java.util.stream.Collectors;
 
 /** A setting of a {@link ChainProfile}, spelled the same in chain files, node.toml and flags. */
 public enum ProfileKey {
-  /** Which block is final: the one that the chain node tags so, or the newest. */
+  /**
+   * Which block is final: the block that the chain node tags as {@code finalized}, or the newest
+   * block.
+   */
   FINALITY("node", "instant"),
-  /** How transactions state their fee. */
+  /** Whether to send EIP-1559 or legacy transactions. */
   TRANSACTION_TYPE("eip1559", "legacy"),
-  /** Decides which build of the contracts is deployed. */
+  /** The chain's EVM version, which selects the build of the contracts to deploy. */
   EVM_VERSION("istanbul", "london", "shanghai", "cancun"),
   /** The highest gas limit of one transaction: the block gas limit, or a lower cap. */
   TRANSACTION_GAS_MAX(100_000, Long.MAX_VALUE),
-  /** The largest transaction that the chain's pools take; deploying a contract needs 32 KiB. */
+  /**
+   * The size in bytes of the largest transaction that the chain's pools accept. Deploying a
+   * contract needs 32 KiB.
+   */
   TRANSACTION_BYTES_MAX(32_768, Long.MAX_VALUE),
   /** Whether the chain produces blocks without transactions. */
   EMPTY_BLOCKS("true", "false"),
-  /** The most blocks in one log query. */
+  /** The maximum number of blocks in one log query. */
   LOG_RANGE_BLOCKS_MAX(1, 1_000_000),
-  /** The most calls in one JSON-RPC batch. */
+  /** The maximum number of calls in one JSON-RPC batch. */
   BATCH_CALLS_MAX(1, RpcEndpoint.BATCH_CALLS_MAX),
   /** The lowest priority fee that is offered, in wei per gas. */
   TIP_WEI_MIN(0, Long.MAX_VALUE),
@@ -48,12 +54,12 @@ public enum ProfileKey {
     this.max = max;
   }
 
-  /** The key with this spelling. */
+  /** Returns the key with the given spelling, such as {@code fee-wei-max}. */
   public static Optional<ProfileKey> find(String key) {
     return Arrays.stream(values()).filter(known -> known.toString().equals(key)).findAny();
   }
 
-  /** The canonical form of a value; empty if this key does not take it. */
+  /** Returns the canonical form of a value, or empty if the value is invalid for this key. */
   public Optional<String> parse(String value) {
     if (!words.isEmpty()) {
       return Optional.of(value).filter(words::contains);
@@ -67,7 +73,7 @@ public enum ProfileKey {
     }
   }
 
-  /** Which values it takes, for an error message. */
+  /** Returns advice that lists this key's valid values, for an error message. */
   public String remedy() {
     return words.isEmpty()
         ? "write a number from " + min + (max == Long.MAX_VALUE ? " up" : " to " + max)

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /**
  * Finds out whether the fault behind a failed submission has ended, by repeating the step that
- * failed. No cheaper request can tell: a pool may refuse a transaction for its nonce, size,
- * recipient or fee. Not thread-safe.
+ * failed. No cheaper request is conclusive, because a pool may refuse a transaction for its nonce,
+ * size, recipient or fee. Not thread-safe.
  */
 final class RecoveryProbe {
   private final RpcPool pool;
@@ -35,12 +35,12 @@ final class RecoveryProbe {
     this.payer = payer;
   }
 
-  /** Remembers the newest simulation. */
+  /** Remembers the latest simulation, so that {@link #run} can repeat it. */
   void onSimulating(RpcPool.Reading<?> reading) {
     simulation = Optional.of(reading);
   }
 
-  /** Sends a delivery, and remembers it if it is offered to the endpoints in vain. */
+  /** Sends a delivery, and remembers it if it is offered to the endpoints but not accepted. */
   FlightQueue.Attempt send(Parcel parcel, long gasMin, boolean isSplittable)
       throws ChainUnavailableException {
     FlightQueue.Attempt attempt =
@@ -58,7 +58,7 @@ final class RecoveryProbe {
    * that delivery meanwhile, the accepted transaction reverts, so a recovery costs at most one
    * duplicate.
    *
-   * @throws ChainUnavailableException with the present reason, if a step still fails
+   * @throws ChainUnavailableException with the current reason, if a step still fails
    */
   void run() throws ChainUnavailableException {
     if (simulation.isPresent()) {
@@ -86,7 +86,10 @@ final class RecoveryProbe {
     queue.health().onAccepted();
   }
 
-  /** Whether the next delivery would fail too, although it may have fewer bundles. */
+  /**
+   * Returns whether the verdict means that the next delivery would fail too, even with fewer
+   * bundles.
+   */
   private static boolean isObstacle(SendVerdict verdict, Refused delivery) {
     return switch (verdict) {
       case ACCEPTED -> false;

@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What {@code StakeRegistry.table(uint64)} returned: {@code (Validator[] validators, uint256 u,
- * uint256 r)} with {@code Validator(address bridgeKey, uint96 stake, string endpoint)}.
+ * The decoded result of {@code StakeRegistry.table(uint64)}: {@code (Validator[] validators,
+ * uint256 u, uint256 r)} with {@code Validator(address bridgeKey, uint96 stake, string endpoint)}.
  *
- * @param entries in the contract's order, which is that of registration
+ * @param entries the validators in the contract's order, which is the order of registration
  */
 record RegistryAnswer(List<RegistryEntry> entries, FaultModel faultModel) {
 
@@ -49,8 +49,8 @@ record RegistryAnswer(List<RegistryEntry> entries, FaultModel faultModel) {
   }
 
   /**
-   * A validator writes its own endpoint: one that is no address becomes empty and harms nobody
-   * else.
+   * Parses a validator's network address. Each validator writes its own, so an invalid address
+   * becomes an empty string instead of invalidating the whole set.
    */
   private static String endpoint(byte[] bytes) {
     if (bytes.length > Endpoint.ENDPOINT_CHARS_MAX) {

@@ -36,7 +36,7 @@ final class RegistryCalls {
     return registry;
   }
 
-  /** Who calls. */
+  /** Returns the bridge key's address, from which the calls are sent. */
   BridgeAddress key() {
     return key;
   }
@@ -53,12 +53,18 @@ final class RegistryCalls {
     return underWay.isPresent();
   }
 
-  /** Where the last call is, once it is no more under way; empty if it got lost. */
+  /**
+   * Returns the receipt of the last call once it is no longer pending, or empty if its transaction
+   * was dropped.
+   */
   Optional<SubmissionStatus.Mined> mined() {
     return mined;
   }
 
-  /** What a call needs; empty if the contract refuses it. */
+  /**
+   * Returns the estimated gas of a call, or empty if the estimate fails, as it does when the
+   * contract rejects the call.
+   */
   OptionalLong gas(String data) throws ChainUnavailableException {
     RpcCall estimate = new RpcCall("eth_estimateGas", List.of(transaction(data), "latest"));
     return pool.read(
@@ -72,9 +78,10 @@ final class RegistryCalls {
   }
 
   /**
-   * The name of the error with which the contract refuses a call; empty if it takes it.
+   * Simulates a call. Returns the name of the error with which the contract reverts, or empty if
+   * the call succeeds.
    *
-   * @param block a tag, or what EIP-1898 allows
+   * @param block a block tag, or an EIP-1898 block parameter
    */
   Optional<String> refusal(String data, Object block) throws ChainUnavailableException {
     RpcCall call = new RpcCall("eth_call", List.of(transaction(data), block));
@@ -99,9 +106,9 @@ final class RegistryCalls {
   }
 
   /**
-   * Calls, if the contract would take it; whether a transaction is under way now.
+   * Sends a call if its simulation succeeds, and returns whether a transaction is now pending.
    *
-   * @throws ChainUnavailableException also if the account has too little
+   * @throws ChainUnavailableException if no endpoint responds, or the account's balance is too low
    */
   boolean send(String data, String what) throws ChainUnavailableException {
     OptionalLong needed = gas(data);
@@ -109,7 +116,8 @@ final class RegistryCalls {
       LOG.debug("the StakeRegistry does not hear {} now", what);
       return false;
     }
-    // With less it fails, is paid all the same, and is tried again by everybody.
+    // The limit never falls below the estimate: with less gas the call would revert, still cost its
+    // fee, and be retried by every node.
     long gas =
         Math.max(
             needed.getAsLong(),

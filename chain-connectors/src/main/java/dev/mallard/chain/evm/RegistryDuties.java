@@ -15,27 +15,38 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says that the node runs, ends epochs, and has a chain's staking module looked at.
+ * Performs a validator's periodic calls of the StakeRegistry: it sends heartbeats, ends epochs, and
+ * has the registry record stake losses in the chain's staking module.
  *
  * <p>Calls are simulated at the newest block's timestamp, which stands still on an idle chain. When
- * one of the epoch's deadlines has passed since that block, a heartbeat produces a new one.
+ * one of the epoch's deadlines has passed since that block, an early heartbeat produces a new
+ * block.
  */
 final class RegistryDuties implements ValidatorDuties {
-  /** The registry believes for a day that a node is awake. */
+  /**
+   * The interval between heartbeats. The registry counts a node as running for a day after each.
+   */
   private static final long AWAKE_SECONDS = TimeUnit.HOURS.toSeconds(6);
 
-  /** Within it the next validator hears that the one before it has ended the epoch. */
+  /**
+   * The length of each validator's turn to end the epoch. It is long enough for the next validator
+   * to see that its predecessor has done so.
+   */
   static final long TURN_SECONDS = 15;
 
   /**
-   * How long an epoch must have been ready to end once a call has failed; doubles each time. A
-   * validator who resigns and comes back can make calls fail, for less than they cost.
+   * After a failed call, how long the epoch must have been ready to end before the next attempt.
+   * The delay doubles with each failure, because a validator that resigns and rejoins can make
+   * calls fail for less than they cost.
    */
   private static final long PAUSE_SECONDS_MIN = 60;
 
   private static final long PAUSE_SECONDS_MAX = TimeUnit.HOURS.toSeconds(1);
 
-  /** The registry looks at so many validators at once (`QUESTIONS_MAX`), of 700 at the most. */
+  /**
+   * The number of validators that the registry checks in one call ({@code QUESTIONS_MAX}), out of
+   * at most 700.
+   */
   private static final int PART = 16;
 
   private static final int PARTS = 44;
@@ -50,7 +61,9 @@ final class RegistryDuties implements ValidatorDuties {
   private final RegistryCalls calls;
   private final ChainClock clock;
 
-  /** Chain time from which on the epoch may end; 0 if it may not. */
+  /**
+   * The chain time in seconds since which the epoch has been ready to end, or 0 if it is not ready.
+   */
   private long endableSince;
 
   private Optional<SubmissionStatus.Mined> judged = Optional.empty();
@@ -66,13 +79,13 @@ final class RegistryDuties implements ValidatorDuties {
   private long lastPart;
 
   /**
-   * What the newest block says.
+   * This validator's status in the registry at the newest block.
    *
-   * @param seconds block time
-   * @param awakeAt when the node was last said to be awake
-   * @param bondedAt when its stake last rose
-   * @param isListed whether it will be in the epochs to come
-   * @param isSlashed whether its bond is lost
+   * @param seconds the block's timestamp
+   * @param awakeAt the time of the node's last heartbeat
+   * @param bondedAt the time at which the validator's stake last increased
+   * @param isListed whether the validator is a candidate for future epochs
+   * @param isSlashed whether the validator has been slashed
    */
   private record Look(
       long seconds, long awakeAt, long bondedAt, boolean isListed, boolean isSlashed) {}
@@ -116,9 +129,9 @@ final class RegistryDuties implements ValidatorDuties {
   }
 
   /**
-   * Whether a deadline lies after the newest block and not after {@code until}: the epoch's minimum
-   * or maximum age, or the time from which this node's new stake counts. Any block settles it for
-   * all nodes.
+   * Returns whether a deadline falls after the newest block and no later than {@code until}. The
+   * deadlines are the epoch's minimum and maximum age, and the time from which this node's new
+   * stake counts. Any new block settles the matter for all nodes.
    */
   private boolean isBlockDue(Look look, long until) throws ChainUnavailableException {
     if (until <= look.seconds()) {
@@ -145,7 +158,7 @@ final class RegistryDuties implements ValidatorDuties {
     return List.of(startedAt + min, startedAt + max, look.bondedAt() + min);
   }
 
-  /** Looks once at how the last call ended. */
+  /** Updates the back-off from the outcome of the last mined call, once for each call. */
   private void judge() {
     Optional<SubmissionStatus.Mined> last = calls.mined();
     if (last.isPresent() && !last.equals(judged)) {
@@ -158,9 +171,10 @@ final class RegistryDuties implements ValidatorDuties {
   }
 
   /**
-   * Has the registry note who has less in the chain's staking module than it had. Each node looks
-   * at another part of the list, at all within an hour. The registry refuses it where nothing was
-   * lost, and where validators bond.
+   * Asks the registry to record the validators whose stake in the chain's staking module has
+   * decreased, and returns whether a transaction was sent. Each minute every node checks a
+   * different slice of the list, and covers all of it within an hour. The registry rejects the call
+   * if no stake was lost, and on chains where validators bond in the registry.
    */
   private boolean noteLosses(long minute, int before) throws ChainUnavailableException {
     if (minute == lastPart) {

@@ -21,17 +21,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * Reads the StakeRegistry contract of a chain, always at a finalized block: what it tells cannot be
- * reorganised away.
+ * Reads a chain's StakeRegistry contract. Validator sets are always read at a finalized block, so
+ * no reorg can change them.
  */
 public final class RegistryReader implements ValidatorList {
-  /** Owns the bridge keys whose bonds are lost ([EPOCH-7]). */
+  /**
+   * The sentinel address that the registry reports as the owner of a slashed bridge key
+   * ([EPOCH-7]).
+   */
   public static final BridgeAddress NOBODY =
       BridgeAddress.fromHex("0xffffffffffffffffffffffffffffffffffffffff");
 
   private static final int STAKE_BITS = 96;
 
-  /** Offset of the expiry in a table update, after its kind and epoch. */
+  /** The offset of the expiry time in a validator set update, after its kind and epoch. */
   private static final int END_AT = 1 + Long.BYTES;
 
   private final RpcPool pool;
@@ -39,22 +42,25 @@ public final class RegistryReader implements ValidatorList {
   private final RsmId chain;
 
   /**
-   * Asks nothing yet.
+   * Creates a reader; sends nothing yet.
    *
-   * @param rpcUrls as in {@link EvmOptions}
-   * @param contract where the StakeRegistry lives
+   * @param contract the StakeRegistry's address
+   * @param rpcUrls http or https URLs in order of preference, as in {@link EvmOptions}
    */
   public RegistryReader(RsmId chain, BridgeAddress contract, List<URI> rpcUrls) {
     this(chain, contract, rpcUrls, ChainProfile.NONE);
   }
 
-  /** The same with a profile, which says which block is final. */
+  /** Creates a reader with a chain profile, which determines which block is final. */
   public RegistryReader(
       RsmId chain, BridgeAddress contract, List<URI> rpcUrls, ChainProfile profile) {
     this(chain, contract, rpcUrls, profile, 1);
   }
 
-  /** The same with the number of endpoints that must confirm each result. */
+  /**
+   * Creates a reader with a chain profile, and with the number of endpoints that must confirm each
+   * result.
+   */
   public RegistryReader(
       RsmId chain, BridgeAddress contract, List<URI> rpcUrls, ChainProfile profile, int quorum) {
     this(RpcPool.of(chain, rpcUrls, profile, quorum), chain, contract);
@@ -67,9 +73,9 @@ public final class RegistryReader implements ValidatorList {
   }
 
   /**
-   * The validators of the present epoch, with how to reach them.
+   * Returns the validators of the current epoch, with their network addresses.
    *
-   * @throws NoEpochException if the first one has not begun
+   * @throws NoEpochException if the first epoch has not begun
    */
   @Override
   public Registry read() throws IOException {
@@ -81,7 +87,7 @@ public final class RegistryReader implements ValidatorList {
     }
   }
 
-  /** Who validated in an epoch, as of the newest finalized block. */
+  /** Returns the validator set of an epoch, as of the newest finalized block. */
   @Override
   public StakeTable table(Epoch epoch) throws IOException {
     return pool.confirmed(
@@ -106,8 +112,8 @@ public final class RegistryReader implements ValidatorList {
   }
 
   /**
-   * Whether a key is to validate, or anything is still bonded for it, in the newest block. Who is
-   * jailed in a staking module stays registered, with no stake.
+   * Returns whether, at the newest block, a key is a candidate for future epochs or still has stake
+   * bonded. A validator that is jailed in a staking module stays registered, with no stake.
    */
   @Override
   public boolean isBonded(BridgeAddress key) throws IOException {
@@ -125,7 +131,10 @@ public final class RegistryReader implements ValidatorList {
     return "StakeRegistry " + contract + " of chain " + chain + " has no epoch yet";
   }
 
-  /** A node that is behind may not know of an epoch that others do: they are asked too. */
+  /**
+   * Reads the current validators from one endpoint. A missing first epoch is reported as a fault,
+   * so that the other endpoints are tried too: this one may be behind.
+   */
   private Registry read(RpcEndpoint endpoint, AtomicBoolean isEmpty) throws EndpointFaultException {
     BlockRef finalized = BlockReader.finalized(endpoint);
     long epoch = call(endpoint, REGISTRY.epoch(), finalized).number(0);

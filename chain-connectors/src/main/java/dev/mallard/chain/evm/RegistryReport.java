@@ -23,24 +23,33 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Shows the StakeRegistry what a validator signed, if the chain's final blocks contradict it. The
- * contract judges again, so that no fault of this node or its RPC costs an honest validator its
- * bond.
+ * Submits a validator's signed statements to the StakeRegistry as evidence for slashing, if the
+ * chain's finalized blocks contradict them. The contract verifies the evidence itself, so no fault
+ * of this node or its RPC can get an honest validator slashed.
  */
 final class RegistryReport implements LieReport {
-  /** Entry hashes in a transaction: about 1.5 million gas. */
+  /** The number of entry hashes in one proof transaction, which costs about 1.5 million gas. */
   private static final int STEP_ENTRIES = 1_024;
 
-  /** Steps back to a former accumulator; more would cost more than it is worth. */
+  /**
+   * The maximum number of proof transactions that lead back to an earlier accumulator. A longer
+   * proof would cost more than it is worth.
+   */
   private static final int STEPS_MAX = 8;
 
-  /** The steps, a beginning, the report, and some that got lost. */
+  /**
+   * The maximum number of transactions for one report: the proof steps, the initial recording of an
+   * accumulator, the report itself, and spares for dropped transactions.
+   */
   private static final int CALLS_MAX = STEPS_MAX + 8;
 
-  /** Within it a node notes an accumulator, goes back from it, and reports. */
+  /**
+   * The length of each node's turn to report. It is long enough to record an accumulator, prove an
+   * earlier one from it, and send the report.
+   */
   static final long TURN_SECONDS = 300;
 
-  /** Clocks of chains and nodes differ by less. */
+  /** The assumed upper bound on the clock skew between chains and nodes. */
   private static final long SKEW_SECONDS = 60;
 
   private static final String ANSWER = "the contract's answer";
@@ -56,16 +65,21 @@ final class RegistryReport implements LieReport {
   private final RsmId destination;
   private final long seenAt;
 
-  /** Accumulators that are final, by count; empty where that was too long ago. */
+  /**
+   * The finalized accumulators by entry count. A value is empty if the count is too far back to
+   * prove.
+   */
   private final Map<Long, Optional<Hash32>> accs = new HashMap<>();
 
-  /** When the lie was certain; 0 as long as it is not. */
+  /** The time in seconds at which the misbehaviour was first established, or 0 until then. */
   private long certainSince;
 
   private int told;
 
   /**
-   * @param signed by one validator, of one stream; at least one
+   * Creates a report.
+   *
+   * @param signed at least one statement, all by the same validator and of the same stream
    */
   RegistryReport(
       HeadReader heads,
@@ -88,12 +102,13 @@ final class RegistryReport implements LieReport {
   }
 
   /**
-   * What a block says.
+   * The contract state at one block on which a report depends.
    *
-   * @param sent entries of the stream
-   * @param inbox to which signatures are bound; zero until the other chain has taken up a table
-   * @param owner of the signer's bond
-   * @param bondFreeAt in seconds
+   * @param sent the number of entries in the stream
+   * @param inbox the remote Inbox to which signatures are bound; zero until the connection names
+   *     it, or the remote chain has confirmed a validator set
+   * @param owner the owner of the signer's bond
+   * @param bondFreeAt the end of the signer's unbonding period, in seconds
    */
   private record Sight(
       long sent, BridgeAddress inbox, BridgeAddress owner, BigInteger bondFreeAt) {}
@@ -105,7 +120,8 @@ final class RegistryReport implements LieReport {
     }
     ChainHeads now = heads.read();
     if (!heads.anchor().isAttached()) {
-      return Stage.OPEN; // honest validators may have signed what is no more there
+      // After a reorg, honest validators may have signed entries that no longer exist.
+      return Stage.OPEN;
     }
     BlockHead finalized = now.finalized();
     Sight sight =
@@ -136,7 +152,10 @@ final class RegistryReport implements LieReport {
     return stage;
   }
 
-  /** Only a later block shows that a count was not reached, and an idle chain produces none. */
+  /**
+   * Returns whether this node should produce a block with a heartbeat. Only a later block proves
+   * that a count was not reached, and an idle chain produces none.
+   */
   private boolean isBlockDue(BlockHead latest, int before) {
     long deadline = seenAt + SKEW_SECONDS;
     return latest.timestampSeconds() <= deadline
@@ -208,10 +227,14 @@ final class RegistryReport implements LieReport {
         "the StakeRegistry refuses the misbehaviour report: " + refusal.get());
   }
 
-  /** The registry lacks the accumulator that contradicts the lie. */
+  /**
+   * Sends the next step in proving the accumulator that contradicts the statement, because the
+   * registry has not recorded it yet.
+   */
   private Stage prove(SignedStatement lie, long block) throws ChainUnavailableException {
     if (!accs.containsKey(lie.count())) {
-      return Stage.OPEN; // the stream has reached the count meanwhile, which is not final yet
+      // The stream has reached the count meanwhile, in a block that is not final yet.
+      return Stage.OPEN;
     }
     Optional<String> step = notes.next(lie.count(), block, calls.mined());
     if (step.isEmpty()) {
@@ -224,7 +247,10 @@ final class RegistryReport implements LieReport {
     return tell(step.get(), "what was sent to chain " + destination);
   }
 
-  /** Whatever happens, no report costs more transactions than that. */
+  /**
+   * Sends one of the report's transactions, or gives up if {@link #CALLS_MAX} have been sent
+   * already.
+   */
   private Stage tell(String data, String what) throws ChainUnavailableException {
     if (told == CALLS_MAX) {
       return Stage.TOO_LATE;

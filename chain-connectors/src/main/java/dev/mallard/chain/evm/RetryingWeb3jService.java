@@ -2,7 +2,10 @@ package dev.mallard.chain.evm;
 
 import java.io.IOException;
 
-/** web3j's way to a node for commands: see {@link RpcRetry}. */
+/**
+ * A web3j service for commands. It retries transient failures with {@link RpcRetry}, except for
+ * calls that send a transaction.
+ */
 final class RetryingWeb3jService extends EndpointWeb3jService {
   private final RpcEndpoint endpoint;
 

@@ -5,9 +5,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** What an endpoint said to one call. Untrusted. */
+/** An endpoint's response to one JSON-RPC call. Its content is untrusted. */
 sealed interface RpcAnswer {
-  /** What nodes say of a block that they do not have, or whose state they do not have. */
+  /**
+   * Phrases in the error messages with which chain nodes report that they lack a block or its
+   * state.
+   */
   List<String> UNKNOWN_BLOCK =
       List.of(
           "not found",
@@ -21,10 +24,10 @@ sealed interface RpcAnswer {
           "unfinalized data",
           "after last accepted block");
 
-  /** History expiry (EIP-4444), and pruning under CometBFT. */
+  /** Matches the error messages for history expiry (EIP-4444) and for pruning under CometBFT. */
   Pattern PRUNED = Pattern.compile("(?i)^(?!.*\\bstate\\b).*(pruned|lowest height is)");
 
-  /** Rate limits that hosted endpoints report in a response with status 200. */
+  /** Matches the rate limit errors that hosted endpoints send with HTTP status 200. */
   Pattern RATE_LIMITED =
       Pattern.compile(
           "(?i)rate.?limit|request rate|too many requests|(per |a |/)(second|minute)|throttl");
@@ -32,16 +35,19 @@ sealed interface RpcAnswer {
   /** JSON-RPC's code for a method that the endpoint does not have. */
   long NO_SUCH_METHOD = -32601;
 
-  /** The method's result, possibly JSON null. */
+  /** A successful response, whose value may be JSON null. */
   record Result(JsonNode value) implements RpcAnswer {}
 
   /**
-   * The method failed.
+   * An error response.
    *
-   * @param data hex of a contract's revert data, or empty
+   * @param data a contract's revert data in hex, or empty
    */
   record Failure(long code, String message, String data) implements RpcAnswer {
-    /** The fault that this is, told apart by its message: codes differ between nodes. */
+    /**
+     * Converts this error to an endpoint fault. It is classified by its message, because codes
+     * differ between clients.
+     */
     EndpointFaultException fault() {
       String text = message.toLowerCase(Locale.ROOT);
       String shown = toString();
@@ -54,12 +60,15 @@ sealed interface RpcAnswer {
           : new EndpointFaultException(shown);
     }
 
-    /** Whether a contract refused. Its reason is free text, and says nothing of the endpoint. */
+    /**
+     * Returns whether a contract reverted. A revert reason is free text, and says nothing about the
+     * endpoint.
+     */
     boolean isRevert() {
       return data.startsWith("0x") || message.toLowerCase(Locale.ROOT).contains("revert");
     }
 
-    /** The name of the contract's error. */
+    /** Returns the name of the error with which the contract reverted. */
     String errorName() {
       return new ContractErrors().nameOf(data);
     }
@@ -69,7 +78,10 @@ sealed interface RpcAnswer {
           && (code == RpcThrottle.TOO_MANY_REQUESTS || RATE_LIMITED.matcher(message).find());
     }
 
-    /** Whether nothing known explains it, so that it may be a limit in unknown words. */
+    /**
+     * Returns whether the error matches no known cause, so that it may be a limit in unfamiliar
+     * wording.
+     */
     boolean isUnexplained() {
       return !isRevert()
           && code != NO_SUCH_METHOD
@@ -82,7 +94,7 @@ sealed interface RpcAnswer {
     }
   }
 
-  /** The result; a failure is a fault of the endpoint. */
+  /** Returns the result, or throws the corresponding endpoint fault if the call failed. */
   default JsonNode value() throws EndpointFaultException {
     return switch (this) {
       case Result result -> result.value();
@@ -90,7 +102,11 @@ sealed interface RpcAnswer {
     };
   }
 
-  /** The result, which must not be null. */
+  /**
+   * Returns the result, and reports a JSON null as an unknown block.
+   *
+   * @param what names the result in the error message
+   */
   default RpcObject object(String what) throws EndpointFaultException {
     JsonNode value = value();
     if (value.isNull()) {
@@ -99,12 +115,17 @@ sealed interface RpcAnswer {
     return new RpcObject(value);
   }
 
-  /** The result of a contract call. */
+  /** Returns a reader for the ABI-encoded result of a contract call. */
   default AbiReader abi(String what) throws EndpointFaultException {
     return new AbiReader(object(what).asData());
   }
 
-  /** As above; an empty result is a fault, and {@code where} completes "no contract at …". */
+  /**
+   * Returns a reader for the ABI-encoded result of a contract call, and fails if the result is
+   * empty.
+   *
+   * @param where completes the error message "no contract at …"
+   */
   default AbiReader abi(String what, String where) throws EndpointFaultException {
     byte[] data = object(what).asData();
     if (data.length == 0) {

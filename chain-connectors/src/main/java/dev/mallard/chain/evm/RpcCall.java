@@ -18,7 +18,10 @@ record RpcCall(String method, List<Object> params) {
     return new RpcCall("eth_chainId", List.of());
   }
 
-  /** A header by tag ({@code latest}, {@code finalized}) . */
+  /**
+   * Returns a call for the header of the block with a tag, such as {@code latest} or {@code
+   * finalized}.
+   */
   static RpcCall block(String tag) {
     return new RpcCall("eth_getBlockByNumber", List.of(tag, false));
   }
@@ -31,54 +34,62 @@ record RpcCall(String method, List<Object> params) {
     return new RpcCall("eth_getBlockByHash", List.of(hash.toHex(), false));
   }
 
-  /** A contract's code at a block: its number as a quantity, or a tag. */
+  /** Returns a call for a contract's code at a block, given as a tag or a hex number. */
   static RpcCall code(BridgeAddress contract, String block) {
     return new RpcCall("eth_getCode", List.of(contract.toHex(), block));
   }
 
-  /** The number of an account's transactions at a block, named as above. */
+  /**
+   * Returns a call for an account's transaction count at a block, given as a tag or a hex number.
+   */
   static RpcCall nonce(BridgeAddress account, String block) {
     return new RpcCall("eth_getTransactionCount", List.of(account.toHex(), block));
   }
 
-  /** A view call at a block, named as above. */
+  /** Returns a view call at a block, given as a tag or a hex number. */
   static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, String block) {
     return call(contract, call.encodeFunctionCall(), block);
   }
 
-  /** A view call at exactly this block. */
+  /** Returns a view call at a block that is identified by its hash. */
   static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, BlockRef block) {
     return call(contract, call.encodeFunctionCall(), exactly(block.hash()));
   }
 
-  /** A call with any data, at a tag, a quantity or {@link #exactly} one block. */
+  /**
+   * Returns an {@code eth_call} with the given call data. The block is a tag, a hex number, or a
+   * result of {@link #exactly}.
+   */
   static RpcCall call(BridgeAddress contract, String data, Object block) {
     return new RpcCall("eth_call", List.of(Map.of("to", contract.toHex(), "data", data), block));
   }
 
-  /** Names a block of the chain for a call (EIP-1898). */
+  /**
+   * Returns the block parameter that identifies a block by hash and requires it to be canonical
+   * (EIP-1898).
+   */
   static Object exactly(Hash32 block) {
     return Map.of("blockHash", block.toHex(), "requireCanonical", true);
   }
 
   /**
-   * Logs of exactly this block.
+   * Returns a query for a contract's logs in one block, which is identified by its hash.
    *
-   * @param topics as the filter of eth_getLogs: hex strings or lists of alternatives
+   * @param topics the topic filter of {@code eth_getLogs}: hex strings, or lists of alternatives
    */
   static RpcCall logs(BridgeAddress contract, List<Object> topics, BlockRef block) {
     return logs(
         Map.of("address", contract.toHex(), "topics", topics, "blockHash", block.hash().toHex()));
   }
 
-  /** Logs of blocks {@code from..to}, both included. */
+  /** Returns a query for a contract's logs in blocks {@code from..to}, both included. */
   static RpcCall logs(BridgeAddress contract, List<Object> topics, long from, long to) {
     Map<String, Object> filter = filter(topics, from, to);
     filter.put("address", contract.toHex());
     return logs(filter);
   }
 
-  /** The same of all contracts. */
+  /** Returns a query for the logs of all contracts in blocks {@code from..to}, both included. */
   static RpcCall logs(List<Object> topics, long from, long to) {
     return logs(filter(topics, from, to));
   }
@@ -96,7 +107,10 @@ record RpcCall(String method, List<Object> params) {
     return "0x" + Long.toHexString(number);
   }
 
-  /** The same call for a chain whose newest block is final. */
+  /**
+   * Returns this call with the tag {@code finalized} replaced by {@code latest}, for a chain with
+   * instant finality.
+   */
   RpcCall finalizedAsLatest() {
     return new RpcCall(
         method,

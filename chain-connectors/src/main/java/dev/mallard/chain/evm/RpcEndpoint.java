@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * JSON-RPC with one URL. Several calls go in one request, and in smaller ones where the endpoint
- * refuses that. Thread-safe; it remembers the endpoint's limits, and no response.
+ * A JSON-RPC client for one URL. It sends several calls as one batch, and splits batches that the
+ * endpoint refuses. It remembers the endpoint's limits, but caches no responses. Thread-safe.
  */
 final class RpcEndpoint {
 
-  /** Most calls in one HTTP request; hosted nodes refuse more than 100. */
+  /** The maximum number of calls in one HTTP request. Hosted nodes refuse more than 100. */
   static final int BATCH_CALLS_MAX = 64;
 
   private final String name;
@@ -28,7 +28,8 @@ final class RpcEndpoint {
   private final LogReader logs;
 
   /**
-   * An endpoint of a command, which repeats failed requests by itself.
+   * Creates an endpoint for a command. It makes one attempt per request, because commands do their
+   * own retries.
    *
    * @param throttledMax how long one request waits for a rate limit to pass
    */
@@ -63,7 +64,7 @@ final class RpcEndpoint {
     this.logs = new LogReader(profile.logRangeBlocksMax(limits), exchange.repeatsFailures());
   }
 
-  /** Returns an endpoint of a node. */
+  /** Returns an endpoint for a running bridge node, which retries failed requests. */
   static RpcEndpoint ofNode(
       URI url, RsmId chain, RpcEnvironment environment, RpcLimits limits, ChainProfile profile) {
     String name = HttpEndpoint.name(url);
@@ -78,17 +79,17 @@ final class RpcEndpoint {
     return new RpcEndpoint(name, Optional.of(chain), exchange, profile, limits);
   }
 
-  /** Without credentials. */
+  /** Returns the endpoint's URL without credentials. */
   String name() {
     return name;
   }
 
-  /** Splits log queries as this endpoint needs. */
+  /** Returns the reader that splits log queries to fit this endpoint's limits. */
   LogReader logs() {
     return logs;
   }
 
-  /** The largest batch that is sent at present. */
+  /** Returns the current limit on the number of calls in a batch. */
   int batchCallsMax() {
     return batchCalls.value();
   }
@@ -103,7 +104,8 @@ final class RpcEndpoint {
     if (!isFinalityInstant) {
       return inBatches(calls);
     }
-    // Requested twice, the newest block could differ, and the finalized one be ahead of it.
+    // Duplicate calls are merged. If the newest block were requested twice, the results could
+    // differ, and the finalized block could appear to be ahead of it.
     List<RpcCall> atLatest = calls.stream().map(RpcCall::finalizedAsLatest).toList();
     List<RpcCall> distinct = atLatest.stream().distinct().toList();
     List<RpcAnswer> answers = inBatches(distinct);
@@ -111,8 +113,8 @@ final class RpcEndpoint {
   }
 
   /**
-   * As {@link #ask(List)}, and checks the chain id in the same request. Behind a load balancer, a
-   * separate request could reach another backend.
+   * Sends a batch of calls, and verifies the chain id in the same request. Behind a load balancer,
+   * a separate request could reach another backend.
    */
   List<RpcAnswer> askOnChain(List<RpcCall> calls) throws EndpointFaultException {
     List<RpcAnswer> answers =
@@ -140,7 +142,10 @@ final class RpcEndpoint {
     return answers;
   }
 
-  /** Answers all calls, or the first few if the endpoint does not serve them together. */
+  /**
+   * Returns the responses to all calls, or only to the first few if the endpoint refuses them as
+   * one batch.
+   */
   private List<RpcAnswer> askFirst(List<RpcCall> calls) throws EndpointFaultException {
     Optional<List<RpcAnswer>> all = askTogether(calls);
     if (all.isPresent()) {
@@ -157,7 +162,10 @@ final class RpcEndpoint {
     return all.orElse(first);
   }
 
-  /** Returns empty if the endpoint refuses a batch of several calls. */
+  /**
+   * Sends the calls as one batch. Returns empty if the batch has several calls and the endpoint
+   * refuses or truncates it.
+   */
   private Optional<List<RpcAnswer>> askTogether(List<RpcCall> calls) throws EndpointFaultException {
     try {
       List<RpcAnswer> answers = exchange.send(calls);
@@ -173,7 +181,11 @@ final class RpcEndpoint {
     return Optional.empty();
   }
 
-  /** Some endpoints fail the calls beyond their limit one by one. Alone, those fare differently. */
+  /**
+   * Returns whether the endpoint truncated a batch. Some endpoints fail each call beyond their
+   * limit individually, which is detected by sending the last call alone and getting a different
+   * response.
+   */
   private boolean isCutShort(List<RpcCall> calls, List<RpcAnswer> answers)
       throws EndpointFaultException {
     return calls.size() > 1

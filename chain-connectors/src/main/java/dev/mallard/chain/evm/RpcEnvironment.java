@@ -28,7 +28,7 @@ public interface RpcEnvironment extends AutoCloseable {
     }
   }
 
-  /** Measures and waits out durations. A change of the wall clock does not affect it. */
+  /** A monotonic time source that can also sleep. A change of the wall clock does not affect it. */
   interface Timer {
 
     /** The timer of this JVM. */
@@ -45,10 +45,10 @@ public interface RpcEnvironment extends AutoCloseable {
           }
         };
 
-    /** As {@link System#nanoTime}. */
+    /** Returns monotonic time in nanoseconds, like {@link System#nanoTime}. */
     long nanoTime();
 
-    /** As {@link Thread#sleep(Duration)}. */
+    /** Blocks for the given duration, like {@link Thread#sleep(Duration)}. */
     void sleep(Duration duration) throws InterruptedException;
   }
 

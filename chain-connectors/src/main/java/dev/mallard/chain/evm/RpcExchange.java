@@ -15,27 +15,34 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends single HTTP requests to one endpoint, and waits out its rate limits. For a node it also
- * repeats what fails quickly, so that only a repeatable failure counts against the endpoint or
- * lowers a learned limit. Thread-safe.
+ * Sends single HTTP requests to one endpoint, and waits out its rate limits. For a bridge node it
+ * also retries requests that fail quickly, so that only a reproducible failure counts against the
+ * endpoint or lowers a learned limit. Thread-safe.
  */
 final class RpcExchange {
 
-  /** If 20 % of requests fail at random, all attempts fail for 0.03 % of them. */
+  /**
+   * The number of attempts that a bridge node makes per request. If 20 % of requests fail at
+   * random, all attempts fail for only 0.03 % of them.
+   */
   static final int NODE_ATTEMPTS = 5;
 
-  /** A load balancer may have another backend that knows the block. */
+  /**
+   * The number of attempts for a block that the endpoint does not know. A load balancer may have
+   * another backend that knows it.
+   */
   private static final int UNKNOWN_BLOCK_ATTEMPTS = 3;
 
   /**
-   * Small batches compare their responses with each other, so they are repeated whole at first:
-   * behind a load balancer, the parts could come from backends on different chains.
+   * Batches of up to this many calls are at first retried as a whole. Their callers compare the
+   * responses with each other, and behind a load balancer a partial retry could mix backends on
+   * different chains.
    */
   private static final int WHOLE_CALLS_MAX = 8;
 
   private static final Duration RETRY_PAUSE = Duration.ofMillis(10);
 
-  /** Statuses from here on come from a gateway, and say nothing about the call. */
+  /** HTTP statuses from this value up come from a gateway, and say nothing about the call. */
   private static final int BAD_GATEWAY = 502;
 
   private final RpcEnvironment.Transport transport;
@@ -46,10 +53,10 @@ final class RpcExchange {
   private final RpcThrottle throttle;
 
   /**
-   * Sends nothing yet.
+   * Creates an exchange; sends nothing yet.
    *
-   * @param throttledMax how long one request waits for a rate limit to pass; no attempt begins
-   *     after a quarter of it
+   * @param throttledMax how long one request waits for a rate limit to pass; no retry of a failure
+   *     begins after a quarter of this time
    */
   RpcExchange(
       String name,
@@ -70,7 +77,10 @@ final class RpcExchange {
     return attempts > 1;
   }
 
-  /** Returns one response for each call. Of a large batch, only the failed calls are repeated. */
+  /**
+   * Sends the calls and returns one response for each. In a large batch, only the failed calls are
+   * retried.
+   */
   List<RpcAnswer> send(List<RpcCall> calls) throws EndpointFaultException {
     long lastAttemptAt = timer.nanoTime() + throttledMax.toNanos() / 4;
     Map<Integer, RpcAnswer> responses = new TreeMap<>();
@@ -130,7 +140,7 @@ final class RpcExchange {
       if (answers.isPresent()) {
         return answers.get();
       }
-      if (attempt > 1 && calls.size() > 1) { // a limit may count calls, not requests
+      if (attempt > 1 && calls.size() > 1) { // The rate limit may count calls instead of requests.
         throttle.await(deadline);
         throttle.resetBackoff();
         throw new EndpointFaultException.Refused("the batch exceeds a rate limit");
@@ -149,7 +159,10 @@ final class RpcExchange {
     return true;
   }
 
-  /** Empty if the endpoint asks for a pause. */
+  /**
+   * Posts one request and decodes its responses. Returns empty if the HTTP response signals a rate
+   * limit.
+   */
   private Optional<List<RpcAnswer>> post(byte[] request, int calls) throws EndpointFaultException {
     try {
       return Optional.of(wire.decode(transport.post(request), calls));

@@ -3,14 +3,15 @@ package dev.mallard.chain.evm;
 import java.time.Duration;
 
 /**
- * What one RPC endpoint may cost: nothing that it does holds a thread or memory beyond this
- * ([G-4]).
+ * The limits on one RPC endpoint. However the endpoint behaves, it cannot hold a thread or memory
+ * beyond them ([G-4]).
  *
- * @param connectTimeout until the connection stands
- * @param requestTimeout from sending a request to the last byte of its answer
- * @param responseBytesMax longest answer that is read
- * @param backoffMin first pause after a failure, doubled up to {@code backoffMax}
- * @param logRangeBlocksMax most blocks that one log query covers; halved where an RPC refuses it
+ * @param connectTimeout the time allowed for establishing a connection
+ * @param requestTimeout the time allowed from sending a request to the last byte of its response
+ * @param responseBytesMax the size of the largest response that is read
+ * @param backoffMin the first pause after a failure, which doubles up to {@code backoffMax}
+ * @param logRangeBlocksMax the maximum number of blocks in one log query; halved if the endpoint
+ *     refuses it
  */
 public record RpcLimits(
     Duration connectTimeout,
@@ -21,7 +22,7 @@ public record RpcLimits(
     int logRangeBlocksMax) {
   private static final int DOUBLINGS_MAX = 16;
 
-  /** Fits a node on the same machine and most hosted ones. */
+  /** Limits that suit a chain node on the same machine, and most hosted endpoints. */
   public static final RpcLimits DEFAULT =
       new RpcLimits(
           Duration.ofSeconds(3),
@@ -49,7 +50,7 @@ public record RpcLimits(
     }
   }
 
-  /** The pause after so many earlier failures in a row. */
+  /** Returns the back-off after the given number of earlier consecutive failures. */
   Duration backoff(int failures) {
     Duration pause = backoffMin.multipliedBy(1L << Math.min(failures, DOUBLINGS_MAX));
     return pause.compareTo(backoffMax) < 0 ? pause : backoffMax;

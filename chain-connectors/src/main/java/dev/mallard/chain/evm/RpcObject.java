@@ -9,15 +9,15 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A JSON value that an RPC returned, read strictly: whatever is missing, of another type or out of
- * range is a fault of that endpoint, never a crash.
+ * A strict reader of a JSON value from an endpoint. A value that is missing, of the wrong type or
+ * out of range causes an {@link EndpointFaultException}, never an unchecked exception.
  */
 record RpcObject(JsonNode node) {
   private static final int QUANTITY_DIGITS_MAX = 64;
   private static final int NUMBER_CHARS_MAX = "0x".length() + 2 * Long.BYTES;
   private static final int SHOWN_CHARS_MAX = 40;
 
-  /** The elements of an array. */
+  /** Returns the elements of this value, which must be an array. */
   List<RpcObject> elements() throws EndpointFaultException {
     if (!node.isArray()) {
       throw malformed("a list");
@@ -60,7 +60,7 @@ record RpcObject(JsonNode node) {
     }
   }
 
-  /** A quantity below 2^63. */
+  /** Returns this value as a {@code long}. It must be a hex quantity below 2^63. */
   long asNumber() throws EndpointFaultException {
     BigInteger value = asQuantity();
     if (value.bitLength() >= Long.SIZE || text().length() > NUMBER_CHARS_MAX) {
@@ -69,7 +69,7 @@ record RpcObject(JsonNode node) {
     return value.longValue();
   }
 
-  /** An unsigned number of at most 256 bits. */
+  /** Returns this value as an unsigned number. It must be a hex quantity of at most 256 bits. */
   BigInteger asQuantity() throws EndpointFaultException {
     String text = text();
     int digits = text.length() - 2;

@@ -20,13 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The endpoints of one chain. A reading runs against one endpoint from beginning to end, and a
- * fault hands it to the next: first the sound endpoints in their configured order, then the faulty
- * ones. Thread-safe.
+ * The RPC endpoints of one chain, with failover. Each read runs from start to finish against a
+ * single endpoint, and starts over at the next endpoint after a fault. The sound endpoints are
+ * tried first, in their configured order, then the faulty ones. Thread-safe.
  */
 final class RpcPool {
 
-  /** How often an endpoint is tried that lags or contradicts itself, which is often transient. */
+  /**
+   * How many times a read tries an endpoint that lags or gives inconsistent responses, since such
+   * faults are often transient.
+   */
   private static final int ROUNDS_MAX = 4;
 
   private static final Duration ROUND_PAUSE = Duration.ofMillis(150);
@@ -42,7 +45,7 @@ final class RpcPool {
   private volatile EndpointState inUse;
   private volatile Runnable beforeRead = () -> {};
 
-  /** A pool of a command, with a quorum of one and no background work. */
+  /** Creates a pool for a command, with a quorum of one and no background threads. */
   RpcPool(RsmId chain, List<RpcEndpoint> endpoints, RpcLimits limits, InstantSource clock) {
     this(chain, endpoints, limits, clock, 1, RpcEnvironment.Timer.SYSTEM, Runnable::run);
   }
@@ -68,7 +71,7 @@ final class RpcPool {
     this.inUse = this.endpoints.getFirst();
   }
 
-  /** For a reader without a connector. */
+  /** Returns a pool with default limits and a quorum of one, for a reader that has no connector. */
   static RpcPool of(RsmId chain, List<URI> rpcUrls, ChainProfile profile) {
     return of(chain, rpcUrls, profile, 1);
   }
@@ -90,13 +93,13 @@ final class RpcPool {
         Runnable::run);
   }
 
-  /** Reads and checks something at one endpoint. */
+  /** An operation that reads and validates a value at one endpoint. */
   @FunctionalInterface
   interface Reading<T> {
     T from(RpcEndpoint endpoint) throws EndpointFaultException;
   }
 
-  /** Takes values out of a contract's response. */
+  /** Decodes a value from the result of a contract call. */
   @FunctionalInterface
   interface Decoder<T> {
     T from(AbiReader words) throws EndpointFaultException;
@@ -106,7 +109,7 @@ final class RpcPool {
   @FunctionalInterface
   interface Collector<T, R> {
 
-    /** Returns the result if no further endpoint is needed. */
+    /** Adds one endpoint's response. Returns the result if no further endpoint is needed. */
     Optional<R> add(EndpointState endpoint, T response);
 
     /** Called when each endpoint of a group has been tried; returns the result if there is one. */
@@ -115,7 +118,8 @@ final class RpcPool {
     }
 
     /**
-     * The endpoint whose response became the result, if it need not be the first that responded.
+     * Returns the endpoint whose response became the result. Empty stands for the first endpoint
+     * that responded.
      */
     default Optional<EndpointState> source() {
       return Optional.empty();
@@ -123,49 +127,56 @@ final class RpcPool {
   }
 
   /**
-   * Returns the first endpoint's result that passes the reading's own checks. Nothing that the node
-   * signs or forgets may depend on it: see {@link #confirmed}.
+   * Returns the first endpoint's result that passes the operation's own checks. Nothing that the
+   * node signs or prunes may depend on it: use {@link #confirmed} for that.
    *
-   * @param what completes "could not read …"
-   * @throws ChainUnavailableException if no endpoint has one; its cause is the gravest fault
+   * @param what completes the error message "could not read …"
+   * @throws ChainUnavailableException if no endpoint gives a result; its cause is the most severe
+   *     fault
    */
   <T> T read(String what, Reading<T> reading) throws ChainUnavailableException {
     return collect(what, reading, (Collector<T, T>) (endpoint, response) -> Optional.of(response));
   }
 
-  /** As {@link #read}, of one view call. */
+  /** Runs one view call through {@link #read} and decodes its result. */
   <T> T view(String what, RpcCall call, Decoder<T> decoder) throws ChainUnavailableException {
     return read(what, endpoint -> decoder.from(endpoint.ask(call).abi("the contract's answer")));
   }
 
-  /** As {@link #read}, but a quorum of endpoints must give equal results ([OUT-5]). */
+  /**
+   * Runs a read until a quorum of endpoints gives equal results ([OUT-5]). It fails as {@link
+   * #read} does.
+   */
   <T> T confirmed(String what, Reading<T> reading) throws ChainUnavailableException {
     return collect(what, reading, new Agreement<T>(quorum, Agreement::ifEqual, endpoint -> {}));
   }
 
-  /** As {@link #confirmed}, of one view call. */
+  /** Runs one view call through {@link #confirmed} and decodes its result. */
   <T> T confirmedView(String what, RpcCall call, Decoder<T> decoder)
       throws ChainUnavailableException {
     return confirmed(
         what, endpoint -> decoder.from(endpoint.ask(call).abi("the contract's answer")));
   }
 
-  /** As {@link #confirmed}, of a reading by block hash: an endpoint that differs is at fault. */
+  /**
+   * Runs a read by block hash until a quorum of endpoints agrees. Correct endpoints cannot differ
+   * on such a read, so an outvoted endpoint is marked as faulty.
+   */
   <T> T confirmedExactly(String what, Reading<T> reading, Agreement.Merge<T> merge)
       throws ChainUnavailableException {
     return collect(
         what, reading, new Agreement<T>(quorum, merge, endpoint -> endpoint.onOutvoted(what)));
   }
 
-  /** Runs the reading at one endpoint after the other, until the collector has a result. */
+  /** Runs a read at one endpoint after another, until the collector has a result. */
   <T, R> R collect(String what, Reading<T> reading, Collector<T, R> collector)
       throws ChainUnavailableException {
     return collect(what, reading, collector, groups(false));
   }
 
   /**
-   * As {@link #collect}, and as a last resort also at the endpoints that seem to be on another
-   * chain.
+   * Runs a read like {@link #collect}, but as a last resort also tries the endpoints that appear to
+   * be on another chain.
    */
   <T, R> R collectAnywhere(String what, Reading<T> reading, Collector<T, R> collector)
       throws ChainUnavailableException {
@@ -190,7 +201,8 @@ final class RpcPool {
           open = !open.isEmpty() && round < ROUNDS_MAX && pause(ROUND_PAUSE) ? open : List.of();
         }
       }
-      // With no alternative left, an endpoint that was sound until now gets a second chance.
+      // With no alternative left, a previously sound endpoint that was unreachable is tried once
+      // more.
       List<EndpointState> silent = groups.getFirst().stream().filter(responses::wasSilent).toList();
       return round(silent, reading, collector, responses)
           .orElseThrow(() -> responses.unavailable(what));
@@ -221,7 +233,11 @@ final class RpcPool {
     return collector.conclude();
   }
 
-  /** The sound endpoints, then the faulty ones; those of another chain only for lack of others. */
+  /**
+   * Returns the endpoints in groups, in the order to try them: sound, faulty, and faulty with a
+   * failed last read. Endpoints on another chain come last, and only on request or if the others
+   * are too few for a quorum.
+   */
   private List<List<EndpointState>> groups(boolean withForeign) {
     List<EndpointState> sound = new ArrayList<>();
     List<EndpointState> faulty = new ArrayList<>();
@@ -240,7 +256,7 @@ final class RpcPool {
     return List.of(sound, faulty, failedLast, withForeign || isShort ? foreign : List.of());
   }
 
-  /** The endpoints in the order in which a read tries them. */
+  /** Returns the endpoints in the order in which a read tries them. */
   List<EndpointState> candidates() {
     return groups(false).stream().flatMap(List::stream).toList();
   }
@@ -255,7 +271,7 @@ final class RpcPool {
         "chain {}: {} failed to read {}: {}", chain, endpoint.name(), what, fault.getMessage());
   }
 
-  /** What the endpoints did during one read. */
+  /** The endpoints that responded during one read, and the faults of the others. */
   private final class Responses {
     final List<EndpointState> served = new ArrayList<>();
     final Map<EndpointState, EndpointFaultException> faults = new LinkedHashMap<>();
@@ -287,7 +303,10 @@ final class RpcPool {
       return new ChainUnavailableException(message.toString(), gravest());
     }
 
-    /** A contradiction comes before a fork that a quorum reports, and that before silence. */
+    /**
+     * Returns the most severe fault: an inconsistent response first, then a fork that a quorum
+     * reports, then a stale or failing endpoint.
+     */
     private EndpointFaultException gravest() {
       List<EndpointFaultException> all = List.copyOf(faults.values());
       List<EndpointFaultException> forks =
@@ -297,7 +316,7 @@ final class RpcPool {
       if (suspect.isPresent()) {
         return suspect.get();
       }
-      // A backup on another chain says nothing about the chain of an endpoint that has failed.
+      // A backup endpoint on a fork says nothing about the chain of an endpoint that has failed.
       Optional<EndpointFaultException> other =
           all.stream().filter(fault -> !forks.contains(fault)).findFirst();
       List<EndpointFaultException> credible =
@@ -325,7 +344,7 @@ final class RpcPool {
     }
   }
 
-  /** Returns false if the thread was interrupted. */
+  /** Sleeps for the given duration. Returns false if the thread was interrupted. */
   boolean pause(Duration duration) {
     try {
       timer.sleep(duration);
@@ -336,7 +355,7 @@ final class RpcPool {
     }
   }
 
-  /** Runs a task that must not block at the start of each read. */
+  /** Sets the task that runs at the start of each read. The task must not block. */
   void beforeEachRead(Runnable task) {
     beforeRead = task;
   }
@@ -353,12 +372,12 @@ final class RpcPool {
     return tip;
   }
 
-  /** All endpoints in their configured order. */
+  /** Returns all endpoints in their configured order. */
   List<EndpointState> endpoints() {
     return endpoints;
   }
 
-  /** The position of the endpoint that served the last read. */
+  /** Returns the index of the endpoint that served the last read. */
   int indexInUse() {
     return endpoints.indexOf(inUse);
   }

@@ -4,24 +4,25 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * Repeats what a command requests, with back-off, where the refusal may pass: a gateway's error, or
- * a limit in unknown words. A node needs none of this, because its own loops try again.
+ * Retries a command's requests with back-off if the failure may be transient, such as a gateway
+ * error or a limit in unfamiliar wording. A running node does not need this, because its own loops
+ * retry.
  */
 final class RpcRetry {
   private static final Duration BACKOFF_MIN = Duration.ofMillis(100);
 
-  /** 3.1 seconds in all. */
+  /** The maximum number of retries, whose pauses add up to 3.1 seconds. */
   private static final int RETRIES_MAX = 5;
 
   private RpcRetry() {}
 
-  /** Requests that may be repeated. */
+  /** One or more requests that are safe to repeat. */
   @FunctionalInterface
   interface Requests<T> {
     T run() throws EndpointFaultException;
   }
 
-  /** The last response, which may be a failure. */
+  /** Sends a call with retries and returns the last response, which may be an error. */
   static RpcAnswer ask(RpcEndpoint endpoint, RpcCall call) throws EndpointFaultException {
     return run(() -> endpoint.ask(call), RpcRetry::mayPass);
   }
@@ -39,7 +40,8 @@ final class RpcRetry {
           return result;
         }
       } catch (EndpointFaultException fault) {
-        if (fault.getCause() != null) { // unreachable, or it has been waited for already
+        if (fault.getCause() != null) {
+          // The endpoint is unreachable, or the request has already waited for it.
           throw fault;
         }
       }
@@ -48,7 +50,10 @@ final class RpcRetry {
     return requests.run();
   }
 
-  /** Nodes with CometBFT show a block a moment before they have indexed its transactions. */
+  /**
+   * Returns whether an error response may be transient. CometBFT nodes, for example, expose a block
+   * shortly before they have indexed its transactions.
+   */
   private static boolean mayPass(RpcAnswer answer) {
     return answer instanceof RpcAnswer.Failure failure
         && (failure.isUnexplained() || failure.message().contains("from comet block"));

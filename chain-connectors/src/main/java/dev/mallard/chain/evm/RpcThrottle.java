@@ -7,18 +7,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Holds back all requests to an endpoint that has asked for a pause. Thread-safe. */
+/** Delays all requests to an endpoint that has signalled a rate limit. Thread-safe. */
 final class RpcThrottle {
-  /** The HTTP status, which some providers also use as a JSON-RPC code. */
+  /** The HTTP status of a rate limit, which some providers also use as a JSON-RPC error code. */
   static final int TOO_MANY_REQUESTS = 429;
 
   private static final long BACKOFF_MILLIS_MIN = 250;
   private static final int DOUBLINGS_MAX = 6;
 
-  /** One wrong header must not disable an endpoint until the next restart. */
+  /**
+   * The longest pause, so that one wrong {@code Retry-After} header cannot disable an endpoint
+   * until the next restart.
+   */
   private static final long PAUSE_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
 
-  /** Shorter pauses are routine. */
+  /** The shortest pause that is logged at info level. Shorter pauses are routine. */
   private static final long LOGGED_MILLIS_MIN = 4_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(RpcThrottle.class);
@@ -35,7 +38,7 @@ final class RpcThrottle {
     this.openAtNanos = timer.nanoTime();
   }
 
-  /** Returns when a request may leave; throws at once if that is after the deadline. */
+  /** Blocks until a request may be sent. Throws immediately if that would be after the deadline. */
   void await(long deadlineNanos) throws EndpointFaultException {
     for (long left = left(deadlineNanos); left > 0; left = left(deadlineNanos)) {
       pause(timer, Duration.ofNanos(left));
@@ -55,10 +58,14 @@ final class RpcThrottle {
     return left;
   }
 
-  /** Pauses for as long as the endpoint asks, and longer each time it refuses again. */
+  /**
+   * Starts a pause of at least the time that the endpoint asks for, with exponential back-off for
+   * consecutive refusals.
+   */
   synchronized void onLimited(Duration retryAfter, String why) {
     long now = timer.nanoTime();
-    boolean isNew = now - openAtNanos >= 0; // concurrent requests are refused together
+    // Concurrent requests are refused together, and count only once.
+    boolean isNew = now - openAtNanos >= 0;
     limitedInARow += isNew ? 1 : 0;
     long backoff = BACKOFF_MILLIS_MIN << Math.clamp(limitedInARow - 1L, 0, DOUBLINGS_MAX);
     long millis = Math.clamp(retryAfter.toMillis(), backoff, PAUSE_MILLIS_MAX);

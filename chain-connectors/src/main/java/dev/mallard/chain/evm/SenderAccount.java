@@ -11,15 +11,15 @@ import org.web3j.crypto.Sign;
 import org.web3j.crypto.TransactionEncoder;
 import org.web3j.utils.Numeric;
 
-/** The account that pays, shared by all streams into one chain. */
+/** The account that signs and pays for transactions. All streams into one chain share it. */
 record SenderAccount(long chainId, TransactionSigner signer) {
   private static final int HALF = 32;
   private static final int V_EVEN = 27;
 
   /**
-   * A transaction ready to go.
+   * A signed transaction, ready to be broadcast.
    *
-   * @param raw hex, as eth_sendRawTransaction takes it
+   * @param raw the encoded transaction in hex, as {@code eth_sendRawTransaction} takes it
    */
   record Signed(String raw, Hash32 hash, long nonce, Fees fees) {}
 
@@ -27,7 +27,10 @@ record SenderAccount(long chainId, TransactionSigner signer) {
     return signer.address();
   }
 
-  /** A legacy transaction pays {@code feePerGas}, and is bound to the chain by EIP-155. */
+  /**
+   * Signs an EIP-1559 transaction, or a legacy one if {@code isLegacy} is set. A legacy transaction
+   * uses {@code feePerGas} as its gas price, and is bound to the chain id by EIP-155.
+   */
   Signed sign(TransactionTemplate template, long nonce, Fees fees, boolean isLegacy)
       throws ChainUnavailableException {
     BigInteger number = BigInteger.valueOf(nonce);

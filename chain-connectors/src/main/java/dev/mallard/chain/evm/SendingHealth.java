@@ -6,12 +6,21 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** What keeps a node's transactions out of blocks. Health checks read it without blocking. */
+/**
+ * Tracks the problem, if any, that keeps this node's transactions out of blocks. Health checks read
+ * it without waiting for an RPC request.
+ */
 final class SendingHealth {
-  /** Fewer refusals in a row are answered by a retry or a smaller delivery. */
+  /**
+   * The number of consecutive rejections that counts as a problem. Fewer are handled by a retry or
+   * a smaller delivery.
+   */
   private static final int REFUSALS_MIN = 4;
 
-  /** After another validator has delivered, this node sends nothing that would clear a problem. */
+  /**
+   * How long a problem is reported. It must expire, because once another validator has delivered,
+   * this node sends no transaction that could clear it.
+   */
   private static final Duration SHOWN_FOR = Duration.ofMinutes(5);
 
   private final InstantSource clock;
@@ -28,16 +37,21 @@ final class SendingHealth {
     return bound.or(() -> clock.instant().isBefore(lastUntil) ? last : Optional.empty());
   }
 
-  /** The price was read: a bound is in its way, or none. */
+  /**
+   * Records whether the latest gas price exceeds the configured maximum fee.
+   *
+   * @param now the resulting problem, or empty if the price is within the maximum
+   */
   synchronized void onPrice(Optional<SendingProblem> now) {
     bound = now;
   }
 
-  /** The response to a new transaction. */
+  /** Records the response to a new transaction. */
   synchronized void onBroadcast(TransactionSender.Broadcast broadcast) {
     switch (broadcast.verdict()) {
       case ACCEPTED -> onAccepted();
-      case NONCE_USED, OUTBID, CANNOT_PAY -> {} // races, and the balance has its own check
+      // Nonce races are normal, and the balance has its own check.
+      case NONCE_USED, OUTBID, CANNOT_PAY -> {}
       default -> {
         refusals = Math.min(REFUSALS_MIN, refusals + 1);
         if (refusals == REFUSALS_MIN) {
@@ -48,7 +62,9 @@ final class SendingHealth {
     }
   }
 
-  /** The response to a transaction that was sent again after it had been pending for long. */
+  /**
+   * Records a problem for a transaction that was resent after it had been pending for a long time.
+   */
   void onStalled(TransactionSender.Broadcast broadcast, Duration pending, boolean isAtBound) {
     String detail =
         "nonce "
@@ -69,7 +85,10 @@ final class SendingHealth {
     }
   }
 
-  /** A pool takes transactions again. */
+  /**
+   * Resets the count of rejections, and the problem reported with them, because a transaction pool
+   * has accepted a transaction.
+   */
   synchronized void onAccepted() {
     if (refusals > 0) {
       refusals = 0;
@@ -77,7 +96,10 @@ final class SendingHealth {
     }
   }
 
-  /** A block has included a transaction. That does not show that a pool takes new ones. */
+  /**
+   * Clears the last problem because a block has included a transaction. Persistent rejections stay
+   * on record: inclusion does not show that the pool accepts new transactions.
+   */
   synchronized void onProgress() {
     if (refusals < REFUSALS_MIN) {
       refusals = 0;

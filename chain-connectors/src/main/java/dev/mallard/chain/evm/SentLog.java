@@ -5,9 +5,9 @@ import dev.mallard.stake.Hash32;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * One {@code Sent} event.
+ * A decoded {@code Sent} event of the Outbox.
  *
- * @param acc the accumulator after the entry, as the contract says; not yet compared
+ * @param acc the accumulator after the entry, as the event reports it; not yet verified
  */
 record SentLog(LogRecord log, OutboxEntry entry, Hash32 acc) {
   static SentLog read(LogRecord log) throws EndpointFaultException {

@@ -6,23 +6,24 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The gas limit of a transaction on Sonic. A transaction must fit into one consensus event, so the
- * limit follows from the network's rules, and is far below the gas limit in block headers.
+ * Computes the highest gas limit of a transaction on Sonic. A transaction must fit into one
+ * consensus event, so the limit follows from the network's rules, and is far below the gas limit in
+ * block headers.
  */
 final class SonicRules {
-  /** Returns the rules of the current epoch. */
+  /** The RPC call that returns the network rules of the current epoch. */
   static final RpcCall CALL = new RpcCall("eth_getRules", List.of("latest"));
 
   private SonicRules() {}
 
-  /** Whether a {@code web3_clientVersion} is Sonic's. */
+  /** Returns whether a {@code web3_clientVersion} string identifies a Sonic node. */
   static boolean isClient(String version) {
     return version.toLowerCase(Locale.ROOT).startsWith("sonic/");
   }
 
   /**
-   * The gas of an event, less that of the largest event without transactions. Empty if the response
-   * to {@link #CALL} does not have Sonic's form.
+   * Returns the maximum gas of a consensus event minus the gas of the largest event without
+   * transactions, or empty if the response to {@link #CALL} is not in Sonic's format.
    */
   static Optional<Long> transactionGasMax(JsonNode rules) {
     JsonNode gas = rules.path("Economy").path("Gas");

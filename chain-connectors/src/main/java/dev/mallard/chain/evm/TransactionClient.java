@@ -16,9 +16,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the transactions of commands, through the node's {@link TransactionSender}. */
+/**
+ * Sends the transactions of CLI commands. It uses the same {@link TransactionSender} logic as a
+ * node.
+ */
 public final class TransactionClient {
-  /** How long a price is used before it is read again. */
+  /** How long a gas price is cached. */
   private static final Duration PRICE_LIFETIME = Duration.ofSeconds(5);
 
   private final RsmId chain;
@@ -35,20 +38,21 @@ public final class TransactionClient {
     this.sender = new TransactionSender(pool, profile.fees(Long.MAX_VALUE), profile);
   }
 
-  /** The most that a new transaction offers for a unit of gas, in wei. */
+  /** Returns the maximum fee per gas that a new transaction offers, in wei. */
   public BigInteger feePerGas() throws IOException {
     return sender.suggest(price()).feePerGas();
   }
 
-  /** The highest gas limit of a transaction. */
+  /** Returns the highest gas limit that a transaction may have. */
   public long gasMax() throws IOException {
     return sender.gasMax(price());
   }
 
   /**
-   * Broadcasts once and returns the hash, for load generators; others use {@link #transact}.
+   * Broadcasts a transaction and returns its hash, without waiting for inclusion. This is meant for
+   * load generators; other callers use {@link #transact}.
    *
-   * @throws UnconfirmedException if it was refused, but may still be mined
+   * @throws UnconfirmedException if the transaction was rejected but may still be mined
    */
   public Hash32 send(TransactionSigner signer, long nonce, TransactionTemplate template)
       throws IOException {
@@ -69,12 +73,13 @@ public final class TransactionClient {
   }
 
   /**
-   * Sends a transaction and waits until a block holds it. Every version has the same nonce, so at
-   * most one is mined.
+   * Sends a transaction and waits until a block includes it. All replacements use the same nonce,
+   * so at most one version is mined.
    *
-   * @param beforeSending receives the hash of each version before it leaves
-   * @throws NonceTakenException if another, finalized transaction has the nonce
-   * @throws UnconfirmedException if it may still be mined; after any other exception it cannot
+   * @param beforeSending receives the hash of each version before it is broadcast
+   * @throws NonceTakenException if another, finalized transaction has used the nonce
+   * @throws UnconfirmedException if the transaction may still be mined; after any other exception
+   *     it cannot be
    */
   public SubmissionStatus.Mined transact(
       TransactionSigner signer,

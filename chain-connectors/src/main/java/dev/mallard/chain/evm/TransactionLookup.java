@@ -8,13 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Looks for a delivery's transactions: in blocks, in the pool, or nowhere. */
+/**
+ * Looks up whether a delivery's transactions are mined, pending in the transaction pool, or
+ * unknown.
+ */
 record TransactionLookup(RpcPool pool) {
   /**
-   * What one endpoint saw.
+   * The status of the transactions according to one endpoint.
    *
-   * @param mined the one that succeeded, where several were mined under different nonces
-   * @param isPooled one is known and not mined; never on chains that do not show their pool
+   * @param mined the mined transaction, if any; the successful one if several were mined under
+   *     different nonces
+   * @param isPooled whether a transaction is known but not yet mined; always false on chains that
+   *     do not expose their pool
    */
   record Sight(Optional<SubmissionStatus.Mined> mined, boolean isPooled) {}
 
@@ -24,8 +29,8 @@ record TransactionLookup(RpcPool pool) {
   }
 
   /**
-   * Asks for a receipt only where there is one: some nodes take seconds, or a minute, to say that
-   * they have none.
+   * Looks up the transactions on one endpoint. Receipts are requested only for mined transactions,
+   * because some chain nodes take up to a minute to report that a receipt does not exist.
    */
   private Sight look(RpcEndpoint endpoint, List<Hash32> hashes) throws EndpointFaultException {
     List<RpcAnswer> known = pool.tip().ask(endpoint, calls("eth_getTransactionByHash", hashes));
@@ -43,7 +48,10 @@ record TransactionLookup(RpcPool pool) {
     return new Sight(receipt(endpoint, inBlocks), isPooled);
   }
 
-  /** geth reports an unknown hash as an error until it has indexed all old blocks. */
+  /**
+   * Returns whether the endpoint does not know the transaction. Until geth has indexed all old
+   * blocks, it reports an unknown hash as an error.
+   */
   private static boolean isUnknown(RpcAnswer answer) throws EndpointFaultException {
     return (answer instanceof RpcAnswer.Failure failure && failure.message().contains("indexing"))
         || answer.value().isNull();

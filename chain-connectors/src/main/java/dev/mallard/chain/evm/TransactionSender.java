@@ -7,15 +7,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Prices, signs and broadcasts transactions, for nodes and commands alike. Where a refusal can be
- * answered with another fee or transaction type, it does so under the same nonce. The caller
- * chooses nonces. Thread-safe.
+ * Prices, signs and broadcasts transactions, for both nodes and CLI commands. If another fee or
+ * transaction type can overcome a rejection, it retries under the same nonce. The caller chooses
+ * nonces. Thread-safe.
  */
 final class TransactionSender {
-  /** Enough doublings from the least tip to 500 gwei. */
+  /**
+   * The most attempts for one transaction: enough to double the tip from its minimum to 500 gwei.
+   */
   private static final int OFFERS_MAX = 22;
 
-  /** Validators move the block gas limit by up to a 1024th a block. */
+  /**
+   * A transaction stays 1/128 below the block gas limit, because validators can move that limit by
+   * up to 1/1024 in each block.
+   */
   private static final int GAS_LIMIT_DRIFT_PART = 128;
 
   private final RpcPool pool;
@@ -32,18 +37,20 @@ final class TransactionSender {
   }
 
   /**
-   * The last transaction that was offered, and the response to act on.
+   * The result of a broadcast: the last version of the transaction that was sent, and the response
+   * to act on.
    *
-   * @param isPooled whether an endpoint accepted it, even if the verdict is another one's refusal
+   * @param isPooled whether any endpoint accepted the transaction, even if the verdict is another
+   *     endpoint's rejection
    */
   record Broadcast(
       SenderAccount.Signed signed, SendVerdict verdict, RpcAnswer response, boolean isPooled) {
-    /** Quotes the endpoint, with the remedy. */
+    /** Returns an error message that quotes the endpoint's response and gives the remedy. */
     String refusal() {
       return "the chain node says " + response + "; " + remedy();
     }
 
-    /** What an operator can do about a refusal. */
+    /** Returns advice for the operator on how to resolve the rejection. */
     String remedy() {
       return switch (verdict) {
         case UNDERPRICED -> "raise fee-wei-max above " + signed.fees().feePerGas();
@@ -64,32 +71,44 @@ final class TransactionSender {
     return pool.read("the gas price", GasPrice::read);
   }
 
-  /** The highest gas limit of a transaction. */
+  /**
+   * Returns the highest gas limit of a transaction: the configured maximum, capped slightly below
+   * the block gas limit.
+   */
   long gasMax(GasPrice price) {
     return Math.min(
         policy.options().gasMax(),
         price.blockGasMax() - price.blockGasMax() / GAS_LIMIT_DRIFT_PART);
   }
 
-  /** For a new transaction. */
+  /** Returns the fees for a new transaction. */
   Fees suggest(GasPrice price) {
     return isLegacy(price)
         ? policy.lean(price.baseFee(), price.tip())
         : policy.suggest(price.baseFee(), price.tip());
   }
 
-  /** For a replacement; empty at the bound. */
+  /**
+   * Returns the bumped fees for a replacement transaction, or empty if the fee cannot be raised
+   * further.
+   */
   Optional<Fees> raise(Fees before, GasPrice price) {
     return policy.raise(before, suggest(price));
   }
 
-  /** As {@link #raise}, but ends at twice a first offer: no fee cures a halted chain. */
+  /**
+   * Returns bumped fees as {@link #raise} does, but only up to twice the fee of a new transaction,
+   * because no fee helps on a halted chain.
+   */
   Optional<Fees> raiseAfterTimeout(Fees before, GasPrice price) {
     BigInteger max = suggest(price).feePerGas().shiftLeft(1);
     return raise(before, price).filter(fees -> fees.feePerGas().compareTo(max) <= 0);
   }
 
-  /** Present if no block can take a transaction within the configured bound. */
+  /**
+   * Returns a problem if the base fee exceeds the configured maximum fee, so that no block can
+   * include a transaction.
+   */
   Optional<SendingProblem> boundProblem(GasPrice price) {
     BigInteger max = policy.options().feePerGasMax();
     return price.baseFee().compareTo(max) <= 0
@@ -105,9 +124,11 @@ final class TransactionSender {
   }
 
   /**
-   * Offers a transaction until the endpoint accepts it, or nothing is left to vary.
+   * Signs and broadcasts a transaction. After a rejection it retries with another fee or
+   * transaction type, until an endpoint accepts it or no alternative remains.
    *
-   * @param beforeSending receives each version first: it may be mined even if this method throws
+   * @param beforeSending receives each version before it is broadcast; that version may be mined
+   *     even if this method throws
    */
   Broadcast send(
       SenderAccount account,
@@ -120,7 +141,13 @@ final class TransactionSender {
     return send(account, template, nonce, first, price, beforeSending, false);
   }
 
-  /** As above; {@code isStrict} is as for {@link Broadcaster#offer}. */
+  /**
+   * Signs and broadcasts a transaction, and retries with another fee or transaction type after a
+   * rejection.
+   *
+   * @param isStrict whether to wait for all healthy endpoints, and to act on a recoverable
+   *     rejection even if another endpoint accepted; see {@link Broadcaster#offer}
+   */
   Broadcast send(
       SenderAccount account,
       TransactionTemplate template,
@@ -153,7 +180,10 @@ final class TransactionSender {
     }
   }
 
-  /** As {@link Broadcaster#offerToRemaining}. */
+  /**
+   * Sends a pending transaction to the healthy endpoints that have not responded to it, and returns
+   * whether any of them accepts it.
+   */
   boolean offerToRemaining(SenderAccount.Signed signed) {
     return broadcaster.offerToRemaining(signed);
   }

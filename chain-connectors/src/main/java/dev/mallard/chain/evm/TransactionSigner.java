@@ -4,16 +4,21 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.stake.BridgeAddress;
 import org.apache.tuweni.bytes.Bytes;
 
-/** The key that pays for deliveries, wherever it is kept. Thread-safe. */
+/**
+ * Signs with the key of the account that pays for deliveries. The key may be local or in a remote
+ * signer. Thread-safe.
+ */
 public interface TransactionSigner {
-  /** Its account on this chain. */
+  /** Returns the address of the key's account on this chain. */
   BridgeAddress address();
 
   /**
-   * Signs the keccak256 of a transaction's bytes.
+   * Signs the keccak256 hash of an encoded transaction.
    *
-   * @return 64 bytes: r, then s (lower half) with the y parity in its top bit (EIP-2098)
-   * @throws ChainUnavailableException if the key is elsewhere and nobody signs there now
+   * @return 64 bytes: r, then s (in the lower half of the curve order) with the y parity in its top
+   *     bit (EIP-2098)
+   * @throws ChainUnavailableException if the key is in a remote signer that is currently
+   *     unavailable
    */
   Bytes sign(byte[] transaction) throws ChainUnavailableException;
 }

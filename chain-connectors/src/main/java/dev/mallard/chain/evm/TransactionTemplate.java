@@ -3,11 +3,11 @@ package dev.mallard.chain.evm;
 import java.math.BigInteger;
 
 /**
- * A transaction without its nonce and fee.
+ * A transaction without its nonce and fees.
  *
- * @param to an address in hex; empty to create a contract
- * @param value wei
- * @param data hex
- * @param gas its limit
+ * @param to the recipient's address in hex, or empty to create a contract
+ * @param value the amount to transfer, in wei
+ * @param data the call data in hex
+ * @param gas the gas limit
  */
 public record TransactionTemplate(String to, BigInteger value, String data, long gas) {}

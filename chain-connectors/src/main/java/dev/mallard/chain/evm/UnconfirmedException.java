@@ -2,11 +2,16 @@ package dev.mallard.chain.evm;
 
 import java.io.IOException;
 
-/** A transaction has left this program and may be mined, so that a second one could pay twice. */
+/**
+ * Thrown when a transaction has been broadcast and may still be mined, so that repeating the
+ * operation could pay twice.
+ */
 public final class UnconfirmedException extends IOException {
   /**
-   * @param transaction its hash, or the hashes of its versions
-   * @param why no receipt is known
+   * Creates the exception.
+   *
+   * @param transaction the transaction's hash, or the hashes of all its versions
+   * @param why the reason why no receipt is known
    */
   public UnconfirmedException(String transaction, String why) {
     super(

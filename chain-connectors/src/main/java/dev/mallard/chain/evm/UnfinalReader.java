@@ -19,16 +19,20 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads what was sent in the newest blocks, for display. Asks one endpoint, with limits of its own,
- * and does not report its faults: what reads final blocks must not suffer.
+ * Reads the Outbox entries of blocks that are not yet finalized, for display only. It uses a single
+ * endpoint with separate limits, and does not report that endpoint's faults, so that it cannot
+ * disturb the reading of finalized blocks.
  */
 final class UnfinalReader {
-  /** Some thousand usual messages. */
+  /** The response size limit, enough for about a thousand typical messages. */
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** What is too much is asked for again in so many times fewer blocks, the newest. */
+  /**
+   * The factor by which the block range shrinks when a response is too large. The newest blocks are
+   * kept.
+   */
   private static final int FEWER = 8;
 
   private final RsmId chain;
@@ -46,7 +50,11 @@ final class UnfinalReader {
         new RpcEndpoint(name, Optional.of(chain), exchange, ChainProfile.NONE, RpcLimits.DEFAULT);
   }
 
-  /** As ChainConnector.unfinal: one request, and another if several blocks are read or too many. */
+  /**
+   * Returns the entries sent from block {@code from} to {@code latest}, as {@code
+   * ChainConnector.unfinal} specifies. This takes one request, plus further ones for the headers of
+   * earlier blocks or if the response is too large.
+   */
   List<UnfinalEntries> read(long from, BlockHead latest) throws ChainUnavailableException {
     try {
       List<Object> topics = List.of(BridgeAbi.SENT.toHex());
@@ -94,6 +102,6 @@ final class UnfinalReader {
     return entries;
   }
 
-  /** Where messages of one stream are. */
+  /** The key by which entries are grouped. */
   private record Place(BlockRef block, StreamId stream) {}
 }

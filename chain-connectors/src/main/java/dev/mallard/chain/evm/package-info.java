@@ -1,7 +1,7 @@
 /**
- * Chains with an EVM and the bridge's contracts, over JSON-RPC. Everything that an RPC says is
- * untrusted until it passed the strict readers here; ABI encoding, transactions and signatures are
- * web3j's.
+ * Connects to EVM chains that run the bridge's contracts, over JSON-RPC. Every RPC response is
+ * untrusted until the strict parsers in this package have validated it. ABI encoding, transactions
+ * and signatures use web3j.
  */
 @NullMarked
 package dev.mallard.chain.evm;

@@ -17,40 +17,49 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries the IP addresses of a URL's host name in turn, and stays with the one that responds.
+ * Tries the IP addresses of a URL's host name in turn, and keeps using the first one that responds.
  * Thread-safe.
  */
 public final class AddressFailover {
   private static final int ADDRESSES_MAX = 16;
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
-  /** How long an address is used before the name is resolved again; the JDK caches as long. */
+  /**
+   * How long an address is used before the name is resolved again. This matches the JDK's DNS
+   * cache.
+   */
   private static final Duration ADDRESS_LIFETIME = Duration.ofSeconds(30);
 
   private final URI url;
   private final HttpClient base;
   private final Duration budget;
 
-  /** Null while the first address is in use, which the client finds by name. */
+  /**
+   * The address in use, or null if that is the host's first address, which the client resolves by
+   * name.
+   */
   private volatile @Nullable Preferred preferred;
 
-  /** Made on first use. The JDK closes it once it is unreachable. */
+  /**
+   * The client for connections by IP address, created on first use. The JDK closes it when it is
+   * garbage collected.
+   */
   private @Nullable HttpClient addressClient;
 
   private record Preferred(InetAddress address, long resolvedNanos) {}
 
-  /** One try on one route. It must be safe to repeat. */
+  /** One attempt to send a request over a route. It must be safe to repeat. */
   @FunctionalInterface
   public interface Attempt<T> {
-    /** Throws only if no response came. */
+    /** Sends the request over the given route. Throws only if no response arrived. */
     T on(HostRoute route) throws IOException;
   }
 
   /**
-   * Resolves nothing yet.
+   * Creates the failover without resolving the host name.
    *
-   * @param budget a call begins no further attempt after this time; the next call continues with
-   *     the next address
+   * @param budget the time after which a call starts no further attempt; the next call continues
+   *     with the next address
    */
   public AddressFailover(URI url, HttpClient client, Duration budget) {
     this.url = url;
@@ -59,9 +68,10 @@ public final class AddressFailover {
   }
 
   /**
-   * Returns the result of the first attempt that succeeds.
+   * Runs the attempt on one address after another, and returns the first successful result.
    *
-   * @throws IOException if none does: that of a server which accepted the connection, if any did
+   * @throws IOException if all attempts fail; an error from a server that accepted the connection
+   *     takes precedence
    */
   public <T> T call(Attempt<T> attempt) throws IOException {
     long start = System.nanoTime();
@@ -142,7 +152,10 @@ public final class AddressFailover {
     }
   }
 
-  /** A proxy resolves the name itself, and must not be bypassed. */
+  /**
+   * Returns whether requests go through a proxy. A proxy resolves the name itself, and must not be
+   * bypassed.
+   */
   private boolean isProxied() {
     URI asHttp = URI.create(url.toString().replaceFirst("(?i)^ws", "http"));
     return base.proxy().or(() -> Optional.ofNullable(ProxySelector.getDefault())).stream()
@@ -150,7 +163,10 @@ public final class AddressFailover {
         .anyMatch(proxy -> proxy.type() != Proxy.Type.DIRECT);
   }
 
-  /** Empty if that fails. It has its own thread, because a lookup cannot be interrupted. */
+  /**
+   * Returns the host's addresses, or an empty list if the lookup fails or times out. The lookup
+   * runs on its own thread, because it cannot be interrupted.
+   */
   private List<InetAddress> resolve() throws InterruptedIOException {
     FutureTask<List<InetAddress>> lookup =
         new FutureTask<>(() -> List.of(InetAddress.getAllByName(url.getHost())));

@@ -13,7 +13,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The certificates of a PEM file: private CAs, or servers' self-signed certificates. */
+/** The trusted certificates in a PEM file: private CAs, or self-signed server certificates. */
 public record CaFile(Path path, List<X509Certificate> certificates) {
   private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
   private static final String END = "-----END CERTIFICATE-----";
@@ -23,9 +23,10 @@ public record CaFile(Path path, List<X509Certificate> certificates) {
   }
 
   /**
-   * Reads every certificate, and ignores other content such as comments and keys.
+   * Reads all certificates in the file, and ignores other content such as comments and keys.
    *
-   * @throws IOException if there is none, or one is damaged; its message never quotes the file
+   * @throws IOException if the file holds no certificate or a malformed one; the message never
+   *     quotes the file's content
    */
   public static CaFile read(Path path) throws IOException {
     String text = text(path);

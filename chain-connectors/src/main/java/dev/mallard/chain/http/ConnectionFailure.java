@@ -15,9 +15,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Explains why the JDK's HTTP client could not connect. Its own exceptions rarely say. */
+/**
+ * Explains why the JDK's HTTP client could not connect, which its own exceptions rarely state
+ * clearly.
+ */
 public final class ConnectionFailure {
-  /** Where the CA of an RPC is named. */
+  /**
+   * The setting and the flag that name the CA file for RPC endpoints, as error messages cite them.
+   */
   public static final String RPC_CA_SETTING = "chain.rpc-ca-file or --rpc-ca-file";
 
   private static final int CAUSES_MAX = 16;
@@ -25,9 +30,10 @@ public final class ConnectionFailure {
   private ConnectionFailure() {}
 
   /**
-   * Returns the cause if it is one that an operator must correct: the host name or the certificate.
+   * Returns an explanation if the failure needs an operator's correction: an unresolvable host
+   * name, a rejected certificate, or an unusable key or trust store.
    *
-   * @param caSetting where the CA of this server is named
+   * @param caSetting the name of the setting that holds this server's CA file
    */
   public static Optional<String> misconfiguration(Throwable failure, String caSetting) {
     if (isUnresolved(failure)) {
@@ -62,7 +68,10 @@ public final class ConnectionFailure {
         : "is refused: " + why;
   }
 
-  /** Describes a {@link ConnectException}, which the client throws for more than refusals. */
+  /**
+   * Describes a {@link ConnectException}, which the client throws both for a refused connection and
+   * for an unreachable host.
+   */
   static String notConnected(ConnectException failure) {
     boolean isUnroutable =
         has(failure, NoRouteToHostException.class)
@@ -75,7 +84,7 @@ public final class ConnectionFailure {
         || has(failure, UnknownHostException.class);
   }
 
-  /** Whether no server accepted the connection. */
+  /** Returns whether the connection attempt failed or the HTTP client timed out. */
   static boolean isNotConnected(Throwable failure) {
     return has(failure, ConnectException.class) || has(failure, HttpTimeoutException.class);
   }

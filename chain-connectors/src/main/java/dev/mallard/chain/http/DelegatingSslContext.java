@@ -14,10 +14,16 @@ import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
-/** Creates each connection's engine with the context that is current at that time. */
+/**
+ * An {@code SSLContext} that creates each connection's engine from the context that its supplier
+ * returns at that time.
+ */
 final class DelegatingSslContext extends SSLContext {
   /**
-   * @param peerHost the name that an engine verifies, in place of the host that it connects to
+   * Creates a context that delegates to {@code current}.
+   *
+   * @param peerHost if present, the host name that an engine verifies instead of the host it
+   *     connects to
    */
   DelegatingSslContext(Supplier<SSLContext> current, Optional<String> peerHost) {
     super(new Spi(current, peerHost), current.get().getProvider(), "TLS");

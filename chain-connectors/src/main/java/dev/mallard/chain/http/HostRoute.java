@@ -15,9 +15,9 @@ import javax.net.ssl.SSLParameters;
 /**
  * A way to reach a URL's host: by its name, or at one of its IP addresses.
  *
- * <p>The JDK's client connects only to the first address of a name. To reach another one, the URL
- * gets that address as its host. The {@code Host} header, SNI and certificate verification keep the
- * name.
+ * <p>The JDK's client connects only to the first address of a name. To reach another address, this
+ * class substitutes it for the host in the URL. The {@code Host} header, SNI and certificate
+ * verification keep the name.
  */
 public final class HostRoute {
   private static final String HOST = "host";
@@ -27,14 +27,20 @@ public final class HostRoute {
   private final Optional<InetAddress> address;
 
   /**
-   * @param client with an address, one from {@link #clientFor}
+   * Creates a route.
+   *
+   * @param client the client to send with; if {@code address} is present, it must come from {@link
+   *     #clientFor}
    */
   HostRoute(HttpClient client, Optional<InetAddress> address) {
     this.client = client;
     this.address = address;
   }
 
-  /** The JDK reads the property once, when its HTTP client is first used. */
+  /**
+   * Allows requests to set the {@code Host} header. This must run before the JDK's HTTP client is
+   * first used, because the JDK reads the system property only once.
+   */
   static void allowHostHeader() {
     String allowed = System.getProperty(ALLOWED_HEADERS, "");
     if (Stream.of(allowed.split(",", -1)).noneMatch(HOST::equalsIgnoreCase)) {
@@ -42,7 +48,10 @@ public final class HostRoute {
     }
   }
 
-  /** False if a program used the JDK's client before {@link #allowHostHeader}. */
+  /**
+   * Returns whether requests may set the {@code Host} header. They may not if the program used the
+   * JDK's client before {@link #allowHostHeader}.
+   */
   static boolean isHostHeaderAllowed() {
     try {
       HttpRequest.Builder _ = HttpRequest.newBuilder().header(HOST, "any");
@@ -52,7 +61,10 @@ public final class HostRoute {
     }
   }
 
-  /** Returns a client like {@code base} that treats every server as {@code host}. */
+  /**
+   * Returns a client configured like {@code base} that uses {@code host} for SNI and certificate
+   * verification, whichever address it connects to.
+   */
   static HttpClient clientFor(String host, HttpClient base) {
     String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
     SSLParameters tls = base.sslParameters();
@@ -67,7 +79,7 @@ public final class HostRoute {
     return client.build();
   }
 
-  /** The client that sends on this route. */
+  /** Returns the client that must send this route's requests. */
   public HttpClient client() {
     return client;
   }
@@ -82,7 +94,10 @@ public final class HostRoute {
             .build();
   }
 
-  /** Begins a WebSocket handshake, which must go to {@link #uri} of the same URL. */
+  /**
+   * Returns a WebSocket builder for this route. The caller must connect it to {@link #uri} of the
+   * same URL.
+   */
   public WebSocket.Builder webSocket(URI url) {
     WebSocket.Builder builder = client.newWebSocketBuilder();
     return address.isEmpty() ? builder : builder.header(HOST, hostHeader(url));

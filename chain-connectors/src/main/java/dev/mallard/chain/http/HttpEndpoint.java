@@ -18,16 +18,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A node's HTTP address. User and password in it ({@code https://user:password@host}) are sent as
- * basic authentication; time and size of an answer are bounded ([G-4]). Its exceptions say what
- * went wrong, and {@link #name} where. Thread-safe.
+ * An HTTP client for one URL of a chain node. Credentials in the URL ({@code
+ * https://user:password@host}) are sent as basic authentication. The duration and size of a
+ * response are bounded ([G-4]). Exceptions describe the failure but not the endpoint, which {@link
+ * #name} identifies. Thread-safe.
  *
  * <p>To reach every address of a host name, this class adds {@code host} to the system property
  * {@code jdk.httpclient.allowRestrictedHeaders}. A program that uses the JDK's HTTP client earlier
- * must set that itself; otherwise only the first address is tried.
+ * must set that property itself; otherwise only the first address is tried.
  */
 public final class HttpEndpoint {
-  /** The header that credentials go in. */
+  /** The name of the header that carries credentials. */
   public static final String AUTHORIZATION = "authorization";
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
@@ -38,9 +39,12 @@ public final class HttpEndpoint {
     HostRoute.allowHostHeader();
   }
 
-  /** Made on first use, because it is slow to start. */
+  /** Holds the shared client, which is created on first use because it is slow to start. */
   private static final class Shared {
-    /** For all that bring none of their own: each has a thread. */
+    /**
+     * The client for endpoints that are not given one. They share it because each client has its
+     * own thread.
+     */
     static final HttpClient CLIENT = client(CONNECT_TIMEOUT).build();
   }
 
@@ -51,9 +55,10 @@ public final class HttpEndpoint {
   private final int answerBytesMax;
 
   /**
-   * Asks nothing yet.
+   * Creates an endpoint without connecting to it.
    *
-   * @param answerTimeout from sending a request to the last byte of its answer
+   * @param answerTimeout the time allowed from sending a request to receiving the last byte of its
+   *     response
    */
   public HttpEndpoint(URI url, HttpClient http, Duration answerTimeout, int answerBytesMax) {
     this.name = name(url);
@@ -68,12 +73,15 @@ public final class HttpEndpoint {
     this.template = request.build();
   }
 
-  /** As above, with connections of a client that is shared. */
+  /** Creates an endpoint that uses the process-wide shared HTTP client. */
   public HttpEndpoint(URI url, Duration answerTimeout, int answerBytesMax) {
     this(url, Shared.CLIENT, answerTimeout, answerBytesMax);
   }
 
-  /** Returns a client for RPCs, which trusts the CAs of {@link ServerTrust#addRpcCas}. */
+  /**
+   * Returns a builder for an RPC client that also trusts the CAs added with {@link
+   * ServerTrust#addRpcCas}.
+   */
   public static HttpClient.Builder client(Duration connectTimeout) {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
@@ -82,7 +90,10 @@ public final class HttpEndpoint {
         .followRedirects(HttpClient.Redirect.NEVER);
   }
 
-  /** What its user and password become in the header {@link #AUTHORIZATION}. */
+  /**
+   * Returns the value of the {@link #AUTHORIZATION} header for the URL's user and password, or
+   * empty if it has none.
+   */
   public static Optional<String> authorization(URI url) {
     return Optional.ofNullable(url.getUserInfo())
         .map(info -> Base64.getEncoder().encodeToString(info.getBytes(StandardCharsets.UTF_8)))
@@ -90,8 +101,8 @@ public final class HttpEndpoint {
   }
 
   /**
-   * How an address is called in logs, health and errors. User info, path and query may hold access
-   * keys (hosted nodes put them in the path): they never appear.
+   * Returns the URL as logs, health checks and errors show it. User info, path and query are
+   * omitted, because they may hold access keys; hosted providers put those in the path.
    */
   public static String name(URI url) {
     String port = url.getPort() < 0 ? "" : ":" + url.getPort();
@@ -101,12 +112,15 @@ public final class HttpEndpoint {
     return url.getScheme() + "://" + url.getHost() + port + (isBare ? "" : "/…");
   }
 
-  /** Without credentials. */
+  /** Returns this endpoint's URL for display, without credentials, path or query. */
   public String name() {
     return name;
   }
 
-  /** A server's text without the access keys of this address: error pages echo the URL. */
+  /**
+   * Returns a server's text with any access keys from this URL's path and query masked, because
+   * error pages may echo the URL.
+   */
   public String redact(String text) {
     URI url = template.uri();
     String redacted = text;
@@ -117,16 +131,20 @@ public final class HttpEndpoint {
   }
 
   /**
-   * What it answers to JSON, which must do no harm when it arrives twice.
+   * Posts JSON and returns the response body. The request must be idempotent, because it may be
+   * sent more than once.
    *
-   * @throws TooLongException if the answer exceeds the limit
+   * @throws TooLongException if the response exceeds the size limit
    * @throws HttpStatusException if the status is not 200
    */
   public byte[] post(byte[] json) throws IOException {
     return post("", json);
   }
 
-  /** As above, at a path below the address. */
+  /**
+   * Posts idempotent JSON to a path below the endpoint's URL, and returns the response body. Fails
+   * as {@link #post(byte[])} does.
+   */
   public byte[] post(String path, byte[] json) throws IOException {
     HttpRequest request =
         HttpRequest.newBuilder(template, (k, v) -> true)
@@ -148,7 +166,10 @@ public final class HttpEndpoint {
     return response.body();
   }
 
-  /** What it answers at a path below the address, with whatever status. */
+  /**
+   * Sends a GET request to a path below the endpoint's URL, and returns the response body
+   * regardless of the status.
+   */
   public byte[] get(String path) throws IOException {
     HttpRequest request = HttpRequest.newBuilder(template, (k, v) -> true).uri(at(path)).build();
     return addresses.call(route -> exchange(route, request)).body();
@@ -162,7 +183,10 @@ public final class HttpEndpoint {
         : URI.create((isDouble ? base.substring(0, base.length() - 1) : base) + path);
   }
 
-  /** The request's own time-out ends with the headers, this one with the last byte. */
+  /**
+   * Sends a request and waits for the whole response. The request's own timeout covers only the
+   * headers, so this method applies one that covers the body too.
+   */
   private HttpResponse<byte[]> exchange(HostRoute route, HttpRequest request) throws IOException {
     CompletableFuture<HttpResponse<byte[]>> exchange =
         route
@@ -202,7 +226,7 @@ public final class HttpEndpoint {
     };
   }
 
-  /** An answer longer than the limit. */
+  /** Thrown when a response exceeds the size limit. */
   public static final class TooLongException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -211,7 +235,10 @@ public final class HttpEndpoint {
     }
   }
 
-  /** A connection ended. If it was a kept one, it may have died unnoticed long before. */
+  /**
+   * Thrown when a connection closes unexpectedly. A pooled connection may have died unnoticed long
+   * before, so a retry can succeed.
+   */
   private static final class DroppedException extends IOException {
     private DroppedException(String message, IOException cause) {
       super(message, cause);

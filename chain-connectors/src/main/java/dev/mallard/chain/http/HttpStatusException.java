@@ -9,7 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/** A server responded with another status than 200. */
+/** Thrown when a server responds with a status other than 200. */
 public final class HttpStatusException extends IOException {
   private final int status;
   private final String retryAfter;
@@ -22,7 +22,10 @@ public final class HttpStatusException extends IOException {
         new String(response.body(), StandardCharsets.UTF_8));
   }
 
-  /** A response with this status, {@code Retry-After} header (empty for none) and body. */
+  /**
+   * Creates the exception for a response with the given status, {@code Retry-After} header (empty
+   * if absent) and body.
+   */
   public HttpStatusException(int status, String retryAfter, String body) {
     super("HTTP status " + status);
     this.status = status;
@@ -30,17 +33,19 @@ public final class HttpStatusException extends IOException {
     this.body = body;
   }
 
-  /** The status code. */
   public int status() {
     return status;
   }
 
-  /** The response's body; untrusted. */
+  /** Returns the response body, which is untrusted text. */
   public String body() {
     return body;
   }
 
-  /** The delay in {@code Retry-After}, given as seconds or as a date (RFC 9110, 10.2.3). */
+  /**
+   * Returns the delay that {@code Retry-After} requests, as seconds or as a date (RFC 9110,
+   * 10.2.3), or empty if the header is absent or malformed.
+   */
   public Optional<Duration> retryAfter(Instant now) {
     if (retryAfter.matches("[0-9]{1,9}")) {
       return Optional.of(Duration.ofSeconds(Long.parseLong(retryAfter)));

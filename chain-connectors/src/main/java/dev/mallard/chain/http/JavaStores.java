@@ -17,8 +17,8 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Reads the stores that the {@code javax.net.ssl} system properties name. Unlike the JDK, it also
- * accepts a PEM file as the trust store.
+ * Reads the key store and the trust store that the {@code javax.net.ssl} system properties name.
+ * Unlike the JDK, it also accepts a PEM file as the trust store.
  */
 public final class JavaStores {
   private static final String TRUST_STORE = "javax.net.ssl.trustStore";
@@ -77,7 +77,10 @@ public final class JavaStores {
     }
   }
 
-  /** Says so if the trust store cannot be read: the JDK then silently uses its public CAs. */
+  /**
+   * Returns a warning if the configured trust store is not a readable file, because the JDK then
+   * silently uses its public CAs.
+   */
   static Optional<String> ignoredTrustStore() {
     String name = System.getProperty(TRUST_STORE, NO_FILE);
     File file = new File(name);
@@ -86,7 +89,10 @@ public final class JavaStores {
         : Optional.of(TRUST_STORE + " is ignored, because " + name + " is not a readable file");
   }
 
-  /** Returns the client certificates in {@code javax.net.ssl.keyStore}, for mutual TLS. */
+  /**
+   * Returns key managers for the client certificates in {@code javax.net.ssl.keyStore}, for mutual
+   * TLS.
+   */
   static KeyManager[] keys() throws IOException {
     String name = System.getProperty(KEY_STORE, "");
     String type = System.getProperty(KEY_STORE + "Type", KeyStore.getDefaultType());

@@ -17,8 +17,8 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which CAs may certify an HTTPS server. The CAs of RPCs are a setting of the whole
- * process, which is one node or one command. Host names are always verified. Thread-safe.
+ * Decides which CAs may certify an HTTPS server. The CAs for RPC endpoints apply to the whole
+ * process, which runs a single node or command. Host names are always verified. Thread-safe.
  */
 public final class ServerTrust {
   private static final Set<X509Certificate> RPC_CAS = new LinkedHashSet<>();
@@ -27,8 +27,9 @@ public final class ServerTrust {
   private ServerTrust() {}
 
   /**
-   * Trusts these CAs for RPCs, in addition to {@link JavaStores#trusted}. This applies to every new
-   * connection of a {@link HttpEndpoint#client}, including clients that exist already.
+   * Trusts the file's CAs for RPC endpoints, in addition to {@link JavaStores#trusted}. This
+   * applies to every new connection of a {@link HttpEndpoint#client}, including clients that
+   * already exist.
    */
   public static synchronized void addRpcCas(CaFile file) {
     if (RPC_CAS.addAll(file.certificates())) {
@@ -36,7 +37,9 @@ public final class ServerTrust {
     }
   }
 
-  /** Returns a context that trusts only the file's CAs, or without a file only the JVM's. */
+  /**
+   * Returns a context that trusts only the file's CAs, or only the JVM's CAs if no file is given.
+   */
   public static SSLContext only(Optional<CaFile> file) {
     try {
       return file.isPresent() ? trusting(file.get().certificates()) : javaAnd(List.of());
@@ -68,7 +71,7 @@ public final class ServerTrust {
           ? SSLContext.getDefault()
           : trusting(all);
     } catch (GeneralSecurityException unusableKeyStore) {
-      return trusting(all); // fails too, and names the property
+      return trusting(all); // This call fails too, but its error names the property.
     }
   }
 
@@ -89,7 +92,10 @@ public final class ServerTrust {
     }
   }
 
-  /** An unusable store fails each handshake with the reason, and does not affect plain HTTP. */
+  /**
+   * Returns a context that fails every handshake with the given reason. An unusable store thus does
+   * not affect plain HTTP.
+   */
   private static SSLContext refusing(IOException reason) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
@@ -100,7 +106,7 @@ public final class ServerTrust {
     }
   }
 
-  /** A handshake failed because of a store on this machine. */
+  /** Thrown when a handshake fails because the local key store or trust store is unusable. */
   static final class UnusableStoreException extends CertificateException {
     private static final long serialVersionUID = 1L;
 

@@ -1,4 +1,4 @@
-/** How connectors speak to their chain's nodes over HTTP, whatever the family. */
+/** The HTTP client code with which connectors of all chain families reach their chain nodes. */
 @NullMarked
 package dev.mallard.chain.http;
 

@@ -33,15 +33,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A block is a head of JSON, a tab, and the payloads of its entries as they are, in the head's
- * order. So people can read a ledger with the tools they have. Its hash is that of the head, whose
- * accumulators cover the payloads.
+ * Encodes and decodes ledger blocks. A block consists of a JSON header, a tab, and the raw payloads
+ * of its entries in the header's order, so that a ledger can be inspected with ordinary tools. The
+ * block hash is the hash of the header, whose accumulators cover the payloads.
  */
 final class BlockCodec {
   /**
-   * A head without a version has version 1, and so has a ledger's until a stream switches to
-   * digests. Programs that predate the field ignore it, so version 2 also renames a field that they
-   * require.
+   * The newest block version. A ledger writes version 1 until one of its streams switches to
+   * digests, and a header without a version has version 1. Releases that predate the version field
+   * ignore it, so version 2 also renames a field that they require, which makes them reject the
+   * block.
    */
   private static final int VERSION = 2;
 
@@ -156,9 +157,10 @@ final class BlockCodec {
   }
 
   /**
-   * Reads what a ledger has at a number.
+   * Decodes the block stored under the given number.
    *
-   * @throws IOException if it is no block; says where
+   * @throws IOException if the bytes are not a valid block, or have a newer version; the message
+   *     includes the block number
    */
   LedgerBlock decode(long number, byte[] bytes) throws IOException {
     try {

@@ -4,44 +4,50 @@ import java.io.IOException;
 import java.util.NavigableMap;
 
 /**
- * A list of blocks that only grows and is the same for all who read it: what an RSM must provide to
- * be bridged by {@link LedgerConnector}. Blocks are any bytes, up to 1.5 MiB, are numbered 1, 2, 3
- * … and never change. Calls block, and may come from several threads.
+ * An append-only log of blocks that is identical for all readers. An RSM must provide this to be
+ * bridged by {@link LedgerConnector}. Blocks are opaque byte arrays of up to 1.5 MiB, are numbered
+ * from 1, and never change. Calls are blocking, and may come from several threads.
  */
 public interface Ledger extends AutoCloseable {
-  /** For people: where it is, without credentials. */
+  /** Returns the ledger's location for display, without credentials. */
   String name();
 
   /**
-   * The number of the newest block, 0 if there is none. Whatever was appended before the call
-   * counts, whoever appended it.
+   * Returns the number of the newest block, or 0 if there is none. The result must reflect every
+   * append that completed before the call, by any writer.
    *
-   * @throws IOException if nobody answers; all is well again once somebody does
+   * @throws IOException if the ledger is unreachable; later calls must succeed once it is reachable
+   *     again
    */
   long newest() throws IOException;
 
   /**
-   * Blocks by their numbers, the first ones that there are from a number on.
+   * Returns the first existing blocks from the given number on, keyed by their numbers.
    *
-   * @param from not beyond the newest
-   * @param blocksMax to return at the most; fewer will do, but not none
+   * @param from the first block number, which is not beyond the newest block
+   * @param blocksMax the most blocks to return; an implementation may return fewer, but at least
+   *     one
    */
   NavigableMap<Long, byte[]> read(long from, int blocksMax) throws IOException;
 
   /**
-   * Appends a block, durably, if its number is the next one.
+   * Appends a block durably, provided that its number is the next one.
    *
-   * @return false if it is not: another block has it, or it would leave a gap
-   * @throws IOException if that is not known: the block may be there or not
+   * @return false if the number is already taken or would leave a gap
+   * @throws IOException if the outcome is unknown: the block may or may not have been appended
    */
   boolean append(long number, byte[] block) throws IOException;
 
   /**
-   * Nobody needs blocks {@code first..last} any more; a ledger that is short of room drops them.
+   * Signals that blocks {@code first..last} are no longer needed. A ledger with limited capacity
+   * deletes them; by default they are kept.
    */
   default void release(long first, long last) throws IOException {}
 
-  /** Runs {@code hint} whenever there may be a new block. Without hints nodes poll. */
+  /**
+   * Registers a listener to run whenever a new block may have been appended. Without such
+   * notifications, nodes poll.
+   */
   default void onAppended(Runnable hint) {}
 
   @Override

@@ -15,18 +15,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One block of a ledger. It says by itself where all streams stand, so that no reader needs those
- * before it.
+ * One block of a ledger. It contains the full state of all streams, so that a reader needs no
+ * earlier block.
  *
- * @param writer a mark that no other block has: who wrote it can tell that it did
- * @param links the streams with each other RSM, behind this block
- * @param sent entries that leave with it, by destination
- * @param arrival what arrives with it
- * @param connected the validators of another RSM that are believed from this block on
- * @param validators of the ledger itself, if it names others than before
- * @param present who validates the ledger behind this block
- * @param digestsFrom by destination, the block after which entries may refer to their payloads
- *     ([OUT-4])
+ * @param writer an id unique to this block, by which its writer can recognize it
+ * @param links the state of the streams with each connected RSM, after this block
+ * @param sent the entries that this block sends, by destination
+ * @param arrival the delivery that this block accepts, if any
+ * @param connected a remote validator set that is trusted from this block on, if any
+ * @param validators the ledger's own new validator set, if this block starts an epoch
+ * @param present a reference to the ledger's own validator set after this block
+ * @param digestsFrom by destination, the block after which entries may hold a reference instead of
+ *     their payload ([OUT-4])
  */
 record LedgerBlock(
     RsmId chain,
@@ -40,7 +40,7 @@ record LedgerBlock(
     Present present,
     Map<RsmId, Long> digestsFrom) {
 
-  /** Before the first one. */
+  /** Returns the empty block 0, which stands for the state before the first block. */
   static LedgerBlock none(RsmId chain) {
     return new LedgerBlock(
         chain,
@@ -62,20 +62,23 @@ record LedgerBlock(
   }
 
   /**
-   * The epoch of the ledger itself, the block that names its validators, and the last second in
-   * which others believe them; all 0 before the first one.
+   * A reference to the ledger's own validator set. All fields are 0 before the first epoch.
+   *
+   * @param namedAt the number of the block that contains the set
+   * @param endSeconds the last second in which other chains trust the set
    */
   record Present(long epoch, long namedAt, long endSeconds) {}
 
-  /** Entries that leave, and where their stream stood before them. */
+  /** The entries that a block sends on one stream, and that stream's position before them. */
   record Departure(LinkState.Position before, List<OutboxEntry> entries) {}
 
   /**
-   * A delivery from another RSM.
+   * A delivery from another RSM that a block accepts.
    *
-   * @param submitter the bridge key of whose node wrote it
-   * @param outcomes of each entry from {@code firstIndex} on
-   * @param kept its entries; only receipts where a {@link Recipient} has taken the others
+   * @param submitter the bridge key of the node that wrote the block
+   * @param outcomes the outcome of each entry from {@code firstIndex} on
+   * @param kept the entries stored in the block; only receipts if a {@link Recipient} has executed
+   *     the others
    */
   record Arrival(
       RsmId source,
@@ -88,7 +91,7 @@ record LedgerBlock(
     }
   }
 
-  /** Whether it only shows that time passes. */
+  /** Returns whether this is a heartbeat block, which has no entries, delivery or validator set. */
   boolean isEmpty() {
     return sent.isEmpty() && arrival.isEmpty() && connected.isEmpty() && validators.isEmpty();
   }
@@ -116,12 +119,12 @@ record LedgerBlock(
                     + ": `mallard mirror start` or `mallard ledger connect` does that"));
   }
 
-  /** Where the stream to an RSM stands behind this block. */
+  /** Returns the position of the stream to the given RSM after this block. */
   LinkState.Position sentAfter(RsmId other) {
     return link(other).map(LinkState::sent).orElse(LinkState.Position.START);
   }
 
-  /** What leaves with it for an RSM; perhaps nothing. */
+  /** Returns the entries, possibly none, that this block sends to the given RSM. */
   Departure sentTo(RsmId other) {
     return sent.getOrDefault(other, new Departure(sentAfter(other), List.of()));
   }

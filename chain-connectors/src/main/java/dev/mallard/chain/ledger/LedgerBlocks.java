@@ -18,17 +18,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
-/**
- * A ledger's blocks, read and written. Reads nothing twice that was read a moment ago. Thread-safe.
- */
+/** Reads and appends a ledger's blocks, and caches the recent ones. Thread-safe. */
 final class LedgerBlocks {
   private static final int KEPT_MAX = 256;
   private static final int KEPT_BYTES_MAX = 6 << 20;
 
-  /** With each try somebody else's block went through: nobody loses as often but a broken clock. */
+  /**
+   * The most attempts to append a block. An attempt fails only because another writer's block
+   * succeeded, so reaching this limit points to a fault such as a broken clock.
+   */
   private static final int RACES_MAX = 1_000;
 
-  /** For so long a block that was the newest is worth building on without asking again. */
+  /** How long the last known head may be built on without querying the ledger again. */
   private static final long RECENT_NANOS = 250_000_000;
 
   private final RsmId own;
@@ -38,10 +39,10 @@ final class LedgerBlocks {
   private final BlockCodec codec = new BlockCodec();
   private final NavigableMap<Long, Kept> kept = new TreeMap<>();
 
-  /** Threads of one process need not race each other. */
+  /** Serializes appends, so that the threads of one process do not race each other. */
   private final ReentrantLock writing = new ReentrantLock(true);
 
-  /** Of this object, among all that ever write to the ledger. */
+  /** A random id that distinguishes this object from all other writers of the ledger. */
   private final String instance = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
 
   private long keptBytes;
@@ -60,7 +61,7 @@ final class LedgerBlocks {
     this.clock = clock;
   }
 
-  /** The newest block; {@link LedgerBlock#none} if there is none. */
+  /** Returns the newest block, or {@link LedgerBlock#none} if the ledger is empty. */
   LedgerBlock newest() throws ChainUnavailableException {
     long before = known.get();
     long newest = asked(ledger::newest);
@@ -78,8 +79,9 @@ final class LedgerBlocks {
   }
 
   /**
-   * The block that was the newest a moment ago. A busy ledger takes as long for a read as for a
-   * write, and an append fails anyway if the block is outdated.
+   * Returns the cached head if it was recently the newest block, and otherwise queries the ledger.
+   * On a busy ledger a read takes as long as a write, and an append on an outdated block fails
+   * anyway.
    */
   LedgerBlock recent() throws ChainUnavailableException {
     synchronized (this) {
@@ -91,7 +93,7 @@ final class LedgerBlocks {
     return newest();
   }
 
-  /** One that has been appended. */
+  /** Returns the block with the given number, which must have been appended and not released. */
   LedgerBlock block(long number) throws ChainUnavailableException {
     if (number == 0) {
       return LedgerBlock.none(own);
@@ -104,8 +106,8 @@ final class LedgerBlocks {
   }
 
   /**
-   * The first of the blocks {@code from..to}, at least one. Where some were released, later ones
-   * take their place.
+   * Returns the first blocks of the range {@code from..to}, at least one. If blocks were released,
+   * later ones are returned in their place.
    */
   List<LedgerBlock> blocks(long from, long to) throws ChainUnavailableException {
     List<LedgerBlock> blocks = remembered(from, to);
@@ -155,22 +157,25 @@ final class LedgerBlocks {
     return block;
   }
 
-  /** An empty one behind a block. */
+  /** Returns an empty builder for the block that follows {@code last}. */
   NextBlock after(LedgerBlock last) {
     return new NextBlock(last, clock.instant().getEpochSecond());
   }
 
   /**
-   * Appends a block behind whatever is the newest one then.
+   * Appends a block after the newest one, and retries if another writer wins the race.
    *
-   * @param content fills the block, and says whether it is worth writing
-   * @return empty if it was not
+   * @param content fills the block on each attempt, and returns whether it should be written
+   * @return the appended block, or empty if {@code content} declined
    */
   Optional<LedgerBlock> append(Predicate<NextBlock> content) throws ChainUnavailableException {
     return append(content, /* isRecentTried= */ false);
   }
 
-  /** The same, but tries the {@link #recent} block first. Only the newest one refuses content. */
+  /**
+   * Appends a block, building on the {@link #recent} block first to save a read. If {@code content}
+   * declines that attempt, it is asked again with the newest block.
+   */
   Optional<LedgerBlock> appendQuickly(Predicate<NextBlock> content)
       throws ChainUnavailableException {
     return append(content, /* isRecentTried= */ true);
@@ -192,8 +197,8 @@ final class LedgerBlocks {
         String mark = mark();
         byte[] bytes = codec.encode(next.block(mark));
         boolean isWritten = asked(() -> ledger.append(next.number(), bytes));
-        if (isWritten
-            || block(next.number()).writer().equals(mark)) { // its answer may have been lost
+        if (isWritten || block(next.number()).writer().equals(mark)) {
+          // The response to a successful append may be lost.
           LedgerBlock written = keep(next.number(), bytes);
           onNewest(next.number());
           return Optional.of(written);
@@ -232,7 +237,7 @@ final class LedgerBlocks {
   }
 
   private synchronized ChainUnavailableException unavailable(String reason) {
-    kept.clear(); // what comes back may be a backup, with other blocks under the same numbers
+    kept.clear(); // The ledger may return from a backup, with different blocks.
     keptBytes = 0;
     failures++;
     lastError = reason;

@@ -29,17 +29,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An RSM without contracts as its bridge nodes see it, by way of its {@link Ledger}. Blocks are
- * final as soon as they are there. Whoever may write to the ledger is trusted: keep it to the
- * bridge nodes and to those who send.
+ * The connector for an RSM without contracts, backed by its {@link Ledger}. Blocks are final as
+ * soon as they are appended. Every writer of the ledger is trusted, so restrict write access to the
+ * bridge nodes and the senders.
  */
 public final class LedgerConnector implements ChainConnector {
   private static final int READ_BLOCKS_MAX = 256;
 
-  /** A reading ends with the block whose payloads reach this. */
+  /** One read stops after the block at which its payloads reach this size. */
   private static final int READ_BYTES_MAX = 4 << 20;
 
-  /** So many empty blocks are written quickly one after the other: some turns pass with them. */
+  /**
+   * The most consecutive empty blocks written at the short heartbeat interval; enough for several
+   * delivery turns to pass.
+   */
   private static final int BEATS_MAX = 64;
 
   private final RsmId own;
@@ -57,13 +60,15 @@ public final class LedgerConnector implements ChainConnector {
   private volatile boolean isWaitedFor;
 
   /**
-   * A connector that has not asked anything yet.
+   * Creates a connector without contacting the ledger.
    *
-   * @param recipient of what arrives; without one it stays in the blocks, for whoever reads them
-   * @param key of this node, by which others know who wrote a delivery
-   * @param beat after so long without a new block this node writes an empty one if deliveries are
-   *     due, because turns are counted in blocks
-   * @param idleBeat the same if none are due: it shows that the ledger lives
+   * @param recipient executes incoming messages; if absent, they stay in the blocks for any reader
+   *     of the ledger
+   * @param key this node's bridge key, which is recorded as the submitter of its deliveries
+   * @param beat the time without a new block after which this node appends an empty one while
+   *     deliveries are due, because turns are counted in blocks
+   * @param idleBeat the corresponding time while no deliveries are due; those blocks show that the
+   *     ledger is live
    */
   public LedgerConnector(
       LedgerDesk desk,
@@ -84,7 +89,7 @@ public final class LedgerConnector implements ChainConnector {
     this.seenMillis = clock.millis();
   }
 
-  /** The ledger that it reads. */
+  /** Returns the ledger client that this connector uses. */
   public LedgerDesk desk() {
     return desk;
   }
@@ -115,12 +120,15 @@ public final class LedgerConnector implements ChainConnector {
     return now - seenMillis >= (isUrgent ? beat : idleBeat).toMillis();
   }
 
-  /** With an empty block behind it, if the ledger takes one: reading goes on even if it is full. */
+  /**
+   * Appends an empty block after the given one, and returns it. Returns the given block if the
+   * append fails, so that reading continues even if the ledger is full.
+   */
   private LedgerBlock beaten(LedgerBlock still) {
     isWaitedFor = false;
     try {
       return blocks.append(next -> next.number() == still.number() + 1).orElse(still);
-    } catch (ChainUnavailableException told) { // by health
+    } catch (ChainUnavailableException told) { // The health check reports the failure.
       return still;
     }
   }
@@ -161,7 +169,7 @@ public final class LedgerConnector implements ChainConnector {
       at = new OutboxCursor(block.ref(), at.count() + sent.entries().size(), accs.getLast());
       if (!at.acc().equals(block.sentAfter(stream.destination()).acc())) {
         throw tampered(block.ref());
-      } // [OUT-2]
+      } // The recomputed accumulator must match the block's ([OUT-2]).
       if (!sent.entries().isEmpty()) {
         List<OutboxEntry> entries = payloads.resolve(stream.destination(), sent.entries());
         bytes += entries.stream().mapToLong(entry -> entry.payload().size()).sum();
@@ -176,7 +184,10 @@ public final class LedgerConnector implements ChainConnector {
     return new OutboxRead.Progress(read, at);
   }
 
-  /** Entries are gone. That is in order only if the destination has executed them. */
+  /**
+   * Moves the cursor past pruned entries. This is valid only if receipts show that the destination
+   * has executed them.
+   */
   private OutboxRead passOver(StreamId stream, BlockRef last, LinkState.Position behind)
       throws ChainUnavailableException {
     if (behind.count() > desk.link(stream.destination()).confirmed()) {
@@ -263,7 +274,9 @@ public final class LedgerConnector implements ChainConnector {
     return desk.link(outgoing.destination()).firstEpoch();
   }
 
-  /** Only the one that is believed now: blocks with former ones are released. */
+  /**
+   * Returns only the currently trusted validator set, because blocks with earlier sets are pruned.
+   */
   @Override
   public StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
     LinkState.Belief believed = desk.link(source).believed();
@@ -299,7 +312,10 @@ public final class LedgerConnector implements ChainConnector {
     return blocks.block(at.number()).requireLink(outgoing.destination()).confirmed();
   }
 
-  /** Without a recipient, payloads stay in the blocks for all readers of the ledger. */
+  /**
+   * Returns whether a recipient is configured. Without one, payloads stay in the blocks, visible to
+   * all readers of the ledger.
+   */
   @Override
   public boolean hasPrivatePayloads() {
     return recipient.isPresent();

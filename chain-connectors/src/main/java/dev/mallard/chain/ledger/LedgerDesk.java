@@ -29,11 +29,14 @@ import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A ledger for its owner and for those who send: what calls of contracts are elsewhere. Calls
- * block; thread-safe.
+ * The ledger client: the operations with which a ledger's owner and senders do what contract calls
+ * do on other chains. Calls are blocking. Thread-safe.
  */
 public final class LedgerDesk implements AutoCloseable {
-  /** Others believe a ledger's validators for so long, unless newer ones are named ([EPOCH-5]). */
+  /**
+   * The trusting period: how long other chains trust a ledger's validator set, unless a newer one
+   * replaces it ([EPOCH-5]).
+   */
   private static final Duration BELIEVED = Duration.ofDays(366);
 
   private static final int RACES_MAX = 100;
@@ -45,12 +48,15 @@ public final class LedgerDesk implements AutoCloseable {
   private final Optional<PayloadStore> payloads;
   private volatile Nodes nodes = new Nodes(0, Set.of());
 
-  /** Asks nothing yet. */
+  /** Creates a client without contacting the ledger. */
   public LedgerDesk(RsmId own, Ledger ledger, InstantSource clock) {
     this(own, ledger, clock, Optional.empty());
   }
 
-  /** The same for a node; with a store, which this closes, it can {@link #sendDigest}. */
+  /**
+   * Creates a client for a node. A payload store enables {@link #sendDigest}, and is closed
+   * together with this client.
+   */
   public LedgerDesk(
       RsmId own, Ledger ledger, InstantSource clock, Optional<PayloadStore> payloads) {
     this.payloads = payloads;
@@ -60,7 +66,10 @@ public final class LedgerDesk implements AutoCloseable {
     this.blocks = new LedgerBlocks(own, ledger, clock);
   }
 
-  /** Of a ledger that has blocks, and so says itself which chain it is. */
+  /**
+   * Creates a client for an existing ledger, whose chain id it reads from the newest block. Closes
+   * the ledger if that fails.
+   */
   public static LedgerDesk of(Ledger ledger, InstantSource clock) throws IOException {
     try {
       long newest = ledger.newest();
@@ -77,22 +86,21 @@ public final class LedgerDesk implements AutoCloseable {
     }
   }
 
-  /** Which chain. */
+  /** Returns the ledger's chain id. */
   public RsmId rsm() {
     return own;
   }
 
-  /** The clock by which its blocks are stamped. */
+  /** Returns the clock that timestamps new blocks. */
   public InstantSource clock() {
     return clock;
   }
 
-  /** Where its blocks are. */
   public Ledger ledger() {
     return ledger;
   }
 
-  /** Where this node keeps the payloads that blocks only refer to. */
+  /** Returns this node's store for payloads that blocks only refer to, if it has one. */
   public Optional<PayloadStore> payloads() {
     return payloads;
   }
@@ -102,12 +110,13 @@ public final class LedgerDesk implements AutoCloseable {
   }
 
   /**
-   * Connects another RSM: from now on messages may be sent there, and may come from there. If it is
-   * connected already, but nobody believes its validators any more, this names the present ones
+   * Connects another RSM, so that messages can flow in both directions. If it is already connected,
+   * a validator set of a later epoch replaces the trusted one, for example after that has expired
    * ([EPOCH-8]).
    *
-   * @param validators whose word counts; their owner must have confirmed them
-   * @return false if it is connected, and nothing had to change
+   * @param validators the remote validator set to trust; the remote RSM's owner must have confirmed
+   *     it
+   * @return false if the RSM was already connected and nothing changed
    */
   public boolean connect(NamedTable validators, boolean hasContracts) throws IOException {
     if (validators.table().rsm().equals(own)) {
@@ -117,12 +126,12 @@ public final class LedgerDesk implements AutoCloseable {
   }
 
   /**
-   * Names who validates this RSM from now on: members that may crash and don't lie, with a stake of
-   * 1 each. All that are connected are told ([EPOCH-1]). The same ones are named again only when
-   * half of their time is over.
+   * Starts an epoch with the given members as this ledger's validator set. Each member has a stake
+   * of 1, and may crash but is not Byzantine. The set is announced to all connected chains
+   * ([EPOCH-1]). An unchanged set is renewed only after half of its trusting period.
    *
-   * @param members where the node of each bridge key is
-   * @return whether an epoch has begun
+   * @param members the endpoint of each member's node, by bridge key
+   * @return whether a new epoch has begun
    */
   public boolean name(Map<BridgeAddress, String> members) throws IOException {
     List<RegistryEntry> entries = new ArrayList<>();
@@ -143,43 +152,50 @@ public final class LedgerDesk implements AutoCloseable {
     return blocks.append(next -> next.name(named, now.plus(BELIEVED).getEpochSecond())).isPresent();
   }
 
-  /** Whether validators have been named. */
+  /** Returns whether the ledger has a validator set yet. */
   public boolean hasEpoch() throws ChainUnavailableException {
     return blocks.newest().present().epoch() > 0;
   }
 
-  /** Who validates this RSM, as {@link #name} has it. */
+  /** Returns a view of this ledger's validator sets, as recorded by {@link #name}. */
   public ValidatorList validators() {
     return new LedgerValidators(blocks);
   }
 
-  /** The present validators, for another chain to {@link #connect} to. */
+  /**
+   * Returns the current validator set and its expiry, which another chain needs to {@link #connect}
+   * to this ledger.
+   */
   public NamedTable table() throws IOException {
     return new NamedTable(validators().read().table(), blocks.newest().present().endSeconds());
   }
 
-  /** Where the streams with all connected chains stand now. */
+  /** Returns the current state of the streams with each connected chain. */
   public Map<RsmId, LinkState> links() throws ChainUnavailableException {
     return blocks.newest().links();
   }
 
-  /** The same for one. */
+  /** Returns the current state of the streams with the given chain, which must be connected. */
   public LinkState link(RsmId other) throws ChainUnavailableException {
     return blocks.newest().requireLink(other);
   }
 
-  /** The same as it was a moment ago, which a busy ledger tells much sooner. */
+  /**
+   * Returns a recent, possibly stale state of the streams with the given chain. On a busy ledger
+   * this is much faster than {@link #link}.
+   */
   public LinkState recentLink(RsmId other) throws ChainUnavailableException {
     return blocks.recent().requireLink(other);
   }
 
   /**
-   * Sends messages, in this order.
+   * Sends messages in the given order.
    *
-   * @return the index of the last one
-   * @throws IllegalArgumentException if the destination is not connected, could not take one of
-   *     them, or has too much to catch up with
-   * @throws ChainUnavailableException if nobody answers; they may have been sent nevertheless
+   * @return the index of the last message
+   * @throws IllegalArgumentException if the destination is not connected, a message exceeds its
+   *     limits, or too many entries await its receipts
+   * @throws ChainUnavailableException if the ledger is unreachable; the messages may have been sent
+   *     nevertheless
    */
   public long send(RsmId destination, List<LedgerMessage> messages)
       throws ChainUnavailableException {
@@ -194,11 +210,12 @@ public final class LedgerDesk implements AutoCloseable {
   }
 
   /**
-   * As {@link #send}, for whoever makes messages of something else and must send each once: the
-   * same block moves the link's bookmark.
+   * Sends messages as {@link #send} does, and moves the link's bookmark from {@code from} to {@code
+   * to} in the same block. A sender that derives its messages from another source uses this to send
+   * each exactly once.
    *
-   * @return false, and nothing is sent, if the bookmark is not at {@code from}: another one was
-   *     faster
+   * @return false, with nothing sent, if the bookmark is not at {@code from} because another sender
+   *     moved it first
    */
   public boolean sendFrom(RsmId destination, Bytes from, Bytes to, List<LedgerMessage> messages)
       throws ChainUnavailableException {
@@ -219,21 +236,25 @@ public final class LedgerDesk implements AutoCloseable {
         .isPresent();
   }
 
-  /** As {@link #sendFrom}, and asks for a receipt, which releases all that was sent so far. */
+  /**
+   * Sends a message as {@link #sendFrom} does, and requests a receipt, which allows all entries
+   * sent so far to be pruned.
+   */
   public boolean sendForReceipt(RsmId destination, Bytes from, Bytes to, LedgerMessage message)
       throws ChainUnavailableException {
     return sendFrom(destination, from, to, List.of(message), OutboxEntry.RECEIPT);
   }
 
   /**
-   * As {@link #sendFrom}, but the block holds only a digest; a majority of the nodes stores the
-   * payload first ([OUT-4]).
+   * Sends a message as {@link #sendFrom} does, but writes only the payload's digest into the block.
+   * The payload is first stored on a majority of the ledger's nodes ([OUT-4]).
    *
-   * @throws IllegalArgumentException unless the stream has {@link #switchToDigests switched}
+   * @throws IllegalArgumentException unless the stream has {@link #switchToDigests switched} to
+   *     digests
    */
   public boolean sendDigest(RsmId destination, Bytes from, Bytes to, LedgerMessage message)
       throws IOException {
-    message.entry(false); // checks its size
+    message.entry(false); // This call validates the message's size and gas limit.
     for (int races = 0; races < RACES_MAX; races++) {
       LedgerBlock newest = races == 0 ? blocks.recent() : blocks.newest();
       if (payloads.isEmpty() || !newest.digestsFrom().containsKey(destination)) {
@@ -255,7 +276,8 @@ public final class LedgerDesk implements AutoCloseable {
               PayloadHash.reference(id.digest()));
       Predicate<NextBlock> content =
           next -> {
-            // A receipt may have taken the index; a new epoch does, and has another majority.
+            // A receipt may have taken the index meanwhile. So does a new epoch's announcement,
+            // after which a different majority must store the payload.
             boolean isNext =
                 next.link(destination).sent().equals(link.sent())
                     && next.moveBookmark(destination, from, to);
@@ -271,7 +293,7 @@ public final class LedgerDesk implements AutoCloseable {
     throw new IOException("other messages were faster " + RACES_MAX + " times");
   }
 
-  /** The bridge keys of the validators behind a block. */
+  /** Returns the bridge keys of the ledger's validators as of the given block. */
   Set<BridgeAddress> nodes(LedgerBlock behind) throws IOException {
     Nodes known = nodes;
     if (known.namedAt() != behind.present().namedAt()) {
@@ -297,15 +319,18 @@ public final class LedgerDesk implements AutoCloseable {
     blocks.append(next -> next.switchToDigests(destination));
   }
 
-  /** The block at which the stream to a chain has switched to digests, if it has. */
+  /**
+   * Returns the block at which the stream to the given chain switched to digests, or empty if it
+   * has not.
+   */
   public Optional<Long> digestsFrom(RsmId destination) throws ChainUnavailableException {
     return Optional.ofNullable(blocks.newest().digestsFrom().get(destination));
   }
 
   /**
-   * Whether the stream to a chain has passed through a position. False for one that the destination
-   * has accepted means that this ledger has lost blocks. True also if the blocks that would tell
-   * are released.
+   * Returns whether the stream to the given chain has passed through the position. If the
+   * destination has accepted that position, false means that this ledger has lost blocks. Also
+   * returns true if the blocks needed for the check have been pruned.
    */
   public boolean hasSent(RsmId destination, LinkState.Position position)
       throws ChainUnavailableException {

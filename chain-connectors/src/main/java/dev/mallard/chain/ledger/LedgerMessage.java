@@ -7,27 +7,38 @@ import java.util.Locale;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What somebody sends through a ledger.
+ * A message to send from a ledger.
  *
- * @param sender known to the recipient by this address; whoever may write to the ledger chooses it
- * @param recipient an account or a contract there
- * @param gasLimit for the recipient, where the destination counts gas
+ * @param sender the address that the recipient sees as the sender; any writer of the ledger can
+ *     choose it freely
+ * @param recipient an account or contract on the destination
+ * @param gasLimit the gas available to the recipient, if the destination meters gas
  */
 public record LedgerMessage(
     BridgeAddress sender, BridgeAddress recipient, long gasLimit, Bytes payload) {
-  /** Between two ledgers: with the rest of its block it fits a request to etcd. */
+  /**
+   * The largest payload between two ledgers. Together with the rest of its block, it fits into one
+   * etcd request.
+   */
   public static final int PAYLOAD_BYTES_MAX = 1_545_000;
 
-  /** Towards a chain with contracts: what its own Outbox allows. */
+  /**
+   * The largest payload for a chain with contracts, equal to the limit of that chain's own Outbox.
+   */
   public static final int CONTRACT_BYTES_MAX = 8_192;
 
-  /** The same for gas: a message that fits no transaction would stop its stream. */
+  /**
+   * The highest gas limit of a message, equal to an Outbox's limit. A message that fits into no
+   * transaction would block its stream.
+   */
   public static final int GAS_MAX = 2_000_000;
 
   /**
-   * Without its place in a stream. A ledger has no coins to pay a fee with.
+   * Returns this message as an entry that has no index yet. Its fee is zero, because a ledger has
+   * no native token.
    *
-   * @throws IllegalArgumentException if the destination could not take it
+   * @throws IllegalArgumentException if the payload or the gas limit exceeds the destination's
+   *     limits
    */
   OutboxEntry entry(boolean isForContract) {
     int bytesMax = isForContract ? CONTRACT_BYTES_MAX : PAYLOAD_BYTES_MAX;

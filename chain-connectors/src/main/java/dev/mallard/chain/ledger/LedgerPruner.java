@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Releases the blocks of a ledger that nobody needs any more ([G-4]). What stays: entries without a
- * receipt, stake tables, and the last few seconds, which nodes are still reading. One thread;
- * several nodes may do it at once.
+ * Releases the ledger blocks that are no longer needed ([G-4]). It keeps blocks with entries that
+ * lack a receipt, blocks with validator sets, and the last few seconds of blocks, which nodes may
+ * still be reading. Not thread-safe, but several nodes may prune one ledger concurrently.
  */
 public final class LedgerPruner {
   private static final Duration KEPT = Duration.ofSeconds(5);
@@ -25,18 +25,20 @@ public final class LedgerPruner {
   private final NavigableMap<Long, Seen> seen = new TreeMap<>();
 
   /**
-   * What decides whether a block stays.
+   * The facts about a block that decide whether it is kept.
    *
-   * @param sent the last entry that leaves with it, by destination
+   * @param sent the index of the last entry that the block sends, by destination
    */
   private record Seen(Instant at, Map<RsmId, Long> sent, boolean namesValidators) {}
 
-  /** One that has read nothing. */
   public LedgerPruner(LedgerDesk desk) {
     this.desk = desk;
   }
 
-  /** Reads on for a moment, and releases what it can; to be called every second or so. */
+  /**
+   * Reads a bounded number of new blocks, and releases those that are no longer needed. Call this
+   * about once a second.
+   */
   public void prune() throws IOException {
     LedgerBlock newest = desk.blocks().newest();
     for (int i = 0; i < READINGS_MAX && readTo() < newest.number(); i++) {
@@ -68,8 +70,9 @@ public final class LedgerPruner {
   }
 
   /**
-   * Its time counts from when the next one came. Before a ledger's own table, it tells where the
-   * former one is.
+   * Returns whether a block must be kept. Its retention time starts when its successor is first
+   * read. The block before a new local validator set is always kept, because it points to the
+   * previous set.
    */
   private boolean isNeeded(long number, LedgerBlock newest) {
     Seen block = Objects.requireNonNull(seen.get(number));

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes deliveries into a ledger; each is final when {@link #submit} returns. */
+/** Writes deliveries into a ledger. Each delivery is final when {@link #submit} returns. */
 final class LedgerSubmitter implements DeliverySubmitter {
   private static final long ENTRIES_BYTES_MAX = 1_200_000;
 
@@ -70,7 +70,11 @@ final class LedgerSubmitter implements DeliverySubmitter {
         .orElseGet(Submission.AlreadyDelivered::new);
   }
 
-  /** Of receipts only those that tell news of what was sent: a liar's would fill the ledger. */
+  /**
+   * Returns the entries to store in the block. Receipts are stored only if they newly confirm sent
+   * entries, because a Byzantine source could otherwise fill the ledger with them. Other entries
+   * are stored only if there is no recipient.
+   */
   private List<OutboxEntry> kept(List<OutboxEntry> entries, LinkState link) {
     List<OutboxEntry> kept = new ArrayList<>();
     long confirmed = link.confirmed();

@@ -8,7 +8,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 
-/** Who validates a ledger, by its own blocks. */
+/** Reads a ledger's own validator sets from its blocks. */
 final class LedgerValidators implements ValidatorList {
   private final LedgerBlocks blocks;
 
@@ -30,7 +30,10 @@ final class LedgerValidators implements ValidatorList {
     return blocks.block(at).validators().orElseThrow();
   }
 
-  /** Each block that names validators follows one that tells where those before them are. */
+  /**
+   * Walks back through the epochs: the block before each new validator set points to the previous
+   * set.
+   */
   @Override
   public StakeTable table(Epoch epoch) throws IOException {
     LedgerBlock block = blocks.newest();
@@ -44,7 +47,7 @@ final class LedgerValidators implements ValidatorList {
     return found;
   }
 
-  /** Nothing is bonded in a ledger. */
+  /** Returns whether the key is in the current validator set, because a ledger has no bonds. */
   @Override
   public boolean isBonded(BridgeAddress key) throws IOException {
     return read().table().indexOf(key).isPresent();

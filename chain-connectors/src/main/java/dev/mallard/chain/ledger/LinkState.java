@@ -5,17 +5,17 @@ import dev.mallard.stake.Hash32;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Where the two streams with one other RSM stand: what Outbox and Inbox keep on a chain with
- * contracts.
+ * The state of a ledger's two streams with one other RSM. On a chain with contracts, the Outbox and
+ * the Inbox keep this state.
  *
- * @param hasContracts whether the other one has: its messages are short, and their senders get
- *     answers
- * @param firstEpoch of the ledger's own validators: those who certify the first entries
- * @param sent what has left ([OUT-1])
- * @param confirmed so many entries of it are executed there, by their receipts
- * @param bookmark how far whoever sends has come in a source of its own; see {@link
- *     LedgerDesk#sendFrom}
- * @param accepted what has arrived ([DLV-1])
+ * @param hasContracts whether the other RSM has contracts; if so, messages to it must be short, and
+ *     its senders get answers
+ * @param firstEpoch the ledger's own epoch whose validators certify the first entries
+ * @param sent the position of the outgoing stream ([OUT-1])
+ * @param confirmed the number of sent entries that receipts show as executed
+ * @param bookmark the sender's position in its own data source; see {@link LedgerDesk#sendFrom}
+ * @param accepted the position of the incoming stream ([DLV-1])
+ * @param believed the trusted validator set of the other RSM
  */
 public record LinkState(
     boolean hasContracts,
@@ -26,20 +26,26 @@ public record LinkState(
     Position accepted,
     Belief believed) {
 
-  /** A place in a stream: behind so many entries, in so many bundles, with this accumulator. */
+  /**
+   * A position in a stream: the numbers of entries and bundles so far, and the accumulator after
+   * them.
+   */
   public record Position(long count, long bundles, Hash32 acc) {
     static final Position START = new Position(0, 0, Hash32.ZERO);
   }
 
   /**
-   * Whose certificates count.
+   * A reference to the trusted validator set of the other RSM.
    *
-   * @param namedAt the block that names the validators
-   * @param endSeconds the last second in which they are believed ([EPOCH-5])
+   * @param namedAt the number of the block that contains the set
+   * @param endSeconds the last second of its trusting period ([EPOCH-5])
    */
   public record Belief(Epoch epoch, long namedAt, long endSeconds) {}
 
-  /** Entries that the ledger must keep, because no receipt covers them yet. */
+  /**
+   * Returns the number of sent entries that no receipt covers yet, and that the ledger must
+   * therefore keep.
+   */
   public long unconfirmed() {
     return sent.count() - confirmed;
   }

@@ -8,24 +8,28 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Who validates a chain, as another one is told when the two are connected.
+ * A chain's validator set and its expiry, as another chain receives them when the two are
+ * connected.
  *
- * @param endSeconds the last second in which anybody believes them ([EPOCH-5])
+ * @param endSeconds the last second of the set's trusting period ([EPOCH-5])
  */
 public record NamedTable(StakeTable table, long endSeconds) {
-  /** Of the payload of a {@link TableUpdate}; empty if it is unsound. */
+  /** Decodes the payload of a {@link TableUpdate}, or returns empty if it is invalid. */
   public static Optional<NamedTable> read(RsmId chain, Bytes update) {
     return in(chain, NextBlock.systemEntry(chain, update));
   }
 
-  /** Empty for any entry but a sound update. */
+  /**
+   * Returns the validator set that the entry announces, or empty if it is not a valid validator set
+   * update.
+   */
   static Optional<NamedTable> in(RsmId chain, OutboxEntry entry) {
     return TableUpdate.read(chain, entry)
         .map(table ->
             new NamedTable(table, Math.clamp(TableUpdate.end(entry), 0, Long.MAX_VALUE / 1_000)));
   }
 
-  /** What {@link #read} reads, and contracts take. */
+  /** Returns the encoding that {@link #read} and the contracts accept. */
   public Bytes toUpdate() {
     return TableUpdate.write(table, endSeconds);
   }

@@ -25,15 +25,24 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A block in the making. What it takes and what it refuses are the rules of Outbox and Inbox. */
+/**
+ * Builds the next block of a ledger, and enforces the rules that the Outbox and the Inbox enforce
+ * on other chains.
+ */
 final class NextBlock {
-  /** Every so many entries one asks for a receipt, so that those before it can be released. */
+  /**
+   * Every entry whose index is a multiple of this requests a receipt, so that earlier entries can
+   * be pruned.
+   */
   private static final int RECEIPT_ENTRIES = 16;
 
-  /** With so many entries that no receipt covers, no more messages are taken ([G-4]). */
+  /** The most entries that may lack a receipt; further messages are rejected ([G-4]). */
   private static final int UNCONFIRMED_MAX = 4_096;
 
-  /** Only a ledger that lies lets so many wait and sends on; it gets no more receipts. */
+  /**
+   * The number of unconfirmed entries at which a remote ledger gets no further receipts. Only a
+   * Byzantine ledger keeps sending while it leaves so many unconfirmed.
+   */
   private static final int UNCONFIRMED_RECEIPTS_MAX = 8 * UNCONFIRMED_MAX;
 
   static final Accumulator ACCUMULATOR = new StreamAccumulator();
@@ -50,10 +59,10 @@ final class NextBlock {
   private final Map<RsmId, Long> digestsFrom;
 
   /**
-   * An empty one.
+   * Starts an empty block that follows {@code last}.
    *
-   * @param nowSeconds by the clock of who writes it. It may go back: one wrong clock must not make
-   *     it late for everybody
+   * @param nowSeconds the writer's time. It may be earlier than the parent's timestamp, so that one
+   *     clock that is ahead does not advance the time for all writers
    */
   NextBlock(LedgerBlock last, long nowSeconds) {
     this.own = last.chain();
@@ -69,9 +78,9 @@ final class NextBlock {
   }
 
   /**
-   * The block, but for its own hash.
+   * Returns the finished block, with zero in place of its own hash.
    *
-   * @param writer as in {@link LedgerBlock}
+   * @param writer the unique id of this write; see {@link LedgerBlock}
    */
   LedgerBlock block(String writer) {
     BlockHead head =
@@ -80,14 +89,14 @@ final class NextBlock {
         own, head, writer, links, sent, arrival, connected, validators, present, digestsFrom);
   }
 
-  /** A stream's accumulator behind more entries ([OUT-1]). */
+  /** Returns a stream's accumulator after the given entries ([OUT-1]). */
   static Hash32 extend(StreamId stream, Hash32 before, List<OutboxEntry> entries) {
     return ACCUMULATOR.chain(stream, before, entries).getLast();
   }
 
   /**
-   * Connects an RSM. If it is connected already, validators of a later epoch are believed from now
-   * on in the place of those before them ([EPOCH-8]).
+   * Connects an RSM. If it is already connected, a validator set of a later epoch replaces the
+   * trusted one ([EPOCH-8]).
    *
    * @return false if nothing changes
    */
@@ -127,7 +136,10 @@ final class NextBlock {
     return new LinkState.Belief(others.table().epoch(), number(), others.endSeconds());
   }
 
-  /** Of the table that this block takes up, where bonds wait for it. */
+  /**
+   * Returns the confirmation for the validator set that this block adopts, if any. Only a chain
+   * with contracts gets one, because its unbonding depends on it.
+   */
   private Optional<Bytes> confirmation(RsmId other) {
     return connected
         .filter(table -> link(other).hasContracts())
@@ -135,10 +147,11 @@ final class NextBlock {
   }
 
   /**
-   * Names who validates the ledger from here on, and tells all who are connected ([EPOCH-1]).
+   * Starts the ledger's next epoch, and announces its validator set to all connected chains
+   * ([EPOCH-1]).
    *
-   * @param end the last second in which others believe them ([EPOCH-5])
-   * @return false if theirs is not the next epoch
+   * @param end the last second of the set's trusting period ([EPOCH-5])
+   * @return false if the set is not for the next epoch
    */
   boolean name(Registry next, long end) {
     if (next.table().epoch().number() != present.epoch() + 1) {
@@ -151,7 +164,10 @@ final class NextBlock {
     return true;
   }
 
-  /** Its sender is what stands for the ledger's Inbox: evidence against liars is bound to it. */
+  /**
+   * Returns a system entry without an index. Its sender is the address that stands for the ledger's
+   * Inbox, to which evidence of misbehaviour is bound.
+   */
   static OutboxEntry systemEntry(RsmId chain, Bytes payload) {
     return new OutboxEntry(
         0,
@@ -164,7 +180,10 @@ final class NextBlock {
         payload);
   }
 
-  /** Records the switch to digests ([OUT-4]); false if an earlier block has. */
+  /**
+   * Records the stream's switch to digests ([OUT-4]). Returns false if an earlier block already
+   * has.
+   */
   boolean switchToDigests(RsmId destination) {
     if (link(destination).hasContracts()) {
       throw new IllegalArgumentException(
@@ -179,12 +198,12 @@ final class NextBlock {
     return link.bookmark().equals(from);
   }
 
-  /** As {@link LedgerDesk#send}. */
+  /** Adds messages to the stream to the destination; see {@link LedgerDesk#send}. */
   void send(RsmId destination, List<LedgerMessage> messages) {
     send(destination, messages, 0);
   }
 
-  /** The same with more flags on each entry. */
+  /** Adds messages to the stream to the destination, with additional flags on each entry. */
   void send(RsmId destination, List<LedgerMessage> messages, int flags) {
     LinkState link = link(destination);
     if (!messages.isEmpty() && link.unconfirmed() + messages.size() > UNCONFIRMED_MAX) {
@@ -211,7 +230,8 @@ final class NextBlock {
   }
 
   /**
-   * Numbers entries, and counts the bundles that nodes will cut ([OUT-3]); once for a destination.
+   * Assigns indexes to the entries, adds them to the stream, and counts the bundles that nodes will
+   * cut from them ([OUT-3]). Call this at most once for each destination in a block.
    */
   private void append(RsmId destination, List<OutboxEntry> unnumbered) {
     if (unnumbered.isEmpty()) {
@@ -235,7 +255,7 @@ final class NextBlock {
     sent.put(destination, new LedgerBlock.Departure(before, entries));
   }
 
-  /** Why a delivery is not taken ([DLV-1], [DLV-3]); empty if it is. */
+  /** Returns why a delivery cannot be accepted ([DLV-1], [DLV-3]), or empty if it can. */
   Optional<Submission> objection(Delivery delivery) {
     RsmId source = delivery.stream().source();
     LinkState link = links.get(source);
@@ -267,10 +287,10 @@ final class NextBlock {
   }
 
   /**
-   * Takes a delivery in to which there is no {@link #objection}, and sends back what it asks for
-   * ([DLV-4]).
+   * Accepts a delivery that has passed {@link #objection}, and sends back the receipts and answers
+   * that its entries request ([DLV-4]).
    *
-   * @param acc behind its entries
+   * @param acc the accumulator after the delivery's entries
    */
   void accept(Delivery delivery, Hash32 acc, LedgerBlock.Arrival arrived) {
     RsmId source = arrived.source();

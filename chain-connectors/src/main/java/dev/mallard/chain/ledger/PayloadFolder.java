@@ -18,14 +18,17 @@ import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * One node's payloads, a file each. A file that a crash has torn fails its digest, and counts as
- * missing. Touches the disk only when it is used. Thread-safe.
+ * Stores one node's payloads, each in its own file. A file torn by a crash fails its digest check,
+ * and counts as missing. The directory is not accessed before first use. Thread-safe.
  */
 final class PayloadFolder {
-  /** Of failed and racing writers; the oldest goes first ([G-4]). */
+  /**
+   * The most payloads kept for one index. Failed and racing writers can leave several; the oldest
+   * is deleted first ([G-4]).
+   */
   private static final int CANDIDATES_MAX = 8;
 
-  /** Small writes keep the JDK's temporary direct buffers small. */
+  /** The size of one write. Small writes keep the JDK's temporary direct buffers small. */
   private static final int WRITE_BYTES = 256 << 10;
 
   private final Path folder;
@@ -57,7 +60,7 @@ final class PayloadFolder {
     isOpen = true;
   }
 
-  /** Returns when the payload is durable. An intact file is never written again. */
+  /** Writes a payload, and returns once it is durable. An intact existing file is not rewritten. */
   synchronized void write(PayloadId id, Bytes payload) throws IOException {
     open();
     boolean isThere = candidates(id).containsKey(id) && read(id).isPresent();
@@ -77,7 +80,7 @@ final class PayloadFolder {
     }
   }
 
-  /** Empty if it is missing or damaged. */
+  /** Returns the payload, or empty if its file is missing or corrupt. */
   Optional<Bytes> read(PayloadId id) throws IOException {
     try {
       return Optional.of(Bytes.wrap(Files.readAllBytes(path(id)))).filter(id::matches);
@@ -86,7 +89,7 @@ final class PayloadFolder {
     }
   }
 
-  /** Deletes the payloads of a stream's entries up to an index. */
+  /** Deletes the payloads of a stream's entries up to and including the given index. */
   synchronized void deleteUpTo(RsmId destination, long index) throws IOException {
     open();
     NavigableMap<Long, Map<PayloadId, Long>> done = stream(destination).headMap(index, true);
@@ -98,7 +101,7 @@ final class PayloadFolder {
     done.clear();
   }
 
-  /** What one stream's payloads take together. */
+  /** Returns the total size of one stream's payloads, in bytes. */
   synchronized long bytes(RsmId destination) throws IOException {
     open();
     return bytes.getOrDefault(destination, 0L);

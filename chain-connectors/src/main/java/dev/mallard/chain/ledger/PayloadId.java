@@ -10,22 +10,25 @@ import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Names a payload that is kept outside the ledger. Racing writers may store several for one index;
- * the block tells which one was sent.
+ * Identifies a payload that is stored outside the ledger. Racing writers may store several payloads
+ * for one index; the digest in the block shows which one was sent.
  *
- * @param index of its entry in the stream to {@code destination}
+ * @param index the index of the payload's entry in the stream to {@code destination}
  */
 record PayloadId(RsmId destination, long index, PayloadHash hash, Hash32 digest) {
   private static final Pattern NAME =
       Pattern.compile("([1-9][0-9]{0,18})-([1-9][0-9]{0,17})-(SHA_256|CHECKSUM)-(0x[0-9a-f]{64})");
 
-  /** Empty if the entry has its payload in it. */
+  /**
+   * Returns the id of the payload that an entry refers to, or empty if the entry contains its
+   * payload.
+   */
   static Optional<PayloadId> of(RsmId destination, OutboxEntry entry) {
     return PayloadHash.referenceIn(entry)
         .map(digest -> new PayloadId(destination, entry.index(), PayloadHash.of(entry), digest));
   }
 
-  /** Empty for any text that {@link #name} does not give. */
+  /** Parses the format of {@link #name}, and returns empty for any other text. */
   static Optional<PayloadId> parse(String name) {
     Matcher parts = NAME.matcher(name);
     try {
@@ -42,7 +45,7 @@ record PayloadId(RsmId destination, long index, PayloadHash hash, Hash32 digest)
     }
   }
 
-  /** Of its file, and in messages between nodes. */
+  /** Returns the id as text, which serves as the file name and in messages between nodes. */
   String name() {
     return destination.value() + "-" + index + "-" + hash + "-" + digest.toHex();
   }

@@ -7,19 +7,19 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What the nodes of one ledger tell each other of a payload ([OUT-4]): a byte for the kind, a byte
- * for the length of the id, the id, and the payload.
+ * A message about a payload between the nodes of one ledger ([OUT-4]). It is encoded as one byte
+ * for the kind, one byte for the length of the id, the id, and the payload.
  */
 record PayloadMessage(Kind kind, PayloadId id, Bytes payload) {
-  /** The letter is the kind's byte. */
+  /** The message type, encoded as one ASCII letter. */
   enum Kind {
-    /** Store this payload. Also the response to {@link #FETCH}. */
+    /** Asks the receiver to store the payload. This is also the response to {@link #FETCH}. */
     STORE('s'),
-    /** The sender has it on disk. */
+    /** Confirms that the sender has the payload on disk. */
     STORED('d'),
-    /** Send it. */
+    /** Asks the receiver to send the payload. */
     FETCH('f'),
-    /** The sender does not have it. */
+    /** Reports that the sender does not have the payload. */
     MISSING('m');
 
     private final byte code;
@@ -44,7 +44,7 @@ record PayloadMessage(Kind kind, PayloadId id, Bytes payload) {
             .array());
   }
 
-  /** Empty if it is malformed, or of a later version. */
+  /** Decodes a message, or returns empty if it is malformed or from a later version. */
   static Optional<PayloadMessage> read(Bytes message) {
     int payloadAt = message.size() < 2 ? Integer.MAX_VALUE : 2 + Byte.toUnsignedInt(message.get(1));
     if (payloadAt > message.size()) {

@@ -12,11 +12,17 @@ import org.apache.tuweni.bytes.Bytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Puts payloads in the place of the references in a node's blocks, and releases them ([OUT-4]). */
+/**
+ * Replaces the payload references in a ledger's entries with the payloads, and deletes payloads
+ * that are no longer needed ([OUT-4]).
+ */
 record PayloadResolver(LedgerDesk desk) {
   private static final Logger LOG = LoggerFactory.getLogger(PayloadResolver.class);
 
-  /** A reference stays where its entry is executed already, or its payload is lost. */
+  /**
+   * Returns the entries with their references resolved. A reference remains if its payload is lost,
+   * or was deleted because the entry has been executed.
+   */
   List<OutboxEntry> resolve(RsmId destination, List<OutboxEntry> entries)
       throws ChainUnavailableException {
     List<OutboxEntry> resolved = new ArrayList<>();
@@ -52,7 +58,7 @@ record PayloadResolver(LedgerDesk desk) {
     return id.index() <= desk.link(id.destination()).confirmed();
   }
 
-  /** Deletes what the receipts in a block's past cover. */
+  /** Deletes the payloads of all entries that receipts have confirmed as of the given block. */
   void release(LedgerBlock newest) throws ChainUnavailableException {
     if (desk.payloads().isEmpty() || newest.digestsFrom().isEmpty()) {
       return;

@@ -23,12 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The payloads that a ledger's blocks only refer to, replicated among its nodes ([OUT-4]). A
- * payload is on a majority's disks before a block names it, and stays there until its receipt
- * arrives. Calls block; thread-safe.
+ * Stores the payloads that a ledger's blocks only refer to, and replicates them among its nodes
+ * ([OUT-4]). A payload is on the disks of a majority before a block refers to it, and stays there
+ * until its receipt arrives. Calls are blocking. Thread-safe.
  */
 public final class PayloadStore implements AutoCloseable {
-  /** Of one stream's payloads without a receipt; a sender then waits ([G-4]). */
+  /**
+   * The most payload bytes of one stream that may lack a receipt before the sender waits ([G-4]).
+   */
   public static final long WINDOW_BYTES = 256L << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(PayloadStore.class);
@@ -50,10 +52,11 @@ public final class PayloadStore implements AutoCloseable {
   private volatile PeerChannel peers = (peer, message) -> false;
 
   /**
-   * One that has touched nothing yet.
+   * Creates a store without accessing the disk.
    *
    * @param self this node's bridge key
-   * @param isSigned whether its streams are; else a checksum covers the payloads that it sends
+   * @param isSigned whether the node's streams are signed; if so, SHA-256 covers the payloads that
+   *     it sends, otherwise a checksum
    */
   public PayloadStore(Path folder, BridgeAddress self, boolean isSigned) {
     this.folder = new PayloadFolder(folder);
@@ -61,7 +64,7 @@ public final class PayloadStore implements AutoCloseable {
     this.hash = isSigned ? PayloadHash.SHA_256 : PayloadHash.CHECKSUM;
   }
 
-  /** The validators' responses about one payload. */
+  /** Collects the validators' responses to a request about one payload. */
   private static final class Request {
     private final PayloadId id;
     private final Set<BridgeAddress> validators;
@@ -104,12 +107,15 @@ public final class PayloadStore implements AutoCloseable {
       try {
         worker.execute(() -> receive(from, message, done));
       } catch (RejectedExecutionException full) {
-        done.run(); // the peer repeats its request
+        done.run(); // The peer will repeat its request.
       }
     };
   }
 
-  /** Returns when a majority of the validators has the payload on disk. */
+  /**
+   * Stores a payload locally and sends it to the other validators. Returns once a majority of them
+   * has it on disk.
+   */
   PayloadId replicate(RsmId destination, long index, Bytes payload, Set<BridgeAddress> validators)
       throws IOException {
     Request request =
@@ -131,15 +137,15 @@ public final class PayloadStore implements AutoCloseable {
     }
   }
 
-  /** From this node's disk. */
+  /** Returns a payload from this node's disk, or empty if it is missing or corrupt. */
   Optional<Bytes> read(PayloadId id) throws IOException {
     return folder.read(id);
   }
 
   /**
-   * From another node; it is then stored here too.
+   * Fetches a payload from the other nodes, and stores it locally.
    *
-   * @return empty if it is lost: a majority lacks it, and no other node has sent it in time
+   * @return empty if the payload is lost: a majority lacks it, and no other node sent it in time
    */
   Optional<Bytes> fetch(PayloadId id, Set<BridgeAddress> validators) throws IOException {
     Request request = new Request(id, validators);
@@ -160,12 +166,14 @@ public final class PayloadStore implements AutoCloseable {
     }
   }
 
-  /** The destination's receipts cover the entries up to this index. */
+  /**
+   * Deletes the payloads up to the given index, which the destination's receipts have confirmed.
+   */
   void release(RsmId destination, long index) throws IOException {
     folder.deleteUpTo(destination, index);
   }
 
-  /** What this node keeps for a stream. */
+  /** Returns the total size of the payloads that this node stores for a stream, in bytes. */
   public long bytes(RsmId destination) throws IOException {
     return folder.bytes(destination);
   }
@@ -185,7 +193,8 @@ public final class PayloadStore implements AutoCloseable {
         onMessage(from, message.get());
       }
     } catch (IOException e) {
-      LOG.debug("a peer's payload was not handled: {}", e.toString()); // its sender's health tells
+      // The sender's health check reports the failure.
+      LOG.debug("a peer's payload was not handled: {}", e.toString());
     } finally {
       done.run();
     }

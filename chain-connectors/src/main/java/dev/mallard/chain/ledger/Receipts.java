@@ -11,8 +11,9 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What a ledger and another chain tell each other of what has arrived ([DLV-4]), as {@code
- * SystemPayload.sol} lays it out.
+ * Encodes and decodes the system entries with which a ledger and another chain report on
+ * deliveries: receipts, answers and confirmations ([DLV-4]). The layout follows {@code
+ * SystemPayload.sol}.
  */
 public final class Receipts {
   private static final byte OUTCOMES = 1;
@@ -22,12 +23,12 @@ public final class Receipts {
   private static final int OUTCOMES_AT = 1 + Long.BYTES + FEES_BYTES;
   private static final int ANSWER_AT = 32;
 
-  /** More entries than any delivery has. */
+  /** The most outcomes in one receipt, which exceeds the number of entries in any delivery. */
   private static final int OUTCOMES_MAX = 4_096;
 
   private Receipts() {}
 
-  /** What became of a run of entries. */
+  /** A receipt: the outcomes of consecutive entries, from {@code firstIndex} on. */
   record Report(long firstIndex, List<Outcome> outcomes) {
     long lastIndex() {
       return firstIndex + outcomes.size() - 1;
@@ -44,7 +45,7 @@ public final class Receipts {
     return Bytes.wrap(out.array());
   }
 
-  /** Empty for any other entry, and for one that is malformed. */
+  /** Returns the receipt in an entry, or empty if the entry is not a well-formed receipt. */
   static Optional<Report> reportIn(OutboxEntry entry) {
     if (!is(OUTCOMES, OUTCOMES_AT, entry) || entry.payload().size() > OUTCOMES_AT + OUTCOMES_MAX) {
       return Optional.empty();
@@ -61,7 +62,10 @@ public final class Receipts {
     }
   }
 
-  /** For a contract that wants to be told what became of its message; a ledger returns nothing. */
+  /**
+   * Returns the answer that reports a message's outcome to the sending contract, or empty if the
+   * message requests none for this outcome. A ledger's answers have no return data.
+   */
   static Optional<Bytes> answer(OutboxEntry entry, Outcome outcome) {
     int asking =
         outcome == Outcome.EXECUTED ? OutboxEntry.ANSWER : OutboxEntry.RECEIPT | OutboxEntry.REFUND;
@@ -78,7 +82,10 @@ public final class Receipts {
             entry.payload()));
   }
 
-  /** The payload of a message of ours that a contract did not take, if an entry brings it back. */
+  /**
+   * Returns the original payload if the entry is an answer that returns a failed or expired message
+   * to this ledger.
+   */
   public static Optional<Bytes> returnedIn(OutboxEntry entry) {
     Bytes payload = entry.payload();
     if (!is(ANSWER, ANSWER_AT, entry) || payload.get(1 + Long.BYTES) == Outcome.EXECUTED.code()) {
@@ -88,7 +95,10 @@ public final class Receipts {
     return sentAt < payload.size() ? Optional.of(payload.slice(sentAt)) : Optional.empty();
   }
 
-  /** A stake table was taken up: bonds of those who left may be freed ([EPOCH-5]). */
+  /**
+   * Returns the payload which confirms that this ledger has adopted an epoch's validator set, so
+   * that departed validators can unbond ([EPOCH-5]).
+   */
   static Bytes confirmation(Epoch epoch) {
     return Bytes.concatenate(Bytes.of(CONFIRMATION), Bytes.ofUnsignedLong(epoch.number()));
   }

@@ -8,20 +8,27 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Carries out what arrives at a ledger, as contracts do elsewhere. Blocks. */
+/**
+ * Executes the entries that are delivered to a ledger, as recipient contracts do on other chains.
+ * Calls are blocking.
+ */
 @FunctionalInterface
 public interface Recipient {
   /**
-   * Carries out entries before the block is written that accepts them. Several nodes may bring the
-   * same ones, at once or after a crash: each takes effect once, and has the same outcome for all.
+   * Executes entries before the block that accepts them is written. Several nodes may submit the
+   * same entries, concurrently or after a crash, so each entry must take effect once and have the
+   * same outcome for all callers.
    *
-   * @param entries certified, and the next ones of their stream; those of the bridge itself too
-   * @return an outcome for each
-   * @throws IOException if not all are done; they are brought again
+   * @param entries the next certified entries of the stream, including system entries
+   * @return the outcome of each entry
+   * @throws IOException if not all entries were executed; they will be submitted again
    */
   List<Outcome> execute(RsmId source, List<OutboxEntry> entries) throws IOException;
 
-  /** What became of an entry that nobody may carry out: it is late, or it calls a contract. */
+  /**
+   * Returns the outcome of an entry that must not be executed: expired if its deadline has passed,
+   * or failed if it is a read-only contract call. Returns empty for any other entry.
+   */
   static Optional<Outcome> refusal(OutboxEntry entry, Instant now) {
     if (entry.deadlineSeconds() != 0
         && Long.compareUnsigned(now.getEpochSecond(), entry.deadlineSeconds()) > 0) {

@@ -1,8 +1,9 @@
 /**
- * RSMs without contracts: clusters, logs and applications that keep a list which only grows. {@link
- * dev.mallard.chain.ledger.LedgerConnector} writes into that list what contracts do elsewhere: what
- * was sent, what has arrived, and where each stream stands. A new family of them is one class, its
- * {@link dev.mallard.chain.ledger.Ledger}; {@code docs/CONNECTORS.md} goes through the smallest.
+ * Connects RSMs without contracts: clusters, logs and applications that keep an append-only log,
+ * called a ledger. {@link dev.mallard.chain.ledger.LedgerConnector} records in that log what the
+ * Outbox and the Inbox record elsewhere: sent entries, accepted deliveries, and the state of each
+ * stream. A new kind of ledger needs only an implementation of {@link
+ * dev.mallard.chain.ledger.Ledger}; see {@code docs/CONNECTORS.md}.
  */
 @NullMarked
 package dev.mallard.chain.ledger;

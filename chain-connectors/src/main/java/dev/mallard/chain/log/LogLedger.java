@@ -20,25 +20,28 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * A file with a line for each block: its number, a space, and the block, in which what can't be
- * printed is written as in a URL. Several processes may use it; a file system that several machines
- * share must know locks.
+ * A ledger in a text file with one line for each block: its number, a space, and the block with
+ * unprintable bytes percent-encoded. Several processes may share the file; a network file system
+ * must support file locks.
  */
 public final class LogLedger implements Ledger {
   private static final int CHUNK_BYTES = 4_096;
   private static final int NUMBER_DIGITS_MAX = 19;
 
-  /** Of a reading, unless a single block is longer ([G-4]). */
+  /**
+   * One read stops once it has reached this many characters, but always returns at least one block
+   * ([G-4]).
+   */
   private static final int READ_CHARS_MAX = 1 << 23;
 
   private final Path path;
 
-  /** A file that exists; see {@link #create}. */
+  /** Uses an existing file; see {@link #create}. */
   public LogLedger(Path path) {
     this.path = path;
   }
 
-  /** Makes an empty one. */
+  /** Creates an empty ledger file. */
   public static void create(Path path) throws IOException {
     Files.createFile(path);
   }
@@ -104,8 +107,9 @@ public final class LogLedger implements Ledger {
   }
 
   /**
-   * One thread of this process at a time, and one process. The lock is on a file of its own: a
-   * system drops all locks that a process has on a file when any thread closes it.
+   * Appends a line while excluding all other threads and processes. The lock is on a separate file,
+   * because the operating system drops all of a process's locks on a file when any of its threads
+   * closes that file.
    */
   private static synchronized boolean append(Path path, long number, byte[] block)
       throws IOException {
@@ -133,7 +137,10 @@ public final class LogLedger implements Ledger {
   @Override
   public void close() {}
 
-  /** Behind the last whole line. What follows is from a writer that died: it never counted. */
+  /**
+   * Returns the offset after the last complete line. Any later bytes are an unfinished append,
+   * which does not count.
+   */
   private static long end(FileChannel file) throws IOException {
     return lineStart(file, file.size());
   }
@@ -142,7 +149,7 @@ public final class LogLedger implements Ledger {
     return end == 0 ? 0 : numberAt(file, lineStart(file, end - 1));
   }
 
-  /** Where the line of a block begins. Numbers ascend, so it halves what is left each time. */
+  /** Returns the offset of a block's line, by binary search over the ascending block numbers. */
   private static long find(FileChannel file, long number, long end) throws IOException {
     long low = 0;
     long high = end;
@@ -161,7 +168,7 @@ public final class LogLedger implements Ledger {
     throw new IOException("there is no block " + number);
   }
 
-  /** Where the line begins that holds a position. */
+  /** Returns the offset at which the line that contains the given position starts. */
   private static long lineStart(FileChannel file, long position) throws IOException {
     for (long to = position; to > 0; to -= CHUNK_BYTES) {
       long from = Math.max(0, to - CHUNK_BYTES);

@@ -1,4 +1,4 @@
-/** A file as a ledger: the smallest family there is, and the example for new ones. */
+/** A ledger stored in a file. It is the simplest ledger, and serves as an example for new ones. */
 @NullMarked
 package dev.mallard.chain.log;
 

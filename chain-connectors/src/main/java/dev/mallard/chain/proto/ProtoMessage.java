@@ -9,9 +9,9 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A message of protocol buffers that nobody has checked. A field is looked for when it is asked
- * for, so nothing is allocated for what nobody wants. A field that is missing is zero or empty.
- * Every method throws an {@link IllegalArgumentException} for malformed bytes.
+ * An untrusted protocol buffers message. Fields are parsed on demand, so nothing is allocated for
+ * fields that are not read. A missing field reads as zero or empty. Every method throws an {@link
+ * IllegalArgumentException} for malformed bytes.
  *
  * @deprecated use the classes that protoc generates
  */
@@ -21,7 +21,7 @@ public final class ProtoMessage {
 
   private final ByteString bytes;
 
-  /** Reads nothing yet. */
+  /** Copies the encoded message without parsing it. */
   public ProtoMessage(Bytes message) {
     this(ByteString.copyFrom(message.toArrayUnsafe()));
   }
@@ -30,52 +30,55 @@ public final class ProtoMessage {
     this.bytes = bytes;
   }
 
-  /** A varint. */
+  /** Returns the value of a varint field. */
   public long number(int field) {
     List<Long> found = first(1, field, WireFormat.WIRETYPE_VARINT, CodedInputStream::readInt64);
     return found.isEmpty() ? 0 : found.getFirst();
   }
 
-  /** A bool. */
+  /** Returns the value of a bool field. */
   public boolean flag(int field) {
     return number(field) != 0;
   }
 
-  /** The constant in that place of a list. */
+  /** Returns the element of {@code constants} whose index is the value of a varint field. */
   public <T> T oneOf(int field, List<T> constants) {
     long place = number(field);
     require(place >= 0 && place < constants.size());
     return constants.get((int) place);
   }
 
-  /** A copy, which keeps no more in memory than itself. */
+  /** Returns a copy of a bytes field, which does not keep the rest of the message in memory. */
   public Bytes bytes(int field) {
     return message(field).toBytes();
   }
 
-  /** A string. */
+  /** Returns the value of a string field. */
   public String text(int field) {
     return message(field).toText();
   }
 
-  /** A message within this one. */
+  /** Returns an embedded message. */
   public ProtoMessage message(int field) {
     return firstMessages(1, field).stream().findFirst().orElse(new ProtoMessage(ByteString.EMPTY));
   }
 
-  /** A repeated field; more than {@code countMax} of it are malformed. */
+  /**
+   * Returns the messages of a repeated field. More than {@code countMax} of them count as
+   * malformed.
+   */
   public List<ProtoMessage> messages(int field, int countMax) {
     List<ProtoMessage> found = firstMessages(countMax + 1L, field);
     require(found.size() <= countMax);
     return found;
   }
 
-  /** All of it, copied. */
+  /** Returns a copy of this message's encoded bytes. */
   public Bytes toBytes() {
     return Bytes.wrap(bytes.toByteArray());
   }
 
-  /** All of it, where it is a string. */
+  /** Returns this message's bytes as UTF-8 text, for an element of a repeated string field. */
   public String toText() {
     return bytes.toStringUtf8();
   }
@@ -95,7 +98,7 @@ public final class ProtoMessage {
     T read(CodedInputStream in) throws IOException;
   }
 
-  /** The first {@code count} values of a field, or all if it has fewer. */
+  /** Returns the first {@code count} values of a field, or all of them if it has fewer. */
   private <T> List<T> first(long count, int field, int type, Value<T> value) {
     CodedInputStream in = bytes.newCodedInput();
     in.enableAliasing(true);
@@ -107,7 +110,7 @@ public final class ProtoMessage {
           found.add(value.read(in));
         } else {
           require(WireFormat.getTagWireType(tag) != WireFormat.WIRETYPE_START_GROUP);
-          require(in.skipField(tag)); // false at the end of a group
+          require(in.skipField(tag)); // The result is false for an end-group tag.
         }
       }
       return found;

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Writes a message of protocol buffers. Zeros and empty fields are left out, as the format wants
- * it; fields must be written in ascending order.
+ * Writes a protocol buffers message. Zero and empty fields are omitted, as the format specifies.
+ * Callers must write fields in ascending order.
  *
  * @deprecated use the classes that protoc generates
  */
@@ -17,42 +17,42 @@ import org.apache.tuweni.bytes.Bytes;
 public final class ProtoWriter {
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
 
-  /** A varint. */
+  /** Writes a varint field. */
   public ProtoWriter number(int field, long value) {
     return value == 0 ? this : write(out -> out.writeInt64(field, value));
   }
 
-  /** A bool. */
+  /** Writes a bool field. */
   public ProtoWriter flag(int field, boolean value) {
     return number(field, value ? 1 : 0);
   }
 
-  /** A number of 64 bits. */
+  /** Writes a fixed64 field. */
   public ProtoWriter fixed(int field, long value) {
     return value == 0 ? this : write(out -> out.writeFixed64(field, value));
   }
 
-  /** Bytes. */
+  /** Writes a bytes field. */
   public ProtoWriter bytes(int field, Bytes value) {
     return value.isEmpty() ? this : delimited(field, value);
   }
 
-  /** A string. */
+  /** Writes a string field. */
   public ProtoWriter text(int field, String value) {
     return bytes(field, Bytes.wrap(value.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** Written even when it is empty. */
+  /** Writes an embedded message, even if it is empty. */
   public ProtoWriter message(int field, ProtoWriter message) {
     return delimited(field, message.toBytes());
   }
 
-  /** What was written. */
+  /** Returns the encoded message. */
   public Bytes toBytes() {
     return Bytes.wrap(written.toByteArray());
   }
 
-  /** With its length in front, as CometBFT signs it. */
+  /** Returns the encoded message with a length prefix, which is the form that CometBFT signs. */
   public Bytes toDelimitedBytes() {
     return new ProtoWriter().write(out -> out.writeByteArrayNoTag(written.toByteArray())).toBytes();
   }

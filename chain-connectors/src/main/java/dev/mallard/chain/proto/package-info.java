@@ -1,4 +1,7 @@
-/** Protocol buffers by hand; deprecated in favour of the classes that protoc generates. */
+/**
+ * A minimal protocol buffers reader and writer, deprecated in favour of the classes that protoc
+ * generates.
+ */
 @NullMarked
 package dev.mallard.chain.proto;
 

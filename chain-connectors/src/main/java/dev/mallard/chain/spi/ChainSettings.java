@@ -9,37 +9,53 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The {@code [chain]} table after file, environment and flags. A read of a missing or invalid value
- * notes an error and returns, so that all errors are reported at once.
+ * The settings of the {@code [chain]} table, merged from the configuration file, environment
+ * variables and flags. Reading a missing or invalid value records an error instead of throwing, so
+ * that all errors are reported together.
  */
 public interface ChainSettings {
-  /** Whether the key is set. */
+  /** Returns whether the key is set. */
   boolean has(String key);
 
-  /** The unchecked value as a string; notes nothing. */
+  /**
+   * Returns the unvalidated value as a string, or empty if the key is not set. Records no error.
+   */
   Optional<Object> value(String key);
 
-  /** A required string, which {@code read} refuses by returning empty. */
+  /**
+   * Reads a required string and parses it with {@code read}. If that returns empty, an error with
+   * the given remedy is recorded.
+   */
   <T> Optional<T> text(String key, String remedy, Function<String, Optional<T>> read);
 
-  /** A required number. */
+  /** Reads a required number from {@code min} to {@code max}, inclusive. */
   Optional<Long> number(String key, long min, long max);
 
-  /** A number that has a default. */
+  /**
+   * Reads an optional number from {@code min} to {@code max}, inclusive, and returns {@code
+   * fallback} if it is missing or invalid.
+   */
   int integer(String key, int min, int max, int fallback);
 
-  /** A required address. */
+  /** Reads a required address. */
   Optional<BridgeAddress> address(String key);
 
-  /** A required file that exists, as an absolute path. */
+  /**
+   * Reads the required path of a readable file, and returns it as an absolute path.
+   *
+   * @param what a description of the file for error messages
+   */
   Optional<Path> file(String key, String what);
 
-  /** An optional URL of one of the schemes. */
+  /** Reads an optional URL, which must have one of the given schemes. */
   Optional<URI> url(String key, Set<String> schemes);
 
-  /** A required list of URLs; in a variable or flag separated by commas. */
+  /**
+   * Reads a required list of URLs with the given schemes. In an environment variable or a flag,
+   * commas separate them.
+   */
   Optional<List<URI>> urls(String key, Set<String> schemes);
 
-  /** Notes an error of a key. */
+  /** Records a configuration error for the key, with advice on how to correct it. */
   void note(String key, String remedy);
 }

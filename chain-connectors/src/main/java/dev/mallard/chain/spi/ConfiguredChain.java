@@ -8,45 +8,65 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** A chain whose settings are valid. */
+/** A chain whose settings have been validated, and from which a node opens its connector. */
 public interface ConfiguredChain {
-  /** Opens the connector, which the caller closes. Must not fail because the chain is offline. */
+  /**
+   * Opens the connector, which the caller must close. This method must not fail merely because the
+   * chain is offline.
+   */
   ChainConnector open(NodeContext node) throws IOException;
 
-  /** The chain's validators. A running node asks the connector instead, if that is such a list. */
+  /**
+   * Returns a reader of the chain's validator sets. A running node uses the connector instead, if
+   * the connector provides one.
+   */
   ValidatorList validators(NodeContext node) throws IOException;
 
-  /** The Inbox that certificates for this chain are bound to; by default the chain's id. */
+  /**
+   * Returns the Inbox address that certificates for this chain are bound to; by default, the chain
+   * id as an address.
+   */
   default BridgeAddress inbox(RsmId chain) {
     return chain.asAddress();
   }
 
-  /** Its TokenBridge, so that transfers are shown as such. */
+  /**
+   * Returns the address of the chain's TokenBridge, if any, so that its messages are displayed as
+   * token transfers.
+   */
   default Optional<BridgeAddress> bridge() {
     return Optional.empty();
   }
 
-  /** Whether its connector resumes from a checkpoint after pruning ([CATCH-2]). */
+  /**
+   * Returns whether the connector can resume from a checkpoint after the chain node has pruned its
+   * logs ([CATCH-2]).
+   */
   default boolean hasCheckpoints() {
     return false;
   }
 
-  /** Whether it is a crash-fault ledger, which may be restored from a backup. */
+  /**
+   * Returns whether the chain is a crash-fault-tolerant ledger, which may be restored from a
+   * backup.
+   */
   default boolean isLedger() {
     return false;
   }
 
-  /** Warnings about its settings, without secrets. */
+  /** Returns warnings about the chain's settings. They must not contain secrets. */
   default List<String> warnings() {
     return List.of();
   }
 
-  /** More rows for {@code mallard check --live}. May block. */
+  /**
+   * Runs additional checks for {@code mallard check --live}, and returns their results. May block.
+   */
   default List<HealthCheck> liveChecks() {
     return List.of();
   }
 
-  /** What runs beside the connector; not started yet. */
+  /** Returns the background services that run alongside the connector, not yet started. */
   default List<NodeService> services(ChainConnector connector, NodeContext node)
       throws IOException {
     return List.of();

@@ -3,23 +3,35 @@ package dev.mallard.chain.spi;
 import java.util.Optional;
 import java.util.Set;
 
-/** A chain family, found by {@link java.util.ServiceLoader}. */
+/**
+ * A plug-in that adds a chain family. Implementations are discovered with {@link
+ * java.util.ServiceLoader}.
+ */
 public interface ConnectorProvider {
-  /** The value of {@code chain.family} that selects it. */
+  /** Returns the value of {@code chain.family} that selects this provider. */
   String family();
 
-  /** Its keys in {@code [chain]}, such as {@code rpc-urls}. Variables and flags may set them. */
+  /**
+   * Returns this family's keys in the {@code [chain]} table, such as {@code rpc-urls}. Environment
+   * variables and flags may also set them.
+   */
   Set<String> keys();
 
-  /** Those of its keys of which errors show at most a URL's scheme, host and port. */
+  /**
+   * Returns the keys whose values may hold secrets. For these, error messages show at most a URL's
+   * scheme, host and port.
+   */
   default Set<String> secretKeys() {
     return Set.of();
   }
 
-  /** Reads its keys without a network, and notes every error; may be empty only after one. */
+  /**
+   * Reads this family's settings without network access, and records every error in {@code
+   * settings}. May return empty only after recording an error.
+   */
   Optional<ConfiguredChain> configure(ChainSettings settings);
 
-  /** The remedy for a key of another family. */
+  /** Returns the advice that is shown when the configuration sets a key of another chain family. */
   default String foreignKeyRemedy() {
     return "remove it: chain.family \"" + family() + "\" has no such key";
   }

@@ -1,8 +1,8 @@
 package dev.mallard.chain.spi;
 
 /**
- * The result of a health check or a live check.
+ * The result of a node's health check, or of a check in {@code mallard check --live}.
  *
- * @param remedy what the operator should do; empty when ok
+ * @param remedy advice for the operator; empty if the check passed
  */
 public record HealthCheck(String component, boolean ok, String detail, String remedy) {}

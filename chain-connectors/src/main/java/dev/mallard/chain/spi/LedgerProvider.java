@@ -10,32 +10,43 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Adds URL schemes to {@code chain.ledger} and {@code mallard ledger}; found by {@link
- * java.util.ServiceLoader}.
+ * A plug-in that adds URL schemes to {@code chain.ledger} and {@code mallard ledger}.
+ * Implementations are discovered with {@link java.util.ServiceLoader}.
  */
 public interface LedgerProvider {
-  /** In lower case and without the colon, such as {@code jdbc}. */
+  /**
+   * Returns the supported URL schemes, in lower case and without the colon, such as {@code jdbc}.
+   */
   Set<String> schemes();
 
-  /** The URL in its normal form. Empty, or an IllegalArgumentException, if it is invalid. */
+  /**
+   * Returns the URL in its normalized form. For an invalid URL, returns empty or throws an {@code
+   * IllegalArgumentException}.
+   */
   default Optional<URI> parse(String url) {
     return Optional.of(URI.create(url));
   }
 
-  /** Must not fail because the ledger is offline. */
+  /** Opens the ledger. This method must not fail merely because the ledger is offline. */
   Ledger open(URI url) throws IOException;
 
-  /** Whether its names and exceptions never hold credentials. If not, Mallard redacts them. */
+  /**
+   * Returns whether the ledger's name and exception messages never contain credentials. If false,
+   * Mallard redacts them.
+   */
   default boolean hidesCredentials() {
     return false;
   }
 
-  /** What executes incoming messages; by default the blocks keep them. */
+  /**
+   * Returns the recipient that executes incoming messages. By default there is none, and the
+   * messages stay in the ledger's blocks.
+   */
   default Optional<Recipient> recipient(LedgerDesk desk) {
     return Optional.empty();
   }
 
-  /** What runs beside a node's connector; not started yet. */
+  /** Returns the background services that run alongside a node's connector, not yet started. */
   default List<NodeService> services(URI url, LedgerDesk desk, NodeContext node) {
     return List.of();
   }

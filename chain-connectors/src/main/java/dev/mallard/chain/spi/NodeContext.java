@@ -10,12 +10,14 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What a node gives to its chain's provider.
+ * The identity and settings that a node passes to its chain's provider.
  *
  * @param key the address of the bridge key
- * @param endpoint where peers reach this node, if configured
- * @param gasMax of one delivery
- * @param isSigned false where clusters of one owner do without signatures
+ * @param endpoint the address at which peers reach this node, if configured
+ * @param poll the interval between polls of the chain
+ * @param headAgeMax the age of the newest block beyond which the node is unhealthy
+ * @param gasMax the highest gas limit of one delivery
+ * @param isSigned false if clusters of one owner are configured to run without signatures
  */
 public record NodeContext(
     RsmId chain,
@@ -29,7 +31,10 @@ public record NodeContext(
     boolean isSigned) {
   /** Signs transactions with the bridge key. */
   public interface Signer {
-    /** Signs the keccak256 of a text: 64 bytes (EIP-2098). */
+    /**
+     * Signs the keccak256 hash of the given bytes, and returns a 64-byte compact signature
+     * (EIP-2098).
+     */
     Bytes sign(byte[] text) throws ChainUnavailableException;
   }
 }

@@ -2,30 +2,33 @@ package dev.mallard.chain.spi;
 
 import java.util.List;
 
-/** Background work that starts and stops with a node. No method may block; any thread. */
+/**
+ * A background service that starts and stops with a node. Its methods may be called from any
+ * thread, and must not block.
+ */
 public interface NodeService extends AutoCloseable {
   /**
    * One sample of a Prometheus gauge.
    *
-   * @param name gets the prefix {@code mallard_} if it lacks it
-   * @param labels name, value, name, value …
+   * @param name the metric name; the prefix {@code mallard_} is added if it is missing
+   * @param labels alternating label names and values
    */
   record Gauge(String name, String help, double value, List<String> labels) {}
 
-  /** Starts its threads. */
+  /** Starts the service's threads. */
   void start();
 
-  /** Its health checks; a failing one makes the node unready. */
+  /** Returns the service's health checks. The node is not ready while any of them fails. */
   default List<HealthCheck> health() {
     return List.of();
   }
 
-  /** Its samples for {@code /metrics}. */
+  /** Returns the service's samples for {@code /metrics}. */
   default List<Gauge> metrics() {
     return List.of();
   }
 
-  /** Stops it. Also called if it was never started. */
+  /** Stops the service. This is called even if the service was never started. */
   @Override
   void close();
 }

@@ -17,7 +17,7 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every way in which an RPC may try to pass off a block as final. */
+/** Tests the ways in which a Byzantine RPC endpoint could try to pass off a block as final. */
 @Tag("OUT-2")
 final class BlockVerifierTest {
   private static final Member A = new Member(1, 40);

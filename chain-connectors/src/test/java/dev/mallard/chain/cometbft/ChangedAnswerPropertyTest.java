@@ -8,9 +8,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** Real answers, changed on their way. */
+/** Tests the verifier with recorded RPC responses that were corrupted in transit. */
 final class ChangedAnswerPropertyTest {
-  /** Whatever byte of an answer is changed: it proves the same block or none. */
+  /** A response with any one byte changed proves either the original block or no block. */
   @Property(tries = 2_000)
   void aChangedAnswerNeverProvesAnotherBlock(
       @ForAll @IntRange(max = 1 << 20) int place,

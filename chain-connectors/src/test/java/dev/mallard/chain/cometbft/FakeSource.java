@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
-/** An honest node of a chain whose validators change, unless a test makes it lie. */
+/**
+ * An honest block source for a chain whose validator set may change with the height. Tests override
+ * its methods to make it Byzantine.
+ */
 class FakeSource implements BlockSource {
   private final LongFunction<List<Member>> members;
   private final Map<Long, SignedHeader> signed = new HashMap<>();
@@ -20,7 +23,10 @@ class FakeSource implements BlockSource {
     this.members = members;
   }
 
-  /** One of four equal validators is replaced every so many blocks. */
+  /**
+   * Returns a source with four equal validators, one of which is replaced every {@code every}
+   * blocks.
+   */
   static FakeSource changing(long every) {
     return new FakeSource(height ->
         LongStream.range(height / every, height / every + 4)

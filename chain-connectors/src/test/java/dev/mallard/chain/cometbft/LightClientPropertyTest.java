@@ -11,7 +11,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** Whatever validators do, a chain that goes on can be followed. */
+/** Tests that the light client can follow a chain however fast its validator set changes. */
 final class LightClientPropertyTest {
   @Property(tries = 20)
   void anyBlockIsReachedHoweverFastValidatorsChange(

@@ -28,7 +28,10 @@ final class LightClientTest {
 
   @TempDir private Path folder = Path.of("");
 
-  /** At the time of block {@code now}, trusting block {@code trusted}. */
+  /**
+   * Creates a client whose clock shows the time of block {@code now}, and whose root of trust is
+   * block {@code trusted}.
+   */
   static LightClient client(
       Path folder, long now, long trusted, FakeSource truth, BlockSource... sources) {
     return client(folder, () -> now, trusted, truth, sources);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a real chain answered (CometBFT 0.39 with four validators): our hashes and signed bytes are
- * its own.
+ * Tests that the computed hashes and signed bytes match responses recorded from a real chain
+ * (CometBFT 0.39 with four validators).
  */
 final class RecordedBlocksTest {
   static final CometAnswers ANSWERS = new CometAnswers();

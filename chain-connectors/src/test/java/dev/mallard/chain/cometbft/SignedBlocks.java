@@ -6,7 +6,7 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** Blocks with real signatures, of validators whose keys we have; one a second. */
+/** Builds blocks, one second apart, with real signatures from test validators. */
 final class SignedBlocks {
   static final Instant START = Instant.parse("2026-01-01T00:00:00.123456789Z");
   static final String CHAIN = "test-1";
@@ -14,7 +14,7 @@ final class SignedBlocks {
 
   private SignedBlocks() {}
 
-  /** Key number {@code key} with some power. */
+  /** A test validator, whose key pair is derived from the number {@code key}. */
   record Member(int key, long power) {
     private byte[] secret() {
       byte[] secret = new byte[Ed25519.SECRET_KEY_SIZE];
@@ -59,7 +59,7 @@ final class SignedBlocks {
     return header(CHAIN, height, members, members);
   }
 
-  /** Signed by some; the others were not heard of. */
+  /** Returns a block signed by {@code voters}. The other members' votes are absent. */
   static UntrustedBlock signed(Header header, List<Member> members, Collection<Member> voters) {
     Commit empty = commit(header, List.of());
     List<Commit.Vote> votes =

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that wants certificates, as those of Kubernetes do. */
+/** Tests access to an etcd member that requires client certificates, as those of Kubernetes do. */
 @Tag("system")
 final class EtcdAccessTest {
   @TempDir private Path folder;
@@ -50,7 +50,7 @@ final class EtcdAccessTest {
     }
   }
 
-  /** The files are reached through a link, which is swapped as in a volume of Kubernetes. */
+  /** The files are reached through a symbolic link, which is swapped as in a Kubernetes volume. */
   @Test
   void renewedCertificatesAreUsedWithoutARestart() throws Exception {
     Path old = issue("RSA");
@@ -70,7 +70,7 @@ final class EtcdAccessTest {
   }
 
   @Test
-  @SuppressWarnings("try") // closing makes the next call connect anew
+  @SuppressWarnings("try") // Closing the client makes the next call reconnect.
   void whileFilesAreHalfReplacedThePreviousOnesStayInUse() throws Exception {
     Path own = issue("EC");
     Path members = Files.createDirectory(folder.resolve("members"));
@@ -116,7 +116,10 @@ final class EtcdAccessTest {
     }
   }
 
-  /** A folder with a key, and a certificate that serves the authority and both ends. */
+  /**
+   * Creates a folder with a key and a self-signed certificate, which serves as the CA, server and
+   * client certificate.
+   */
   private Path issue(String algorithm) throws Exception {
     boolean isRsa = algorithm.equals("RSA");
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client against a real member. */
+/** Tests the client against a real etcd member. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
 final class EtcdClientTest {
@@ -86,7 +86,7 @@ final class EtcdClientTest {
     }
   }
 
-  /** etcd sends the whole backlog as one answer. */
+  /** etcd sends the whole backlog in one response. */
   @Test
   void aBacklogLargerThanTheHeapIsReadAndTheProcessEnds(@TempDir Path folder) throws Exception {
     long first = put(etcd, "backlog", MIB / 4);
@@ -118,7 +118,10 @@ final class EtcdClientTest {
     }
   }
 
-  /** Makes calls while its watch waits, and closes nothing. */
+  /**
+   * A program that makes other calls while its watch is unread, and then exits without closing the
+   * client.
+   */
   static final class SlowReader {
     private SlowReader() {}
 

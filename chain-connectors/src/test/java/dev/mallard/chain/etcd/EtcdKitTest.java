@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The kit on a real etcd. */
+/** Runs the ledger test kit against a real etcd member. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
 final class EtcdKitTest extends LedgerKit {

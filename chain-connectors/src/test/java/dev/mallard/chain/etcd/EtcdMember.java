@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A real etcd cluster of one member: the program in {@code -Dmallard.etcd}, or that of test
- * networks.
+ * Runs a real single-member etcd cluster. The executable is the one in {@code -Dmallard.etcd}, or
+ * else the test networks' build.
  */
 public final class EtcdMember implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -31,13 +31,16 @@ public final class EtcdMember implements AutoCloseable {
     this.command = command;
   }
 
-  /** The program that {@link #start(Path)} runs. */
+  /** Returns the path of the executable that {@link #start(Path)} runs. */
   public static String program() throws Exception {
     String given = System.getProperty("mallard.etcd", "");
     return given.isEmpty() ? GoModule.program("etcd").toString() : given;
   }
 
-  /** etcd 3.4: the program in {@code -Dmallard.etcd34}, or the one that .ci/run unpacks. */
+  /**
+   * Returns the path of etcd 3.4: the executable in {@code -Dmallard.etcd34}, or else the one that
+   * .ci/run unpacks.
+   */
   public static String oldestProgram() {
     Path program =
         Path.of(System.getProperty("mallard.etcd34", "../target/tools/etcd-3.4/usr/bin/etcd"));
@@ -47,12 +50,12 @@ public final class EtcdMember implements AutoCloseable {
     return program.toAbsolutePath().toString();
   }
 
-  /** Returns when it answers. */
+  /** Starts a member and waits until it responds. */
   public static EtcdMember start(Path folder) throws Exception {
     return start(folder, "http", "", List.of());
   }
 
-  /** The same with more of etcd's options. */
+  /** Starts a member with extra etcd options, and waits until it responds. */
   public static EtcdMember start(Path folder, List<String> options) throws Exception {
     return start(folder, "http", "", options);
   }
@@ -63,9 +66,9 @@ public final class EtcdMember implements AutoCloseable {
   }
 
   /**
-   * Returns when it answers.
+   * Starts the given executable and waits until it responds.
    *
-   * @param place its {@link #url}, with {@code PORT} for the port
+   * @param place the template of the member's {@link #url}, with {@code PORT} in place of the port
    */
   public static EtcdMember start(String program, Path folder, String place, List<String> options)
       throws Exception {
@@ -104,7 +107,7 @@ public final class EtcdMember implements AutoCloseable {
     }
   }
 
-  /** Kills it and starts it again, with more options. */
+  /** Kills the member and restarts it with additional options. */
   void restart(String... options) throws Exception {
     close();
     command.command().addAll(List.of(options));
@@ -122,12 +125,12 @@ public final class EtcdMember implements AutoCloseable {
     }
   }
 
-  /** Of a ledger in it. */
+  /** Returns the URL of a ledger in this cluster. */
   public URI url() {
     return url;
   }
 
-  /** Runs etcdctl on it, without TLS. Spaces separate the arguments. */
+  /** Runs etcdctl against this member, without TLS. Spaces separate the arguments. */
   public void ctl(String arguments) throws Exception {
     List<String> line =
         new ArrayList<>(

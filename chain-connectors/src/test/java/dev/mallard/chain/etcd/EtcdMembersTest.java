@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What nodes write down about themselves. */
+/** Tests how nodes register themselves and their block format in the cluster. */
 @Tag("system")
 final class EtcdMembersTest {
   private static final BridgeAddress NODE = new RsmId(7).asAddress();

@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 
-/** A wrong address gets one sentence. */
+/** Tests that a URL which does not lead to etcd produces a one-sentence error. */
 final class NotEtcdTest {
   private static String failureAt(int port) throws IOException {
     try (EtcdClient etcd = new EtcdClient(URI.create("http://127.0.0.1:" + port))) {

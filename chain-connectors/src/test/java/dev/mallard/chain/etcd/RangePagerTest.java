@@ -39,7 +39,7 @@ final class RangePagerTest {
     };
   }
 
-  /** Without bounds etcd would visit 500 times as many keys as there are. */
+  /** Without the pager's windows, etcd would visit each key 500 times on average. */
   @ParameterizedTest
   @ValueSource(strings = {"decimal", "hex", "binary", "kubernetes"})
   void everyKeyIsReadOnceAndEtcdVisitsEachOnlyAFewTimes(String layout) throws IOException {

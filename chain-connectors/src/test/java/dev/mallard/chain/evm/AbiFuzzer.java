@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
-/** An endpoint's ABI data is read, or refused with an {@link EndpointFaultException}. */
+/**
+ * Fuzzes the ABI decoders: data from an endpoint must either decode or be rejected with an {@link
+ * EndpointFaultException}.
+ */
 public final class AbiFuzzer {
   private static final int WORD_BYTES = 32;
   private static final BlockHead HEAD = new BlockHead(new BlockRef(1, Hash32.ZERO), Hash32.ZERO, 1);
@@ -40,7 +43,10 @@ public final class AbiFuzzer {
     return List.copyOf(all);
   }
 
-  /** A Sent and a Delivered event, an answer, a validator set, and two revert reasons. */
+  /**
+   * Returns the seed corpus: a {@code Sent} event, a {@code Delivered} event, an {@code
+   * AnswerReceived} event, a validator set and two revert reasons.
+   */
   public static List<byte[]> seeds() {
     return List.of(
         words(7, 90_000, 1, 0, 5, 224, 9, 2, 0),
@@ -51,13 +57,13 @@ public final class AbiFuzzer {
         revert("NotReady(uint256)", words(1_800_000_000)));
   }
 
-  /** Reads the input as each kind of event, as a validator set and as a revert reason. */
+  /** Decodes the input as each kind of event, as a validator set and as a revert reason. */
   public static void fuzzerTestOneInput(byte[] input) {
     for (Reading reading : READINGS) {
       try {
         var _ = reading.of(input);
       } catch (EndpointFaultException refused) {
-        // The only failure allowed.
+        // This is the only exception that a decoder may throw.
       }
     }
     assertTrue(ERRORS.explain(input).chars().noneMatch(Character::isISOControl));

@@ -21,8 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Chains whose validators certify whatever they like spend what they can of the account, and leave
- * to others what these need. The chain makes a block when the test says so.
+ * Tests how streams share the submitter's balance. A Byzantine source chain can certify any number
+ * of expensive messages, but must leave enough funds for the other streams. Blocks are mined only
+ * on request.
  */
 @Tag("DLV-2")
 final class AccountSharesTest {
@@ -35,10 +36,13 @@ final class AccountSharesTest {
   private static final FeeOptions FEES =
       new FeeOptions(GWEI, GWEI, GWEI.multiply(BigInteger.valueOf(500)), 3, GAS_MAX);
 
-  /** Twice the base fee and the tip, for the largest delivery; it costs two thirds of that. */
+  /**
+   * The balance required for the largest delivery: its gas times twice the base fee plus the tip.
+   * The actual cost is 2/3 of that.
+   */
   private static final BigInteger DELIVERY = GWEI.multiply(BigInteger.valueOf(3 * GAS_MAX));
 
-  /** Uses up whatever gas it gets. */
+  /** A contract that consumes all the gas it is given. */
   private static final BridgeAddress BURNER = BridgeAddress.fromHex("0x" + "b0".repeat(20));
 
   @AutoClose private Anvil anvil;
@@ -87,7 +91,10 @@ final class AccountSharesTest {
         .orElseThrow();
   }
 
-  /** One delivery in each block, until the account pays no more of them. */
+  /**
+   * Sends one delivery per block until the account stops paying for the stream, and returns how
+   * many were sent.
+   */
   private int sendAll(StreamId stream, long gas) throws ChainUnavailableException {
     int sent = 0;
     while (send(stream, gas) instanceof Submission.Sent) {
@@ -126,7 +133,7 @@ final class AccountSharesTest {
     requireItsPart(QUIET);
   }
 
-  /** Some coins that come in are for all, and with enough of them nobody is held up any more. */
+  /** A top-up is shared by all streams, and a large enough one unblocks all of them. */
   @Test
   void coinsThatComeInBringEverybodyOn() throws Exception {
     List.of(LIAR, BUSY).forEach(queue::connect);

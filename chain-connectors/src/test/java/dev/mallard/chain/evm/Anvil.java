@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 
-/** A real EVM chain for one test; final two blocks deep. Mines a block a transaction. */
+/**
+ * An Anvil process: a real EVM chain for one test. It mines a block for each transaction, and
+ * blocks are final at a depth of two.
+ */
 final class Anvil implements TestNode, AutoCloseable {
   private static final Duration START_PATIENCE = Duration.ofSeconds(30);
 
@@ -62,7 +65,7 @@ final class Anvil implements TestNode, AutoCloseable {
     return chainId;
   }
 
-  /** Ends the process in an orderly way; the state is written to the folder. */
+  /** Shuts the process down gracefully, which saves the chain's state in the folder. */
   void stop() throws InterruptedException {
     process.destroy();
     if (!process.waitFor(10, TimeUnit.SECONDS)) {
@@ -70,7 +73,7 @@ final class Anvil implements TestNode, AutoCloseable {
     }
   }
 
-  /** Starts again on the same port with the state that was written. */
+  /** Restarts the process on the same port with the saved state. */
   void startAgain() throws Exception {
     process = launch();
     awaitUp();
@@ -92,19 +95,25 @@ final class Anvil implements TestNode, AutoCloseable {
 
   @Override
   public void mine(long blocks) {
-    // On a busy machine one request for thousands of blocks would time out.
+    // A single request for thousands of blocks would time out on a busy machine.
     for (long left = blocks; left > 0; left -= 100) {
       rpc("anvil_mine", "0x" + Long.toHexString(Math.min(left, 100)));
     }
   }
 
-  /** Transactions stay in the pool until {@link #mine}. */
+  /**
+   * Turns automatic mining off, so that transactions stay in the pool until {@link #mine} is
+   * called.
+   */
   void stopMining() {
     rpc("evm_setAutomine", false);
     mining = false;
   }
 
-  /** Sends from an account that the chain holds the key of; waits for the receipt if it mines. */
+  /**
+   * Sends a transaction from an account that Anvil has unlocked, and waits for the receipt unless
+   * mining is stopped.
+   */
   @Override
   public JsonNode transact(Map<String, String> transaction) {
     String hash = rpc("eth_sendTransaction", transaction).stringValue();

@@ -5,7 +5,7 @@ import dev.mallard.chain.kit.ChainUnderTest;
 import dev.mallard.chain.kit.ConnectorKit;
 import java.nio.file.Path;
 
-/** The kit on a development chain, which mines a block a transaction. */
+/** Runs the connector test kit on Anvil, which mines a block for each transaction. */
 final class AnvilKitTest extends ConnectorKit {
   @Override
   protected ChainUnderTest open(Path folder) throws Exception {

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The kit on real consensus, with finality proven by the validators' signatures. */
+/**
+ * Runs the connector test kit on a CometBFT chain, where a light client proves finality from the
+ * validators' signatures.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
 final class BftKitTest extends ConnectorKit {

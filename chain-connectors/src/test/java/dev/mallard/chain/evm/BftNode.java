@@ -23,14 +23,17 @@ import org.web3j.crypto.TransactionEncoder;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
-/** The only validator of a chain with CometBFT and an EVM: real consensus, a block every 0.7 s. */
+/**
+ * The single validator of a CometBFT chain with an EVM. It runs real consensus and produces a block
+ * every 0.7 s.
+ */
 final class BftNode implements TestNode, AutoCloseable {
   private static final long CHAIN = 71001;
   private static final int PORTS = 4;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final BigInteger FEE_PER_GAS = BigInteger.valueOf(20_000_000_000L);
 
-  /** The first account of every development chain: its key is known to all. */
+  /** The first account of every development chain, whose private key is public knowledge. */
   private static final Credentials PAYER =
       Credentials.create("0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80");
 
@@ -44,7 +47,10 @@ final class BftNode implements TestNode, AutoCloseable {
     this.rpc = new RawRpc(url());
   }
 
-  /** The program in {@code -Dmallard.bft-chain}, or that of test networks. */
+  /**
+   * Returns the chain binary named by {@code -Dmallard.bft-chain} or {@code MALLARD_BFT_CHAIN}, by
+   * default the one that test networks use.
+   */
   static Path binary() throws Exception {
     String named = System.getenv().getOrDefault("MALLARD_BFT_CHAIN", "");
     String given = System.getProperty("mallard.bft-chain", named);
@@ -181,7 +187,7 @@ final class BftNode implements TestNode, AutoCloseable {
     rpc.close();
   }
 
-  /** The first of as many ports in a row. */
+  /** Returns the first of {@code PORTS} consecutive free ports. */
   private static int freePorts() throws IOException {
     int first = TestPorts.free();
     while (!IntStream.range(first, first + PORTS).allMatch(BftNode::isFree)) {

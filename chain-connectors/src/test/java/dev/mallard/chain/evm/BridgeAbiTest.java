@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.web3j.abi.EventEncoder;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
-/** The wrappers are generated from the current contracts, and must also speak to version 1. */
+/**
+ * Checks that the wrappers, which are generated from the current contracts, remain compatible with
+ * version 1 contracts.
+ */
 final class BridgeAbiTest {
   private static final String KEY = BridgeAddress.ZERO.toHex();
   private static final byte[] WORD = new byte[32];

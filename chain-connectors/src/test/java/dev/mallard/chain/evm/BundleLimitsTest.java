@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Bundle limits against the real contracts: how they are read, and that bundles within them fit.
+ * Tests bundle limits against the real contracts: how the connector reads them, and that a bundle
+ * within them fits into a transaction.
  */
 @Tag("OUT-3")
 final class BundleLimitsTest {
@@ -47,7 +48,10 @@ final class BundleLimitsTest {
   private static final Bytes RETURNS = Bytes.repeat((byte) 0xaa, 20);
   private static final Bytes REVERTS = Bytes.repeat((byte) 0xbb, 20);
 
-  /** Loops until 512 gas are left, then pushes the arguments for returning 1,024 bytes. */
+  /**
+   * Bytecode that loops until 512 gas are left, then pushes the arguments to return or revert with
+   * 1,024 bytes.
+   */
   private static final String BURN = "0x5b6102005a116000576104006000";
 
   @TempDir private Path folder;
@@ -151,7 +155,7 @@ final class BundleLimitsTest {
   void noBundleReaches128KiBWithTheLargestCertificate() {
     int envelopeBytes = 200;
     int signers = TableUpdate.VALIDATORS_MAX;
-    for (int size = 1; size <= 2_049; size += 32) { // the most padding
+    for (int size = 1; size <= 2_049; size += 32) { // These sizes need the most ABI padding.
       Delivery delivery =
           new Delivery(
               OUT,
@@ -182,7 +186,7 @@ final class BundleLimitsTest {
           Bytes.concatenate(Bytes.fromHexString("0x02000000000000000001"), REVERTS, Bytes.of(4, 0));
       entries.add(system(Bytes.concatenate(answerHead, filled(1_024 + size))));
     }
-    entries.add(system(Bytes.concatenate(Bytes.of(1), filled(16_383)))); // a receipt
+    entries.add(system(Bytes.concatenate(Bytes.of(1), filled(16_383)))); // This entry is a receipt.
     List<Validator> validators =
         IntStream.range(0, TableUpdate.VALIDATORS_MAX)
             .mapToObj(i ->

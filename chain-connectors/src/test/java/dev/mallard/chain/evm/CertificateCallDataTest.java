@@ -16,7 +16,7 @@ final class CertificateCallDataTest {
   @Test
   @Tag("CERT-2")
   void paritiesStandWithTheirValidators() {
-    // Validators 0, 5 and 9; the second one's point is odd.
+    // Validators 0, 5 and 9 have signed; the second signature has an odd y parity.
     Bytes bitmap = Bytes.fromHexString("0x2102");
     Bytes compact = Bytes.fromHexString(R + s("7f") + R + s("ff") + R + s("01"));
     CertificateCallData data = CertificateCallData.of(bitmap, compact);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node reads of a connection in the real contracts. */
+/** Tests how a node reads a connection's settings and recovery state from the real contracts. */
 final class ConnectionReaderTest {
   private static final StreamId OUT = new StreamId(new RsmId(7001), TestBridge.OTHER);
   private static final StreamId IN = OUT.reverse();

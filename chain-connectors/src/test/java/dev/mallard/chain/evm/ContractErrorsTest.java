@@ -30,8 +30,9 @@ final class ContractErrorsTest {
   }
 
   /**
-   * What a user may meet. Wallets know an error only if the called contract's own ABI has it; that
-   * the TokenBridge's has those of the Outbox and of tokens too is checked by the compiler.
+   * Covers the errors that a user can encounter. A wallet decodes an error only if the called
+   * contract's own ABI declares it. Naming the Outbox's and the tokens' errors through {@code
+   * TokenBridge} makes the compiler check that its ABI includes them.
    */
   @Test
   void whateverUsersMeetHasASentence() {
@@ -124,7 +125,7 @@ final class ContractErrorsTest {
         "the bond is held until a time that is not known yet", explain(held, "f".repeat(64)));
   }
 
-  /** Recipients choose what they revert with, and it ends in terminals and logs. */
+  /** A recipient chooses its revert reason freely, and the text ends up in terminals and logs. */
   @Test
   void strangersTextIsShortAndPrintable() {
     String text = "08c379a0" + "0".repeat(62) + "20";

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Several deliveries of one stream on their way into the chain at once ([DLV-2]). */
+/** Tests a stream that has several delivery transactions pending at once ([DLV-2]). */
 @Tag("DLV-2")
 final class DeliveriesUnderWayTest {
   @AutoClose private Anvil anvil;
@@ -44,7 +44,7 @@ final class DeliveriesUnderWayTest {
     anvil.stopMining();
   }
 
-  /** Entries {@code from..to}, two a delivery. */
+  /** Submits entries {@code from..to}, two in each delivery. */
   private List<Submission.Sent> submit(long from, long to) throws Exception {
     List<Submission.Sent> sent = new ArrayList<>();
     for (long first = from; first < to; first += 2) {
@@ -91,7 +91,10 @@ final class DeliveriesUnderWayTest {
     requireSuccess(sent);
   }
 
-  /** A chain node that was restarted; and one whose pool can't be seen, before and after. */
+  /**
+   * Simulates a restart of the chain node, both with a visible transaction pool and with a hidden
+   * one.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aPoolThatLosesEverythingIsFilledAgain(boolean isHidden) throws Exception {
@@ -107,7 +110,7 @@ final class DeliveriesUnderWayTest {
     requireSuccess(sent);
   }
 
-  /** As CometBFT chains with an EVM do it. */
+  /** Returns a proxy rule that hides pending transactions, as CometBFT chains with an EVM do. */
   static MisbehavingRpc.Lie hiddenPool(Anvil anvil) {
     return (method, params, answer) -> {
       if (method.equals("eth_getTransactionCount")) {
@@ -154,7 +157,10 @@ final class DeliveriesUnderWayTest {
     assertTrue(theirs.mined(last).success());
   }
 
-  /** Such an RPC says so, or simulates the present state all the same. */
+  /**
+   * An RPC without state overrides either rejects the extra argument, or ignores it and simulates
+   * on the current state.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -195,7 +201,10 @@ final class DeliveriesUnderWayTest {
     requireSuccess(mined(submit(5, 6)));
   }
 
-  /** Nobody asks for them any more, and yet they hold the money, and their nonces. */
+  /**
+   * The caller no longer checks the lost transactions, but they still reserve their funds and
+   * nonces.
+   */
   @Test
   void whatIsLostAndForgottenKeepsNoMoney() throws Exception {
     leaveMoneyForTwo(submit(1, 4).getFirst());
@@ -211,7 +220,7 @@ final class DeliveriesUnderWayTest {
     requireSuccess(mined(List.of(sent)));
   }
 
-  /** And a half. */
+  /** Sets the balance to two and a half times the maximum cost of the given transaction. */
   private void leaveMoneyForTwo(Submission.Sent one) {
     BigInteger cost = quantity(one, "gas").multiply(quantity(one, "maxFeePerGas"));
     anvil.rpc(
@@ -226,7 +235,7 @@ final class DeliveriesUnderWayTest {
     return new BigInteger(hex.substring(2), 16);
   }
 
-  /** Recipients may behave in a simulation, and take all that they are allowed in a block. */
+  /** A recipient can use little gas in a simulation, and then its whole gas limit in a block. */
   @Test
   void aDeliveryThatRanDryGetsAllThatSendersAllow() throws Exception {
     AtomicInteger asked = new AtomicInteger();
@@ -258,7 +267,7 @@ final class DeliveriesUnderWayTest {
     requireSuccess(mined(sent));
   }
 
-  /** Another replica delivers while ours are under way. */
+  /** Another replica delivers the entries while this node's transactions are pending. */
   @Test
   void whatSomebodyElseDeliversMeanwhileHoldsNothingUp() throws Exception {
     submit(1, 4);

@@ -21,8 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Two streams with one account, and every trouble that a pool, a chain node, another validator or a
- * restart can make, in any order. Afterwards everything gets in.
+ * Runs two streams on one account under random faults: dropped transactions, RPC failures, fee
+ * spikes, reorgs, deliveries by another validator, and restarts. Once the faults end, both streams
+ * must make progress.
  */
 @Tag("DLV-2")
 @Tag("G-2")
@@ -37,7 +38,7 @@ final class DeliveryTroublesTest {
   @AutoClose private MisbehavingRpc proxy;
   private ChainConnector chain;
 
-  /** One stream's deliveries, as a node drives them. */
+  /** Submits and tracks one stream's deliveries, as a node does. */
   private final class Driver {
     private final StreamId stream;
     private final Deque<Submission.Sent> underWay = new ArrayDeque<>();

@@ -12,17 +12,17 @@ import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.abi.datatypes.generated.Uint96;
 
-/** Answers of {@code StakeRegistry.table} as web3j's own encoder writes them. */
+/** Encodes return values of {@code StakeRegistry.table} with web3j's encoder. */
 final class EncodedRegistry {
 
   private EncodedRegistry() {}
 
-  /** Hex without a prefix. */
+  /** Returns the registry's ABI encoding in hex, without a {@code 0x} prefix. */
   static String encoded(Registry registry) {
     return encoded(registry, registry.entry(0).endpoint());
   }
 
-  /** As above, with another endpoint for the first validator. */
+  /** Returns the registry's ABI encoding in hex, with the first validator's endpoint replaced. */
   static String encoded(Registry registry, String firstEndpoint) {
     List<DynamicStruct> rows =
         registry.entries().stream()

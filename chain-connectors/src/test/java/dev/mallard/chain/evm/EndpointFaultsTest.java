@@ -37,7 +37,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Endpoints that fail, lie about their chain or fall behind ([OUT-2]). */
+/** Tests RPC endpoints that fail, serve the wrong chain or fall behind ([OUT-2]). */
 @Tag("system")
 final class EndpointFaultsTest {
   @AutoClose private Anvil anvil;

@@ -10,7 +10,10 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 
-/** New contracts on a running node, which connectors reach through a proxy that can go away. */
+/**
+ * Freshly deployed fake contracts on a running chain node. Connectors reach them through a proxy,
+ * which simulates outages.
+ */
 class EvmChainUnderTest implements ChainUnderTest {
   private final TestNode node;
   private final FinalityProof finality;

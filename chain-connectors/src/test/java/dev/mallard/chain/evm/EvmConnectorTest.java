@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The connector on a chain where nothing goes wrong. */
+/** Tests the EVM connector on a chain without faults. */
 final class EvmConnectorTest {
   @AutoClose private Anvil anvil;
   private TestBridge bridge;
@@ -157,7 +157,10 @@ final class EvmConnectorTest {
     assertEquals(300, readToTheEnd(start), "the same after a long absence");
   }
 
-  /** Counts entries as they come, each once and in order. */
+  /**
+   * Reads up to the finalized head and returns the number of entries. Asserts that each arrives
+   * once and in order.
+   */
   private long readToTheEnd(OutboxCursor start) throws Exception {
     OutboxCursor cursor = start;
     long count = 0;

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Options that make no sense are refused; credentials go where they belong and nowhere else. */
+/**
+ * Checks that invalid options are rejected, and that the error messages do not reveal credentials.
+ */
 final class EvmOptionsTest {
   private static EvmOptions options(List<URI> urls, Optional<URI> webSocket) {
     return new EvmOptions(

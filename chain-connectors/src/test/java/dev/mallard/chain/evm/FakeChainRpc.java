@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A JSON-RPC server that answers each method, and each contract call by its selector, with the text
- * it was given. Lets in only who knows the password.
+ * A JSON-RPC server that returns a canned response for each method, and for each contract call by
+ * its selector. It requires basic authentication with the credentials in its URL.
  */
 final class FakeChainRpc implements AutoCloseable {
   private static final Pattern METHOD = Pattern.compile("\"method\":\"(\\w+)\"");
@@ -37,13 +37,13 @@ final class FakeChainRpc implements AutoCloseable {
   }
 
   /**
-   * From now on {@code key}, a method or {@code eth_call:0xSELECTOR}, has this JSON as its result.
+   * Sets the JSON result for {@code key}, which is a method name or {@code eth_call:0xSELECTOR}.
    */
   void result(String key, String json) {
     answers.put(key, "\"result\":" + json);
   }
 
-  /** From now on {@code key} fails with this JSON-RPC error. */
+  /** Makes requests for {@code key} fail with a JSON-RPC error that has the given message. */
   void error(String key, String message) {
     answers.put(key, "\"error\":{\"code\":-32000,\"message\":\"" + message + "\"}");
   }

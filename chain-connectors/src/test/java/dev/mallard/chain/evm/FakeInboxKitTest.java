@@ -22,7 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Every case of the verifying kit fails on an Inbox that verifies nothing. */
+/**
+ * Checks the verifying test kit itself: each of its tests must fail on an Inbox that verifies
+ * nothing.
+ */
 @Tag("system")
 final class FakeInboxKitTest {
   static List<Method> cases() {

@@ -9,7 +9,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.BigRange;
 
-/** Fees stay within their bounds, and a replacement always outbids what it replaces. */
+/**
+ * Checks that fees stay within their bounds, and that a replacement always outbids the transaction
+ * it replaces.
+ */
 final class FeePolicyPropertyTest {
   private static final FeeOptions OPTIONS = FeeOptions.DEFAULT;
   private final FeePolicy policy = new FeePolicy(OPTIONS);

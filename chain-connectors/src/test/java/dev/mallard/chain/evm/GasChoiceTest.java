@@ -12,7 +12,10 @@ final class GasChoiceTest {
   private final GasChoice choice = new GasChoice(12_000_000);
   private long next = 1;
 
-  /** Sends until one gets what the simulation says, and returns how many did not. */
+  /**
+   * Sends deliveries until one gets a gas limit based on its simulation. Returns how many got the
+   * full allowance before that.
+   */
   private int careful() {
     int careful = 0;
     while (choice.limit(next, 800_000, ALLOWED) == ALLOWED) {
@@ -50,7 +53,10 @@ final class GasChoiceTest {
     assertEquals(16, careful(), "that was long ago");
   }
 
-  /** A stranger may deliver the first entries of what failed, so that the next begins later. */
+  /**
+   * A third party may deliver the first entries of a failed delivery, so that the retry starts at a
+   * later index.
+   */
   @Test
   void aFailureIsRememberedHoweverMuchOfItSomebodyElseDelivers() {
     choice.onSent(50);

@@ -23,7 +23,10 @@ import org.web3j.protocol.Web3j;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Against a node that answers the first request only when a whole crowd has asked. */
+/**
+ * Tests the batching of concurrent requests. The fake chain node holds its first response until all
+ * callers are waiting.
+ */
 @Tag("G-4")
 final class GatheringServiceTest {
   private static final int CROWD = 50;
@@ -32,7 +35,7 @@ final class GatheringServiceTest {
   private final AtomicInteger requests = new AtomicInteger();
   private final CountDownLatch crowd = new CountDownLatch(1);
 
-  /** Tells each account's balance: its address. */
+  /** Responds to each balance request with the account's address as its balance. */
   private void answer(HttpExchange exchange) throws IOException {
     JsonNode asked = json.readTree(exchange.getRequestBody().readAllBytes());
     requests.incrementAndGet();

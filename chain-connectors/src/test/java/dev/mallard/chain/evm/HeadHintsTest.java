@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hints over a WebSocket that comes and goes. */
+/** Tests new-head notifications over a WebSocket connection that fails and recovers. */
 @Tag("G-2")
 final class HeadHintsTest {
   static EvmOptions withHints(EvmOptions options, int port) {
@@ -43,7 +43,10 @@ final class HeadHintsTest {
         options.fees());
   }
 
-  /** Mines until a hint comes: the subscription may take a moment. */
+  /**
+   * Mines blocks until a new-head notification arrives, because the subscription may take a moment
+   * to start.
+   */
   private static void requireHint(Anvil anvil, Semaphore hints) throws Exception {
     hints.drainPermits();
     Eventually.is(

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** States that are asked for along with the heads: cheaper, and no less checked. */
+/**
+ * Tests that contract state is fetched in one batch with the chain heads, which saves requests
+ * without weakening any check.
+ */
 final class HeadStatesTest {
   private final Semaphore hints = new Semaphore(0);
   @AutoClose private Anvil anvil;
@@ -54,7 +57,10 @@ final class HeadStatesTest {
         });
   }
 
-  /** What a follower does after a hint; returns the requests that it took. */
+  /**
+   * Polls the chain as a follower does after a new-head notification, and returns the number of
+   * requests made.
+   */
   private long look() throws Exception {
     long before = proxy.requests();
     ChainHeads heads = chain.heads();
@@ -79,7 +85,10 @@ final class HeadStatesTest {
     return look();
   }
 
-  /** Until finalized blocks are such that were the newest one with a hint. */
+  /**
+   * Mines and polls until the finalized block is one whose state was fetched while it was the
+   * newest block.
+   */
   private void settle() throws Exception {
     for (int i = 0; i < 4; i++) {
       mineAndLook();
@@ -113,7 +122,10 @@ final class HeadStatesTest {
     assertEquals(2, last.blocks().getFirst().entries().size());
   }
 
-  /** One stale answer at the block that holds the entries must not let the cursor pass them. */
+  /**
+   * A single stale response at the block that holds the entries must not make the connector skip
+   * them.
+   */
   @Test
   @Tag("OUT-2")
   @Tag("G-2")

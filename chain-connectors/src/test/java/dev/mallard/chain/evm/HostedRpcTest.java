@@ -29,7 +29,7 @@ import org.web3j.protocol.core.methods.response.Log;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Limits of hosted endpoints, in each form in which they are reported. */
+/** Tests the handling of hosted endpoints' limits, in each form in which providers report them. */
 final class HostedRpcTest {
   private final JsonMapper json = JsonMapper.builder().build();
   private final AtomicInteger requests = new AtomicInteger();
@@ -78,7 +78,10 @@ final class HostedRpcTest {
         new Response(503, "busy", ""));
   }
 
-  /** Returns each call's first parameter, and an error from call {@code served} on. */
+  /**
+   * Responds to the first {@code served} calls with their first parameter, and to the rest with an
+   * error.
+   */
   private Response echo(JsonNode request, int served) {
     List<Object> all = new ArrayList<>();
     for (JsonNode call : request.isArray() ? request : List.of(request)) {

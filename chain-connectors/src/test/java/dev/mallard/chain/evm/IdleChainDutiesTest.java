@@ -24,12 +24,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.ECKeyPair;
 
-/** Time passes, and only the node's own transactions produce blocks. The node is not told so. */
+/**
+ * Tests validator duties on a chain where only the node's own transactions produce blocks. The node
+ * is not configured to expect such a chain.
+ */
 @Tag("EPOCH-2")
 final class IdleChainDutiesTest {
   private static final long HOUR = 3_600;
 
-  /** Covers the clock's grace period. */
+  /** Extra seconds that cover the chain clock's grace period. */
   private static final long MARGIN = 300;
 
   private final AtomicLong later = new AtomicLong();
@@ -79,7 +82,12 @@ final class IdleChainDutiesTest {
             .stringValue());
   }
 
-  /** How many transactions the node sends once so much time has passed. */
+  /**
+   * Advances time by the given seconds, runs the duties, and returns how many transactions the node
+   * sent.
+   *
+   * @param before the number of validators whose turn precedes this node's
+   */
   private long sentAfter(long seconds, int before) throws Exception {
     anvil.stopMining();
     long first = nonce("latest");

@@ -32,7 +32,10 @@ final class InboxEventDecoderTest {
         new AbiReader(data.toArrayUnsafe()));
   }
 
-  /** That a message of ours, from {@code first} on, has this outcome. */
+  /**
+   * Decodes a receipt event that reports the given outcome for the local message whose index is
+   * {@code first}, in hex.
+   */
   private static Optional<InboxEvent> receipt(String first, int outcome) throws Exception {
     Bytes outcomes = Bytes.concatenate(Bytes.of(outcome), Bytes.wrap(new byte[31]));
     Bytes data = Bytes.concatenate(word(first), word(OUTCOMES_AT), word("0"), word("1"), outcomes);
@@ -46,7 +49,7 @@ final class InboxEventDecoderTest {
     assertEquals(Optional.empty(), receipt("ffffffffffffffff", 2));
   }
 
-  /** The Inbox repeats what a chain that lies wrote, whatever its length. */
+  /** The Inbox emits the receipt that a Byzantine chain wrote, regardless of its length. */
   @Test
   @Tag("G-4")
   void aReceiptOfMoreEntriesThanATransactionDeliversIsPassedOver() throws Exception {

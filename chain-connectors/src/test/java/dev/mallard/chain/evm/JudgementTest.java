@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class JudgementTest {
   private static final long SENT = 10;
 
-  /** An accumulator is its count here. */
+  /** Returns a fake accumulator that encodes the count. */
   private static Hash32 acc(long count) {
     return Hash32.of(
         Bytes.concatenate(Bytes.wrap(new byte[24]), Bytes.ofUnsignedLong(count)).toArray());
@@ -36,7 +36,7 @@ final class JudgementTest {
     return Judgement.of(said, SENT, isOld, at -> at < 3 ? Optional.empty() : Optional.of(acc(at)));
   }
 
-  /** Whatever number, epoch and header an honest node gave it. */
+  /** An honest node may sign sent entries under any bundle number, epoch and header. */
   @Test
   void whatWasSentIsTrue() throws Exception {
     for (long count = 3; count <= SENT; count++) {
@@ -53,7 +53,7 @@ final class JudgementTest {
     assertEquals(Judgement.LIE, judge(1, 3, acc(4), false));
   }
 
-  /** This node may see blocks later than an honest signer. */
+  /** This node may see a block later than an honest signer does. */
   @Test
   void aCountThatIsNotReachedIsALieOnlyAfterAWhile() throws Exception {
     for (long count : new long[] {SENT + 1, Long.MAX_VALUE, -1}) {

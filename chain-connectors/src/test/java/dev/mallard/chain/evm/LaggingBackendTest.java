@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One URL in front of backends of which some lag. */
+/** Tests an RPC URL whose load balancer has backends that lag behind the chain. */
 final class LaggingBackendTest {
 
   @Test

@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A JSON-RPC server in front of a real chain, with faults to switch on. */
+/** A JSON-RPC proxy in front of a real chain, into which tests inject faults. */
 final class MisbehavingRpc implements AutoCloseable {
   private final JsonMapper json = JsonMapper.builder().build();
   private final HttpClient http =
@@ -41,29 +41,31 @@ final class MisbehavingRpc implements AutoCloseable {
   private volatile String refusal = "";
   private volatile Lie lie = (method, params, answer) -> {};
 
-  /** What goes wrong with whole requests. */
+  /** A fault that affects a whole HTTP request. */
   enum Fault {
     NONE,
     STATUS_500,
     NO_JSON,
-    /** Truncated in the middle, with the full length promised. */
+    /** The response declares its full length, but ends halfway. */
     CUT,
     CLOSED_SOCKET,
-    /** The chain gets the request, the caller no answer. */
+    /** The chain receives the request, but the caller gets no response. */
     ANSWER_LOST,
     SILENCE,
-    /** One byte now and then, for ever. */
+    /** The response arrives one byte at a time and never completes. */
     TRICKLE,
-    /** More than any limit. */
+    /** The response exceeds any size limit. */
     ENDLESS,
-    /** Valid JSON that is no answer. */
+    /** The response is valid JSON, but not a response to the request. */
     OTHER_JSON
   }
 
-  /** Changes single answers. */
+  /** Rewrites individual JSON-RPC responses. */
   @FunctionalInterface
   interface Lie {
-    /** Changes the first log of each answer that has one. */
+    /**
+     * Returns a rewriter that changes the first log of each non-empty {@code eth_getLogs} response.
+     */
     static Lie aboutFirstLog(java.util.function.Consumer<ObjectNode> change) {
       return (method, params, answer) -> {
         if (method.equals("eth_getLogs") && !answer.get("result").isEmpty()) {
@@ -72,7 +74,10 @@ final class MisbehavingRpc implements AutoCloseable {
       };
     }
 
-    /** {@code answer} is the JSON-RPC answer with its {@code result}. */
+    /**
+     * Modifies {@code answer} in place. It is the whole JSON-RPC response object, including {@code
+     * result}.
+     */
     void tell(String method, JsonNode params, ObjectNode answer);
   }
 
@@ -100,7 +105,10 @@ final class MisbehavingRpc implements AutoCloseable {
     lie = now;
   }
 
-  /** These transactions never reach the chain. */
+  /**
+   * Rejects matching transactions with the given error message, without forwarding them to the
+   * chain.
+   */
   void refuse(Predicate<RawTransaction> which, String message) {
     refusal = message;
     isRefused = which;
@@ -116,7 +124,10 @@ final class MisbehavingRpc implements AutoCloseable {
     return requests.get();
   }
 
-  /** A lie that fails would look like a closed socket: it fails the test instead. */
+  /**
+   * Stops the proxy, and fails the test if a rewriter has thrown. To the connector, such a bug
+   * would only look like a closed socket.
+   */
   @Override
   public void close() {
     server.stop(0);
@@ -130,7 +141,7 @@ final class MisbehavingRpc implements AutoCloseable {
 
   private void handle(HttpExchange exchange) throws IOException {
     byte[] request = exchange.getRequestBody().readAllBytes();
-    if (request.length == 0) { // somebody who knew this port's last owner, with a WebSocket
+    if (request.length == 0) { // A stray WebSocket client expects this port's previous owner.
       exchange.sendResponseHeaders(400, -1);
       return;
     }
@@ -199,7 +210,7 @@ final class MisbehavingRpc implements AutoCloseable {
       return answer;
     }
     if (!answer.isArray()) {
-      return answer; // the chain has refused the whole batch
+      return answer; // The chain has rejected the whole batch.
     }
     for (JsonNode one : answer) {
       JsonNode call = request.get(one.get("id").intValue());

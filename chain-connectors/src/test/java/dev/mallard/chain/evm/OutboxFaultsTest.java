@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Readings of the Outbox that do not fit together, and reorganisations ([OUT-2]). */
+/** Tests inconsistent responses about the Outbox, and reorgs ([OUT-2]). */
 @Tag("OUT-2")
 final class OutboxFaultsTest {
   private static final String SOME_HASH = "0x" + "ab".repeat(32);
@@ -49,7 +49,10 @@ final class OutboxFaultsTest {
     return from.readOutbox(bridge.outgoing(), cursor, from.heads().finalized(), 16);
   }
 
-  /** While the proxy lies the read is suspect; then another endpoint, or the truth, is believed. */
+  /**
+   * Asserts that a read is suspect while the proxy falsifies responses, and that it succeeds
+   * through a second endpoint or once the proxy is honest again.
+   */
   private void requireSuspectUntilHonest(MisbehavingRpc.Lie lie) throws Exception {
     proxy.with(lie);
     OutboxRead.Suspect suspect = assertInstanceOf(OutboxRead.Suspect.class, read(chain, start));
@@ -67,7 +70,10 @@ final class OutboxFaultsTest {
     return method.equals("eth_getLogs");
   }
 
-  /** A node that lags once behind the head that it names, or that answers from a stale cache. */
+  /**
+   * Simulates a chain node that briefly lags behind the head it reports, or responds from a stale
+   * cache.
+   */
   @Test
   @Tag("G-1")
   void whatAStaleCountHidBehindTheCursorIsReadOnceTheCountIsRight() throws Exception {
@@ -124,7 +130,10 @@ final class OutboxFaultsTest {
         });
   }
 
-  /** The entries before a dropped log are kept, with their block left open; nothing after it is. */
+  /**
+   * Asserts that a read keeps only the entries before a dropped log and leaves their block open,
+   * and that an honest read then returns the rest.
+   */
   private void requireReadUpTo(long kept, long all, MisbehavingRpc.Lie lie) throws Exception {
     proxy.with(lie);
     OutboxRead.Progress part = assertInstanceOf(OutboxRead.Progress.class, read(chain, start));

@@ -60,7 +60,10 @@ final class PayoutEventsTest {
         decode(log(4, DELAYED, 2, 7, 3, 1_000)));
   }
 
-  /** Both directions count their messages from 1, and the event does not say which one it is. */
+  /**
+   * Both directions number their messages from 1, and the event does not say which direction it
+   * refers to.
+   */
   @Test
   void aRefundIsToldFromAnArrivalByWhatTheInboxSaysNext() throws Exception {
     LogRecord delayed = log(4, DELAYED, 2, 7, 3, 0);

@@ -37,7 +37,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.crypto.RawTransaction;
 import org.web3j.crypto.transaction.type.Transaction1559;
 
-/** Each refusal of a pool leads to progress, or to a message that quotes it. */
+/**
+ * Checks that each rejection by a transaction pool leads either to progress or to an error message
+ * that quotes it.
+ */
 final class PoolRefusalsTest {
   private static final long GWEI = 1_000_000_000;
   private static final TransactionTemplate PAYMENT =
@@ -109,7 +112,7 @@ final class PoolRefusalsTest {
     return chain.sendingProblem().orElseThrow().toString();
   }
 
-  /** As a command does, on a clock that advances whenever it is read. */
+  /** Sends a payment as a CLI command does, with a clock that advances whenever it is read. */
   private Hash32 pay() throws IOException {
     TimedWait wait =
         new TimedWait(Duration.ofSeconds(30), progress::add, () -> now = now.plusSeconds(3));
@@ -244,7 +247,7 @@ final class PoolRefusalsTest {
     assertEquals(Optional.empty(), chain.sendingProblem());
   }
 
-  /** A gateway that repeats a request reports the response to the second one. */
+  /** A gateway that retries a request returns the response to the second attempt. */
   @ParameterizedTest
   @ValueSource(strings = {"nonce too low", "insufficient funds", "upstream timed out"})
   void aCommandFindsItsTransactionBehindAnError(String error) throws Exception {
@@ -280,7 +283,7 @@ final class PoolRefusalsTest {
     assertThrows(NonceTakenException.class, this::pay);
   }
 
-  /** geth keeps the state of 128 blocks, and a finalized block may be older than that. */
+  /** Geth keeps the state of only 128 blocks, and the finalized block may be older than that. */
   @ParameterizedTest
   @ValueSource(ints = {0, 8})
   void aTakenNonceIsFoundWithoutOldState(int statesKept) {
@@ -299,7 +302,7 @@ final class PoolRefusalsTest {
     assertThrows(NonceTakenException.class, this::pay);
   }
 
-  /** geth 1.15.0 to 1.15.3 offer such a transaction to their pool again every minute. */
+  /** Geth 1.15.0 to 1.15.3 resubmit a rejected transaction to their pool every minute. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -336,7 +339,7 @@ final class PoolRefusalsTest {
     assertEquals("0x1", anvil.rpc("eth_getBalance", PAYMENT.to(), "latest").stringValue());
   }
 
-  /** Another backend of a gateway may have accepted it. */
+  /** Another backend of a gateway may have accepted the transaction. */
   @Test
   void anOutbidTransactionMayStillBeMined() {
     anvil.stopMining();

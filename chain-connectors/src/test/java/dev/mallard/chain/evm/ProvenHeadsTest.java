@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the connector makes of a finality that is proven. */
+/**
+ * Tests how the connector uses a {@code FinalityProof} to verify the finalized head that an
+ * endpoint reports.
+ */
 @Tag("OUT-2")
 final class ProvenHeadsTest {
   @AutoClose private Anvil anvil;

@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads the Outbox through an endpoint that has dropped everything before a horizon. */
+/** Tests reading the Outbox through an endpoint that has pruned all history before some block. */
 @Tag("CATCH-2")
 final class PrunedHistoryTest {
   @AutoClose private Anvil anvil;
@@ -40,7 +40,10 @@ final class PrunedHistoryTest {
   private TestBridge bridge;
   private StreamId stream;
 
-  /** How dropped logs are reported; the empty text stands for an empty list. */
+  /**
+   * The error messages with which an endpoint reports pruned logs. The empty string stands for an
+   * endpoint that silently omits them.
+   */
   private static final List<String> REFUSALS =
       List.of("pruned history unavailable", "computer says no", "");
 
@@ -96,7 +99,7 @@ final class PrunedHistoryTest {
     return (OutboxRead.Progress) read(archive, archive.start(stream));
   }
 
-  /** Sends after a long idle time, and returns the block. */
+  /** Sends entries after 40 idle blocks, finalizes them, and returns the number of their block. */
   private long sendLater(int entries) {
     anvil.mine(40);
     bridge.send(entries);

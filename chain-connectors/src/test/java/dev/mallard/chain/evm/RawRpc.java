@@ -12,7 +12,10 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks a chain straight, for what tests need to know or do. */
+/**
+ * A minimal JSON-RPC client with which tests query and control a chain directly, without the
+ * connector.
+ */
 final class RawRpc implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

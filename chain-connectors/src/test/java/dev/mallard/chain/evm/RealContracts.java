@@ -43,7 +43,10 @@ import org.web3j.crypto.Credentials;
 import org.web3j.crypto.ECKeyPair;
 import tools.jackson.databind.JsonNode;
 
-/** The bridge's own contracts on an {@link Anvil}, with four validators of the other chain. */
+/**
+ * The production contracts deployed on an {@link Anvil}, connected to a remote chain with four
+ * validators.
+ */
 final class RealContracts {
   private static final int VALIDATORS = 4;
   private static final int SIGNERS = 3;
@@ -66,7 +69,10 @@ final class RealContracts {
   }
 
   /**
-   * @param stakeModule who holds the validators' stake; zero if they bond
+   * Deploys the contracts with epochs of one to two seconds.
+   *
+   * @param stakeModule the staking module that holds the validators' stake, or zero if they bond in
+   *     the registry
    */
   RealContracts(Anvil anvil, RsmId source, BridgeAddress stakeModule) {
     this(anvil, source, stakeModule, 1, 2);
@@ -89,7 +95,9 @@ final class RealContracts {
     connect(source, Bytes.wrap(tableUpdate().getValue()));
   }
 
-  /** Registers a chain's validator set; messages to it are free. */
+  /**
+   * Registers a remote chain's validator set, and sets the price of messages to that chain to zero.
+   */
   void connect(RsmId chain, Bytes validatorSet) {
     call(
         inbox,
@@ -101,8 +109,8 @@ final class RealContracts {
         List.of(new Uint64(chain.value()), new Uint56(BigInteger.ZERO), new Uint32(550_000)));
   }
 
-  /** Ten places. */
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes it
+  /** Returns the constructor arguments of a StakeRegistry for at most ten validators. */
+  @SuppressWarnings("rawtypes") // The web3j encoder takes raw types.
   private List<Type> registryRules(long epochSecondsMin, long epochSecondsMax) {
     return List.of(
         address(outbox),
@@ -115,9 +123,9 @@ final class RealContracts {
         new Uint64(1));
   }
 
-  /** The first epoch of this chain begins, with validators that have the same stake. */
+  /** Registers the given local validators with equal stake, and starts this chain's first epoch. */
   void activate(Credentials... validatorsHere) {
-    // No cap on new bonds: every later validator brings as much as each first one.
+    // New bonds are not capped, because each later validator bonds as much as each initial one.
     call(registry, "setRules", List.of(new Uint96(0), new Uint64(0), new Bool(false)));
     for (Credentials each : validatorsHere) {
       register(each);
@@ -142,7 +150,7 @@ final class RealContracts {
         stakeModule.equals(BridgeAddress.ZERO) ? "0x64" : "0x0");
   }
 
-  /** Connects a further chain, whose attestations name its Outbox. */
+  /** Connects another remote chain, whose attestations are bound to the given Outbox. */
   void open(RsmId chain, BridgeAddress outboxThere) {
     call(
         outbox,
@@ -152,7 +160,10 @@ final class RealContracts {
     call(inbox, "addSource", List.of(new Uint64(chain.value()), tableUpdate()));
   }
 
-  /** Waits out the notice, then installs the same validators and starts a rewind to entry 0. */
+  /**
+   * Announces a replacement and skips its notice period, then installs the same validators and
+   * starts a rewind to entry 0.
+   */
   void reanchorAtStart() {
     call(outbox, "announceReplacement", List.of(new Uint64(source.value())));
     anvil.rpc("evm_increaseTime", Duration.ofDays(31).toSeconds());
@@ -163,7 +174,7 @@ final class RealContracts {
         List.of(new Uint64(source.value()), tableUpdate(), new Uint64(0), new Uint64(0)));
   }
 
-  /** Takes back the Inbox's only entry. */
+  /** Completes the rewind by undoing the Inbox's only entry. */
   void unwindFirst(Hash32 entryHash) {
     call(
         inbox,
@@ -178,17 +189,20 @@ final class RealContracts {
     return new DynamicBytes(TableUpdate.write(table(), Long.MAX_VALUE).toArrayUnsafe());
   }
 
-  /** A validator leaves with the end of the epoch. */
+  /** Makes a validator leave the set at the end of the epoch. */
   void resign(BridgeAddress key) {
     call(registry, "resign", List.of(address(key)));
   }
 
-  /** Another validator's node says that it runs. */
+  /** Sends a heartbeat on behalf of the given validator. */
   void awake(Credentials validator) {
     callAs(BridgeAddress.fromHex(validator.getAddress()), registry, "awake", List.of());
   }
 
-  /** The other chain, whose Inbox that is, takes up the stake table of an epoch of this one. */
+  /**
+   * Tells the Outbox that the remote chain, whose Inbox is {@code inboxThere}, has adopted the
+   * local validator set of the given epoch.
+   */
   void confirm(Epoch epoch, BridgeAddress inboxThere) {
     callAs(
         inbox,
@@ -197,7 +211,7 @@ final class RealContracts {
         List.of(new Uint64(source.value()), new Uint64(epoch.number()), address(inboxThere)));
   }
 
-  /** Connects a further chain, whose contracts are named. */
+  /** Opens a connection in the Outbox to another remote chain with the given Outbox and Inbox. */
   void open(RsmId chain, BridgeAddress outboxThere, BridgeAddress inboxThere) {
     call(
         outbox,
@@ -205,7 +219,10 @@ final class RealContracts {
         List.of(new Uint64(chain.value()), address(outboxThere), address(inboxThere)));
   }
 
-  /** Anybody may, and it must succeed. */
+  /**
+   * Sends a transaction to the StakeRegistry from the deployer's account, and returns the result
+   * for the caller to check.
+   */
   SubmissionStatus.Mined callRegistry(String data) {
     JsonNode receipt =
         anvil.transact(
@@ -220,7 +237,7 @@ final class RealContracts {
         Long.decode(receipt.get("gasUsed").stringValue()));
   }
 
-  /** The accumulator that the registry has for a count of the stream to the other chain. */
+  /** Returns the accumulator that the registry has recorded for a count of the outgoing stream. */
   Hash32 noted(long count) {
     String data =
         BridgeAbi.REGISTRY
@@ -232,7 +249,7 @@ final class RealContracts {
             .stringValue());
   }
 
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes it
+  @SuppressWarnings("rawtypes") // The web3j encoder takes raw types.
   private void callAs(BridgeAddress from, BridgeAddress to, String function, List<Type> arguments) {
     anvil.fund(from.toHex());
     anvil.rpc("anvil_impersonateAccount", from.toHex());
@@ -261,7 +278,7 @@ final class RealContracts {
     return registry;
   }
 
-  /** A message to an account without code. */
+  /** Sends a message to an account without code. */
   void send(RsmId destination, int flags, long deadlineSeconds, byte[] payload) {
     send(destination, deployer, flags, deadlineSeconds, payload);
   }
@@ -280,12 +297,15 @@ final class RealContracts {
             new DynamicBytes(payload)));
   }
 
-  /** A delivery of everything sent so far, certified by three of four. */
+  /**
+   * Returns a delivery that starts at the stream's first entry, certified by three of the four
+   * validators.
+   */
   Delivery certified(List<OutboxEntry> entries, long sequence) {
     return certified(0, Hash32.ZERO, entries, sequence);
   }
 
-  /** One that begins where another one ends. */
+  /** Returns a certified delivery that continues from the given bundle number and accumulator. */
   Delivery certified(
       long previousSequence, Hash32 previousAcc, List<OutboxEntry> entries, long sequence) {
     RsmId here = new RsmId(anvil.chainId());
@@ -312,7 +332,10 @@ final class RealContracts {
         Bytes.wrap(signatures));
   }
 
-  /** As the Inbox computes it, for the first epoch and a header of zero. */
+  /**
+   * Returns the attestation digest that the Inbox computes for the first epoch and a zero header
+   * hash.
+   */
   byte[] digest(RsmId chain, long sequence, long count, Hash32 acc) {
     String data =
         encode(
@@ -329,17 +352,17 @@ final class RealContracts {
     return Bytes.fromHexString(answer).toArray();
   }
 
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes it
+  @SuppressWarnings("rawtypes") // The web3j encoder takes raw types.
   private static String encode(String function, List<Type> arguments) {
     return FunctionEncoder.encode(new Function(function, arguments, List.of()));
   }
 
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes it
+  @SuppressWarnings("rawtypes") // The web3j encoder takes raw types.
   private void call(BridgeAddress to, String function, List<Type> arguments) {
     call(to, function, arguments, "0x0");
   }
 
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes it
+  @SuppressWarnings("rawtypes") // The web3j encoder takes raw types.
   private void call(BridgeAddress to, String function, List<Type> arguments, String value) {
     anvil.transact(
         Map.of(
@@ -355,7 +378,7 @@ final class RealContracts {
             "0x989680"));
   }
 
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes it
+  @SuppressWarnings("rawtypes") // The web3j encoder takes raw types.
   private BridgeAddress deploy(String binary, List<Type> arguments) {
     String prefix = binary.startsWith("0x") ? "" : "0x";
     String data = prefix + binary + FunctionEncoder.encodeConstructor(arguments);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
-/** The verifying kit on the bridge's own contracts. */
+/** Runs the verifying test kit on the production contracts. */
 @Tag("system")
 final class RealContractsKitTest extends VerifyingConnectorKit {
   private static final StreamId OUTGOING = new StreamId(new RsmId(7001), new RsmId(7003));

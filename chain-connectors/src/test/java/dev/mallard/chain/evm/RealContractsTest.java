@@ -39,7 +39,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Entries cross between two chains with the bridge's own contracts, and their receipts return. */
+/**
+ * Tests that entries cross between two chains with the production contracts, and that their
+ * receipts return.
+ */
 final class RealContractsTest {
   private static final RsmId A = new RsmId(7001);
   private static final RsmId B = new RsmId(7002);
@@ -148,7 +151,7 @@ final class RealContractsTest {
     return new ContractErrors().explain(reason.toArray());
   }
 
-  /** A question is answered by whoever is asked, and the Inbox refuses what is no answer. */
+  /** A read-only call returns the recipient's result, or a failure if the recipient reverts. */
   @Test
   @Tag("DLV-4")
   void answersReturn() throws Exception {
@@ -185,7 +188,10 @@ final class RealContractsTest {
     assertTrue(toB.mined(good).success());
   }
 
-  /** The simulation sees the Inbox as it will stand: this fails if its storage is laid out anew. */
+  /**
+   * The simulation overrides the Inbox's storage with its expected state, so this test fails if the
+   * storage layout changes.
+   */
   @Test
   @Tag("DLV-2")
   void deliveriesStandBehindEachOther() throws Exception {

@@ -12,7 +12,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Registries for tests: keys and endpoints are made up from the index. */
+/** Builds registries for tests. Each validator's key and endpoint are derived from its index. */
 final class Registries {
 
   private Registries() {}

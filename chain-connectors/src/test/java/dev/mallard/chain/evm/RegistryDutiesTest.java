@@ -109,7 +109,10 @@ final class RegistryDutiesTest {
     return epoch() > before;
   }
 
-  /** With hundreds of bonds it takes more than any delivery; with less it fails, for everybody. */
+  /**
+   * With hundreds of bonds, ending an epoch needs more gas than any delivery. Under the gas limit
+   * for deliveries it would fail for every node.
+   */
   @Test
   void anEpochsEndGetsTheGasThatItNeeds() throws Exception {
     contracts.activate(TestBridge.KEY);
@@ -126,8 +129,9 @@ final class RegistryDutiesTest {
   }
 
   /**
-   * Somebody else was faster, perhaps to make the call fail: a validator who resigns and comes back
-   * pays less for that than whoever calls.
+   * Another account ends the epoch first, perhaps to make this node's call revert. The node must
+   * back off, because a validator that provokes reverts by resigning and rejoining pays less than
+   * the caller does.
    */
   @Test
   void whoWasRefusedIsNotHastyTheNextTime() throws Exception {
@@ -135,7 +139,7 @@ final class RegistryDutiesTest {
     anvil.rpc("evm_increaseTime", 10);
     anvil.mine(1);
     ValidatorDuties duties = chain.duties();
-    duties.perform(0); // it is awake
+    duties.perform(0); // This call sends the heartbeat.
     assertEquals(1, epoch());
     anvil.stopMining();
     duties.perform(0);
@@ -161,7 +165,7 @@ final class RegistryDutiesTest {
     Eventually.is("the third epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 2));
   }
 
-  /** It would pay for nothing, for as long as it runs on. */
+  /** Otherwise a resigned validator would pay for useless heartbeats as long as its node runs. */
   @Test
   void whoHasLeftIsNotAwake() throws Exception {
     contracts.activate(TestBridge.KEY);
@@ -224,7 +228,10 @@ final class RegistryDutiesTest {
     return Long.decode(anvil.rpc("eth_getTransactionCount", KEY.toHex(), "latest").stringValue());
   }
 
-  /** Where a staking module holds the stake, somebody has to see that a validator has less. */
+  /**
+   * If a staking module holds the stake, some node must notice that a validator's stake has dropped
+   * and record it in the registry.
+   */
   @Test
   void aNodeHasLostStakeNoted() throws Exception {
     BridgeAddress module = BridgeAddress.fromHex("0x" + "0".repeat(36) + "0900");
@@ -248,7 +255,10 @@ final class RegistryDutiesTest {
     }
   }
 
-  /** Code of a fake module that has so much for everybody. */
+  /**
+   * Returns the bytecode of a fake staking module that reports the given stake, one byte in hex,
+   * for every validator.
+   */
   private static String answering(String stake) {
     return "0x60" + stake + "5f5260205ff3";
   }
@@ -265,7 +275,9 @@ final class RegistryDutiesTest {
     return Long.parseLong(answer.substring(answer.length() - 8), 16);
   }
 
-  /** Who is not first waits: otherwise all validators would pay for the same call. */
+  /**
+   * A node waits for the validators ahead of it; otherwise all of them would pay for the same call.
+   */
   @Test
   void othersHaveSomeSecondsEach() throws Exception {
     contracts.activate(TestBridge.KEY);

@@ -44,7 +44,7 @@ final class RegistryReaderTest {
     rpc.result(TABLE, quoted(EncodedRegistry.encoded(Registries.bft(40, 30, 20, 10))));
   }
 
-  /** Behind a proxy that lets in only who knows the password of the address. */
+  /** The server requires the credentials in its URL, so this also tests basic authentication. */
   @Test
   void readsTheTableThatTheContractHolds() throws IOException {
     assertEquals(Registries.bft(40, 30, 20, 10), reader.read());
@@ -105,7 +105,10 @@ final class RegistryReaderTest {
     assertTrue(failure().contains("malformed answer"));
   }
 
-  /** A node that lags said that there are no validators, and nobody else was asked. */
+  /**
+   * A lagging endpoint may report that there are no validators yet, so the reader must try the next
+   * one.
+   */
   @Test
   void asksTheNextNodeWhereTheFirstKnowsOfNoEpoch() throws IOException {
     try (FakeChainRpc behind = new FakeChainRpc()) {

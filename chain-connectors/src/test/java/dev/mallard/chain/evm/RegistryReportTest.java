@@ -38,7 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.ECKeyPair;
 
-/** A validator signs what its chain never sent, and another one has its bond taken. */
+/**
+ * Tests slashing: one validator attests to entries that its chain never sent, and another validator
+ * reports it.
+ */
 @Tag("CERT-3")
 @Tag("EPOCH-7")
 final class RegistryReportTest {
@@ -60,7 +63,7 @@ final class RegistryReportTest {
   private RegistryReader registry;
   private StreamId stream;
 
-  /** Accumulators by count. */
+  /** The stream's accumulators, indexed by entry count. */
   private List<Hash32> accs;
 
   @BeforeEach
@@ -158,7 +161,7 @@ final class RegistryReportTest {
         });
   }
 
-  /** Transactions of the reporting node. */
+  /** Returns the number of transactions that the reporting node has sent. */
   private long calls() {
     return calls(KEY);
   }
@@ -178,7 +181,10 @@ final class RegistryReportTest {
     assertEquals(calls, calls());
   }
 
-  /** The stream goes on meanwhile, so hashes of entries have to lead back. */
+  /**
+   * The stream has grown since the disputed count, so the report must trace the accumulator back
+   * through entry hashes.
+   */
   @Test
   void whoSignsTwoAccumulatorsLosesItsBond() throws Exception {
     contracts.confirm(SECOND, INBOX_THERE);
@@ -198,7 +204,10 @@ final class RegistryReportTest {
     assertEquals(before, calls(SIGNER_KEY), "it has no duties any more");
   }
 
-  /** As when thousands were sent since. */
+  /**
+   * A small step size simulates a stream that has sent thousands of entries since the disputed
+   * count.
+   */
   @Test
   void itGoesBackInAsManyStepsAsItTakes() throws Exception {
     ChainProfile narrow = ChainProfile.NONE.with(ProfileKey.LOG_RANGE_BLOCKS_MAX, 3);
@@ -218,7 +227,7 @@ final class RegistryReportTest {
     assertEquals(accs.get(2), contracts.noted(2));
   }
 
-  /** [CERT-3] counts it as evidence, and yet all of it was sent. */
+  /** The two statements are evidence under [CERT-3], but both match entries that the chain sent. */
   @Test
   void whoeverSignedOnlyWhatWasSentIsNeverReported() throws Exception {
     contracts.confirm(SECOND, INBOX_THERE);
@@ -228,7 +237,7 @@ final class RegistryReportTest {
     assertTrue(registry.isBonded(SIGNER_KEY));
   }
 
-  /** An honest node may see a block before this one does. */
+  /** An honest signer may see a block before the reporting node does. */
   @Test
   void aCountBeyondTheChainIsReportedOnceLaterBlocksAreFinal() throws Exception {
     contracts.confirm(SECOND, INBOX_THERE);
@@ -258,7 +267,10 @@ final class RegistryReportTest {
     assertEquals(calls + 2, calls());
   }
 
-  /** Otherwise all validators would pay for the same calls. */
+  /**
+   * A node waits for the validators ahead of it; otherwise all of them would pay for the same
+   * calls.
+   */
   @Test
   void othersHaveSomeMinutesEach() throws Exception {
     contracts.confirm(SECOND, INBOX_THERE);
@@ -287,7 +299,10 @@ final class RegistryReportTest {
     assertFalse(registry.isBonded(SIGNER_KEY));
   }
 
-  /** Signatures are bound to an Inbox that this chain does not know yet. */
+  /**
+   * Signatures are bound to the remote Inbox, whose address this chain learns only from the
+   * confirmation.
+   */
   @Test
   void nothingIsReportedBeforeTheOtherChainHasConfirmedATable() throws Exception {
     requireNoCalls(report(signed(1, 3, NEVER_SENT)), 0, LieReport.Stage.OPEN);

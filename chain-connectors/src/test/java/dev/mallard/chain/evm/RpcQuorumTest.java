@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real chain, and a second one with the same id and contracts that plays the forger. */
+/**
+ * Tests the RPC quorum with an honest chain and a forged one that has the same chain id and
+ * contracts.
+ */
 @Tag("OUT-5")
 final class RpcQuorumTest {
 

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The words of geth, bor, subnet-evm, reth, Besu, Nethermind and Erigon. */
+/**
+ * Tests the classification of error messages from geth, bor, subnet-evm, reth, Besu, Nethermind and
+ * Erigon.
+ */
 final class SendVerdictTest {
   @ParameterizedTest
   @CsvSource(

@@ -12,11 +12,14 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Sonic's pool takes far less gas in a transaction than its block headers name. */
+/**
+ * Tests probing a Sonic chain, whose pool accepts far less gas in a transaction than the limit in
+ * its block headers.
+ */
 final class SonicProbeTest {
   private static final long BLOCK_GAS = 5_000_000_000L;
 
-  /** The defaults of Sonic 2.2.1. */
+  /** The default network rules of Sonic 2.2.1. */
   private static final String RULES =
       """
       {"Dag": {"MaxParents": 10, "MaxFreeParents": 3, "MaxExtraData": 128},

@@ -27,7 +27,7 @@ import org.web3j.crypto.TransactionEncoder;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
-/** Delivery transactions that get lost, stuck, overtaken or cannot be paid ([DLV-3]). */
+/** Tests delivery transactions that are dropped, stuck, overtaken or unaffordable ([DLV-3]). */
 @Tag("DLV-3")
 final class SubmitterTest {
   @AutoClose private Anvil anvil;
@@ -98,7 +98,10 @@ final class SubmitterTest {
     assertEquals(1, minedCount());
   }
 
-  /** Blocks too small for any transaction: what waits goes on waiting. */
+  /**
+   * Mines blocks whose gas limit is too low for any transaction, so that pending transactions stay
+   * pending.
+   */
   private void mineWithoutRoom(int blocks) {
     anvil.rpc("evm_setBlockGasLimit", "0x5000");
     anvil.mine(blocks);
@@ -122,7 +125,7 @@ final class SubmitterTest {
     return transaction(sent).get("maxFeePerGas").stringValue();
   }
 
-  /** So geth says it when gas runs out within a call that the Inbox makes. */
+  /** Geth responds this way when gas runs out inside a call that the Inbox makes. */
   @Test
   void whoRevertsWithoutAReasonIsTooLarge() throws Exception {
     proxy.with((method, params, answer) -> {
@@ -134,7 +137,7 @@ final class SubmitterTest {
     assertInstanceOf(Submission.TooLarge.class, submitter.submit(bridge.delivery(1, 2)));
   }
 
-  /** Chains change their prices: what can't be made smaller is not held to what we know of them. */
+  /** Chains change their gas costs, so a delivery that cannot be split may exceed the gas model. */
   @Test
   void aSingleBundleMayNeedMoreThanWeKnow() throws Exception {
     long known = DeliveryCost.gas(bridge.delivery(1, 1));

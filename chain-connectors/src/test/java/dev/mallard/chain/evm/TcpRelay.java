@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A port in front of another one, whose connections can be cut. */
+/** A TCP proxy to a local port, whose connections a test can close, refuse or mute. */
 final class TcpRelay implements AutoCloseable {
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
@@ -37,12 +37,12 @@ final class TcpRelay implements AutoCloseable {
     return connections.get();
   }
 
-  /** New connections are closed at once. */
+  /** Sets whether new connections are closed immediately. */
   void refuse(boolean now) {
     refusing = now;
   }
 
-  /** Connections stand, but nothing passes any more. */
+  /** Sets whether data is discarded while the connections stay open. */
   void mute(boolean now) {
     muted = now;
   }
@@ -76,7 +76,7 @@ final class TcpRelay implements AutoCloseable {
         executor.execute(() -> pump(here, there));
         executor.execute(() -> pump(there, here));
       } catch (IOException e) {
-        // closed, or the target is away: the next connection tells
+        // The server is closed, which ends the loop, or the target is unreachable for now.
       }
     }
   }
@@ -90,7 +90,7 @@ final class TcpRelay implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // cut
+      // The connection was closed.
     } finally {
       quietlyClose(to);
     }
@@ -100,7 +100,7 @@ final class TcpRelay implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // it is gone either way
+      // The socket is unusable either way.
     }
   }
 }

@@ -35,7 +35,10 @@ import org.web3j.crypto.Credentials;
 import org.web3j.crypto.ECKeyPair;
 import tools.jackson.databind.JsonNode;
 
-/** Contracts on an {@link TestNode}, and what dapps and operators do with them. */
+/**
+ * A fake Outbox and Inbox deployed on a {@link TestNode}, with helpers to send messages and to
+ * build deliveries and connectors.
+ */
 final class TestBridge {
   static final RsmId OTHER = new RsmId(7002);
   static final Credentials KEY = Credentials.create(ECKeyPair.create(BigInteger.valueOf(4711)));
@@ -108,7 +111,10 @@ final class TestBridge {
         FEES);
   }
 
-  /** One that waits as long as a node does: busy machines simulate slowly. */
+  /**
+   * Returns a connector with the production timeouts, because simulations are slow on a busy
+   * machine.
+   */
   ChainConnector patientConnector(URI url) {
     return patientConnector(FinalityProof.NODE_IS_TRUSTED, url);
   }
@@ -138,7 +144,7 @@ final class TestBridge {
         InstantSource.system());
   }
 
-  /** Sends entries to the other chain, all in one block; not yet final. */
+  /** Sends entries to the remote chain in one block, without finalizing it. */
   void send(int entries) {
     send(OTHER, entries, 0);
   }
@@ -148,7 +154,7 @@ final class TestBridge {
     send(destination, entries, deadlineSeconds, payload);
   }
 
-  /** As many entries with a payload of so many bytes each, in one block. */
+  /** Sends entries with {@code payloadBytes} of payload each, in one block. */
   void sendLarge(int entries, int payloadBytes) {
     send(OTHER, entries, 0, new byte[payloadBytes]);
   }
@@ -167,7 +173,10 @@ final class TestBridge {
             List.of()));
   }
 
-  /** Entries {@code first..last} of the incoming stream with a certificate. */
+  /**
+   * Returns a delivery of the incoming stream's entries {@code first..last}, with a dummy
+   * certificate.
+   */
   Delivery delivery(long first, long last) {
     return delivery(incoming(), first, last);
   }
@@ -198,7 +207,10 @@ final class TestBridge {
         Bytes.repeat((byte) 1, 3 * 64));
   }
 
-  /** With another account; mined whenever the chain mines. */
+  /**
+   * Submits a delivery from an account other than the connector's. If mining is stopped, it stays
+   * pending until the next block.
+   */
   void deliverByAnother(Delivery delivery) {
     node.transact(
         Map.of(

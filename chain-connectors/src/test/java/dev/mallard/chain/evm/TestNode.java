@@ -5,21 +5,24 @@ import java.net.URI;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** A running EVM chain with an account that pays for tests. */
+/** A running EVM chain with a funded account for tests. */
 interface TestNode {
   URI url();
 
   long chainId();
 
-  /** Has coins; {@link #transact} sends from it. */
+  /** Returns the funded account from which {@link #transact} sends. */
   BridgeAddress account();
 
-  /** Gives an account a whole coin or more. */
+  /** Funds an account with at least one whole native token. */
   void fund(String address);
 
-  /** Returns the receipt; keys of {@code transaction} are those of eth_sendTransaction. */
+  /**
+   * Sends a transaction and returns its receipt. The keys of {@code transaction} are those of
+   * {@code eth_sendTransaction}.
+   */
   JsonNode transact(Map<String, String> transaction);
 
-  /** Returns when there are as many blocks more. */
+  /** Returns once the chain has grown by the given number of blocks. */
   void mine(long blocks);
 }

@@ -20,7 +20,10 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Whatever an RPC answers is a value or a fault of that endpoint, never a crash ([G-4]). */
+/**
+ * Checks that any RPC response decodes to a value or causes an endpoint fault, and never another
+ * exception ([G-4]).
+ */
 final class UntrustedAnswerPropertyTest {
   private static final BridgeAddress CONTRACT = TestBridge.OTHER_ADDRESS;
   private static final String LOG =
@@ -30,7 +33,9 @@ final class UntrustedAnswerPropertyTest {
 
   private final JsonRpcWire wire = new JsonRpcWire();
 
-  /** Runs it; only faults of the endpoint may come out. */
+  /**
+   * Runs the decoding step, and fails if it throws anything but an endpoint fault with a message.
+   */
   private static void onlyFaults(Reading reading) {
     try {
       reading.run();

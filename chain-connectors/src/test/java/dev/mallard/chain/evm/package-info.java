@@ -1,4 +1,6 @@
-/** The EVM connector against a real chain, straight and through an RPC that misbehaves. */
+/**
+ * Tests of the EVM connector against a real chain, both directly and through a faulty RPC proxy.
+ */
 @NullMarked
 package dev.mallard.chain.evm;
 

@@ -7,32 +7,37 @@ import dev.mallard.stake.StreamId;
 import java.io.IOException;
 
 /**
- * A chain for one test, with an empty Outbox and an empty Inbox, or whatever stands for them. It
- * may be one that other tests use too, as long as the two streams are new.
+ * A chain for one test, with an empty Outbox and an empty Inbox, or their equivalents. Tests may
+ * share the underlying chain, provided that each gets two new streams.
  */
 public interface ChainUnderTest extends AutoCloseable {
-  /** The stream that leaves this chain; the incoming one is its reverse. */
+  /** Returns the stream that leaves this chain. The incoming stream is its reverse. */
   StreamId outgoing();
 
-  /** How the outgoing stream's entries are hashed. */
+  /** Returns the accumulator function that hashes the outgoing stream's entries. */
   Accumulator accumulator();
 
-  /** A new connector, whose account can pay for deliveries. The kit closes it. */
+  /** Returns a new connector whose account can pay for deliveries. The kit closes it. */
   ChainConnector connect() throws Exception;
 
-  /** Sends as many entries on the outgoing stream; returns when they are in a block. */
+  /**
+   * Sends the given number of entries on the outgoing stream, and returns once they are in a block.
+   */
   void send(int entries) throws Exception;
 
-  /** Returns when all that was sent so far is final. */
+  /** Returns once all entries sent so far are in finalized blocks. */
   void makeFinal() throws Exception;
 
-  /** A run of incoming entries that the Inbox takes after those before {@code first}. */
+  /**
+   * Returns a delivery of the incoming entries {@code first..last}, which the Inbox must accept
+   * once it has all entries before {@code first}.
+   */
   Delivery delivery(long first, long last);
 
-  /** From now on the connectors reach nobody. */
+  /** Makes the chain unreachable for all connectors. */
   void disconnect() throws Exception;
 
-  /** Ends {@link #disconnect}. */
+  /** Makes the chain reachable again after {@link #disconnect}. */
   void reconnect() throws Exception;
 
   @Override

@@ -32,9 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the bridge relies on with every chain. Extend it, and return your chain from {@link #open}.
- * It submits no invalid certificate: a chain that verifies them needs {@link
- * VerifyingConnectorKit}.
+ * Tests the behaviour that the bridge requires of every connector. Extend it, and return your chain
+ * from {@link #open}. It submits no invalid certificates; for a chain that verifies them, extend
+ * {@link VerifyingConnectorKit}.
  */
 public abstract class ConnectorKit {
   private static final int MANY_BLOCKS = 32;
@@ -43,9 +43,9 @@ public abstract class ConnectorKit {
   private ChainConnector connector;
 
   /**
-   * The chain for one test.
+   * Opens the chain for one test.
    *
-   * @param folder empty, and removed after the test
+   * @param folder an empty directory that is removed after the test
    */
   protected abstract ChainUnderTest open(Path folder) throws Exception;
 
@@ -111,7 +111,7 @@ public abstract class ConnectorKit {
     assertEquals(5, all.end().count());
   }
 
-  /** Validators sign what they read: it must be the same to the last byte. */
+  /** Validators sign the entries they read, so all of them must read identical bytes. */
   @Test
   @Tag("OUT-3")
   final void everybodyReadsTheSameHoweverManyBlocksAtOnce() throws Exception {
@@ -225,7 +225,7 @@ public abstract class ConnectorKit {
     new Submissions(connector.submitter(incoming())).mined(chain.delivery(1, 1));
   }
 
-  /** All blocks up to the finalized head, and where the reading ended. */
+  /** The blocks read up to the finalized head, and the cursor after them. */
   private record Reading(List<BlockEntries> blocks, OutboxCursor end) {
     List<OutboxEntry> entries() {
       return blocks.stream().flatMap(block -> block.entries().stream()).toList();

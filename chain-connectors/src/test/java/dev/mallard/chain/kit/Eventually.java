@@ -15,7 +15,10 @@ public final class Eventually {
 
   private Eventually() {}
 
-  /** Looks again and again until it is so. */
+  /**
+   * Polls the condition until it holds, and throws an {@code AssertionError} that names {@code
+   * what} if the time limit passes first.
+   */
   public static void is(String what, Duration limit, Callable<Boolean> condition) throws Exception {
     long deadline = System.nanoTime() + limit.toNanos();
     while (!condition.call()) {
@@ -26,7 +29,7 @@ public final class Eventually {
     }
   }
 
-  /** The first value that is not null. */
+  /** Polls the source for up to 10 s, and returns its first non-null value. */
   public static <T> T value(String what, Callable<@Nullable T> source) throws Exception {
     AtomicReference<@Nullable T> found = new AtomicReference<>();
     is(

@@ -18,16 +18,20 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The kit for a {@link Ledger}. Extend it, and return yours from {@link #create}. */
+/**
+ * The conformance test kit for a {@link Ledger}. Extend it, and implement {@link #create} for your
+ * ledger.
+ */
 public abstract class LedgerKit extends ConnectorKit {
   private static final int WRITERS = 4;
   private static final int BLOCKS = 40;
 
   /**
-   * Makes a ledger without blocks.
+   * Creates an empty ledger.
    *
-   * @param folder empty, and removed after the test
-   * @return opens that ledger, each time as another process would
+   * @param folder an empty directory that is removed after the test
+   * @return a factory that opens a new, independent handle to that ledger on each call, as another
+   *     process would
    */
   protected abstract Callable<Ledger> create(Path folder) throws Exception;
 

@@ -32,13 +32,13 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A ledger of any family, connected to an RSM that is only spoken for. */
+/** Adapts any ledger to the test kit. The remote RSM that it is connected to is only simulated. */
 final class LedgerUnderTest implements ChainUnderTest {
   private static final StreamId OUTGOING = new StreamId(new RsmId(1_001), new RsmId(1_002));
   private static final BridgeAddress SOMEBODY =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000a1");
 
-  /** Nothing writes while a test looks. */
+  /** A heartbeat interval so long that no empty block is written during a test. */
   private static final Duration NO_BEAT = Duration.ofDays(1);
 
   private final Callable<Ledger> opener;
@@ -87,7 +87,7 @@ final class LedgerUnderTest implements ChainUnderTest {
             new LedgerMessage(SOMEBODY, SOMEBODY, 100_000, Bytes.fromHexString("0xc0ffee"))));
   }
 
-  /** Every block is. */
+  /** Does nothing, because every ledger block is final immediately. */
   @Override
   public void makeFinal() {}
 
@@ -134,7 +134,7 @@ final class LedgerUnderTest implements ChainUnderTest {
     writer.close();
   }
 
-  /** A fake of the network between a node and its ledger. */
+  /** A ledger wrapper that fails all reads and writes while the test simulates a network outage. */
   private final class Breakable implements Ledger {
     private final Ledger ledger;
 

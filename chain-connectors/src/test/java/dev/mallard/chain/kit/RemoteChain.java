@@ -26,27 +26,31 @@ import org.web3j.crypto.ECKeyPair;
 import org.web3j.crypto.Sign;
 
 /**
- * The simulated source of an incoming stream. Each epoch has four validators of its own, with
- * stakes 40, 30, 20 and 10.
+ * The simulated source of an incoming stream. Each epoch has four new validators, with stakes 40,
+ * 30, 20 and 10.
  *
- * @param inbox the address that attestations name; {@code RsmId.asAddress} without contracts
- * @param outbox the source's Outbox, if attestations name it too
+ * @param inbox the Inbox address that attestations are bound to; {@code RsmId.asAddress} for a
+ *     destination without contracts
+ * @param outbox the source's Outbox, if attestations are also bound to it
  */
 public record RemoteChain(StreamId incoming, BridgeAddress inbox, Optional<BridgeAddress> outbox) {
   private static final List<Long> STAKES = List.of(40L, 30L, 20L, 10L);
   private static final Hash32 HEADER = TypedData.hash("any header");
 
-  /** In the version 1 signing domain. */
+  /** Creates a source that signs in the version 1 domain, which is not bound to an Outbox. */
   public RemoteChain(StreamId incoming, BridgeAddress inbox) {
     this(incoming, inbox, Optional.empty());
   }
 
-  /** The validator set to register, as {@link TableUpdate} encodes it. It ends as late as any. */
+  /**
+   * Returns the validator set to register on the chain under test, encoded by {@link TableUpdate},
+   * with the latest possible expiry time.
+   */
   public Bytes firstSet() {
     return TableUpdate.write(validators(Epoch.FIRST), -1);
   }
 
-  /** Messages {@code first..last}, certified by the first set. */
+  /** Returns a delivery of messages {@code first..last}, certified by the first validator set. */
   public Delivery delivery(long first, long last) {
     return draft(messages(last), first, Epoch.FIRST).signed();
   }
@@ -72,7 +76,10 @@ public record RemoteChain(StreamId incoming, BridgeAddress inbox, Optional<Bridg
     return LongStream.rangeClosed(1, count).mapToObj(RemoteChain::message).toList();
   }
 
-  /** All fields differ, so that the chain must hash each of them in its place. */
+  /**
+   * Returns a message whose fields all have different values, so that a chain which hashes them in
+   * the wrong order fails.
+   */
   static OutboxEntry message(long index) {
     return new OutboxEntry(
         index,
@@ -85,7 +92,9 @@ public record RemoteChain(StreamId incoming, BridgeAddress inbox, Optional<Bridg
         Bytes.of(7));
   }
 
-  /** The entry that announces an epoch's validators, trusted until {@code endSeconds}. */
+  /**
+   * Returns the entry that announces an epoch's validator set, trusted until {@code endSeconds}.
+   */
   OutboxEntry announcement(long index, Epoch epoch, long endSeconds) {
     Bytes nobody = Bytes.repeat((byte) 0, 20);
     Bytes payload = TableUpdate.write(validators(epoch), endSeconds);
@@ -101,12 +110,15 @@ public record RemoteChain(StreamId incoming, BridgeAddress inbox, Optional<Bridg
     return acc;
   }
 
-  /** A valid delivery of a stream's entries from {@code first} on, unless it is changed. */
+  /**
+   * Returns the draft of a valid delivery of the stream's entries from {@code first} on, which a
+   * test may then corrupt.
+   */
   Draft draft(List<OutboxEntry> stream, long first, Epoch epoch) {
     return new Draft(this, stream, (int) first, epoch);
   }
 
-  /** A delivery before it is signed. The kit changes one thing at a time. */
+  /** A delivery before it is signed. Each test of the kit corrupts one of its properties. */
   static final class Draft {
     private final StreamId incoming;
     private final Hash32 previousAcc;
@@ -170,7 +182,7 @@ public record RemoteChain(StreamId incoming, BridgeAddress inbox, Optional<Bridg
           Bytes.concatenate(signers.stream().map(i -> sign(text, keys.get(i))).toList()));
     }
 
-    /** EIP-2098: r, then s with the parity in its top bit. */
+    /** Returns an EIP-2098 compact signature: r, then s with the y parity in its top bit. */
     private static Bytes sign(byte[] text, Credentials key) {
       Sign.SignatureData signature = Sign.signMessage(text, key.getEcKeyPair());
       byte[] s = signature.getS().clone();

@@ -9,33 +9,32 @@ import dev.mallard.chain.SubmissionStatus;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Submits and follows, as the node does. */
+/** Test helpers that submit deliveries and track their status, as a node does. */
 public final class Submissions {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final DeliverySubmitter submitter;
 
-  /** Through this submitter. */
   public Submissions(DeliverySubmitter submitter) {
     this.submitter = submitter;
   }
 
-  /** Submits what the chain must take. */
+  /** Submits a delivery, and asserts that its transaction was sent. */
   public Submission.Sent sent(Delivery delivery) throws Exception {
     return assertInstanceOf(Submission.Sent.class, submitter.submit(delivery));
   }
 
-  /** Submits, and waits until it is in a block. */
+  /** Submits a delivery, and waits until a block includes it. */
   public SubmissionStatus.Mined mined(Delivery delivery) throws Exception {
     return mined(sent(delivery));
   }
 
-  /** Waits until it is in a block. */
+  /** Waits until a block includes the transaction, and fails if it is dropped. */
   public SubmissionStatus.Mined mined(Submission.Sent sent) throws Exception {
     return assertInstanceOf(SubmissionStatus.Mined.class, settled(sent));
   }
 
-  /** Waits until it is in a block, or dropped. */
+  /** Waits until the transaction is either mined or dropped, and returns its status. */
   SubmissionStatus settled(Submission.Sent sent) throws Exception {
     AtomicReference<SubmissionStatus> status =
         new AtomicReference<>(new SubmissionStatus.Pending(sent));
@@ -51,12 +50,12 @@ public final class Submissions {
     return status.get();
   }
 
-  /** Submits what somebody has delivered already. */
+  /** Submits a delivery, and asserts that it is reported as already delivered. */
   public void requireAlreadyDelivered(Delivery delivery) throws Exception {
     assertInstanceOf(Submission.AlreadyDelivered.class, submitter.submit(delivery));
   }
 
-  /** Submits what the Inbox must refuse; returns its reason. */
+  /** Submits a delivery, asserts that the Inbox rejects it, and returns the reason. */
   public String refusal(Delivery delivery) throws Exception {
     return assertInstanceOf(Submission.Refused.class, submitter.submit(delivery)).reason();
   }

@@ -4,9 +4,12 @@ import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.KeccakAccumulator;
 
-/** A chain whose Inbox verifies certificates, and trusts {@link RemoteChain#firstSet} at first. */
+/**
+ * A chain under test whose Inbox verifies certificates. It must initially trust {@link
+ * RemoteChain#firstSet}.
+ */
 public interface VerifyingChain extends ChainUnderTest {
-  /** The source of the incoming stream. */
+  /** Returns the simulated source of the incoming stream. */
   RemoteChain remote();
 
   @Override

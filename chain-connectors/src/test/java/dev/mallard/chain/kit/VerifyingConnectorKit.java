@@ -24,8 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.web3j.crypto.Credentials;
 
 /**
- * {@link ConnectorKit}, and what a chain with Byzantine validators must reject. Each case also
- * delivers something valid, so a chain that rejects everything fails too.
+ * Extends {@link ConnectorKit} with the invalid deliveries that a chain with Byzantine validators
+ * must reject. Each test also submits a valid delivery, so a chain that rejects everything fails
+ * too.
  */
 public abstract class VerifyingConnectorKit extends ConnectorKit {
   private static final Epoch SECOND = new Epoch(2);
@@ -99,7 +100,9 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
     accept(remote().draft(stream, 2, SECOND));
   }
 
-  /** The set arrives after its end, so no clock needs to be moved. */
+  /**
+   * The announced set has already expired when it arrives, so the test need not advance a clock.
+   */
   @Test
   @Tag("EPOCH-5")
   final void anExpiredSetIsRejected() throws Exception {
@@ -149,7 +152,10 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
     return remote().draft(messages(2), 2, Epoch.FIRST);
   }
 
-  /** Delivers the announcement of the second set; returns it and a message to follow it. */
+  /**
+   * Delivers the announcement of the second validator set. Returns that entry and a message to
+   * follow it.
+   */
   private List<OutboxEntry> changeValidators(long endSeconds) throws Exception {
     OutboxEntry announcement = remote().announcement(1, SECOND, endSeconds);
     accept(remote().draft(List.of(announcement), 1, Epoch.FIRST));
@@ -166,7 +172,10 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
     assertEquals(valid.signed().lastIndex(), inbox().count());
   }
 
-  /** A chain may refuse it at once, or let its transaction fail. */
+  /**
+   * Asserts that an invalid delivery does not advance the Inbox. The chain may reject it
+   * immediately, or let its transaction fail.
+   */
   private void reject(String what, Draft invalid) throws Exception {
     long before = inbox().count();
     var submitter = connector().submitter(remote().incoming());

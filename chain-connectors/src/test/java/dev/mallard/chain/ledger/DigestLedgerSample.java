@@ -15,21 +15,27 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Continues {@link LedgerSample} with blocks of version 2, which exists since 0.2.0. */
+/** Extends {@link LedgerSample} with version 2 blocks, which exist since release 0.2.0. */
 final class DigestLedgerSample {
   static final long SWITCH_BLOCK = 5;
   static final long BLOCKS = 7;
   static final LedgerMessage SIGNED = message("covered by SHA-256");
   static final LedgerMessage UNSIGNED = message("covered by a checksum");
 
-  /** Opens the same ledger each time, because each desk closes the one that it was given. */
+  /**
+   * Opens the same ledger on each call. This is needed because each client closes the ledger that
+   * it was given.
+   */
   interface Opener {
     Ledger open() throws IOException;
   }
 
   private DigestLedgerSample() {}
 
-  /** Writes both samples. Takes the arguments of {@link LedgerSample#main}. */
+  /**
+   * Writes the fixtures, with the blocks of both samples. Takes the arguments of {@link
+   * LedgerSample#main}.
+   */
   public static void main(String[] args) throws IOException {
     Path file = Path.of(args[0], "file-ledger.txt");
     Path payloads = Path.of(args[0], "payloads");
@@ -40,7 +46,10 @@ final class DigestLedgerSample {
     LedgerSample.export(etcd, Path.of(args[0]));
   }
 
-  /** After the first sample's blocks: the switch to digests, and a digest of each kind. */
+  /**
+   * Writes the blocks of the basic sample, then the switch to digests, then one message with each
+   * kind of digest.
+   */
   static void write(Opener ledger, Path payloads) throws IOException {
     LedgerSample.write(ledger.open());
     try (LedgerDesk desk = desk(ledger.open(), payloads, true)) {

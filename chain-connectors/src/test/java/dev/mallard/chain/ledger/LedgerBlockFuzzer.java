@@ -8,13 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A damaged block is refused with an {@link IOException}; one that is read can be written. */
+/**
+ * Fuzzes the block codec: a corrupt block must be rejected with an {@link IOException}, and a
+ * decoded block must survive a round trip.
+ */
 public final class LedgerBlockFuzzer {
   private static final BlockCodec CODEC = new BlockCodec();
 
   private LedgerBlockFuzzer() {}
 
-  /** The blocks of {@link LedgerSample}. */
+  /** Returns the blocks of {@link LedgerSample} as the seed corpus. */
   public static List<byte[]> seeds() throws IOException {
     Path file = Files.createDirectories(Path.of("target", "fuzz")).resolve("sample-ledger");
     Files.deleteIfExists(file);
@@ -25,7 +28,7 @@ public final class LedgerBlockFuzzer {
     }
   }
 
-  /** Reads the input as a block. */
+  /** Decodes the input as a block, and checks that its encoding is stable. */
   public static void fuzzerTestOneInput(byte[] input) throws IOException {
     LedgerBlock block;
     try {

@@ -31,8 +31,8 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The contents of the ledger fixtures. Run on a release's classes, it writes that release's
- * fixtures.
+ * Defines the contents of the ledger fixtures. When run with a release's classes, it writes that
+ * release's fixtures.
  */
 final class LedgerSample {
   static final RsmId OWN = new RsmId(1_001);
@@ -45,7 +45,10 @@ final class LedgerSample {
 
   private LedgerSample() {}
 
-  /** Arguments: the fixtures' folder, and the URL of a ledger in an empty etcd. */
+  /**
+   * Writes the fixtures. The arguments are the fixture folder and the URL of a ledger in an empty
+   * etcd cluster.
+   */
   public static void main(String[] args) throws IOException {
     Path file = Path.of(args[0], "file-ledger.txt");
     LogLedger.create(file);
@@ -54,7 +57,7 @@ final class LedgerSample {
     export(URI.create(args[1]), Path.of(args[0]));
   }
 
-  /** Writes all keys of an etcd cluster into the fixtures' folder. */
+  /** Exports all keys of an etcd cluster into the fixture folder. */
   static void export(URI ledger, Path folder) throws IOException {
     try (EtcdClient etcd = new EtcdClient(ledger)) {
       Files.write(
@@ -66,7 +69,10 @@ final class LedgerSample {
     }
   }
 
-  /** Four blocks: validators, a connection, sent messages and a delivery. Closes the ledger. */
+  /**
+   * Writes four blocks (a validator set, a connection, sent messages and a delivery), and closes
+   * the ledger.
+   */
   static void write(Ledger ledger) throws IOException {
     LedgerDesk desk = new LedgerDesk(OWN, ledger, CLOCK);
     desk.name(Map.of(NODE, "127.0.0.1:7001"));

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes of one ledger. */
+/** Tests payload replication among three nodes of one ledger. */
 @Tag("OUT-4")
 final class PayloadStoreTest {
   private static final RsmId OTHER = new RsmId(2);
@@ -178,7 +178,10 @@ final class PayloadStoreTest {
     assertEquals(0, after.bytes(OTHER));
   }
 
-  /** The last release ignores a block's version, and requires this field. */
+  /**
+   * Releases before block version 2 ignore a block's version, but require the field {@code
+   * validatorsUntil}.
+   */
   @Test
   void theLastReleaseCannotMistakeABlockAfterTheSwitchForItsOwn() throws IOException {
     LedgerBlock block = nodes.getFirst().blocks().newest();

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a ledger sends back to a chain with contracts, byte for byte as {@code SystemPayload.sol}
- * reads it.
+ * Tests the system entries that a ledger sends back to a chain with contracts, byte for byte as
+ * {@code SystemPayload.sol} reads them.
  */
 final class ReceiptsTest {
   private static final RsmId OWN = new RsmId(1);

@@ -152,7 +152,8 @@ class ReleasedLedgerTest {
   }
 
   /**
-   * Checks that the released blocks form a chain and equal the fresh ones, and returns them.
+   * Checks that the released blocks form a chain and equal the freshly written ones, and returns
+   * them.
    *
    * @param toCurrent converts a released block's text to the current encoding
    */
@@ -178,7 +179,7 @@ class ReleasedLedgerTest {
     return new String(block, StandardCharsets.ISO_8859_1);
   }
 
-  /** The writer's mark is random, and the parent's hash covers it. */
+  /** Masks the writer id, which is random, and the parent hash, which depends on it. */
   private static String withoutRandom(String block) {
     return block.replaceAll("\"(writer|parent)\":\"[^\"]*\"", "$1");
   }

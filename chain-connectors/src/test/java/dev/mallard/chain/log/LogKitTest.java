@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** A file does what a chain does. */
+/** Runs the ledger test kit on a file ledger. */
 final class LogKitTest extends LedgerKit {
   @Override
   protected Callable<Ledger> create(Path folder) throws IOException {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@SuppressWarnings("deprecation") // released, so still tested
+@SuppressWarnings("deprecation") // The classes are released API, so they stay tested.
 final class ProtoMessageTest {
   private static final Bytes MESSAGE =
       Bytes.fromHexString(

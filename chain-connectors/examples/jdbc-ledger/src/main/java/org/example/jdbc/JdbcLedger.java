@@ -11,7 +11,7 @@ import java.sql.Statement;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** A ledger in one SQL table. It connects on first use, and again after a failure. */
+/** A ledger stored in one SQL table. It connects on first use, and reconnects after a failure. */
 final class JdbcLedger implements Ledger {
   private static final String CREATE =
       "CREATE TABLE IF NOT EXISTS mallard_blocks (number BIGINT PRIMARY KEY, block BYTEA NOT NULL)";
@@ -22,7 +22,7 @@ final class JdbcLedger implements Ledger {
       "INSERT INTO mallard_blocks SELECT ?, ? WHERE (" + NEWEST + ") = ?";
   private static final String UNIQUE_VIOLATION = "23505";
 
-  /** A block has up to 1.5 MiB, and a node's heap is small. */
+  /** The most blocks in one read, because a block can have 1.5 MiB and a node's heap is small. */
   private static final int READ_BLOCKS_MAX = 8;
 
   private final String url;
@@ -32,7 +32,7 @@ final class JdbcLedger implements Ledger {
     this.url = url;
   }
 
-  /** Mallard redacts passwords in names and errors. */
+  /** Returns the full URL. Mallard redacts passwords in ledger names and errors. */
   @Override
   public String name() {
     return url;
@@ -66,7 +66,10 @@ final class JdbcLedger implements Ledger {
     }
   }
 
-  /** The condition prevents gaps, and the primary key decides between concurrent writers. */
+  /**
+   * Inserts the block. The statement's condition prevents gaps, and the primary key decides between
+   * concurrent writers.
+   */
   @Override
   public synchronized boolean append(long number, byte[] block) throws IOException {
     try (PreparedStatement insert = prepare(APPEND)) {

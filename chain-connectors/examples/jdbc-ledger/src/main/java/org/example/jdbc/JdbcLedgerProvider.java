@@ -5,7 +5,7 @@ import dev.mallard.chain.spi.LedgerProvider;
 import java.net.URI;
 import java.util.Set;
 
-/** Adds {@code jdbc:} URLs. Named in {@code META-INF/services}. */
+/** Adds support for {@code jdbc:} ledger URLs. It is registered in {@code META-INF/services}. */
 public final class JdbcLedgerProvider implements LedgerProvider {
   @Override
   public Set<String> schemes() {

@@ -6,7 +6,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** Mallard's conformance kit, on SQLite. */
+/** Runs Mallard's ledger test kit on SQLite. */
 final class JdbcLedgerTest extends LedgerKit {
   @Override
   protected Callable<Ledger> create(Path folder) {

@@ -9,13 +9,14 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * How far a cluster has carried out an incoming stream. Each transaction compares it and writes it
- * with the keys, so racing nodes apply each change once.
+ * A cluster's progress in applying an incoming stream. Every transaction that writes replicated
+ * keys also compares and updates this record, so each change is applied once even if nodes race.
  *
- * @param first the entry that {@code outcomes} begins with; the ledger has accepted those before it
- * @param outcomes of the entries that are done
- * @param changes so many of the next entry are applied
- * @param total changes that were ever received; a heartbeat adds none
+ * @param first the index of the entry with which {@code outcomes} begins; the ledger has accepted
+ *     all earlier entries
+ * @param outcomes the outcomes of the completed entries
+ * @param changes the number of changes of the next entry that are already applied
+ * @param total the number of changes ever received; a heartbeat adds none
  */
 record Applied(
     long first,
@@ -24,7 +25,10 @@ record Applied(
     RecoveryPoint point,
     Staging staging,
     long total) {
-  /** The same for a delivery that begins with an entry, and not before {@link #first}. */
+  /**
+   * Returns this progress rebased to a delivery that starts at the given entry index, which must
+   * not be below {@link #first}.
+   */
   Applied from(long index) {
     return index - first > outcomes.size()
         ? new Applied(index, List.of(), 0, point, staging, total)
@@ -45,7 +49,7 @@ record Applied(
     return new Applied(first, outcomes, changes, reached, next, total);
   }
 
-  /** The next entry is done, and had so many changes. */
+  /** Returns the progress after completing the next entry, which held {@code count} changes. */
   Applied done(Outcome outcome, int count) {
     return new Applied(
         first,

@@ -24,9 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out what arrives at an etcd cluster. Changes of shared keys are applied as far as the
- * {@link Rules} here allow. Of a chain with contracts, where anybody can send, only the contract is
- * heard that the rules name. Every other message fails. Thread-safe.
+ * Executes the entries that are delivered to an etcd cluster. It applies changes of shared keys as
+ * far as the local {@link Rules} allow. On a chain with contracts any account can send messages, so
+ * only the contract that the rules name is accepted as a sender. All other messages fail.
+ * Thread-safe.
  */
 public final class Applier implements Recipient {
   private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
@@ -37,7 +38,6 @@ public final class Applier implements Recipient {
   private final Map<RsmId, Boolean> haveContracts = new ConcurrentHashMap<>();
   private final Set<RsmId> switched = ConcurrentHashMap.newKeySet();
 
-  /** Asks nothing yet. */
   public Applier(EtcdLedger ledger, LedgerDesk desk) {
     this.ledger = ledger;
     this.desk = desk;
@@ -63,13 +63,18 @@ public final class Applier implements Recipient {
               space,
               (state, writer) ->
                   state.applied().first() > entries.getFirst().index()
-                      ? Optional.of(nothingToDo) // accepted meanwhile; no outcomes are taken again
+                      // The ledger has already accepted this delivery, so it ignores these
+                      // outcomes.
+                      ? Optional.of(nothingToDo)
                       : new Run(sharing, state.rules(), writer).execute(entries));
     }
     return outcomes.get();
   }
 
-  /** Whether no node here is too old for {@link Staging}. */
+  /**
+   * Returns whether the stream to the given chain has switched to digests, which implies that all
+   * local nodes support {@link Staging}.
+   */
   private boolean hasSwitched(RsmId source) throws IOException {
     if (!switched.contains(source) && desk.digestsFrom(source).isPresent()) {
       switched.add(source);
@@ -77,7 +82,7 @@ public final class Applier implements Recipient {
     return switched.contains(source);
   }
 
-  /** One try at a delivery. */
+  /** One attempt to apply a delivery. */
   private final class Run {
     private final Sharing sharing;
     private final Rules rules;
@@ -89,7 +94,10 @@ public final class Applier implements Recipient {
       this.writer = writer;
     }
 
-    /** Empty if an entry has changed the rules: the rest needs another run. */
+    /**
+     * Applies the entries and returns their outcomes. Returns empty if an entry changed the rules,
+     * in which case the remaining entries need another attempt.
+     */
     Optional<List<Outcome>> execute(List<OutboxEntry> entries) throws IOException {
       writer.begin(entries.getFirst().index());
       while (writer.applied().outcomes().size() < entries.size()) {
@@ -104,7 +112,10 @@ public final class Applier implements Recipient {
       return Optional.of(writer.applied().outcomes().subList(0, entries.size()));
     }
 
-    /** Later changes must not be applied over a gap; a new term refuses them ([OUT-4]). */
+    /**
+     * Handles an entry whose payload was lost, by starting a new term. That triggers a snapshot and
+     * rejects the changes in flight, which must not be applied over the gap ([OUT-4]).
+     */
     private void resynchronize(OutboxEntry lost) throws IOException {
       writer.commit();
       writer.done(Outcome.FAILED);

@@ -6,22 +6,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes that cross in one message, in their order.
+ * An ordered list of changes that is sent in one message.
  *
- * @param isSnapshot they are a part of all keys, in the order of these
- * @param snapshotAt the revision of that snapshot; 0 for none, and from senders of format 1
- * @param reached where the receiver stands behind them
+ * @param isSnapshot whether the changes are a page of a snapshot, in key order
+ * @param snapshotAt the snapshot's revision; 0 if there is no snapshot or the sender uses format 1
+ * @param reached the receiver's recovery point after it has applied all the changes
  */
 record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, RecoveryPoint reached) {
-  /** A transaction with more changes, or more bytes, crosses in parts. */
+  /**
+   * The maximum number of changes in a batch. A transaction that exceeds this or {@code BYTES_MAX}
+   * is sent in parts.
+   */
   static final int CHANGES_MAX = 10_000;
 
   static final int BYTES_MAX = LedgerMessage.PAYLOAD_BYTES_MAX - 100;
 
-  /** With so many no further transaction is added. */
+  /** The size at which no further transaction is added to a batch. */
   static final int BYTES_FULL = 1 << 20;
 
-  /** Of changes as clients made them. */
+  /** Creates a batch of incremental changes, in the order in which clients made them. */
   Batch(List<Change> changes, RecoveryPoint reached) {
     this(changes, /* isSnapshot= */ false, 0, reached);
   }
@@ -30,7 +33,10 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
     return new Batch(others, isSnapshot, snapshotAt, reached);
   }
 
-  /** Where a receiver stands who was at {@code before}, and has applied the first changes. */
+  /**
+   * Returns the recovery point of a receiver that started at {@code before} and has applied the
+   * first {@code applied} changes.
+   */
   RecoveryPoint after(int applied, RecoveryPoint before) {
     if (applied == changes.size()) {
       return reached.since(before);
@@ -41,7 +47,10 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
         reached.term(), isWhole ? revision : before.revision(), isWhole, before.asOfMillis());
   }
 
-  /** Where the transaction ends that a change belongs to. */
+  /**
+   * Returns the exclusive end index of the source transaction that contains the change at {@code
+   * from}.
+   */
   int transactionEnd(int from) {
     int end = from + 1;
     while (end < changes.size() && changes.get(end).revision() == changes.get(from).revision()) {
@@ -61,9 +70,10 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
   }
 
   /**
-   * Empty if it was sent for other rules than these.
+   * Decodes a batch, or returns empty if it was sent for another term than that of the given rules.
    *
-   * @throws IllegalArgumentException as {@link Change#read}
+   * @throws IllegalArgumentException if the batch has too many changes, or {@link Change#read}
+   *     rejects one
    */
   static Optional<Batch> read(SharingProto.Batch in, Rules rules) {
     if (in.getChangesCount() > CHANGES_MAX) {

@@ -5,13 +5,16 @@ import dev.mallard.chain.generated.sharing.SharingProto;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * How much of a cluster's changes has been sent. It stands in the block that sends them.
+ * The position up to which a cluster's changes have been sent. It is stored in the ledger block
+ * that sends them, so the two are updated atomically.
  *
- * @param term of the rules here, and {@code theirTerm} of those there, for which it counts
- * @param revision all up to this one; 0 before the first snapshot is done
- * @param partSent so many changes of the next revision, if that crosses in parts
- * @param snapshotAt the revision of the snapshot that is being sent; 0 for none
- * @param snapshotFrom the key with which that goes on
+ * @param term the term of the local rules for which this position is valid
+ * @param theirTerm the term of the remote rules for which this position is valid
+ * @param revision the last revision that was sent completely; 0 until the first snapshot is
+ *     complete
+ * @param partSent the number of changes already sent of the next revision, if that is sent in parts
+ * @param snapshotAt the revision of the snapshot in progress; 0 for none
+ * @param snapshotFrom the key at which that snapshot continues
  */
 record Bookmark(
     long term, long theirTerm, long revision, long partSent, long snapshotAt, Key snapshotFrom) {

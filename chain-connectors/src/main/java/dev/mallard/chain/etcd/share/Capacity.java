@@ -4,9 +4,9 @@ import dev.mallard.chain.etcd.EtcdStatus;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How full an etcd member is. */
+/** Compares an etcd member's storage usage with its quota. */
 public record Capacity(EtcdStatus status) {
-  /** etcd's own default, for a member that does not tell. */
+  /** etcd's default quota, which is assumed if a member does not report its quota. */
   private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
 
   private static final int USE_PERCENT_HEALTHY = 80;
@@ -25,7 +25,10 @@ public record Capacity(EtcdStatus status) {
     return status.alarms().contains("NOSPACE");
   }
 
-  /** etcd's quota limits the file, which only a defragmentation shrinks. */
+  /**
+   * Returns whether the database file can grow by {@code moreBytes} and stay within the given
+   * percentage of the quota. The quota limits the file, which only defragmentation shrinks.
+   */
   boolean isFileWithin(int percent, long moreBytes) {
     return status.dbBytes() + moreBytes <= quota() / 100 * percent;
   }
@@ -34,7 +37,10 @@ public record Capacity(EtcdStatus status) {
     return inUse() + moreBytes <= quota() / 100 * percent;
   }
 
-  /** Whether the bridge must write no payloads into it. */
+  /**
+   * Returns whether the member is so close to its quota that the bridge must not write payloads to
+   * it.
+   */
   boolean isShort() {
     return !isUseWithin(USE_PERCENT_MAX, 0) || !isFileWithin(FILE_PERCENT_MAX, 0);
   }
@@ -56,7 +62,7 @@ public record Capacity(EtcdStatus status) {
         : Optional.empty();
   }
 
-  /** For people. */
+  /** Returns the usage, file size and quota in human-readable form. */
   @Override
   public String toString() {
     return String.format(

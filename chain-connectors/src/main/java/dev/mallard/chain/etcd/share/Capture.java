@@ -15,22 +15,35 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Sends a cluster's changes to one other chain. One node does it at a time. If two do, each change
- * is still sent once: a block moves the {@link Bookmark} with it. One thread.
+ * Sends a cluster's changes to one other chain. Normally only the leader does this. Even if two
+ * nodes do, each change is sent once, because the ledger block that sends it also advances the
+ * {@link Bookmark} atomically. Not thread-safe.
  */
 final class Capture implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Capture.class);
 
-  /** Between two batches that are not full: what is written meanwhile shares their cost. */
+  /**
+   * The minimum interval between two batches that are not full. The writes made in that time share
+   * the cost of one batch.
+   */
   private static final Duration GATHERING = Duration.ofMillis(100);
 
-  /** It grows by as much with so many messages without a receipt, so that the window lasts long. */
+  /**
+   * The batching interval grows by its base value for each this many messages without a receipt, so
+   * that the send window fills slowly.
+   */
   private static final int GATHERING_MESSAGES = 64;
 
-  /** Without changes the bookmark moves this often, so that no compaction overtakes it. */
+  /**
+   * The interval at which the bookmark advances when there are no changes, so that compaction does
+   * not overtake it.
+   */
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
-  /** Another owner gets a snapshot with each declaration, after a pause that doubles up to this. */
+  /**
+   * The maximum back-off between snapshots in reconcile mode. Each declaration by the other
+   * cluster's owner triggers a snapshot, and the delay doubles up to this limit.
+   */
   private static final Duration SNAPSHOT_PAUSE_MAX = Duration.ofHours(1);
 
   private static final int LEASES_KNOWN_MAX = 10_000;
@@ -47,19 +60,24 @@ final class Capture implements AutoCloseable {
   private long snapshotMillis;
   private long snapshotPauseMillis;
 
-  // When this revision is sent, so is all that was written before that time.
+  // Once awaitedRevision has been sent, so have all writes made before awaitedMillis.
   private long awaitedRevision;
   private long awaitedMillis;
 
-  /** What a step has found. */
+  /** The result of one step. */
   enum Found {
-    /** There is more to send. */
+    /** More changes are ready to be sent. */
     MORE,
-    /** All is sent: {@link #awaitChange} tells when there is more. */
+    /** All changes have been sent. {@link #awaitChange} waits for the next change. */
     ALL_SENT,
-    /** The other side has to catch up. */
+    /**
+     * Sending is paused by backpressure until the other side catches up or the local quota allows
+     * more.
+     */
     HELD_UP,
-    /** Nothing is shared, or the other side has other rules. */
+    /**
+     * No keys are shared, the other side's rules do not match, or the next snapshot is backed off.
+     */
     NOT_AGREED
   }
 
@@ -70,7 +88,7 @@ final class Capture implements AutoCloseable {
     this.versions = new Versions(sharing);
   }
 
-  /** Sends at most one block. */
+  /** Sends the next declaration, snapshot page, batch or heartbeat, in at most one ledger block. */
   Found step() throws IOException {
     try {
       long now = sharing.desk().clock().millis();
@@ -83,7 +101,7 @@ final class Capture implements AutoCloseable {
       unconfirmed = link.hasContracts() ? 0 : link.unconfirmed();
       return step(state, link, now);
     } catch (IOException | RuntimeException e) {
-      close(); // what it has read may not be sent
+      close(); // The feed may have read changes that were not sent.
       throw e;
     }
   }
@@ -161,7 +179,7 @@ final class Capture implements AutoCloseable {
     Batch batch =
         new Batch(changes, /* isSnapshot= */ true, at.snapshotAt(), page.next().toPoint(0));
     closeUnless(outlet.send(page.next(), rules, batch));
-    isHeartbeatDue = true; // it tells how new the snapshot is
+    isHeartbeatDue = true; // The heartbeat tells the receiver how recent the snapshot is.
     return Found.MORE;
   }
 
@@ -190,7 +208,10 @@ final class Capture implements AutoCloseable {
     return isAllSent ? Found.ALL_SENT : Found.MORE;
   }
 
-  /** What may leave, with all that goes along with it. The rest is written down. */
+  /**
+   * Returns the changes that may be sent, with their lease TTLs and versions added. Records a
+   * finding for each change that is oversized, or is to a key that the other side owns.
+   */
   private List<Change> leaving(Rules rules, List<Change> changes, boolean isSnapshot)
       throws IOException {
     Findings findings = new Findings(sharing);
@@ -228,19 +249,28 @@ final class Capture implements AutoCloseable {
     return seconds;
   }
 
-  /** Another node has moved the bookmark, so the feed is elsewhere. */
+  /**
+   * Closes the feed if another node has moved the bookmark, because the feed's position is then
+   * stale.
+   */
   private void closeUnless(boolean isBookmarkOwn) {
     if (!isBookmarkOwn) {
       close();
     }
   }
 
-  /** From the beginning of a step that has sent all, to the next one. */
+  /**
+   * Returns the batching interval: the minimum time from the start of a step that sent all changes
+   * to the start of the next step.
+   */
   Duration gathering() {
     return GATHERING.multipliedBy(Math.max(1, unconfirmed / GATHERING_MESSAGES));
   }
 
-  /** Returns when anything in the cluster has changed, or the next step has a failure to find. */
+  /**
+   * Blocks until any key in the cluster changes. Also returns if the watch fails, and leaves it to
+   * the next step to report a lasting failure.
+   */
   void awaitChange() {
     try {
       if (feed != null) {
@@ -251,7 +281,7 @@ final class Capture implements AutoCloseable {
     }
   }
 
-  /** The next step reads on from the ledger's bookmark. */
+  /** Closes the change feed. The next step resumes from the bookmark in the ledger. */
   @Override
   public void close() {
     if (feed != null) {

@@ -9,15 +9,20 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What has happened to a key, as it crosses.
+ * A change of a shared key, in the form in which it is replicated.
  *
- * @param share the place of its {@link Share} in the rules
- * @param keys without that one's prefix, so that a sender can name nothing outside of it. Several
- *     only where a snapshot says that there are none
- * @param revision of the sender; changes with the same one were one transaction
- * @param lease with which the key ends, and the seconds that it was granted for; 0 for none
- * @param createRevision of a key with a lease, by which locks are ordered; else 0
- * @param version and {@code seen}: as in {@link Versions}, for keys that both sides write
+ * @param share the index of the key's {@link Share} in the rules
+ * @param keys the affected keys without the share's prefix, so that a sender cannot address keys
+ *     outside the share. The range spans several keys only when a snapshot deletes a gap between
+ *     keys
+ * @param revision the sender's revision; changes with the same revision belong to one transaction
+ * @param lease the id of the key's lease; 0 for none
+ * @param leaseSeconds the TTL with which that lease was granted; 0 for none
+ * @param createRevision the creation revision of a leased key, which orders the contenders for a
+ *     lock; otherwise 0
+ * @param version the version that {@link Versions} assigned, for keys that both sides write
+ * @param seen for such keys, the receiver's revision of its last change to the key that the sender
+ *     had applied
  */
 record Change(
     Kind kind,
@@ -30,27 +35,32 @@ record Change(
     long createRevision,
     long version,
     long seen) {
-  /** Of a key, without its share's prefix. */
+  /** The maximum length of a key, without its share's prefix. */
   static final int KEY_BYTES_MAX = 4_096;
 
-  /** With all that goes along with it, it fits the 1.5 MiB that etcd takes in a request. */
+  /**
+   * The maximum length of a value. With its key and metadata it fits etcd's request limit of 1.5
+   * MiB.
+   */
   static final int VALUE_BYTES_MAX = 1_530_000;
 
-  /** Tags, lengths and numbers at their longest. */
+  /** An upper bound on the encoded size of a change's tags, lengths and numbers. */
   private static final int FIXED_BYTES = 80;
 
   private static final List<Kind> KINDS = List.of(Kind.PUT, Kind.DELETE, Kind.REFUSED);
 
   enum Kind {
-    /** It has this value now. */
+    /** The key was set to the change's value. */
     PUT,
-    /** They exist no more. */
+    /** The keys were deleted. */
     DELETE,
-    /** It has changed, and is too long to be sent. */
+    /** The key changed, but it or its value is too long to be sent. */
     REFUSED
   }
 
-  /** Of a key that lies in one of the shares. */
+  /**
+   * Returns the change for an etcd entry or watch event. The key must belong to one of the shares.
+   */
   static Change of(Rules rules, KeyValue pair) {
     int share = rules.placeOf(pair.key());
     Key key = pair.key().after(rules.shares().get(share).here());
@@ -94,7 +104,7 @@ record Change(
     return keys.to().equals(keys.from().next());
   }
 
-  /** Written, at the most. */
+  /** Returns an upper bound on the encoded size, in bytes. */
   int bytes() {
     return FIXED_BYTES + keys.from().size() + (isSingle() ? 0 : keys.to().size()) + value.size();
   }
@@ -124,9 +134,9 @@ record Change(
   }
 
   /**
-   * Reads what the other side says, which may be false.
+   * Decodes and validates an untrusted change from the other side.
    *
-   * @throws IllegalArgumentException unless these rules of ours allow it
+   * @throws IllegalArgumentException if the local rules do not allow the change
    */
   static Change read(SharingProto.Change in, Rules rules) {
     Share.Way way = oneOf(rules.shares(), in.getShare()).way();

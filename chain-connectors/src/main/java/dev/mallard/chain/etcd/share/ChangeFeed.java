@@ -11,17 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What clients have changed of the shared keys, from a bookmark on. It watches the whole cluster:
- * every revision has a change, so it knows exactly how far it is, and that it has missed none. One
- * thread.
+ * Reads clients' changes of shared keys, starting at a bookmark. It watches the whole cluster:
+ * every revision contains at least one change, so the feed knows its exact position and can tell
+ * that it has missed nothing. Not thread-safe.
  */
 final class ChangeFeed implements AutoCloseable {
-  /** A copy is busy if so many changes have arrived between two steps. */
+  /** A copy counts as busy if at least this many changes arrived between two steps. */
   private static final int BUSY_CHANGES = 200;
 
   private static final long BUSY_MILLIS = 10_000;
 
-  /** After a client's write, a copy watches all keys for this long. */
+  /** The time for which a copy keeps watching all keys after a client has written to it. */
   private static final long CLIENT_MILLIS = 60_000;
 
   private final EtcdClient etcd;
@@ -32,7 +32,7 @@ final class ChangeFeed implements AutoCloseable {
   private EtcdWatch watch;
   private Bookmark at;
 
-  /** Whether it watches only the bridge's own keys. */
+  /** Whether the watch covers only the bridge's own keys. */
   private boolean isNarrow;
 
   private long received = -1;
@@ -40,18 +40,21 @@ final class ChangeFeed implements AutoCloseable {
   private long narrowUntilMillis;
   private long wideUntilMillis;
 
-  // Of the revision behind the bookmark.
+  // These fields track the revision being read, which is the first after the bookmark.
   private final List<Change> open = new ArrayList<>();
   private int openBytes;
   private long changesSeen;
   private boolean isRead;
 
-  /** The bridge has written it, and it must not go back. */
+  /**
+   * Whether the bridge itself wrote the revision being read, in which case its changes must not be
+   * sent back.
+   */
   private boolean isEcho;
 
   /**
-   * It watches from a revision that is done: of the one at which etcd has compacted, older versions
-   * forget the deletions.
+   * Opens a feed. The watch starts at the last revision that was already sent, because older etcd
+   * versions omit the deletions of the revision at which they compacted.
    */
   ChangeFeed(Sharing sharing, Rules rules, Bookmark at) throws IOException {
     this.etcd = sharing.etcd();
@@ -65,8 +68,9 @@ final class ChangeFeed implements AutoCloseable {
   }
 
   /**
-   * The revision to read to. A busy copy would get back every value that it writes, so it watches
-   * only the bridge's own keys, up to their last change. A client's write then shows as a gap.
+   * Returns the revision up to which the caller should read, and narrows or widens the watch. A
+   * busy copy would receive every value that it writes, so it watches only the bridge's own keys,
+   * up to their last change. A client's write then shows as a gap in the revisions.
    */
   long horizon(Sharing.State state, long now) throws IOException {
     nowMillis = now;
@@ -86,12 +90,12 @@ final class ChangeFeed implements AutoCloseable {
     watch = etcd.watch(KeyRange.below(narrow ? ownPrefix : Key.EMPTY), at.revision());
   }
 
-  /** Behind all that was returned. */
+  /** Returns the position after all changes returned so far. */
   Bookmark at() {
     return at;
   }
 
-  /** Returns when there is a revision to read. */
+  /** Blocks until there is a revision to read. */
   void awaitChange() throws IOException {
     while (!isRead && watch.peek().revision() <= at.revision()) {
       watch.take();
@@ -99,11 +103,11 @@ final class ChangeFeed implements AutoCloseable {
   }
 
   /**
-   * The next changes, no more than fit a batch: whole transactions, or a part of one that is too
-   * large.
+   * Returns the next changes that fit one batch: whole transactions, or part of a transaction that
+   * is too large for a batch.
    *
-   * @param until a revision that the cluster has reached
-   * @throws EtcdException if etcd has compacted them
+   * @param until the last revision to read, which the cluster must have reached
+   * @throws EtcdException if etcd has compacted the changes
    */
   List<Change> read(long until) throws IOException {
     List<Change> changes = new ArrayList<>();
@@ -133,7 +137,7 @@ final class ChangeFeed implements AutoCloseable {
     return changes;
   }
 
-  /** Reads the next revision to its end, or until a batch is full of it. */
+  /** Buffers the next revision's changes, until the revision ends or they fill a batch. */
   private void fill() throws IOException {
     awaitChange();
     if (isNarrow && !isRead && watch.peek().revision() != at.revision() + 1) {

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Writes another chain's changes, each transaction together with the {@link Applied} that it
- * reaches. It starts from one reading of the state, and fails if anything else moves that. One
- * thread.
+ * Writes another chain's changes to etcd. Each transaction also stores the resulting {@link
+ * Applied}. A writer starts from one read of the sharing state, and its commits fail if another
+ * writer has changed the progress or the rules since. Not thread-safe.
  */
 final class ChangeWriter {
   private static final int RACES_MAX = 1_000;
@@ -29,12 +29,15 @@ final class ChangeWriter {
   private Applied committed;
   private long committedAt;
 
-  /** Another node has applied something, or the rules have changed. */
+  /**
+   * Signals that another node has applied changes, or that the rules have changed, since the state
+   * was read.
+   */
   private static final class OvertakenException extends IOException {
     private static final long serialVersionUID = 1L;
   }
 
-  /** Work that starts again from the present state when it is overtaken. */
+  /** An operation that is retried from the current state after a conflict with another writer. */
   interface Attempt<T> {
     T run(Sharing.State state, ChangeWriter writer) throws IOException;
   }
@@ -51,7 +54,10 @@ final class ChangeWriter {
     this.committedAt = state.appliedAt();
   }
 
-  /** Runs it until it is not overtaken. A replay that was cut off is finished first. */
+  /**
+   * Runs the operation, and retries it after each conflict with another writer. An interrupted
+   * replay of staged changes is completed first.
+   */
   static <T> T retrying(Sharing sharing, CopySpace space, Attempt<T> attempt) throws IOException {
     for (int races = 0; races < RACES_MAX; races++) {
       Sharing.State state = sharing.state();
@@ -62,7 +68,7 @@ final class ChangeWriter {
         }
         writer.replay();
       } catch (OvertakenException raced) {
-        // It goes on behind what the other one has done.
+        // The next attempt resumes from the other writer's progress.
       }
     }
     throw new IOException("others were faster " + RACES_MAX + " times");
@@ -76,21 +82,22 @@ final class ChangeWriter {
     return findings;
   }
 
-  /** The delivery begins with this entry. */
+  /** Starts a delivery at the entry with the given index. */
   void begin(long index) {
     applied = applied.from(index);
     committed = applied;
   }
 
-  /** The next entry is done, without changes. */
+  /** Marks the next entry as completed, without any changes. */
   void done(Outcome outcome) {
     applied = applied.done(outcome, 0);
   }
 
   /**
-   * Takes the next entry's changes.
+   * Applies or stages the next entry's changes. Some writes may stay buffered until the next
+   * commit.
    *
-   * @param mayStage whether all nodes here know {@link Staging}
+   * @param mayStage whether this cluster is a copy whose nodes all support {@link Staging}
    */
   void write(Batch batch, boolean mayStage) throws IOException {
     boolean isWhole = applied.point().isWhole() && applied.point().term() == rules.term();
@@ -102,7 +109,10 @@ final class ChangeWriter {
     }
   }
 
-  /** Whether every transaction that applies it ends at a consistent revision. */
+  /**
+   * Returns whether the batch can be applied so that every local transaction ends at a consistent
+   * revision of the source.
+   */
   private boolean isAtomic(Batch batch) {
     for (int at = 0, end; at < batch.changes().size(); at = end) {
       end = batch.transactionEnd(at);
@@ -113,7 +123,10 @@ final class ChangeWriter {
     return !batch.isSnapshot() && batch.reached().isWhole();
   }
 
-  /** A transaction of the other side stays one, unless it alone is too large for a step. */
+  /**
+   * Applies a batch directly. Each source transaction stays atomic, unless it alone is too large
+   * for one local transaction.
+   */
   private void apply(Batch batch) throws IOException {
     Predicate<Change> isNeeded = neededOf(batch);
     int end = 0;
@@ -146,7 +159,7 @@ final class ChangeWriter {
     commit();
     if (batch.snapshotAt() != 0
         && batch.snapshotAt() != applied.staging().snapshotAt()
-        && applied.staging().isOpen()) { // a new snapshot repeats all that is staged
+        && applied.staging().isOpen()) { // A new snapshot supersedes all staged changes.
       applied = applied.with(Staging.NONE, applied.point());
       commit(0, writes -> writes.delete(Staging.keys(sharing)));
     }
@@ -192,13 +205,14 @@ final class ChangeWriter {
   }
 
   /**
-   * Replaces the rules, and drops what is staged. This writer is then of no more use. A copy that
-   * keeps its prefixes keeps its recovery point too, until the new snapshot is complete.
+   * Replaces the rules and discards the staged changes. This writer must not be used afterwards. A
+   * copy whose prefixes are unchanged keeps its recovery point until the new snapshot is complete.
    */
   void declare(Rules next, Consumer<Transaction> more) throws IOException {
     RecoveryPoint point = applied.point();
     if (point.term() != rules.term()) {
-      point = new RecoveryPoint(0, 0, /* isWhole= */ false, 0); // it speaks of other prefixes
+      // The old point refers to other prefixes.
+      point = new RecoveryPoint(0, 0, /* isWhole= */ false, 0);
     } else if (next.isCopy() && next.shares().equals(rules.shares()) && point.isWhole()) {
       point = point.in(next.term());
     }
@@ -210,7 +224,7 @@ final class ChangeWriter {
                 writes.put(sharing.rulesKey(), next.toBytes()).delete(Staging.keys(sharing))));
   }
 
-  /** Writes what has been taken. */
+  /** Commits the buffered changes and progress, if there are any. */
   void commit() throws IOException {
     if (!applied.equals(committed)) {
       commit(0, writes -> {});
@@ -218,8 +232,9 @@ final class ChangeWriter {
   }
 
   /**
-   * The same with more writes, of so many bytes. Where the stream stands comes first: by that a
-   * {@link ChangeFeed} knows the revision as the bridge's.
+   * Commits the buffered changes together with extra writes of {@code moreBytes} bytes. The
+   * progress key is written first, which is how a {@link ChangeFeed} recognizes the revision as the
+   * bridge's own.
    */
   void commit(int moreBytes, Consumer<Transaction> more) throws IOException {
     if (rules.isCopy() && step.bytes() + moreBytes > 0) {

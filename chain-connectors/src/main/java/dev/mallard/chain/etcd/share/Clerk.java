@@ -23,16 +23,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does what contracts would do, and etcd can't: it sends changes, begins epochs and prunes the
- * ledger. Every node beside etcd has one. The one that holds a lease works, and the others wait for
- * it to end. That only saves work: nothing breaks if two work at once.
+ * Performs the tasks that contracts perform on other chains and etcd cannot: it sends changes,
+ * starts epochs and prunes the ledger. Every node beside etcd runs an instance. The instance that
+ * holds an etcd lease is the leader and does the work, while the others wait for the lease to
+ * expire. The election only avoids duplicate work: two simultaneous leaders are safe.
  */
 public final class Clerk implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Clerk.class);
   private static final long LEASE_SECONDS = 3;
   private static final Duration ROUND = Duration.ofMillis(500);
 
-  /** Members and status are looked at once in so many rounds. */
+  /** Membership and status are polled once in this many rounds. */
   private static final int SLOW_ROUNDS = 4;
 
   private static final Duration HELD_UP = Duration.ofMillis(100);
@@ -54,7 +55,10 @@ public final class Clerk implements AutoCloseable {
   private volatile boolean isClosed;
   private volatile List<SharingStatus> statuses = List.of();
 
-  /** One that does nothing yet, for the node with this key, which others reach there. */
+  /**
+   * Creates an instance for the node with the given bridge key and advertised endpoint. It does
+   * nothing until started.
+   */
   public Clerk(EtcdLedger ledger, LedgerDesk desk, BridgeAddress key, Endpoint endpoint) {
     this.ledger = ledger;
     this.desk = desk;
@@ -65,17 +69,22 @@ public final class Clerk implements AutoCloseable {
     this.pruner = new LedgerPruner(desk);
   }
 
-  /** Goes on until it is closed, whatever fails. */
+  /**
+   * Starts the background thread, which retries after every failure until this instance is closed.
+   */
   public void start() {
     thread.start();
   }
 
-  /** Of all chains for which rules were ever declared; a few seconds old. */
+  /**
+   * Returns the status of each chain for which rules were ever declared. The result may be a few
+   * seconds old.
+   */
   public List<SharingStatus> statuses() {
     return statuses;
   }
 
-  /** What keeps it from its work now. */
+  /** Returns an error that currently blocks this instance's work, if there is one. */
   public Optional<String> failure() {
     return failures.values().stream().sorted().findFirst();
   }
@@ -87,7 +96,7 @@ public final class Clerk implements AutoCloseable {
 
   private Duration round() throws IOException {
     boolean isSlow = rounds % SLOW_ROUNDS == 0;
-    if (isSlow) { // first, since a full cluster takes no write
+    if (isSlow) { // This comes first, because a full cluster rejects the writes below.
       statuses = readStatuses();
       if (statuses.stream().anyMatch(status -> status.rules().isCopy())) {
         space.reclaim(0);
@@ -119,12 +128,14 @@ public final class Clerk implements AutoCloseable {
     return all.stream().filter(status -> !status.rules().equals(Rules.NONE)).toList();
   }
 
-  /** The key that says which node works now. */
+  /** Returns the key that the current leader holds with its lease. */
   static Key office(EtcdLedger ledger) {
     return ledger.prefix().plus("clerk");
   }
 
-  /** Renews it, or takes it if nobody has it; whether this node is the clerk. */
+  /**
+   * Renews the lease, or acquires it if no node holds it. Returns whether this node is the leader.
+   */
   private boolean holdLease() throws IOException {
     EtcdClient etcd = ledger.member();
     if (lease != 0 && !etcd.keepAlive(lease)) {
@@ -184,7 +195,7 @@ public final class Clerk implements AutoCloseable {
   }
 
   private interface Chore {
-    /** Returns how long to pause. */
+    /** Runs one iteration, and returns the delay before the next. */
     Duration run() throws IOException;
   }
 
@@ -196,7 +207,7 @@ public final class Clerk implements AutoCloseable {
         failures.remove(Thread.currentThread());
         backoffNanos = HELD_UP.toNanos();
       } catch (IOException | RuntimeException e) {
-        LOG.debug("the leader retries", e); // health tells it
+        LOG.debug("the leader retries", e); // The health check reports the error.
         failures.put(
             Thread.currentThread(),
             e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString());

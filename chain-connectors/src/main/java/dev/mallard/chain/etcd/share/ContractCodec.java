@@ -7,14 +7,14 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A change as a contract gets it and sends it: {@code abi.encode(bytes key, bytes value, bool
- * isDeleted)}. The key is without its prefix.
+ * Encodes and decodes the changes that are exchanged with a contract: {@code abi.encode(bytes key,
+ * bytes value, bool isDeleted)}. The key excludes its share's prefix.
  */
 final class ContractCodec {
-  /** Of key and value together; with their padding they fit a message. */
+  /** The maximum combined length of key and value. With their ABI padding they fit one message. */
   static final int BYTES_MAX = 7_900;
 
-  /** Messages in one block. */
+  /** The maximum number of changes in one ledger block. Each change is a separate message. */
   static final int CHANGES_MAX = 128;
 
   private static final int WORD = 32;
@@ -31,7 +31,7 @@ final class ContractCodec {
         tail(change.value()));
   }
 
-  /** Empty if it is anything else, or too long. */
+  /** Decodes a change, or returns empty if the payload is malformed or too long. */
   static Optional<Change> decode(Bytes payload, int share) {
     try {
       Key key = Key.of(tailAt(payload, number(payload, 0)));

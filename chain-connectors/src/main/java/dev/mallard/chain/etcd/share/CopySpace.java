@@ -7,28 +7,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one member of a copy within its quota. No client may be there to compact it, as Kubernetes
- * does for the primary. Thread-safe.
+ * Keeps one member of a mirror's copy within its quota. A copy may have no client that compacts it,
+ * as Kubernetes does for the primary. Thread-safe.
  */
 final class CopySpace {
   private static final Logger LOG = LoggerFactory.getLogger(CopySpace.class);
 
-  /** etcd is asked again after so many parts of the quota were written. */
+  /**
+   * The member's status is checked again each time the quota divided by this number has been
+   * written.
+   */
   private static final int CHECKS_PER_QUOTA = 64;
 
-  /** History is kept until it takes this part of the quota, and half of that is in use. */
+  /**
+   * Compaction is due when history has grown to the quota divided by this number, and half of the
+   * quota is in use.
+   */
   private static final int HISTORY_PARTS = 16;
 
   private static final int FILE_PERCENT_MAX = 95;
   private static final int DEFRAGMENTED_PERCENT_MAX = 90;
 
-  /** Pages of etcd's file are not full. */
+  /** The factor by which a write may grow etcd's file, whose pages are only partly filled. */
   private static final int OVERHEAD = 2;
 
   private final EtcdClient etcd;
   private long uncheckedBytes;
 
-  /** The least that was in use since the last compaction. */
+  /**
+   * The smallest size in use since the last compaction, which estimates the data without history.
+   */
   private long liveBytes;
 
   CopySpace(EtcdClient etcd) {
@@ -36,10 +44,10 @@ final class CopySpace {
   }
 
   /**
-   * Makes room for a write.
+   * Ensures capacity for a write of the given size, reclaiming space if necessary.
    *
-   * @throws IOException if there is none; the copy then keeps its recovery point, and takes a
-   *     promotion
+   * @throws IOException if the write does not fit; the copy then keeps its recovery point and can
+   *     still be promoted
    */
   synchronized void reserve(long bytes) throws IOException {
     if (bytes <= uncheckedBytes) {
@@ -55,7 +63,10 @@ final class CopySpace {
     uncheckedBytes = capacity.quota() / CHECKS_PER_QUOTA;
   }
 
-  /** Compacts, defragments and clears the alarm, as far as each is due. */
+  /**
+   * Compacts, defragments and clears the {@code NOSPACE} alarm, each only if necessary. Returns the
+   * resulting capacity.
+   */
   synchronized Capacity reclaim(long wantedBytes) throws IOException {
     Capacity now = new Capacity(etcd.status());
     liveBytes = Math.min(liveBytes, now.inUse());
@@ -78,8 +89,8 @@ final class CopySpace {
         etcd.disarmNoSpace();
       }
     } catch (EtcdException refused) {
-      LOG.debug(
-          "no space was reclaimed: {}", refused.getMessage()); // health tells when it is short
+      // The health check reports a lack of space.
+      LOG.debug("no space was reclaimed: {}", refused.getMessage());
       liveBytes = now.inUse();
     }
     return now;

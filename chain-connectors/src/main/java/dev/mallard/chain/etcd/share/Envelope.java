@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.util.Map;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Reads and writes the messages between two clusters. */
+/** Encodes and decodes the messages between two clusters. */
 final class Envelope {
-  /** Of any message but a list. */
+  /**
+   * The maximum number of fields in a protobuf message, apart from its list of changes or shares.
+   */
   private static final int FIELDS_MAX = 24;
 
   private static final Shape PLAIN = new Shape(FIELDS_MAX, Map.of());
@@ -33,7 +35,10 @@ final class Envelope {
 
   private Envelope() {}
 
-  /** The parser allocates for each field, known or not, so they are counted first ([G-4]). */
+  /**
+   * The limits on the number of fields in a message and its nested messages. The parser allocates
+   * memory for every field, known or unknown, so the fields are counted before parsing ([G-4]).
+   */
   private record Shape(int fieldsMax, Map<Integer, Shape> messages) {
     void check(CodedInputStream in) throws IOException {
       for (int fields = 1; !in.isAtEnd(); fields++) {
@@ -55,9 +60,9 @@ final class Envelope {
   }
 
   /**
-   * Reads what the other side has sent.
+   * Decodes an untrusted message from the other cluster.
    *
-   * @throws IllegalArgumentException if it is malformed
+   * @throws IllegalArgumentException if the message is malformed or has too many fields
    */
   static SharingProto.Envelope read(Bytes payload) {
     try {

@@ -24,9 +24,10 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Makes a copy refuse writes, by the only means that etcd has: its roles lose the right to write
- * mirrored keys, and get it back when the copy is promoted. Roles {@code root} and {@code mallard}
- * keep theirs. What was taken is written down first, so both can be done again after a crash.
+ * Makes a mirror's copy reject writes through role permissions, which are etcd's only means to do
+ * so. Roles lose their write permissions on mirrored keys, and regain them when the copy is
+ * promoted. The roles {@code root} and {@code mallard} are exempt. The original permissions are
+ * saved first, so raising and lifting the fence can both be repeated after a crash.
  */
 final class Fence {
   private static final Set<String> EXEMPT = Set.of("root", "mallard");
@@ -34,7 +35,7 @@ final class Fence {
   private final EtcdClient etcd;
   private final Key takenKey;
 
-  /** A permission of a role, as etcd has it. */
+  /** A permission that etcd has granted to a role. */
   private record Grant(String role, Permission permission) {
     Permission.Type type() {
       return permission.getType();
@@ -63,7 +64,10 @@ final class Fence {
     this.takenKey = sharing.key("fence");
   }
 
-  /** Without authentication etcd lets everybody write. */
+  /**
+   * Returns whether authentication is enabled. Without it etcd lets any client write, so the copy
+   * cannot be fenced.
+   */
   boolean isPossible() throws IOException {
     try {
       return etcd.call(EtcdMethod.AUTH_STATUS, AuthStatusRequest.getDefaultInstance()).getEnabled();
@@ -71,12 +75,16 @@ final class Fence {
       if (!e.says("unknown method")) {
         throw e;
       }
-      roles(); // throws for a user without role root, as later versions do above
+      // This throws for a user without role root, as the call above does on later versions.
+      roles();
       return isLoginChecked();
     }
   }
 
-  /** etcd 3.4 tells whether authentication is on only by how it refuses a login without a name. */
+  /**
+   * Returns whether authentication is enabled on etcd 3.4, which reveals it only by the error for a
+   * login without a user name.
+   */
   private boolean isLoginChecked() throws IOException {
     try {
       etcd.call(EtcdMethod.AUTHENTICATE, AuthenticateRequest.getDefaultInstance());
@@ -92,7 +100,7 @@ final class Fence {
     }
   }
 
-  /** Returns the roles that may not write any more. */
+  /** Removes the write permissions that overlap the shares, and returns the affected roles. */
   List<String> raise(List<Share> shares) throws IOException {
     List<Grant> writing =
         granted().stream()
@@ -109,7 +117,8 @@ final class Fence {
       leaveReading(grant);
     }
     for (Grant grant : granted()) {
-      if (writing.contains(grant)) { // etcd does not always replace it
+      if (writing.contains(grant)) {
+        // Granting read access does not always replace the old permission.
         revoke(grant);
         leaveReading(grant);
       }
@@ -124,7 +133,8 @@ final class Fence {
   }
 
   /**
-   * What an administrator has revoked meanwhile stays so. Returns whether anything had been taken.
+   * Restores the saved permissions, and returns whether there were any. A read-write permission
+   * that an administrator has revoked in the meantime stays revoked.
    */
   boolean lift() throws IOException {
     List<Grant> taken = taken();
@@ -148,7 +158,9 @@ final class Fence {
     return all;
   }
 
-  /** Throws unless this user could {@link #lift} it. */
+  /**
+   * Throws if permissions must be restored and this user is not allowed to {@link #lift} the fence.
+   */
   void checkUser() throws IOException {
     if (!taken().isEmpty()) {
       roles();
@@ -176,7 +188,7 @@ final class Fence {
             .build());
   }
 
-  /** A role or a permission may be gone meanwhile. */
+  /** Changes a permission, and ignores the error if the role or permission no longer exists. */
   private <Q extends MessageLite> void change(EtcdMethod<Q, ?> method, Q request)
       throws IOException {
     try {

@@ -13,17 +13,18 @@ import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What people must know of shared keys: one was refused, or both sides have changed it. A key has
- * its newest finding, as text below {@code findings/}, until somebody dismisses it. One thread.
+ * Records findings: problems with shared keys that need an operator's attention, such as a rejected
+ * change or a write conflict. Each key's latest finding is stored as text under {@code findings/}
+ * until an operator dismisses it. Not thread-safe.
  */
 final class Findings {
   private static final int KEY_BYTES_MAX = 512;
   private static final int VALUE_BYTES_SHOWN = 200;
 
-  /** Of one, with its key. */
+  /** The size to reserve in a transaction for one finding, including its key. */
   static final int BYTES_MAX = 2_048;
 
-  /** In one transaction of their own. */
+  /** The maximum number of findings in each transaction of {@code commit}. */
   private static final int TOGETHER_MAX = 500;
 
   private final Sharing sharing;
@@ -58,7 +59,10 @@ final class Findings {
             + limit);
   }
 
-  /** Both have changed a key, and this change of a chain has lost; empty for a deletion. */
+  /**
+   * Records a write conflict, in which the change that chain {@code loser} made in {@code revision}
+   * was discarded. {@code lost} is the discarded value, or empty for a deletion.
+   */
   void addConflict(Key key, RsmId loser, long revision, Optional<Bytes> lost) {
     String what =
         lost.map(value ->

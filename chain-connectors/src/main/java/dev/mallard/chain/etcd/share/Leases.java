@@ -15,14 +15,15 @@ import java.util.Map;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * On a copy no key ends by itself: when a lease ends on the primary, the deletions cross. The copy
- * notes which keys have a lease, and grants these when it is promoted. They keep their ids, so that
- * clients who switch over go on renewing them.
+ * Defers leases on a mirror's copy. Keys never expire on the copy: when a lease expires on the
+ * primary, the deletions are replicated. The copy stores a note for each leased key, and grants the
+ * leases when it is promoted. The leases keep their ids, so that clients can keep renewing them
+ * after a failover.
  */
 final class Leases {
   private static final int PAGE_KEYS = 64;
 
-  /** etcd grants no longer ones. */
+  /** The longest TTL that etcd grants. */
   private static final long SECONDS_MAX = 9_000_000_000L;
 
   private Leases() {}
@@ -31,7 +32,10 @@ final class Leases {
     return sharing.key("leases/");
   }
 
-  /** It is written with its key, and counts until that changes again. */
+  /**
+   * Encodes the lease note for a change. The note is written in the same revision as its key, and
+   * is valid until the key changes again.
+   */
   static Bytes note(Change change) {
     return Protos.bytes(
         SharingProto.LeaseNote.newBuilder()
@@ -44,7 +48,10 @@ final class Leases {
     return Protos.parse(SharingProto.LeaseNote.parser(), note.value());
   }
 
-  /** Lets each begin, with its whole time. After a crash it goes on where it was. */
+  /**
+   * Grants each noted lease with its full TTL, and attaches its keys. After a crash, another call
+   * resumes the work.
+   */
   static void grant(Sharing sharing) throws IOException {
     Key prefix = prefix(sharing);
     EtcdClient etcd = sharing.etcd();

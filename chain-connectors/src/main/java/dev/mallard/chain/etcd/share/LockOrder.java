@@ -17,14 +17,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * etcd's locks and elections belong to the contender whose key was created first. A copy merges
- * revisions, and writes a snapshot in the order of the keys. So before the leases begin, contenders
- * that are out of order are created again. After a crash it goes on where it was.
+ * Restores the order of lock contenders when a copy is promoted. An etcd lock or election is held
+ * by the contender whose key was created first. A copy loses that order, because it merges
+ * revisions and writes snapshots in key order. So before the leases are granted, the keys of
+ * contenders that are out of order are deleted and recreated. After a crash, another call resumes
+ * the work.
  */
 final class LockOrder {
   private LockOrder() {}
 
-  /** A key {@code NAME/LEASE}, and when the primary created it. */
+  /** A key of the form {@code NAME/LEASE}, and the revision in which the primary created it. */
   private record Contender(Key key, long createRevision) {}
 
   static void restore(Sharing sharing) throws IOException {
@@ -52,7 +54,10 @@ final class LockOrder {
     }
   }
 
-  /** etcd's own client ends the key with the lease in hexadecimal; some others write decimal. */
+  /**
+   * Returns the lock's name if the key ends with its lease id. etcd's own client writes the id in
+   * hexadecimal; some other clients use decimal.
+   */
   private static Optional<String> lockOf(Key key, long lease) {
     return Stream.of(Long.toString(lease, 16), Long.toString(lease))
         .filter(key.chars()::endsWith)
@@ -60,7 +65,10 @@ final class LockOrder {
         .findFirst();
   }
 
-  /** Returns the latest creation of the queue so far. */
+  /**
+   * Recreates a contender's key unless it was created after revision {@code last}. Returns the
+   * highest creation revision in the lock's queue so far.
+   */
   private static long createAfter(EtcdClient etcd, Key key, Key prefix, long last)
       throws IOException {
     Key noteKey = prefix.plus(key);
@@ -73,7 +81,7 @@ final class LockOrder {
     long noteAt = read.revisionOf(noteKey);
     if (!note.hasMovedValue()) {
       if (pair.isEmpty() || pair.get().revision() != noteAt) {
-        return last; // the note has ended
+        return last; // The key has changed since, so the note is stale.
       }
       if (pair.get().createRevision() > last) {
         return pair.get().createRevision();

@@ -10,11 +10,14 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Disaster recovery: what an operator does with a primary and its copy. Each can be done again if
- * it was cut off.
+ * The operator's disaster recovery actions on a primary and its copy. Each action can be repeated
+ * if it was interrupted.
  */
 public final class Mirror {
-  /** How long {@link #promote} watches a primary that still responds, unless it is told. */
+  /**
+   * The default time for which {@link #promote} waits for further changes from a primary that still
+   * responds.
+   */
   public static final int QUIET_SECONDS = 20;
 
   private static final Duration COUNTING_MAX = Duration.ofSeconds(10);
@@ -24,11 +27,11 @@ public final class Mirror {
   /**
    * Connects two clusters, and makes the second a copy of the first.
    *
-   * @param shares as the primary declares them
-   * @param mayOverwrite whether keys may be lost that the copy has below its prefixes
-   * @param mayBeUnfenced whether a copy will do that can't refuse writes
-   * @return the roles that may not write to the copy any more; empty if it can't refuse anybody
-   * @throws IllegalArgumentException as {@link Rules#of}
+   * @param shares the mirrored prefixes, as the primary declares them
+   * @param mayOverwrite whether existing keys under the copy's prefixes may be replaced or deleted
+   * @param mayBeUnfenced whether to accept a copy that cannot reject writes
+   * @return the roles that lost write access to the copy, or empty if the copy cannot be fenced
+   * @throws IllegalArgumentException if {@link Rules#of} rejects the shares
    */
   public static Optional<List<String>> start(
       Sharing primary,
@@ -81,20 +84,22 @@ public final class Mirror {
   }
 
   /**
-   * Makes a copy the primary, without asking the former one. It waits until the copy's nodes have
-   * applied what they hold. From then on nothing of the former primary is applied.
+   * Promotes a copy to primary, without the old primary's involvement. Unless forced, it first
+   * waits until the copy's nodes have applied the bundles that they hold. No change from the old
+   * primary is applied afterwards.
    *
-   * @param isForced also if changes still come, or the copy is not whole
-   * @return what it has of the former primary
+   * @param isForced whether to promote even if changes still arrive or the copy is not at a
+   *     consistent revision
+   * @return the recovery point, up to which the promoted cluster has the old primary's changes
    */
   public static RecoveryPoint promote(Sharing copy, boolean isForced) throws IOException {
     return promote(copy, isForced, Duration.ofSeconds(QUIET_SECONDS));
   }
 
   /**
-   * The same.
+   * Promotes a copy like {@link #promote(Sharing, boolean)}, with a custom quiet period.
    *
-   * @param quiet for how long a primary that still responds must send no change
+   * @param quiet the time for which a primary that still responds must send no changes
    */
   public static RecoveryPoint promote(Sharing copy, boolean isForced, Duration quiet)
       throws IOException {
@@ -113,7 +118,10 @@ public final class Mirror {
     return copy.state().applied().point();
   }
 
-  /** Returns whether it was a copy. */
+  /**
+   * Reverses the direction of a copy's shares, and records the revision bump that it needs. Returns
+   * false if the cluster is not a copy.
+   */
   private static boolean turn(
       Sharing copy, Sharing.State state, ChangeWriter writer, boolean isForced) throws IOException {
     if (!state.rules().isCopy()) {
@@ -131,14 +139,15 @@ public final class Mirror {
   }
 
   /**
-   * Writes and deletions of mirrored keys that a copy lacks.
+   * The writes and deletions of mirrored keys that a copy lacks.
    *
-   * @param revisions in which they were made
-   * @param isExact false if there are more: too many to count, or etcd has compacted them
+   * @param revisions the number of the primary's revisions that contain these changes
+   * @param isExact false if the numbers are lower bounds, because counting timed out or etcd has
+   *     compacted the changes
    */
   public record Lag(long changes, long revisions, boolean isExact) {}
 
-  /** Counts what a primary has beyond a recovery point. */
+  /** Counts the primary's changes after the copy's recovery point. */
   public static Lag lag(Sharing primary, RecoveryPoint copy) throws IOException {
     Sharing.State state = primary.state();
     long deadline = System.nanoTime() + COUNTING_MAX.toNanos();

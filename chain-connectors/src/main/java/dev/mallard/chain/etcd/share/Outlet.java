@@ -12,16 +12,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A {@link Capture}'s way into the ledger: the bookmark that it left there, the format of the
- * stream, and how much may wait for a receipt. One thread.
+ * Writes the messages of a {@link Capture} to the ledger. It tracks the bookmark stored in the
+ * ledger, negotiates the stream's format, and limits the messages that await a receipt. Not
+ * thread-safe.
  */
 final class Outlet {
   private static final Logger LOG = LoggerFactory.getLogger(Outlet.class);
 
-  /** The format with digests in the ledger. */
+  /** The number of the format in which the ledger holds digests instead of payloads. */
   private static final long DIGESTS = 2;
 
-  // With so many messages that no receipt covers, changes wait in etcd's history ([G-4]).
+  // These limits bound the messages without a receipt. At a limit, further changes wait in etcd's
+  // history ([G-4]).
   private static final int DIGESTS_UNCONFIRMED_MAX = 2_048;
   private static final int BATCHES_UNCONFIRMED_MAX = 96;
   private static final int CALLS_UNCONFIRMED_MAX = 2_048;
@@ -32,7 +34,10 @@ final class Outlet {
   private final LedgerDesk desk;
   private final EtcdMembers members;
 
-  /** The feed is further if there was nothing to send. */
+  /**
+   * The encoded bookmark in the ledger. The change feed is ahead of it if there was nothing to
+   * send.
+   */
   private Bytes saved = Bytes.EMPTY;
 
   private long savedMillis;
@@ -50,14 +55,17 @@ final class Outlet {
     this.members = new EtcdMembers(sharing.ledger(), desk);
   }
 
-  /** Right after a digest the block that this node has written will do. */
+  /**
+   * Returns the state of the link to the other chain. Right after sending a digest, it uses the
+   * state from the block that this node wrote, which saves a read.
+   */
   LinkState link() throws IOException {
     boolean isRecent = isDigestLast;
     isDigestLast = false;
     return isRecent ? desk.recentLink(sharing.other()) : desk.link(sharing.other());
   }
 
-  /** Adopts the ledger's bookmark; false if another node has moved it. */
+  /** Adopts the bookmark in the ledger. Returns false if another node has moved it. */
   boolean resume(LinkState link) {
     boolean isOwn = link.bookmark().equals(saved);
     saved = link.bookmark();
@@ -68,14 +76,15 @@ final class Outlet {
     return Bookmark.read(saved);
   }
 
-  /** When this node last moved the bookmark. */
+  /** Returns the time at which this node last moved the bookmark. */
   long savedMillis() {
     return savedMillis;
   }
 
   /**
-   * Tells another cluster when all nodes here support digests, and switches once it has said the
-   * same. The switch is announced again, since an older node there ignores a hello.
+   * Sends a hello to the other cluster once all local nodes support digests, and switches to
+   * digests once that cluster has announced the same. The switch is announced with another hello,
+   * because an older remote node may have ignored the first. A probe also causes a hello.
    */
   void negotiate(Sharing.State state, long now) throws IOException {
     boolean isProbed = state.probeAt() != probeAt;
@@ -102,7 +111,10 @@ final class Outlet {
     polledMillis = now;
   }
 
-  /** Whether more changes may be sent. Payloads in the ledger must not exhaust its quota. */
+  /**
+   * Returns whether the send window has capacity for more changes. If payloads are stored in the
+   * ledger, they must also not exhaust etcd's quota.
+   */
   boolean hasRoom(LinkState link) throws IOException {
     if (isSwitched) {
       return link.unconfirmed() < DIGESTS_UNCONFIRMED_MAX
@@ -114,7 +126,8 @@ final class Outlet {
   }
 
   /**
-   * This and the following return false, and send nothing, if another node has moved the bookmark.
+   * Moves the bookmark without sending a message. Like the {@code send} methods, it returns false
+   * and writes nothing if another node has moved the bookmark.
    */
   boolean move(Bookmark next) throws IOException {
     return send(next, List.of());
@@ -124,7 +137,10 @@ final class Outlet {
     return send(next, List.of(message(Envelope.of(declared))));
   }
 
-  /** The first heartbeat after changes asks for a receipt, so that no node keeps them for long. */
+  /**
+   * Sends a batch and moves the bookmark, or returns false if another node has moved it. The first
+   * heartbeat after changes requests a receipt, so that nodes can soon delete the payloads.
+   */
   boolean send(Bookmark next, Rules rules, Batch batch) throws IOException {
     if (rules.kind() == Rules.Kind.CONTRACT) {
       return send(next, calls(rules, batch));

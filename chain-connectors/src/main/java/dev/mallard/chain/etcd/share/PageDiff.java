@@ -16,13 +16,16 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Compares a snapshot's page with what a copy has. Most changes of a page are deletions of empty
- * gaps, or values that the copy has already; leaving these out saves time and quota.
+ * Compares a snapshot page with the copy's current keys. Most changes in a page delete gaps that
+ * are already empty, or set values that the copy already has. Skipping them saves time and quota.
  */
 final class PageDiff {
   private PageDiff() {}
 
-  /** Which of the changes would alter the copy. They are ascending, and of one share. */
+  /**
+   * Returns a predicate that selects the changes that would alter the copy. The page must be in
+   * ascending key order, and belong to one share.
+   */
   static Predicate<Change> of(Sharing sharing, Rules rules, List<Change> page) throws IOException {
     NavigableMap<Key, Change> byKey = new TreeMap<>();
     page.forEach(change -> byKey.put(rules.keysOf(change).from(), change));
@@ -50,7 +53,8 @@ final class PageDiff {
             sharing.etcd(),
             same.isEmpty() ? List.of() : List.of(covered.within(leases)),
             EtcdClient.NOW);
-    while (notes.hasNext()) { // only a write ends a key's note
+    while (notes.hasNext()) {
+      // A key with a lease note must be rewritten, because only a write invalidates the note.
       same.remove(byKey.get(notes.take().key().after(leases)));
     }
     return change ->

@@ -8,12 +8,13 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.mallard.chain.etcd.Key;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Between generated messages and this package's types. */
+/** Converts between the generated protobuf messages and this package's types. */
 final class Protos {
   private Protos() {}
 
   /**
-   * No bytes give a message with all defaults; malformed ones an {@link IllegalArgumentException}.
+   * Parses a message. Empty input gives a message with default values; malformed input throws an
+   * {@link IllegalArgumentException}.
    */
   static <T> T parse(Parser<T> parser, Bytes bytes) {
     try {

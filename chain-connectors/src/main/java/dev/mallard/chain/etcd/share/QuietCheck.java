@@ -8,11 +8,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
- * Before a promotion: the copy's nodes have applied what they hold, and no client writes to the
- * primary.
+ * Checks before a promotion that the copy's nodes have applied all the bundles they hold, and that
+ * no client is writing to the primary.
  */
 record QuietCheck(Sharing copy) {
-  /** While something is due on a copy, its nodes write blocks more often than this. */
+  /**
+   * The idle time after which the copy's nodes count as drained. While deliveries are pending, they
+   * write blocks more often than this.
+   */
   private static final Duration DRAINED = Duration.ofMillis(1_200);
 
   private static final Duration DRAINED_WITHIN = Duration.ofSeconds(20);
@@ -20,8 +23,9 @@ record QuietCheck(Sharing copy) {
   private static final Duration POLL = Duration.ofMillis(50);
 
   /**
-   * Throws unless that holds. A pause says nothing of a slow writer, so the primary is asked for a
-   * heartbeat. If it sends one, it is watched for longer.
+   * Waits until replication is idle, and throws if changes keep arriving. A short pause does not
+   * rule out a slow writer, so the primary is probed for a heartbeat. If it responds, it must then
+   * send no change for the {@code quiet} period.
    */
   void await(Duration quiet) throws IOException {
     awaitDrained();
@@ -45,7 +49,10 @@ record QuietCheck(Sharing copy) {
     return true;
   }
 
-  /** Where a third chain writes blocks too, only what is applied tells. */
+  /**
+   * Waits until the copy's nodes are running and have stopped applying entries. New ledger blocks
+   * count as activity only if no third chain is connected, since its traffic writes blocks too.
+   */
   private void awaitDrained() throws IOException {
     boolean isOnly = copy.desk().links().size() == 1;
     boolean hasNodes = false;

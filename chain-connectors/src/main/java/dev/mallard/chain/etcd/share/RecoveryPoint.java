@@ -3,29 +3,33 @@ package dev.mallard.chain.etcd.share;
 import dev.mallard.chain.generated.sharing.SharingProto;
 
 /**
- * How much of the other cluster's changes a cluster has.
+ * The point up to which a cluster has applied the other cluster's changes.
  *
- * @param term of its own {@link Rules}, for which they were sent
- * @param revision of the other cluster, up to which all has arrived
- * @param isWhole false in the middle of a snapshot, or of a transaction that crosses in parts: the
- *     keys are then as the other cluster never had them
- * @param asOfMillis it has all that was written there before then, by the clock of a node there; 0
- *     if that is not known
+ * @param term the term of the receiver's {@link Rules} for which the changes were sent
+ * @param revision the other cluster's revision up to which all changes have arrived
+ * @param isWhole whether the keys are at a consistent revision. It is false in the middle of a
+ *     snapshot or of a transaction that is sent in parts, when the keys are in a state that the
+ *     other cluster never had
+ * @param asOfMillis the time before which all the other cluster's writes have arrived, by the clock
+ *     of one of its nodes; 0 if unknown
  */
 public record RecoveryPoint(long term, long revision, boolean isWhole, long asOfMillis) {
-  /** What was known before stays known. */
+  /**
+   * Returns this point, with the time of the earlier point if this one has no time and both are of
+   * the same term.
+   */
   RecoveryPoint since(RecoveryPoint before) {
     return asOfMillis == 0 && before.term == term
         ? new RecoveryPoint(term, revision, isWhole, before.asOfMillis)
         : this;
   }
 
-  /** The same keys, as the starting point of a later declaration. */
+  /** Returns this point under a new term, as the starting point of a later declaration. */
   RecoveryPoint in(long nextTerm) {
     return new RecoveryPoint(nextTerm, revision, isWhole, asOfMillis);
   }
 
-  /** With a part of later changes on top. */
+  /** Returns this point marked as inconsistent, for when later changes are partly applied. */
   RecoveryPoint broken() {
     return new RecoveryPoint(term, revision, /* isWhole= */ false, asOfMillis);
   }

@@ -11,21 +11,29 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A promoted copy counts revisions of its own. A watcher that resumes from one of the primary's
- * misses changes silently, unless etcd's revision bump has made all of those "compacted".
+ * The etcd revision bump that a promoted copy needs. The copy numbers its revisions independently
+ * of the primary. A watcher that resumes from a revision of the primary silently misses changes,
+ * unless the bump has marked all those revisions as compacted.
  *
- * @param floor a revision that shows the bump
- * @param amount for {@code --bump-revision}
- * @param isKubernetes whether the keys are those of an API server, whose clients all resume watches
+ * @param floor the revision at or above which the cluster counts as bumped
+ * @param amount the value for {@code --bump-revision}
+ * @param isKubernetes whether the keys belong to a Kubernetes API server, all of whose clients
+ *     resume watches
  */
 public record RevisionBump(long floor, long amount, boolean isKubernetes) {
-  /** Beyond the recovery point: more than a primary makes in a week at 1,500 writes a second. */
+  /**
+   * The recommended margin above the recovery point: more revisions than a primary creates in a
+   * week at 1,500 writes a second.
+   */
   private static final long MARGIN = 1_000_000_000;
 
-  /** An operator may choose a smaller amount. */
+  /**
+   * The smallest margin that counts as a bump, since an operator may choose less than the
+   * recommended amount.
+   */
   private static final long MARGIN_MIN = 1_000_000;
 
-  /** For a copy that is promoted in this state. */
+  /** Computes the bump for a copy that is promoted in the given state. */
   static RevisionBump of(Sharing copy, Sharing.State state) throws IOException {
     long primary = state.applied().point().revision();
     boolean isKubernetes =
@@ -37,7 +45,7 @@ public record RevisionBump(long floor, long amount, boolean isKubernetes) {
         Math.max(primary, state.revision()) + MARGIN_MIN, primary + MARGIN, isKubernetes);
   }
 
-  /** The bump that a promoted cluster still needs, if it does. */
+  /** Returns the bump that a promoted cluster still needs, or empty if it needs none. */
   public static Optional<RevisionBump> pending(Sharing sharing) throws IOException {
     EtcdClient.Reading read = sharing.etcd().read(key(sharing));
     return read.get(key(sharing))
@@ -58,12 +66,12 @@ public record RevisionBump(long floor, long amount, boolean isKubernetes) {
             .setIsKubernetes(isKubernetes));
   }
 
-  /** The options of {@code etcdutl snapshot restore}. */
+  /** Returns the options to pass to {@code etcdutl snapshot restore}. */
   public String options() {
     return "--bump-revision " + amount + " --mark-compacted";
   }
 
-  /** What an operator should know. */
+  /** Returns the warning about the missing bump, with its remedy. */
   public SharingStatus.Trouble trouble() {
     return new SharingStatus.Trouble(
         "no revision bump followed the promotion: a watch that resumes from a revision of the former primary misses changes",

@@ -11,29 +11,33 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What a cluster shares with one other chain. Two clusters tell each other theirs, and keys cross
- * only while both agree.
+ * Declares which keys a cluster shares with one other chain. Two clusters send each other their
+ * rules, and keys are replicated only while the rules match.
  *
- * @param term new with each declaration. What was sent for another one is not applied, and a new
- *     one begins with a snapshot
- * @param contract with which keys are shared, and the gas for each message to it; else zero
+ * @param term a random id that changes with each declaration. Changes sent for another term are not
+ *     applied, and each new term starts with a snapshot
+ * @param contract the contract with which keys are shared; zero in other modes
+ * @param gas the gas limit of each message to that contract; zero in other modes
  */
 public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress contract, long gas) {
-  /** Before anything is declared. */
+  /** The rules before the first declaration. */
   static final Rules NONE = new Rules(0, Kind.NOTHING, List.of(), BridgeAddress.ZERO, 0);
 
   static final int SHARES_MAX = 64;
   private static final int PREFIX_BYTES_MAX = 256;
 
-  /** What it is for. */
+  /** The sharing mode. */
   public enum Kind {
     /** No keys are shared. */
     NOTHING,
     /** One cluster is the copy of the other. */
     MIRROR,
-    /** Each has its own keys, and shares some. */
+    /** Each cluster owns some of the shared keys, and both may write others. */
     RECONCILE,
-    /** Changes are messages to a contract, and its messages are changes. */
+    /**
+     * Local changes are sent as messages to a contract, and the contract's messages are applied as
+     * changes.
+     */
     CONTRACT
   }
 
@@ -65,15 +69,18 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
   }
 
   /**
-   * Between two clusters, with a new term.
+   * Creates rules for sharing between two clusters, with a new term.
    *
-   * @throws IllegalArgumentException if prefixes overlap, or are too many or too long
+   * @throws IllegalArgumentException if the prefixes overlap, or are too many or too long
    */
   public static Rules of(Kind kind, List<Share> shares) {
     return new Rules(newTerm(), kind, shares, BridgeAddress.ZERO, 0);
   }
 
-  /** Changes below {@code out} go to a contract, and what it sends is written below {@code in}. */
+  /**
+   * Creates rules that send changes under {@code out} to a contract, and write the contract's
+   * messages under {@code in}.
+   */
   public static Rules ofContract(BridgeAddress contract, long gas, Key out, Key in) {
     return new Rules(
         newTerm(),
@@ -87,34 +94,36 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     return new SecureRandom().nextLong(1, Long.MAX_VALUE);
   }
 
-  /** Whether somebody has declared that nothing is shared any more. */
+  /**
+   * Returns whether an operator has ended the sharing, as opposed to never having declared rules.
+   */
   public boolean isEnded() {
     return kind == Kind.NOTHING && term != 0;
   }
 
-  /** Whether any changes leave. */
+  /** Returns whether this cluster sends changes for any share. */
   public boolean isSending() {
     return shares.stream().anyMatch(share -> share.way() != Share.Way.IN);
   }
 
-  /** Whether any arrive. */
+  /** Returns whether this cluster receives changes for any share. */
   public boolean isReceiving() {
     return shares.stream().anyMatch(share -> share.way() != Share.Way.OUT);
   }
 
-  /** Whether this cluster is a mirror's copy. */
+  /** Returns whether this cluster is a mirror's copy. */
   public boolean isCopy() {
     return kind == Kind.MIRROR && isReceiving();
   }
 
-  /** Whether it is a mirror's primary. */
+  /** Returns whether this cluster is a mirror's primary. */
   public boolean isPrimary() {
     return kind == Kind.MIRROR && isSending();
   }
 
   /**
-   * In the place of others. Where only the gas changes the term goes on, so that a contract gets no
-   * key twice.
+   * Returns the rules to store when these replace {@code before}. If only a contract's gas differs,
+   * the term is kept, so that the contract does not receive the keys again.
    */
   Rules after(Rules before) {
     boolean isSame =
@@ -122,17 +131,20 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     return isSame ? new Rules(before.term, kind, shares, contract, gas) : this;
   }
 
-  /** A contract is not asked. */
+  /**
+   * Returns whether the other side's rules match these. A contract declares no rules, so it always
+   * matches.
+   */
   boolean isAgreed(Rules theirs) {
     return kind == Kind.CONTRACT || (kind == theirs.kind && mirrored().equals(theirs.shares));
   }
 
-  /** The shares as the other side declares them. */
+  /** Returns the shares as the other side must declare them. */
   List<Share> mirrored() {
     return shares.stream().map(Share::mirrored).toList();
   }
 
-  /** The place of the share that a key lies in; -1 for none. */
+  /** Returns the index of the share that contains the key, or -1 if there is none. */
   int placeOf(Key key) {
     for (int place = 0; place < shares.size(); place++) {
       if (key.startsWith(shares.get(place).here())) {
@@ -146,7 +158,7 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     return shares.get(change.share()).way();
   }
 
-  /** The keys of a change in this cluster. */
+  /** Returns the local keys that a change affects, with the share's prefix added. */
   KeyRange keysOf(Change change) {
     return change.keys().within(shares.get(change.share()).here());
   }

@@ -4,28 +4,28 @@ import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 
 /**
- * The keys below a prefix, and which way their changes go.
+ * A shared key prefix, and the direction in which its changes are replicated.
  *
  * @param here the prefix in this cluster
- * @param there what stands in its place in the other one
+ * @param there the corresponding prefix in the other cluster
  */
 public record Share(Key here, Key there, Way way) {
-  /** Who writes. */
+  /** The direction of replication. */
   public enum Way {
-    /** This cluster. */
+    /** This cluster writes the keys, and sends its changes. */
     OUT,
-    /** The other side. */
+    /** The other side writes the keys, and this cluster receives the changes. */
     IN,
-    /** Both; the higher version wins. */
+    /** Both sides write the keys, and the higher version wins a conflict. */
     BOTH
   }
 
-  /** As the other side declares it. */
+  /** Returns this share as the other side declares it. */
   Share mirrored() {
     return new Share(there, here, turned().way);
   }
 
-  /** The same keys, going the other way. */
+  /** Returns a share with the same prefixes and the opposite direction. */
   Share turned() {
     return new Share(
         here,
@@ -41,7 +41,10 @@ public record Share(Key here, Key there, Way way) {
     return KeyRange.below(here);
   }
 
-  /** For people: {@code app/ -> backup/app/}. */
+  /**
+   * Returns a human-readable form: both prefixes, each followed by an asterisk, and an arrow for
+   * the direction.
+   */
   @Override
   public String toString() {
     String arrow =

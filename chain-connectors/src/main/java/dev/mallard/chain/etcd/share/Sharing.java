@@ -14,16 +14,17 @@ import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What a cluster keeps about the keys that it shares with one other chain: all below {@code
- * shared/ID/} in its ledger's prefix. Calls block.
+ * Reads and updates a cluster's state for sharing keys with one other chain. The state is stored
+ * under {@code shared/ID/} within the ledger's prefix. Calls block.
  */
 public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
   /**
-   * The keys that say where things stand, read in one revision.
+   * The sharing state, read at one revision.
    *
-   * @param theirs the other side's rules, as far as they have arrived
-   * @param theirFormat by its last hello, which arrived in revision {@code helloAt}; 0 for none
-   * @param probeAt when an operator last asked whether the other side responds
+   * @param theirs the other side's rules, as last received
+   * @param theirFormat the format in the other side's last hello; 0 if none has arrived
+   * @param helloAt the revision in which that hello was stored
+   * @param probeAt the revision in which an operator last probed whether the other side responds
    */
   record State(
       long revision,
@@ -35,13 +36,16 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
       long theirFormat,
       long helloAt,
       long probeAt) {
-    /** Whether the keys that come from there are as they once were there. */
+    /**
+     * Returns whether the received keys match a consistent revision of the other side, under the
+     * current rules.
+     */
     boolean isWhole() {
       return applied.point().isWhole() && applied.point().term() == rules.term();
     }
   }
 
-  /** One for each chain that a cluster is connected to, by their ids. */
+  /** Returns an instance for each chain that the cluster is connected to, ordered by chain id. */
   public static List<Sharing> all(EtcdLedger ledger, LedgerDesk desk) throws IOException {
     return desk.links().keySet().stream()
         .sorted()
@@ -49,16 +53,17 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
         .toList();
   }
 
-  /** What is declared here. */
+  /** Returns the rules that this cluster has declared. */
   public Rules rules() throws IOException {
     return state().rules();
   }
 
   /**
-   * Declares what is shared from now on. The nodes tell the other side, and begin with a snapshot.
-   * A copy that is none any more takes writes again.
+   * Declares new sharing rules. The nodes then send the rules to the other side, and start with a
+   * snapshot. A cluster that stops being a copy accepts writes again.
    *
-   * @throws IOException if the rules don't fit the other chain, or what is shared with a third one
+   * @throws IOException if the rules do not suit the other chain's kind, or conflict with keys
+   *     shared with a third chain
    */
   public void declare(Rules rules) throws IOException {
     if (!rules.shares().isEmpty()
@@ -86,7 +91,10 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
     }
   }
 
-  /** It is a copy no more: its leases run, and clients may write what no other mirror covers. */
+  /**
+   * Makes a former copy usable by clients: restores the order of locks, grants the leases, and
+   * lifts the write fence except where another mirror needs it.
+   */
   void setFree() throws IOException {
     LockOrder.restore(this);
     Leases.grant(this);
@@ -100,7 +108,10 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
     }
   }
 
-  /** Throws if there are keys below a prefix that these rules newly hand to the other side. */
+  /**
+   * Throws if keys exist under a prefix that these rules newly assign to the other side, since they
+   * would be replaced or deleted.
+   */
   public void checkNothingLost(Rules rules) throws IOException {
     List<Share> before = rules().shares();
     for (Share share : rules.shares()) {
@@ -122,8 +133,9 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
   }
 
   /**
-   * Keys that two other chains write would go round for ever, or be deleted by each one's
-   * snapshots.
+   * Throws if a prefix lies within the bridge's own keys, or if a third chain already writes under
+   * a prefix that these rules receive. Keys that two other chains write would circulate
+   * indefinitely, or be deleted by each chain's snapshots.
    */
   void check(Rules rules) throws IOException {
     for (Share share : rules.shares()) {
@@ -168,7 +180,7 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
         read.revisionOf(probeKey()));
   }
 
-  /** How full the member is. */
+  /** Returns the member's storage usage and quota. */
   public Capacity capacity() throws IOException {
     return new Capacity(etcd().status());
   }
@@ -177,7 +189,7 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
     return ledger.member();
   }
 
-  /** Of some keys those that are not the bridge's own, which are never shared. */
+  /** Returns the parts of a range outside the bridge's own keys, which are never shared. */
   List<KeyRange> shareable(KeyRange keys) {
     return keys.without(KeyRange.below(ledger.prefix()));
   }

@@ -14,13 +14,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How sharing with one other chain goes, as this cluster knows it.
+ * The status of key sharing with one other chain, as this cluster sees it.
  *
- * @param point what has arrived; perhaps under former rules
- * @param sentRevision changes up to this revision have been handed to the bridge
- * @param findings the first few, by their keys
- * @param revision in which these were read
- * @param trouble what somebody should look at
+ * @param point the recovery point of the received changes, which may belong to earlier rules
+ * @param sentRevision the local revision up to which changes have been handed to the bridge
+ * @param findings the first findings, in key order
+ * @param revision the revision at which the findings were read
+ * @param trouble a problem that needs an operator's attention, if there is one
  */
 public record SharingStatus(
     RsmId other,
@@ -31,13 +31,15 @@ public record SharingStatus(
     SortedMap<Key, String> findings,
     long revision,
     Optional<Trouble> trouble) {
-  /** Several heartbeats. */
+  /**
+   * The age at which a recovery point is reported as stale. It spans several heartbeat intervals.
+   */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(90);
 
-  /** What is wrong, and what to do. */
+  /** A problem's description, and its remedy. */
   public record Trouble(String what, String remedy) {}
 
-  /** Asks the cluster, for up to so many findings. */
+  /** Reads the status from the cluster, with at most {@code findingsMax} findings. */
   public static SharingStatus of(Sharing sharing, int findingsMax) throws IOException {
     Sharing.State state = sharing.state();
     Key prefix = Findings.prefix(sharing);
@@ -130,7 +132,8 @@ public record SharingStatus(
   }
 
   /**
-   * Forgets the findings that this shows, and no newer ones; and a pending {@link RevisionBump}.
+   * Deletes the findings that this status lists, unless they have been updated since. Also
+   * dismisses a pending {@link RevisionBump}.
    */
   public void dismiss(Sharing sharing) throws IOException {
     Transaction writes = new Transaction().delete(KeyRange.of(RevisionBump.key(sharing)));

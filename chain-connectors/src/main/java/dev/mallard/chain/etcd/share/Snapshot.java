@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * All shared keys at one revision, page by page: for a beginning, and where etcd has compacted what
- * was not sent yet. Keys that the other side has are left out. What was deleted shows as the gaps
- * between keys. One thread.
+ * Reads all shared keys at one revision, page by page. A snapshot starts each term, and replaces
+ * changes that etcd compacted before they were sent. Keys that the other side already has are
+ * omitted. Deletions are sent as the gaps between existing keys. Not thread-safe.
  */
 final class Snapshot {
   private static final int PAGE_KEYS_MIN = 4;
   private static final int PAGE_KEYS_MAX = 1_024;
 
-  /** For a gap before a key, and one behind the last. */
+  /** The bytes reserved in a page for two gaps: one before a key, and one after the last key. */
   private static final int GAPS_BYTES = 5 * Change.KEY_BYTES_MAX;
 
   private final Sharing sharing;
@@ -30,7 +30,7 @@ final class Snapshot {
   private final RangePager pager;
   private int pageKeys = PAGE_KEYS_MIN;
 
-  /** Changes that fit a batch, and the bookmark behind them. */
+  /** Changes that fit one batch, and the bookmark after them. */
   record Page(List<Change> changes, Bookmark next) {}
 
   Snapshot(Sharing sharing) {
@@ -40,9 +40,9 @@ final class Snapshot {
   }
 
   /**
-   * The page at a bookmark.
+   * Reads the page that starts at the bookmark.
    *
-   * @throws EtcdException if etcd has compacted the snapshot's revision too
+   * @throws EtcdException if etcd has compacted the snapshot's revision
    */
   Page read(Rules rules, Bookmark at) throws IOException {
     Optional<KeyRange> next =
@@ -61,7 +61,11 @@ final class Snapshot {
         : keys(rules, at, rest);
   }
 
-  /** Where both sides write, a gap says nothing: there the versions tell what was deleted. */
+  /**
+   * Returns the ranges that a snapshot scans. They include the version stamps of shares that both
+   * sides write: in those shares a gap does not imply a deletion, so the stamps identify deleted
+   * keys.
+   */
   private Stream<KeyRange> sections(Rules rules) {
     return Stream.concat(
         rules.shares().stream()

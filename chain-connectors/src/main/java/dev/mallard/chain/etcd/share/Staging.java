@@ -6,13 +6,16 @@ import dev.mallard.chain.generated.sharing.SharingProto;
 import java.util.HexFormat;
 
 /**
- * Changes that a copy holds below {@code staged/} because they end at no consistent revision yet: a
- * resynchronization, or a transaction in parts. Its mirrored keys stay as they are until the last
- * page has arrived, and the rest needs only the copy. So it can be promoted at every instant.
+ * Tracks the changes that a copy holds under {@code staged/} because they do not yet end at a
+ * consistent revision: a resynchronization, or a transaction that arrives in parts. The mirrored
+ * keys stay unchanged until the last page has arrived, and the replay then needs only the copy's
+ * own data. So the copy can be promoted at any time.
  *
- * @param snapshotAt of the pages, if they are a snapshot's
- * @param target where the pages lead, once all are there; else {@link #NO_TARGET}
- * @param pagesDone and {@code changesDone} of the next page are replayed
+ * @param snapshotAt the snapshot's revision, if the pages belong to a snapshot
+ * @param target the recovery point after the replay, once all pages have arrived; until then {@link
+ *     #NO_TARGET}
+ * @param pagesDone the number of pages that are completely replayed
+ * @param changesDone the number of replayed changes of the next page
  */
 record Staging(long snapshotAt, long pages, RecoveryPoint target, long pagesDone, int changesDone) {
   private static final RecoveryPoint NO_TARGET = new RecoveryPoint(0, 0, false, 0);
@@ -30,12 +33,12 @@ record Staging(long snapshotAt, long pages, RecoveryPoint target, long pagesDone
     return !equals(NONE);
   }
 
-  /** Whether all pages are there. */
+  /** Returns whether all pages have arrived. */
   boolean isComplete() {
     return target.isWhole();
   }
 
-  /** With one more batch; an empty one needs no page. */
+  /** Returns the state after staging one more batch. An empty batch adds no page. */
   Staging plus(Batch batch) {
     return new Staging(
         batch.snapshotAt(),

@@ -13,14 +13,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Changes of the other side that one transaction applies. etcd takes a key only once in it, so a
- * second change of a key begins the next step.
+ * Collects the remote changes that one etcd transaction will apply. A transaction may touch each
+ * key only once, so a second change of a key needs a new transaction.
  */
 final class Step {
-  /** etcd takes 1.5 MiB. */
+  /** The maximum size of the changes, just below etcd's request limit of 1.5 MiB. */
   private static final int BYTES_MAX = 1_560_000;
 
-  /** Conditions count as operations, and leave less depth for nesting. */
+  /**
+   * The maximum number of changes if any is versioned. Version checks are conditions, which count
+   * as operations and so leave less depth for nesting.
+   */
   private static final int BESIDE_CONDITIONS_MAX = 800;
 
   private final Sharing sharing;
@@ -37,7 +40,10 @@ final class Step {
     this.leases = Leases.prefix(sharing);
   }
 
-  /** Whether these can follow in the same transaction. An empty step takes any single change. */
+  /**
+   * Returns whether the changes can be added to this transaction. An empty transaction accepts any
+   * single change.
+   */
   boolean hasRoom(List<Change> more) {
     long moreBytes = 0;
     int moreVersioned = 0;
@@ -58,13 +64,16 @@ final class Step {
             && changes.size() + more.size() <= changesMax);
   }
 
-  /** Whether an empty step would take all of these, where none is versioned. */
+  /**
+   * Returns whether an empty transaction could hold all the given changes, assuming that none is
+   * versioned.
+   */
   boolean fits(List<Change> together) {
     return together.stream().mapToLong(change -> bytes(change, rules.keysOf(change))).sum()
         <= BYTES_MAX;
   }
 
-  /** Of its request, at the most. */
+  /** Returns an upper bound on the size of the collected changes in the request. */
   int bytes() {
     return bytes;
   }
@@ -79,7 +88,10 @@ final class Step {
     }
   }
 
-  /** With the lease, the stamp and the finding that may go along with it. */
+  /**
+   * Returns an upper bound on a change's size in the request, including the lease note, version
+   * stamp and finding that it may cause.
+   */
   private int bytes(Change change, KeyRange keys) {
     int keyBytes =
         keys.from().size() + (change.isSingle() ? 0 : keys.to().size() + leases.size()) + 24;
@@ -98,7 +110,10 @@ final class Step {
         || (isOwn && (change.kind() == Change.Kind.PUT || Versions.isVersioned(rules, change)));
   }
 
-  /** Adds them all to a transaction. */
+  /**
+   * Adds the collected changes to a transaction, except those that are rejected or lose a conflict,
+   * and records the resulting findings.
+   */
   void writeWith(Transaction writes, Findings findings) throws IOException {
     Set<Key> losers = new Versions(sharing).resolve(versioned, writes, findings);
     for (Change change : changes) {

@@ -5,18 +5,24 @@ import dev.mallard.chain.ledger.LinkState;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Whether two connected ledgers agree on what each has sent. */
+/** Checks whether two connected ledgers agree on the messages that each has sent. */
 public final class StreamHistory {
   private StreamHistory() {}
 
-  /** Names the ledger that has lost blocks, if either has. */
+  /**
+   * Returns a problem that names the ledger that has lost blocks, such as by a restore from backup,
+   * or empty if neither has.
+   */
   public static Optional<SharingStatus.Trouble> rollback(LedgerDesk one, LedgerDesk other)
       throws IOException {
     Optional<SharingStatus.Trouble> found = ofStream(one, other);
     return found.isPresent() ? found : ofStream(other, one);
   }
 
-  /** Both go on meanwhile, so the side that must be behind is read first. */
+  /**
+   * Checks one stream for a rollback. Both ledgers keep advancing, so each comparison first reads
+   * the value that must be the lower one.
+   */
   private static Optional<SharingStatus.Trouble> ofStream(LedgerDesk source, LedgerDesk destination)
       throws IOException {
     LinkState atSource = source.links().get(destination.rsm());

@@ -10,22 +10,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A copy's keys, values and leases, compared with the primary's in the revision that the copy has
- * reached. Both may be written meanwhile.
+ * The result of comparing a copy's keys, values and leases with the primary's, at the revision that
+ * the copy has reached. Both clusters may be written during the comparison.
  *
- * @param revision of the primary
- * @param keys compared, on either side
- * @param differences how many of them differ
- * @param first some of those by their keys on the primary, and how they differ
+ * @param revision the primary's revision that was compared
+ * @param keys the number of keys that exist on either side
+ * @param differences the number of keys that differ
+ * @param first descriptions of the first differences, by their keys on the primary
  */
 public record Verification(
     long revision, long keys, long differences, SortedMap<Key, String> first) {
   private static final int SHOWN_MAX = 100;
 
   /**
-   * Reads both clusters, a page at a time.
+   * Compares the two clusters, reading one page at a time.
    *
-   * @param isRestored whether the copy's revision means nothing on the primary; its newest is taken
+   * @param isRestored whether a restore has made the copy's recovery point meaningless on the
+   *     primary, in which case the primary's latest revision is compared
    */
   public static Verification of(Sharing primary, Sharing copy, boolean isRestored)
       throws IOException {
@@ -78,7 +79,7 @@ public record Verification(
       this.copyRevision = copyRevision;
     }
 
-    /** Of a share as the copy declares it. */
+    /** Compares the keys of one share, given as the copy declares it. */
     void compare(Share share) throws IOException {
       Key leases = Leases.prefix(copy);
       KeyCursor theirs =

@@ -18,17 +18,20 @@ import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Decides between two clusters that write the same key: the last writer by version wins. A write
- * has the version of what it replaces, and one. Between equal versions the lower chain id wins. So
- * both end with the same value, whatever crosses when. A write that loses to one that had not seen
- * it is a finding.
+ * Resolves conflicts between two clusters that write the same key: the last writer wins, by
+ * version. A write's version is one more than that of the value it replaces, and the lower chain id
+ * wins a tie. So both clusters converge, whatever the timing of replication. A write that loses to
+ * a concurrent write is recorded as a finding.
  *
- * <p>etcd's own versions begin anew after a deletion, so each key has a stamp below {@code
- * versions/}. Clients know nothing of it: their writes are stamped a moment later, when they are
- * sent.
+ * <p>etcd's own versions restart after a deletion, so each key has a version stamp under {@code
+ * versions/}. Clients are unaware of the stamps: their writes are stamped shortly afterwards, when
+ * they are sent.
  */
 final class Versions {
-  /** In one transaction: each is a condition, and two operations when they are read. */
+  /**
+   * The maximum number of versioned keys in one transaction. Each key needs one condition when
+   * written, and two operations when read.
+   */
   static final int KEYS_MAX = 64;
 
   private static final int RACES_MAX = 100;
@@ -37,12 +40,12 @@ final class Versions {
   private final Key prefix;
 
   /**
-   * What is known of a key.
+   * The version metadata of one key.
    *
-   * @param isOurs whether this version was written here
-   * @param ourRevision writes here up to this revision are counted
-   * @param theirRevision of the other cluster's last change that was applied
-   * @param appliedAt the revision here in which that was
+   * @param isOurs whether this version was written in the local cluster
+   * @param ourRevision the local revision up to which local writes are counted in the version
+   * @param theirRevision the other cluster's revision of its last change that was applied
+   * @param appliedAt the local revision in which that change was applied
    */
   private record Stamp(
       long version,
@@ -53,7 +56,10 @@ final class Versions {
       long appliedAt) {
     static final Stamp NONE = new Stamp(0, false, true, 0, 0, 0);
 
-    /** With a write of a client here; counting it again changes nothing. */
+    /**
+     * Returns the stamp after a local client's write. A write that is already counted changes
+     * nothing.
+     */
     Stamp written(long revision, boolean isDeletion) {
       return revision <= Math.max(ourRevision, appliedAt)
           ? this
@@ -71,7 +77,10 @@ final class Versions {
               .setAppliedAt(appliedAt));
     }
 
-    /** One of the other side was written with its key, in a revision that nobody knew before. */
+    /**
+     * Decodes a stamp. A remote change's stamp is written together with its key, before that
+     * revision is known, so {@code appliedAt} is taken from the stamp's own revision.
+     */
     static Stamp read(KeyValue stored) {
       SharingProto.Stamp in = Protos.parse(SharingProto.Stamp.parser(), stored.value());
       return new Stamp(
@@ -98,8 +107,8 @@ final class Versions {
   }
 
   /**
-   * Gives changes that leave their versions. Those that the other side has overwritten meanwhile
-   * stay here.
+   * Assigns versions to outgoing changes, and drops those that a remote change has overwritten in
+   * the meantime.
    */
   List<Change> stamp(Rules rules, List<Change> changes, boolean isSnapshot) throws IOException {
     List<Change> stamped = new ArrayList<>();
@@ -140,8 +149,9 @@ final class Versions {
         Stamp next = stamp.written(change.revision(), change.kind() == Change.Kind.DELETE);
         renewed.put(key, next);
         stamped.add(change.withVersion(next.version(), next.theirRevision()));
-      } else if (!isSnapshot
-          && change.revision() > stamp.ourRevision()) { // too late for resolve to see it
+      } else if (!isSnapshot && change.revision() > stamp.ourRevision()) {
+        // The key was overwritten before resolve could see this write, so the conflict is
+        // reported here.
         findings.addConflict(key, sharing.desk().rsm(), change.revision(), valueOf(change));
       }
     }
@@ -153,8 +163,8 @@ final class Versions {
   }
 
   /**
-   * Of the keys that these stamps are of, those that clients had deleted when a snapshot was taken,
-   * and that may not have been sent.
+   * Returns a deletion for each stamped key that clients had deleted by the snapshot's revision,
+   * and whose deletion may not have been sent.
    */
   List<KeyValue> deletedSince(Bookmark at, Collection<KeyValue> stamps) throws IOException {
     EtcdClient.Reading alive =
@@ -179,10 +189,11 @@ final class Versions {
   }
 
   /**
-   * Judges changes that arrive, and adds their stamps to the transaction that is to apply them.
+   * Resolves incoming changes against the local versions, and adds their stamps to the transaction
+   * that will apply them.
    *
-   * @param arriving up to {@link #KEYS_MAX}, by their keys here
-   * @return the keys of those that lose
+   * @param arriving at most {@link #KEYS_MAX} changes, by their local keys
+   * @return the keys of the changes that must not be applied
    */
   Set<Key> resolve(Map<Key, Change> arriving, Transaction writes, Findings findings)
       throws IOException {
@@ -201,7 +212,8 @@ final class Versions {
       Key key = each.getKey();
       Change theirs = each.getValue();
       Stamp ours = withUnstamped(key, read);
-      if (theirs.revision() <= ours.theirRevision()) { // a snapshot brings it again
+      if (theirs.revision() <= ours.theirRevision()) {
+        // A snapshot has repeated a change that was already applied.
         losers.add(key);
         continue;
       }
@@ -244,7 +256,9 @@ final class Versions {
         && (ours.version() > theirs.version() || (ours.version() == theirs.version() && isTieOurs));
   }
 
-  /** What clients have done since the key was stamped counts as one write. */
+  /**
+   * Returns the key's stamp, with all local writes since it was last stamped counted as one write.
+   */
   private Stamp withUnstamped(Key key, EtcdClient.Reading read) {
     Stamp stamp = stampOf(key, read);
     if (read.get(key).isPresent()) {

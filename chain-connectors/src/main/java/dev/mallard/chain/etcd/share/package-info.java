@@ -1,12 +1,14 @@
 /**
- * Keys that an etcd cluster shares with another chain: a mirror, a reconciliation, or a contract.
- * {@link dev.mallard.chain.etcd.share.Rules} say which keys go which way.
+ * Replicates keys between an etcd cluster and another chain: as a mirror, as a two-way
+ * reconciliation, or with a contract. {@link dev.mallard.chain.etcd.share.Rules} define which keys
+ * replicate in which direction.
  *
- * <p>The way of a write: {@code ChangeFeed} or {@code Snapshot} reads it, {@code Capture} sends it
- * in a {@code Batch} through its {@code Outlet}, the bridge carries that, and {@code Applier} hands
- * it to a {@code ChangeWriter}, which writes it in {@code Step}s, or stages it. {@code Versions}
- * decides between two writers. {@code Findings} keeps what people must know. All state is in etcd,
- * so any node can go on where another one died.
+ * <p>A write takes this path. {@code ChangeFeed} or {@code Snapshot} reads it, and {@code Capture}
+ * sends it in a {@code Batch} through its {@code Outlet}. The bridge delivers the batch. {@code
+ * Applier} passes it to a {@code ChangeWriter}, which stages it or writes it in one or more
+ * transactions ({@code Step}). {@code Versions} resolves conflicts between two writers, and {@code
+ * Findings} records problems for the operator. All state is stored in etcd, so any node can resume
+ * after another has crashed.
  */
 @NullMarked
 package dev.mallard.chain.etcd.share;

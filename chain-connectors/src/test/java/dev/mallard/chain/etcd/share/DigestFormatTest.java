@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the ledger and the nodes hold of changes, before and after the switch. */
+/**
+ * Tests where changes are stored, in the ledger or on the nodes, before and after the switch to
+ * digests.
+ */
 @Tag("system")
 @Tag("OUT-4")
 final class DigestFormatTest extends TwoClusters {
@@ -58,7 +61,8 @@ final class DigestFormatTest extends TwoClusters {
     assertEquals(Optional.empty(), one.desk.digestsFrom(two.desk.rsm()));
     assertEquals(Optional.empty(), two.desk.digestsFrom(one.desk.rsm()));
 
-    two.delete("mallard/shared/1/their-format"); // an older node has applied that hello
+    // This simulates an older node, which ignores the hello.
+    two.delete("mallard/shared/1/their-format");
     two.upgrade();
     settle();
     one.put("a/2", "on the nodes");

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A mirror whose copy has authentication and a fence, on the oldest and the newest etcd. */
+/**
+ * Tests a mirror with an authenticated, fenced copy, on the oldest and the newest supported etcd.
+ */
 @Tag("system")
 final class EtcdVersionsTest {
   private static final List<Share> SHARES =
@@ -46,7 +48,9 @@ final class EtcdVersionsTest {
     assertTrue(version.matches("3\\.\\d+\\.\\d+"), version);
   }
 
-  /** Returns the version that the copy tells its node. */
+  /**
+   * Mirrors keys and promotes the copy. Returns the etcd version that the copy reports to its node.
+   */
   private String mirrorAndPromote(String program) throws Exception {
     try (EtcdMember first = EtcdMember.start(program, here, PLACE, OPTIONS);
         EtcdMember second = EtcdMember.start(program, there, PLACE, OPTIONS);
@@ -96,7 +100,8 @@ final class EtcdVersionsTest {
       member.ctl("user add " + user.getKey() + ":secret");
       member.ctl("user grant-role " + user.getKey() + " " + user.getValue());
     }
-    member.ctl("role grant-permission mallard readwrite  --prefix"); // of the empty key
+    // The two spaces pass an empty key as the prefix.
+    member.ctl("role grant-permission mallard readwrite  --prefix");
     member.ctl("role grant-permission app readwrite b/ --prefix");
     member.ctl("auth enable");
   }

@@ -21,10 +21,13 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a promotion finds, and what it leaves. */
+/** Tests the preconditions and the results of promoting a copy. */
 @Tag("system")
 final class FailoverTest extends TwoClusters {
-  /** The copy falls behind a compaction; what it has of the snapshot has not come yet. */
+  /**
+   * Compacts unsent changes on the primary, which forces a snapshot. Returns the copy's keys,
+   * before any page of that snapshot has arrived.
+   */
   private Map<String, String> beginResync() throws IOException {
     putMany("a/k", 3_000);
     start("a/", "b/");
@@ -127,7 +130,10 @@ final class FailoverTest extends TwoClusters {
     assertTrue(refusal.contains("snapshot"), refusal);
   }
 
-  /** Contenders come in the opposite order of their keys. */
+  /**
+   * Creates three contenders for a lock, in an order that differs from that of their keys. Returns
+   * their leases in queue order.
+   */
   private List<Long> campaign(String lock, long firstLease) throws IOException {
     List<Long> queue = List.of(firstLease + 2, firstLease, firstLease + 1);
     for (long lease : queue) {

@@ -44,7 +44,7 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One is the primary, and two its copy. */
+/** Tests mirroring from the primary, {@code one}, to its copy, {@code two}. */
 @Tag("system")
 final class MirrorTest extends TwoClusters {
   @Test
@@ -135,7 +135,7 @@ final class MirrorTest extends TwoClusters {
     one.capture.step();
     one.carryTo(two);
     assertEquals(Map.of(), two.keys("b/y"));
-    one.capture.close(); // another node goes on
+    one.capture.close(); // This simulates another node taking over.
     settle();
     assertEquals(one.keys("a/"), two.keys("b/"));
     assertEquals(1, two.get("b/y9999").version());
@@ -248,7 +248,7 @@ final class MirrorTest extends TwoClusters {
         assertThrows(IOException.class, this::bundlesOfANewNode).getMessage().contains("by hand"));
   }
 
-  /** Else a primary that waits for receipts would never send again. */
+  /** Without that receipt, a primary that waits for receipts would never send again. */
   @Test
   @Tag("EPOCH-1")
   void aDeliveryThatEndsAnEpochGetsItsReceiptToo() throws IOException {
@@ -313,7 +313,7 @@ final class MirrorTest extends TwoClusters {
             Rules.of(
                 Rules.Kind.MIRROR, List.of(new Share(Key.of("c/"), Key.of("c/"), Share.Way.IN))));
     AuthRoleGetRequest role = AuthRoleGetRequest.newBuilder().setRole("app").build();
-    // its request has the same fields
+    // RoleAdd's request has the same fields as RoleGet's.
     two.etcd.call(new EtcdMethod<>("Auth/RoleAdd", AuthRoleGetResponse.parser()), role);
     ByteString from = ByteString.copyFromUtf8("b/");
     for (String end : List.of("b/kept", "b/revoked", "d")) {

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Malformed protocol buffers are refused with an {@link IllegalArgumentException}, and what is read
- * can be written and read again.
+ * Fuzzes the protobuf decoders. Malformed input must cause an {@link IllegalArgumentException}, and
+ * every decoded value must survive a round trip.
  */
 public final class ProtobufFuzzer {
   private static final Rules RULES =
@@ -26,7 +26,7 @@ public final class ProtobufFuzzer {
 
   private ProtobufFuzzer() {}
 
-  /** Rules, a batch of changes, and a receiver's progress. */
+  /** Returns the seed inputs: rules, a batch of changes, and a receiver's progress. */
   public static List<byte[]> seeds() {
     RecoveryPoint point = new RecoveryPoint(RULES.term(), 5, true, 9);
     Change put = Change.of(Change.Kind.PUT, 0, KeyRange.of(Key.of("k")), Bytes.of(1), 4);
@@ -40,7 +40,7 @@ public final class ProtobufFuzzer {
             .toArray());
   }
 
-  /** Reads the input as each kind of message. */
+  /** Decodes the input as each kind of message. */
   public static void fuzzerTestOneInput(byte[] input) {
     Bytes bytes = Bytes.wrap(input);
     check(bytes, in -> Optional.of(Rules.read(in)), Rules::toBytes);

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Both clusters have a small quota, and only the primary has a client that compacts it. */
+/**
+ * Tests mirroring when both clusters have a small quota, and only the primary has a client that
+ * compacts it.
+ */
 @Tag("system")
 @Tag("G-4")
 final class QuotaTest extends TwoClusters {
@@ -35,7 +38,7 @@ final class QuotaTest extends TwoClusters {
     }
   }
 
-  /** Writes keys of 1/2 MB together. */
+  /** Writes {@code halves} transactions, each with 0.5 MB of random values. */
   private void fill(Side side, String prefix, int halves) throws IOException {
     for (int i = 0; i < halves; i++) {
       Transaction writes = new Transaction();

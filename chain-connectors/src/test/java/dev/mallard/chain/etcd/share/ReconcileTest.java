@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One owns {@code 1/}, two owns {@code 2/}, and both write {@code s/}. */
+/**
+ * Tests reconciliation. Cluster {@code one} owns {@code 1/}, cluster {@code two} owns {@code 2/},
+ * and both write {@code s/}.
+ */
 @Tag("system")
 final class ReconcileTest extends TwoClusters {
   private static final List<Share> SHARES =

@@ -33,7 +33,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 
-/** An etcd cluster, and all that its nodes do, step by step. */
+/**
+ * A test fixture for one etcd cluster and the components of its bridge nodes, which tests drive
+ * step by step.
+ */
 final class Side implements AutoCloseable {
   private static final Duration NO_BEAT = Duration.ofDays(1_000);
 
@@ -48,7 +51,7 @@ final class Side implements AutoCloseable {
   OutboxCursor cursor;
   long bundles;
 
-  /** Empties the cluster. */
+  /** Creates the fixture, and deletes all existing keys of the cluster. */
   Side(EtcdMember member, long id, long other, Path payloads) throws IOException {
     EtcdLedger ledger = new EtcdLedger(member.url());
     etcd = ledger.member();
@@ -71,18 +74,23 @@ final class Side implements AutoCloseable {
     upgrade();
   }
 
-  /** Registers its node as one that knows digests. */
+  /** Registers this cluster's node with support for digests. */
   void upgrade() throws IOException {
     new EtcdMembers(sharing.ledger(), desk)
         .register(new RsmId(1_000_000 + desk.rsm().value()).asAddress(), new Endpoint("host", 1));
   }
 
-  /** As a node of the last release registers. */
+  /**
+   * Makes the node's registration look like that of an older release, without support for digests.
+   */
   void downgrade() throws IOException {
     delete("mallard/formats/");
   }
 
-  /** Of the next block that sends anything. */
+  /**
+   * Returns a delivery for the next ledger block that has outgoing entries, or empty if there is
+   * none.
+   */
   Optional<Delivery> nextDelivery() throws IOException {
     while (cursor.count() < desk.link(sharing.other()).sent().count()) {
       OutboxCursor before = cursor;
@@ -108,7 +116,10 @@ final class Side implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Whether there was a block to carry. */
+  /**
+   * Delivers the next block with outgoing entries to the other cluster. Returns false if there is
+   * none.
+   */
   boolean carryTo(Side other) throws IOException {
     Optional<Delivery> next = nextDelivery();
     if (next.isPresent()) {
@@ -133,7 +144,10 @@ final class Side implements AutoCloseable {
     return etcd.get(Key.of(key)).orElseThrow();
   }
 
-  /** Without their prefix, and without the bridge's own. */
+  /**
+   * Returns the values under a prefix, by their keys without the prefix. The bridge's own keys are
+   * excluded.
+   */
   Map<String, String> keys(String prefix) throws IOException {
     Map<String, String> keys = new TreeMap<>();
     for (KeyRange range : sharing.shareable(KeyRange.below(Key.of(prefix)))) {
@@ -145,7 +159,10 @@ final class Side implements AutoCloseable {
     return keys;
   }
 
-  /** While no node watches. */
+  /**
+   * Closes the change feed and compacts all history, as if this happened while no node was
+   * watching.
+   */
   void compact() throws IOException {
     capture.close();
     long revision = etcd.commit(new Transaction().put(Key.of("mallard/tick"), "")).orElseThrow();

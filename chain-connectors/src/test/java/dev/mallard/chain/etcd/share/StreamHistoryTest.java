@@ -55,7 +55,7 @@ final class StreamHistoryTest {
         desk, Optional.empty(), BridgeAddress.ZERO, Duration.ofDays(1), Duration.ofDays(1));
   }
 
-  /** The one block that has sent anything. */
+  /** Delivers the first block of {@code from} that has outgoing entries. */
   private static void deliver(LedgerDesk from, LedgerDesk to) throws IOException {
     StreamId stream = new StreamId(from.rsm(), to.rsm());
     LedgerConnector source = connector(from);

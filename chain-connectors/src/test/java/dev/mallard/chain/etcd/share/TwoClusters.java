@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two that are empty and connected before each test. */
+/**
+ * A base class for tests with two real etcd clusters, which are emptied and connected before each
+ * test.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TwoClusters {
   @AutoClose private EtcdMember first;
@@ -29,12 +32,12 @@ abstract class TwoClusters {
     second = EtcdMember.start(there, options());
   }
 
-  /** Of both members. */
+  /** Returns extra etcd options for both members. */
   List<String> options() {
     return List.of();
   }
 
-  /** Makes two the copy of one, and changes nothing else. */
+  /** Declares {@code two} the copy of {@code one}, without relaying any message. */
   void declareMirror(String here, String there) throws IOException {
     Mirror.start(
         one.sharing,
@@ -69,9 +72,10 @@ abstract class TwoClusters {
     two.close();
   }
 
-  /** Until nothing is left to send or to carry. */
+  /** Advances the clocks and relays messages until neither cluster has anything to send. */
   void settle() throws IOException {
-    for (int i = 0; i < 2; i++) { // a snapshot that is asked for meanwhile has to wait
+    for (int i = 0; i < 2; i++) {
+      // The second pass sends a snapshot that the first pass deferred by back-off.
       one.now = one.now.plus(Duration.ofHours(1));
       two.now = one.now;
       exchange();

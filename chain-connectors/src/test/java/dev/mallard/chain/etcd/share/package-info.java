@@ -1,4 +1,7 @@
-/** Two real etcd clusters, between which tests carry messages by hand. */
+/**
+ * Tests key sharing between two real etcd clusters. The tests relay the messages themselves,
+ * without bridge nodes.
+ */
 @NullMarked
 package dev.mallard.chain.etcd.share;
 
