@@ -3,10 +3,10 @@ package dev.mallard.stake;
 import java.util.Optional;
 
 /**
- * By whose signatures an Inbox goes now.
+ * The trusted validator set: the remote validators whose signatures an Inbox currently accepts.
  *
- * @param start who they are, and the next bundle
- * @param untilMillis when they are believed no more ([EPOCH-5]), since 1970; empty if they are for
- *     ever
+ * @param start the validator set, and the next bundle that it certifies
+ * @param untilMillis the end of the trusting period ([EPOCH-5]), in milliseconds since 1970; empty
+ *     if the set never expires
  */
 public record BelievedTable(EpochStart start, Optional<Long> untilMillis) {}

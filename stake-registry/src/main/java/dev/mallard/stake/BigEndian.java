@@ -3,7 +3,10 @@ package dev.mallard.stake;
 import java.util.HexFormat;
 import java.util.Objects;
 
-/** Big-endian words in byte arrays, and strict hex, for the fixed-size values of this package. */
+/**
+ * Reads and writes big-endian integers in byte arrays, and parses strict hex, for this package's
+ * fixed-size values.
+ */
 final class BigEndian {
 
   private static final String HEX_PREFIX = "0x";
@@ -41,7 +44,7 @@ final class BigEndian {
       try {
         return HexFormat.of().parseHex(hex, HEX_PREFIX.length(), hexLength);
       } catch (IllegalArgumentException notHex) {
-        // said below
+        // The exception below reports the invalid input.
       }
     }
     throw new IllegalArgumentException(

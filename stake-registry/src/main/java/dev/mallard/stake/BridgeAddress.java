@@ -3,9 +3,9 @@ package dev.mallard.stake;
 import java.util.HexFormat;
 
 /**
- * The Ethereum address (20 bytes) of a bridge key: what a replica's secp256k1 signatures recover
- * to, on chain and off. Compares as an unsigned big-endian number, the order in which contracts
- * sort signers.
+ * The 20-byte Ethereum address of a bridge key, to which a replica's secp256k1 signatures recover
+ * both on and off chain. Addresses compare as unsigned big-endian numbers, which is the order in
+ * which the contracts sort signers.
  */
 public final class BridgeAddress implements Comparable<BridgeAddress> {
 
@@ -24,9 +24,9 @@ public final class BridgeAddress implements Comparable<BridgeAddress> {
   }
 
   /**
-   * Copies the bytes.
+   * Returns the address with the given bytes, which are copied.
    *
-   * @throws IllegalArgumentException unless there are exactly 20
+   * @throws IllegalArgumentException unless there are exactly 20 bytes
    */
   public static BridgeAddress of(byte[] bytes) {
     if (bytes.length != ADDRESS_BYTES) {
@@ -35,7 +35,10 @@ public final class BridgeAddress implements Comparable<BridgeAddress> {
     return of(bytes, 0);
   }
 
-  /** Copies the 20 bytes that start at {@code offset}: decoders read from the middle of a frame. */
+  /**
+   * Returns the address in the 20 bytes at {@code offset}, so that a decoder can read it from the
+   * middle of a frame.
+   */
   public static BridgeAddress of(byte[] bytes, int offset) {
     return new BridgeAddress(
         BigEndian.longAt(bytes, offset),
@@ -44,30 +47,32 @@ public final class BridgeAddress implements Comparable<BridgeAddress> {
   }
 
   /**
-   * Reads {@code 0x} and 40 hex digits. Either case is taken: the mixed-case checksum of EIP-55
-   * needs Keccak, so it is checked where people write addresses, not here.
+   * Parses {@code 0x} followed by 40 hex digits in either case. The mixed-case checksum of EIP-55
+   * needs Keccak, so it is verified where user input is parsed, not here.
    *
-   * @throws IllegalArgumentException if {@code hex} is anything else
+   * @throws IllegalArgumentException if {@code hex} has any other form
    */
   public static BridgeAddress fromHex(String hex) {
     return of(BigEndian.bytesOfHex(hex, ADDRESS_BYTES, "an address"));
   }
 
-  /** A copy, most significant byte first, as contracts and signatures take it. */
+  /**
+   * Returns a copy of the 20 bytes, most significant first, as contracts and signatures use them.
+   */
   public byte[] toBytes() {
     byte[] bytes = new byte[ADDRESS_BYTES];
     copyTo(bytes, 0);
     return bytes;
   }
 
-  /** Writes the 20 bytes to {@code target} from {@code offset} on. */
+  /** Writes the 20 bytes to {@code target}, starting at {@code offset}. */
   public void copyTo(byte[] target, int offset) {
     BigEndian.putLong(a, target, offset);
     BigEndian.putLong(b, target, offset + 8);
     BigEndian.putInt(c, target, offset + 16);
   }
 
-  /** {@code 0x} and 40 lower-case digits. */
+  /** Returns {@code 0x} followed by 40 lower-case hex digits. */
   public String toHex() {
     return "0x" + HexFormat.of().formatHex(toBytes());
   }

@@ -1,14 +1,15 @@
 package dev.mallard.stake;
 
 /**
- * A period in which an RSM's stake table does not change ([EPOCH-1]). Each RSM counts its own
- * epochs.
+ * A period during which an RSM's validator set does not change ([EPOCH-1]). Each RSM numbers its
+ * own epochs.
  *
- * @param number counted from 1, so that 0 never names a table by accident
+ * @param number the epoch number; it starts at 1, so that 0 never identifies a validator set by
+ *     accident
  */
 public record Epoch(long number) implements Comparable<Epoch> {
 
-  /** The epoch of the stake table that the operator configures (weak subjectivity). */
+  /** The first epoch, whose validator set the operator configures (weak subjectivity). */
   public static final Epoch FIRST = new Epoch(1);
 
   public Epoch {
@@ -17,7 +18,6 @@ public record Epoch(long number) implements Comparable<Epoch> {
     }
   }
 
-  /** The epoch that follows this one. */
   public Epoch next() {
     return new Epoch(Math.addExact(number, 1));
   }

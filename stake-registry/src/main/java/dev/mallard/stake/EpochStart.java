@@ -1,14 +1,17 @@
 package dev.mallard.stake;
 
 /**
- * From where on in a stream a stake table certifies ([EPOCH-1]).
+ * A validator set, with the position in a stream from which it certifies bundles ([EPOCH-1]).
  *
- * @param table of the stream's source
- * @param bundle the first one that its validators certify, 1 for the first table of a stream;
- *     {@link #TO_COME} if the stream has not come to it yet
+ * @param table the validator set of the stream's source
+ * @param bundle the number of the first bundle that the set certifies: 1 for a stream's first set,
+ *     or {@link #TO_COME} if the stream has not reached the epoch yet
  */
 public record EpochStart(StakeTable table, long bundle) {
-  /** The source's own registry has named these validators before the stream did. */
+  /**
+   * The placeholder for a first bundle that is still unknown, because the source's registry has
+   * named the validator set before the stream has announced it.
+   */
   public static final long TO_COME = Long.MAX_VALUE;
 
   public EpochStart {

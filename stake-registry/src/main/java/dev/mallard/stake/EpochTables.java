@@ -6,39 +6,48 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The stake tables of a stream's source as the stream itself brings them ([EPOCH-1], [EPOCH-6]).
- * What one certifies ends where the next one begins: keys of former validators may be anybody's.
- * Safe for any thread.
+ * The validator sets of a stream's source, as the stream itself announces them ([EPOCH-1],
+ * [EPOCH-6]). A set certifies bundles only until the next set starts, because the keys of former
+ * validators may be compromised. Thread-safe.
  */
 public final class EpochTables implements StakeTables {
-  /** Tables that are kept though nothing is certified by them any more. */
+  /**
+   * The number of validator sets that are retained even if they no longer certify any needed
+   * bundle.
+   */
   public static final int KEPT_MAX = 64;
 
-  /** Ascending by epoch; never empty. */
+  /** The known epochs in ascending order; never empty. */
   private volatile List<EpochStart> starts;
 
-  /** Whoever validated in an epoch before this one is believed no more. */
+  /** The oldest epoch whose validator set is still trusted. */
   private volatile Epoch believedFrom = Epoch.FIRST;
 
-  /** When the local chain's word on who is believed ends; milliseconds since 1970. */
+  /**
+   * The end of the trusting period of the set that the local chain trusts, in milliseconds since
+   * 1970.
+   */
   private long believedUntil = Long.MAX_VALUE;
 
-  /** The last time that was reported. A clock can be wrong for a while, so it may go back. */
+  /**
+   * The time last passed to {@code onTime}. It may move backwards, because a clock can be
+   * temporarily wrong.
+   */
   private long nowMillis = Long.MIN_VALUE;
 
   /** The epoch that the local chain trusts, whether or not its trusting period has ended. */
   private Epoch settled = Epoch.FIRST;
 
-  /** Begins with the table that is trusted first (weak subjectivity). */
+  /** Starts from the initially trusted validator set (weak subjectivity). */
   public EpochTables(StakeTable first) {
     this.starts = List.of(new EpochStart(first, 1));
   }
 
   /**
-   * Takes another epoch's table, or where one begins that was named before; the first word on an
-   * epoch counts.
+   * Adds the validator set of a new epoch, or records the first bundle of an epoch whose start was
+   * unknown. The first set added for an epoch wins.
    *
-   * @return whether that was news
+   * @return whether a set was added or its first bundle recorded
    */
   public synchronized boolean add(EpochStart start) {
     Optional<EpochStart> known = start(start.table().epoch());
@@ -49,10 +58,10 @@ public final class EpochTables implements StakeTables {
   }
 
   /**
-   * Takes the word of the local chain, which goes before all that was heard elsewhere: it believes
-   * these validators, and none before them.
+   * Adopts the validator set that the local chain trusts. It replaces a set of the same epoch that
+   * was learned elsewhere, and the sets of earlier epochs are no longer trusted.
    *
-   * @return whether that was news
+   * @return whether a set was added or replaced, or its first bundle recorded
    */
   public synchronized boolean settle(BelievedTable believed) {
     Epoch epoch = believed.start().table().epoch();
@@ -94,9 +103,10 @@ public final class EpochTables implements StakeTables {
   }
 
   /**
-   * Nothing is asked for any more up to a bundle: tables of long ago are forgotten.
+   * Reports that bundles up to and including {@code bundle} are no longer needed. Forgets the old
+   * validator sets that certify only such bundles, but retains at least {@link #KEPT_MAX} sets.
    *
-   * @return the oldest epoch that is left, if some were forgotten
+   * @return the oldest remaining epoch, or empty if no set was forgotten
    */
   public synchronized Optional<Epoch> onSettled(long bundle) {
     int old = 0;
@@ -130,7 +140,10 @@ public final class EpochTables implements StakeTables {
     return isOver || !isBelieved(epoch) ? Optional.empty() : of(epoch);
   }
 
-  /** Who certifies a bundle, as far as is known now. */
+  /**
+   * Returns the validator set that certifies the given bundle, according to the epochs known so
+   * far.
+   */
   public StakeTable at(long bundle) {
     List<EpochStart> known = starts;
     StakeTable table = known.getFirst().table();
@@ -142,7 +155,10 @@ public final class EpochTables implements StakeTables {
     return table;
   }
 
-  /** Whether a replica is in any table that is kept: former validators still have to finish. */
+  /**
+   * Returns whether a replica belongs to any retained validator set. Former validators count,
+   * because they still have to finish sending their epoch's bundles.
+   */
   public boolean isKnown(ReplicaId replica) {
     return starts.stream().anyMatch(start -> start.table().indexOf(replica).isPresent());
   }

@@ -3,11 +3,12 @@ package dev.mallard.stake;
 import java.math.BigInteger;
 
 /**
- * How much stake of an RSM may fail (UpRight, docs/ARCHITECTURE.md). The two sides of a stream may
- * differ.
+ * The bounds on how much of an RSM's stake may fail (the UpRight model, docs/ARCHITECTURE.md). The
+ * two ends of a stream may use different models.
  *
- * @param u stake that may fail in any way without loss of liveness
- * @param r stake that may lie without loss of safety; at most {@code u}, since a lie is a failure
+ * @param u the stake that may fail in any way without loss of liveness
+ * @param r the stake that may be Byzantine without loss of safety; at most {@code u}, since
+ *     Byzantine behaviour is also a failure
  */
 public record FaultModel(Stake u, Stake r) {
 
@@ -23,33 +24,35 @@ public record FaultModel(Stake u, Stake r) {
     }
   }
 
-  /** Byzantine faults: u = r = ⌊(Δ − 1) / 3⌋. */
+  /** Returns the model for Byzantine faults: u = r = ⌊(Δ − 1) / 3⌋. */
   public static FaultModel bft(Stake total) {
     Stake third = new Stake(lessOne(total).divide(THREE));
     return new FaultModel(third, third);
   }
 
-  /** Crash faults only: u = ⌊(Δ − 1) / 2⌋, r = 0. */
+  /** Returns the model for crash faults only: u = ⌊(Δ − 1) / 2⌋, r = 0. */
   public static FaultModel cft(Stake total) {
     return new FaultModel(new Stake(lessOne(total).shiftRight(1)), Stake.ZERO);
   }
 
   /**
-   * The least total stake under which this model is sound: 2u + r + 1. May need more than 256 bits.
+   * Returns the minimum total stake for which this model is sound: 2u + r + 1. The result may need
+   * more than 256 bits.
    */
   public BigInteger totalMin() {
     return u.units().shiftLeft(1).add(r.units()).add(BigInteger.ONE);
   }
 
-  /** Whether {@code total} is at least {@link #totalMin}. */
+  /** Returns whether {@code total} is at least {@link #totalMin}. */
   public boolean isSoundFor(Stake total) {
     return total.units().compareTo(totalMin()) >= 0;
   }
 
   /**
-   * Refuses a total stake below 2u + r + 1: quorums would no longer intersect in a correct replica.
+   * Checks that the total stake is at least 2u + r + 1. With less, two quorums need not intersect
+   * in a correct replica.
    *
-   * @throws IllegalArgumentException naming the values
+   * @throws IllegalArgumentException if {@code total} is too small
    */
   public void requireFor(Stake total) {
     if (!isSoundFor(total)) {

@@ -6,23 +6,30 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * [SCHED-1] Hamilton's method: a quantum of slots is shared out in proportion to stake. Everybody
- * gets the whole part of the exact share; slots left over go to the largest remainders, ties to the
- * lower index. Integer arithmetic only, so every replica computes the same.
+ * Apportions a fixed number of schedule slots, the quantum, in proportion to stake, by Hamilton's
+ * method ([SCHED-1]). Each replica gets the integer part of its exact share. The remaining slots go
+ * to the largest remainders, and ties to the lower index. Only integer arithmetic is used, so every
+ * replica computes the same result.
  *
- * <p>Nobody ends more than one slot away from the exact share, and zero stake gets no slot.
+ * <p>No replica ends up more than one slot away from its exact share, and a replica with zero stake
+ * gets no slot.
  */
 public final class HamiltonApportionment {
 
-  /** Most slots in a quantum: schedules hold one array element for each. */
+  /**
+   * The maximum number of slots in a quantum. It is bounded because a schedule holds one array
+   * element per slot.
+   */
   public static final int QUANTUM_SLOTS_MAX = 1 << 20;
 
   private HamiltonApportionment() {}
 
   /**
-   * @param stakes by replica index; any sum, even above 256 bits, but not zero
-   * @param quantum slots to share out, 1 to {@link #QUANTUM_SLOTS_MAX}
-   * @return slots by replica index, {@code quantum} in all
+   * Apportions {@code quantum} slots among the replicas.
+   *
+   * @param stakes the stakes by replica index; their sum may exceed 256 bits, but must not be zero
+   * @param quantum the number of slots to apportion, 1 to {@link #QUANTUM_SLOTS_MAX}
+   * @return the number of slots by replica index, which add up to {@code quantum}
    */
   public static int[] slots(List<Stake> stakes, int quantum) {
     if (quantum < 1 || quantum > QUANTUM_SLOTS_MAX) {
@@ -50,7 +57,10 @@ public final class HamiltonApportionment {
     return slots;
   }
 
-  /** Indices by falling remainder; the sort is stable, so ties stay in index order. */
+  /**
+   * Returns the indices in order of descending remainder. The sort is stable, so ties stay in index
+   * order.
+   */
   private static IntStream byRemainder(BigInteger[] remainders) {
     return IntStream.range(0, remainders.length)
         .boxed()

@@ -3,8 +3,8 @@ package dev.mallard.stake;
 import java.util.HexFormat;
 
 /**
- * Thirty-two immutable bytes: a block hash, an accumulator value [OUT-1], a fingerprint of a TLS
- * key. Compares as an unsigned big-endian number.
+ * An immutable 32-byte value, such as a block hash, an accumulator ([OUT-1]) or a TLS key's
+ * fingerprint. Values are ordered as unsigned big-endian numbers.
  */
 public final class Hash32 implements Comparable<Hash32> {
 
@@ -25,9 +25,9 @@ public final class Hash32 implements Comparable<Hash32> {
   }
 
   /**
-   * Copies the bytes.
+   * Creates a hash from a copy of the given bytes.
    *
-   * @throws IllegalArgumentException unless there are exactly 32
+   * @throws IllegalArgumentException unless there are exactly 32 bytes
    */
   public static Hash32 of(byte[] bytes) {
     if (bytes.length != HASH_BYTES) {
@@ -36,7 +36,10 @@ public final class Hash32 implements Comparable<Hash32> {
     return of(bytes, 0);
   }
 
-  /** Copies the 32 bytes that start at {@code offset}: decoders read from the middle of a frame. */
+  /**
+   * Creates a hash from the 32 bytes that start at {@code offset}, so that decoders can read from
+   * the middle of a frame.
+   */
   public static Hash32 of(byte[] bytes, int offset) {
     return new Hash32(
         BigEndian.longAt(bytes, offset),
@@ -46,22 +49,22 @@ public final class Hash32 implements Comparable<Hash32> {
   }
 
   /**
-   * Reads {@code 0x} and 64 hex digits of either case.
+   * Parses {@code 0x} followed by 64 hex digits of either case.
    *
-   * @throws IllegalArgumentException if {@code hex} is anything else
+   * @throws IllegalArgumentException if {@code hex} has any other form
    */
   public static Hash32 fromHex(String hex) {
     return of(BigEndian.bytesOfHex(hex, HASH_BYTES, "a hash"));
   }
 
-  /** A copy, most significant byte first. */
+  /** Returns a copy of the bytes, most significant first. */
   public byte[] toBytes() {
     byte[] bytes = new byte[HASH_BYTES];
     copyTo(bytes, 0);
     return bytes;
   }
 
-  /** Writes the 32 bytes to {@code target} from {@code offset} on. */
+  /** Writes the 32 bytes to {@code target}, starting at {@code offset}. */
   public void copyTo(byte[] target, int offset) {
     BigEndian.putLong(a, target, offset);
     BigEndian.putLong(b, target, offset + 8);
@@ -69,7 +72,7 @@ public final class Hash32 implements Comparable<Hash32> {
     BigEndian.putLong(d, target, offset + 24);
   }
 
-  /** {@code 0x} and 64 lower-case digits. */
+  /** Returns {@code 0x} followed by 64 lower-case hex digits. */
   public String toHex() {
     return "0x" + HexFormat.of().formatHex(toBytes());
   }

@@ -3,8 +3,8 @@ package dev.mallard.stake;
 import java.math.BigInteger;
 
 /**
- * Every stake threshold of the protocol, once, named after its clause. One quorum belongs to one
- * stake table: the source's for certificates and announcements, the destination's for quacks and
+ * Defines all stake thresholds of the protocol, each named after its use. A quorum is bound to one
+ * validator set: the source's for certificates and announcements, the destination's for quacks and
  * complaints.
  */
 public final class Quorum {
@@ -24,68 +24,79 @@ public final class Quorum {
     this.oneHonest = faults.r().plus(ONE);
   }
 
-  /** The table that the thresholds derive from. */
+  /** Returns the validator set from which the thresholds are derived. */
   public StakeTable table() {
     return table;
   }
 
   /**
-   * [CERT-2] Least stake whose attestations form a certificate: Δ − u, all that is sure to be
-   * alive.
+   * Returns the minimum stake whose attestations form a certificate ([CERT-2]): Δ − u, the stake
+   * that is guaranteed to be live.
    */
   public Stake certificate() {
     return certificate;
   }
 
   /**
-   * [QUACK-1] Least stake whose acks form a quack: u + 1, so that one of the holders is correct and
-   * stays up.
+   * Returns the minimum stake whose acks form a quack ([QUACK-1]): u + 1, so that at least one
+   * holder of the bundle is correct and stays up.
    */
   public Stake quack() {
     return quack;
   }
 
-  /** [LOSS-1] Least stake whose complaints count as a loss: r + 1, more than can lie. */
+  /**
+   * Returns the minimum stake whose complaints establish a loss ([LOSS-1]): r + 1, which exceeds
+   * the Byzantine stake.
+   */
   public Stake complaint() {
     return oneHonest;
   }
 
   /**
-   * [GC-2] Least stake whose word that a bundle is quacked is believed: r + 1, more than can lie.
+   * Returns the minimum stake that must announce a bundle as quacked before a receiver accepts the
+   * claim ([GC-2]): r + 1, which exceeds the Byzantine stake.
    */
   public Stake announcement() {
     return oneHonest;
   }
 
-  /** [CERT-2] Whether attestations of this much stake certify. */
+  /** Returns whether attestations with the given stake form a certificate ([CERT-2]). */
   public boolean isCertificate(Stake signers) {
     return signers.isAtLeast(certificate);
   }
 
-  /** [QUACK-1] Whether acks of this much stake are a quack. */
+  /** Returns whether acks with the given stake form a quack ([QUACK-1]). */
   public boolean isQuack(Stake holders) {
     return holders.isAtLeast(quack);
   }
 
-  /** [LOSS-1] Whether complaints of this much stake count as a loss. */
+  /** Returns whether complaints with the given stake establish a loss ([LOSS-1]). */
   public boolean isComplaint(Stake complainers) {
     return complainers.isAtLeast(oneHonest);
   }
 
-  /** [GC-2] Whether this much stake is believed when it says that a bundle is quacked. */
+  /**
+   * Returns whether the given stake suffices to accept an announcement that a bundle is quacked
+   * ([GC-2]).
+   */
   public boolean isAnnouncement(Stake announcers) {
     return announcers.isAtLeast(oneHonest);
   }
 
-  /** [QUACK-1] Whether what replicas with this much stake say alike of their chain is so. */
+  /**
+   * Returns whether matching reports about their own chain, from replicas with the given stake, can
+   * be accepted as true. That takes r + 1 stake, so that at least one reporter is honest
+   * ([QUACK-1]).
+   */
   public boolean isFact(Stake witnesses) {
     return witnesses.isAtLeast(oneHonest);
   }
 
   /**
-   * [SCHED-3] Scaled stake that all retransmission pairs of a bundle must together exceed: u_s +
-   * u_r, in the common units of {@link StakeScale}. It is below the lcm of the two totals, so the
-   * walk over pairs always ends.
+   * Returns the scaled stake that a bundle's resend pairs must together exceed ([SCHED-3]): u_s +
+   * u_r, in the common units of {@link StakeScale}. It is below the least common multiple of the
+   * two totals, so the iteration over pairs always terminates.
    */
   public static BigInteger resendCarried(StakeTable senders, StakeTable receivers) {
     StakeScale scale = StakeScale.between(senders, receivers);
@@ -95,13 +106,14 @@ public final class Quorum {
   }
 
   /**
-   * [SCHED-3] Whether the pairs walked so far carry enough: strictly more than {@code threshold}.
+   * Returns whether the resend pairs chosen so far carry enough stake, which is strictly more than
+   * {@code threshold} ([SCHED-3]).
    */
   public static boolean isResendCarried(BigInteger carried, BigInteger threshold) {
     return carried.compareTo(threshold) > 0;
   }
 
-  /** An empty tally over this quorum's table. */
+  /** Returns an empty tally over this quorum's validator set. */
   public StakeTally newTally() {
     return new StakeTally(table);
   }

@@ -1,22 +1,25 @@
 package dev.mallard.stake;
 
 /**
- * One member of an RSM's validator set (docs/ARCHITECTURE.md). It is known by its bridge key, which
- * stays the same while its place in stake tables may change with each epoch.
+ * Identifies a member of an RSM's validator set (docs/ARCHITECTURE.md) by its bridge key. The key
+ * stays the same across epochs, whereas the member's index may change.
  *
- * @param rsm whose validator set
- * @param key its bridge key's address
+ * @param rsm the RSM that the replica validates
+ * @param key the address of the replica's bridge key
  */
 public record ReplicaId(RsmId rsm, BridgeAddress key) implements Comparable<ReplicaId> {
 
-  /** By RSM, then by key: within one stake table that is the order of its places. */
+  /** Orders by RSM, then by key. Within one validator set, that is the index order. */
   @Override
   public int compareTo(ReplicaId other) {
     int byRsm = rsm.compareTo(other.rsm);
     return byRsm != 0 ? byRsm : key.compareTo(other.key);
   }
 
-  /** {@code "31337/0x…"}; people read {@link StakeTable#nameOf}. */
+  /**
+   * Returns text such as {@code "31337/0x…"}. For output that users read, prefer {@link
+   * StakeTable#nameOf}.
+   */
   @Override
   public String toString() {
     return rsm + "/" + key;

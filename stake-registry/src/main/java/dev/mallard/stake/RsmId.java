@@ -3,11 +3,11 @@ package dev.mallard.stake;
 import java.util.Locale;
 
 /**
- * A replicated state machine: a chain, or another cluster with its own consensus
+ * Identifies a replicated state machine: a chain, or another cluster with its own consensus
  * (docs/ARCHITECTURE.md).
  *
- * @param value positive; for an EVM chain its chain id, so that signatures and certificates bind to
- *     it
+ * @param value a positive number; for an EVM chain its chain id, so that signatures and
+ *     certificates are bound to that chain
  */
 public record RsmId(long value) implements Comparable<RsmId> {
 
@@ -20,9 +20,10 @@ public record RsmId(long value) implements Comparable<RsmId> {
   }
 
   /**
-   * Reads the canonical decimal form: no sign, no leading zero, so that one RSM has one spelling.
+   * Parses the canonical decimal form, which has no sign and no leading zero, so that each RSM has
+   * exactly one spelling.
    *
-   * @throws IllegalArgumentException if {@code text} is anything else
+   * @throws IllegalArgumentException if {@code text} has any other form
    */
   public static RsmId parse(String text) {
     if (!isCanonical(text)) {
@@ -36,7 +37,10 @@ public record RsmId(long value) implements Comparable<RsmId> {
     }
   }
 
-  /** Callers echo messages to clients: no longer than an id can be. */
+  /**
+   * Quotes the input for an error message, or gives only its length if it is much too long for an
+   * id. Callers echo these messages to clients.
+   */
   private static String shown(String text) {
     return text.length() <= DIGITS_MAX + 1 ? "'" + text + "'" : text.length() + " characters";
   }
@@ -52,14 +56,15 @@ public record RsmId(long value) implements Comparable<RsmId> {
     return Long.compare(value, other.value);
   }
 
-  /** The decimal number, as {@link #parse} reads it. */
+  /** Returns the decimal form that {@link #parse} accepts. */
   @Override
   public String toString() {
     return Long.toString(value);
   }
 
   /**
-   * A chain without contracts has no Inbox and no account to name: its id stands in their place.
+   * Returns this id as an address. A chain without contracts uses it in place of an Inbox or
+   * account address.
    */
   public BridgeAddress asAddress() {
     return BridgeAddress.fromHex(String.format(Locale.ROOT, "0x%040x", value));

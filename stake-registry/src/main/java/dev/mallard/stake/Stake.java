@@ -11,7 +11,7 @@ import java.math.BigInteger;
  */
 public record Stake(BigInteger units) implements Comparable<Stake> {
 
-  /** Width of a stake, in bits. */
+  /** The maximum width of a stake, in bits. */
   public static final int STAKE_BITS_MAX = 256;
 
   public static final Stake ZERO = new Stake(BigInteger.ZERO);
@@ -22,24 +22,24 @@ public record Stake(BigInteger units) implements Comparable<Stake> {
     }
   }
 
-  /** A stake of at most 63 bits; {@code units} is not negative. */
+  /** Creates a stake of at most 63 bits; {@code units} must not be negative. */
   public static Stake of(long units) {
     return new Stake(BigInteger.valueOf(units));
   }
 
   /**
-   * The exact sum.
+   * Returns the exact sum.
    *
-   * @throws IllegalArgumentException if it needs more than 256 bits
+   * @throws IllegalArgumentException if the sum needs more than 256 bits
    */
   public Stake plus(Stake other) {
     return new Stake(units.add(other.units));
   }
 
   /**
-   * The exact difference.
+   * Returns the exact difference.
    *
-   * @throws IllegalArgumentException if {@code other} is larger
+   * @throws IllegalArgumentException if {@code other} is larger than this stake
    */
   public Stake minus(Stake other) {
     return new Stake(units.subtract(other.units));
@@ -49,7 +49,7 @@ public record Stake(BigInteger units) implements Comparable<Stake> {
     return units.signum() == 0;
   }
 
-  /** Whether this stake meets a threshold of {@link Quorum}. */
+  /** Returns whether this stake meets the given threshold, usually one from {@link Quorum}. */
   public boolean isAtLeast(Stake threshold) {
     return compareTo(threshold) >= 0;
   }
@@ -59,7 +59,7 @@ public record Stake(BigInteger units) implements Comparable<Stake> {
     return units.compareTo(other.units);
   }
 
-  /** The decimal number of units. */
+  /** Returns the number of units in decimal. */
   @Override
   public String toString() {
     return units.toString();

@@ -3,16 +3,17 @@ package dev.mallard.stake;
 import java.math.BigInteger;
 
 /**
- * Common units for the stakes of two RSMs: each side's stakes are multiplied so that both totals
- * become lcm(Δ_s, Δ_r) [SCHED-3]. Scaled stakes may need 512 bits, hence plain integers.
+ * Converts the stakes of two RSMs to common units. Each side's stakes are multiplied so that both
+ * totals become lcm(Δ_s, Δ_r) ([SCHED-3]). Scaled stakes may need 512 bits, so they are {@code
+ * BigInteger}s rather than {@code Stake}s.
  *
- * @param total lcm(Δ_s, Δ_r), both sides' total in common units
- * @param senderFactor total / Δ_s
- * @param receiverFactor total / Δ_r
+ * @param total lcm(Δ_s, Δ_r), the total stake of either side in common units
+ * @param senderFactor the multiplier for senders' stakes, total / Δ_s
+ * @param receiverFactor the multiplier for receivers' stakes, total / Δ_r
  */
 public record StakeScale(BigInteger total, BigInteger senderFactor, BigInteger receiverFactor) {
 
-  /** The smallest common units of two tables. */
+  /** Returns the smallest scale that makes the totals of the two validator sets equal. */
   public static StakeScale between(StakeTable senders, StakeTable receivers) {
     BigInteger ofSenders = senders.total().units();
     BigInteger ofReceivers = receivers.total().units();
@@ -21,12 +22,12 @@ public record StakeScale(BigInteger total, BigInteger senderFactor, BigInteger r
     return new StakeScale(ofSenders.multiply(senderFactor), senderFactor, ofSenders.divide(shared));
   }
 
-  /** A sender's stake in common units. */
+  /** Converts a sender's stake to common units. */
   public BigInteger ofSender(Stake stake) {
     return stake.units().multiply(senderFactor);
   }
 
-  /** A receiver's stake in common units. */
+  /** Converts a receiver's stake to common units. */
   public BigInteger ofReceiver(Stake stake) {
     return stake.units().multiply(receiverFactor);
   }

@@ -8,13 +8,13 @@ import java.util.Objects;
 import java.util.OptionalInt;
 
 /**
- * The validators of one RSM in one epoch, with their stakes and the fault model that thresholds
- * derive from. Immutable; two nodes with equal tables compute equal schedules and equal quorums
- * [SCHED-5].
+ * The validator set of one RSM in one epoch: the validators, their stakes, and the fault model from
+ * which thresholds are derived. Immutable. Two nodes with equal sets compute equal schedules and
+ * quorums ([SCHED-5]).
  */
 public final class StakeTable {
 
-  /** Most validators a table may hold. */
+  /** The maximum number of validators in a set. */
   public static final int VALIDATORS_MAX = 4096;
 
   private final RsmId rsm;
@@ -26,9 +26,11 @@ public final class StakeTable {
   private final Map<BridgeAddress, Integer> indexByKey;
 
   /**
-   * @throws IllegalArgumentException if the table is empty or too long, a validator stands in a
-   *     place other than its index, two share a key, the total needs more than 256 bits, or the
-   *     fault model asks for more total stake
+   * Creates a validator set.
+   *
+   * @throws IllegalArgumentException if the list is empty or too long, a validator's index differs
+   *     from its position in the list, two validators share a key, the total stake needs more than
+   *     256 bits, or the total is too small for the fault model
    */
   public StakeTable(RsmId rsm, Epoch epoch, List<Validator> validators, FaultModel faultModel) {
     this.rsm = Objects.requireNonNull(rsm);
@@ -42,72 +44,75 @@ public final class StakeTable {
     faultModel.requireFor(total);
   }
 
-  /** Whose validators these are. */
+  /** Returns the RSM that these validators run. */
   public RsmId rsm() {
     return rsm;
   }
 
-  /** The epoch in which this table holds; its RSM's own count. */
+  /** Returns the epoch of this validator set. Each RSM numbers its own epochs. */
   public Epoch epoch() {
     return epoch;
   }
 
-  /** In index order; unmodifiable. */
+  /** Returns the validators in index order, as an unmodifiable list. */
   public List<Validator> validators() {
     return validators;
   }
 
-  /** Sound for {@link #total}: the constructor saw to it. */
+  /** Returns the fault model, which the constructor has checked to be sound for {@link #total}. */
   public FaultModel faultModel() {
     return faultModel;
   }
 
-  /** Number of validators; indices run from 0 to below it. */
+  /** Returns the number of validators. Their indices run from 0 to {@code size() - 1}. */
   public int size() {
     return validators.size();
   }
 
-  /** Δ, the sum of all stakes. */
+  /** Returns Δ, the sum of all stakes. */
   public Stake total() {
     return total;
   }
 
-  /** The stake of the validator at {@code index}, from 0 to below {@link #size}. */
+  /** Returns the stake of the validator at the zero-based {@code index}. */
   public Stake stakeOf(int index) {
     return validators.get(index).stake();
   }
 
-  /** The key of the validator at {@code index}, from 0 to below {@link #size}. */
+  /** Returns the bridge key address of the validator at the zero-based {@code index}. */
   public BridgeAddress keyOf(int index) {
     return validators.get(index).key();
   }
 
-  /** Stakes in index order, as {@link HamiltonApportionment} takes them. */
+  /** Returns the stakes in index order, as {@link HamiltonApportionment} expects them. */
   public List<Stake> stakes() {
     return validators.stream().map(Validator::stake).toList();
   }
 
-  /** The validator at {@code index}, from 0 to below {@link #size}. */
+  /** Returns the id of the validator at the zero-based {@code index}. */
   public ReplicaId replica(int index) {
     return replicas.get(index);
   }
 
-  /** All of them in index order; unmodifiable. */
+  /** Returns the ids of all validators in index order, as an unmodifiable list. */
   public List<ReplicaId> replicas() {
     return replicas;
   }
 
-  /** How people name the validator at {@code index}: {@code "31337/2"}. */
+  /** Returns the display name of the validator at {@code index}, such as {@code "31337/2"}. */
   public String nameOf(int index) {
     return rsm + "/" + Objects.checkIndex(index, size());
   }
 
-  /** The place of a replica; empty for one that is not in this table. */
+  /** Returns the replica's index, or empty if the replica is not in this set. */
   public OptionalInt indexOf(ReplicaId replica) {
     return replica.rsm().equals(rsm) ? indexOf(replica.key()) : OptionalInt.empty();
   }
 
-  /** Whose key this is; empty for a stranger's. */
+  /**
+   * Returns the index of the validator with the given key, or empty if no validator in this set has
+   * it.
+   */
   public OptionalInt indexOf(BridgeAddress key) {
     Integer index = indexByKey.get(key);
     return index == null ? OptionalInt.empty() : OptionalInt.of(index);

@@ -6,41 +6,46 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who validates one RSM, epoch by epoch ([EPOCH-1]). Tables are asked for when they are needed and
- * not kept: the next one may come while a node runs. Safe for any thread.
+ * The validator sets of one RSM, by epoch ([EPOCH-1]). Callers should look a set up each time
+ * instead of caching it, because a new epoch can start while the node runs. Implementations are
+ * thread-safe.
  */
 public interface StakeTables {
-  /** Who validates in an epoch; empty if that is not known here. */
+  /** Returns the validator set of an epoch, or empty if this node does not know it. */
   Optional<StakeTable> of(Epoch epoch);
 
   /**
-   * Who certifies a bundle; empty if its epoch is not known here, or is over at that bundle or has
-   * yet to begin.
+   * Returns the validator set of {@code epoch}, provided that it certifies {@code bundle}. The
+   * result is empty if the epoch is unknown, ended before that bundle, or starts after it.
    */
   default Optional<StakeTable> of(Epoch epoch, long bundle) {
     return of(epoch);
   }
 
-  /** Whether those who validated in an epoch are still believed ([EPOCH-5]). */
+  /** Returns whether the validator set of an epoch is still trusted ([EPOCH-5]). */
   default boolean isBelieved(Epoch epoch) {
     return true;
   }
 
   /**
-   * Who may sign in an epoch that a bundle was sent: those who validated then, or later ones where
-   * these are believed no more ([EPOCH-8]). Empty if they are not known here, or not believed.
+   * Returns the validator set of {@code epoch}, provided that it may attest to {@code bundle}. The
+   * set of the bundle's own epoch may, and so may later sets, which re-sign a bundle once its own
+   * set is no longer trusted ([EPOCH-8]). The result is empty if the set is unknown or not trusted.
    */
   default Optional<StakeTable> signers(Epoch epoch, long bundle) {
     return of(epoch, bundle);
   }
 
-  /** The newest one that is known. */
+  /** Returns the newest known validator set. */
   StakeTable newest();
 
-  /** All that are remembered, the newest last. */
+  /** Returns all retained validator sets, oldest first. */
   List<StakeTable> known();
 
-  /** Who validated in an epoch that is remembered and does not now; who left last comes first. */
+  /**
+   * Returns the replicas that belong to a retained validator set but not to the newest one, the
+   * most recently departed first.
+   */
   default List<ReplicaId> former() {
     Set<ReplicaId> former = new LinkedHashSet<>();
     known().reversed().forEach(table -> former.addAll(table.replicas()));
@@ -48,15 +53,15 @@ public interface StakeTables {
     return List.copyOf(former);
   }
 
-  /** Of an RSM whose epoch goes on. */
+  /** Returns an instance with a single validator set that never changes. */
   static StakeTables only(StakeTable table) {
     return these(List.of(table));
   }
 
   /**
-   * Tables that are all known beforehand.
+   * Returns an instance with a fixed list of validator sets.
    *
-   * @param tables the newest last
+   * @param tables the validator sets, oldest first
    */
   static StakeTables these(List<StakeTable> tables) {
     return new StakeTables() {

@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Stake gathered for one statement, each replica counted once. The only mutable type of this
- * package: it belongs to one state machine and is not shared between threads.
+ * Sums the stake that supports one statement, counting each replica once. Mutable and not
+ * thread-safe: a tally belongs to one state machine.
  *
- * <p>Totals below 2^63, which are nearly all, are summed in a {@code long}; larger ones exactly,
- * but slower.
+ * <p>If the validator set's total is below 2^63, as it nearly always is, stake is summed in a
+ * {@code long}. Larger totals use exact but slower arithmetic.
  */
 public final class StakeTally {
 
@@ -21,7 +21,7 @@ public final class StakeTally {
   private long sum;
   private BigInteger largeSum = BigInteger.ZERO;
 
-  /** An empty tally of the replicas of {@code table}. */
+  /** Creates an empty tally over the given validator set. */
   public StakeTally(StakeTable table) {
     this.table = table;
     this.isLong = table.total().units().bitLength() <= LONG_BITS;
@@ -29,10 +29,10 @@ public final class StakeTally {
   }
 
   /**
-   * Counts a replica's stake, once.
+   * Adds the stake of the replica with the given index, unless it is already counted.
    *
-   * @return whether it was not counted before
-   * @throws IndexOutOfBoundsException if the table has no such replica
+   * @return whether the replica was newly counted
+   * @throws IndexOutOfBoundsException if the validator set has no such replica
    */
   public boolean add(int replica) {
     BigInteger units = table.stakeOf(replica).units();
@@ -49,10 +49,10 @@ public final class StakeTally {
   }
 
   /**
-   * Takes a replica's stake out again, for statements that may be withdrawn (a complaint that an
-   * ack settles).
+   * Removes a replica's stake. This serves statements that can be withdrawn, such as a complaint
+   * that a later ack resolves.
    *
-   * @return whether it was counted
+   * @return whether the replica had been counted
    */
   public boolean remove(int replica) {
     BigInteger units = table.stakeOf(replica).units();
@@ -68,19 +68,22 @@ public final class StakeTally {
     return true;
   }
 
-  /** Forgets everybody. */
+  /** Removes all replicas from the tally. */
   public void clear() {
     counted.clear();
     sum = 0;
     largeSum = BigInteger.ZERO;
   }
 
-  /** Whether the replica was counted; false for one that the table does not have. */
+  /** Returns whether the replica is counted; false for an index beyond the validator set. */
   public boolean contains(int replica) {
     return counted.get(replica);
   }
 
-  /** Whether the stake gathered is at least {@code threshold}, one of {@link Quorum}'s. */
+  /**
+   * Returns whether the counted stake is at least {@code threshold}, usually one from {@link
+   * Quorum}.
+   */
   public boolean reaches(Stake threshold) {
     BigInteger units = threshold.units();
     if (isLong) {
@@ -89,17 +92,17 @@ public final class StakeTally {
     return largeSum.compareTo(units) >= 0;
   }
 
-  /** The stake gathered. */
+  /** Returns the sum of the counted stakes. */
   public Stake stake() {
     return isLong ? Stake.of(sum) : new Stake(largeSum);
   }
 
-  /** How many replicas were counted. */
+  /** Returns the number of counted replicas. */
   public int size() {
     return counted.cardinality();
   }
 
-  /** The replicas counted, in index order; a copy. */
+  /** Returns the indices of the counted replicas in ascending order, in a new array. */
   public int[] replicas() {
     return counted.stream().toArray();
   }

@@ -1,10 +1,10 @@
 package dev.mallard.stake;
 
 /**
- * One direction of traffic between two RSMs; its entries and bundles are numbered on their own
- * (docs/ARCHITECTURE.md).
+ * Identifies one direction of traffic between two RSMs. Each stream numbers its entries and bundles
+ * independently (docs/ARCHITECTURE.md).
  *
- * @param source the RSM whose Outbox the entries were sent to
+ * @param source the RSM whose Outbox accepts the entries
  * @param destination the RSM whose Inbox executes them
  */
 public record StreamId(RsmId source, RsmId destination) implements Comparable<StreamId> {
@@ -19,9 +19,9 @@ public record StreamId(RsmId source, RsmId destination) implements Comparable<St
   }
 
   /**
-   * Reads {@code "31337-31338"}, the form used in URLs, logs and folder names.
+   * Parses text such as {@code "31337-31338"}, the form used in URLs, logs and folder names.
    *
-   * @throws IllegalArgumentException if {@code text} is anything else
+   * @throws IllegalArgumentException if {@code text} has any other form
    */
   public static StreamId parse(String text) {
     int at = text.indexOf(SEPARATOR);
@@ -32,7 +32,9 @@ public record StreamId(RsmId source, RsmId destination) implements Comparable<St
     return new StreamId(RsmId.parse(text.substring(0, at)), RsmId.parse(text.substring(at + 1)));
   }
 
-  /** The stream that carries this one's receipts and acks back. */
+  /**
+   * Returns the stream in the opposite direction, which carries this stream's receipts and acks.
+   */
   public StreamId reverse() {
     return new StreamId(destination, source);
   }
@@ -43,7 +45,7 @@ public record StreamId(RsmId source, RsmId destination) implements Comparable<St
     return bySource != 0 ? bySource : destination.compareTo(other.destination);
   }
 
-  /** {@code "SOURCE-DESTINATION"}, as {@link #parse} reads it. */
+  /** Returns {@code "SOURCE-DESTINATION"}, the form that {@link #parse} accepts. */
   @Override
   public String toString() {
     return source.toString() + SEPARATOR + destination;

@@ -1,12 +1,13 @@
 package dev.mallard.stake;
 
 /**
- * One row of a stake table.
+ * A member of a validator set.
  *
- * @param index the row's place, from 0; certificates name signers by it
- * @param key the address that the validator's bridge key signs for, never zero (a failed {@code
- *     ecrecover} yields zero)
- * @param stake may be zero: such a replica still takes part but decides nothing [SCHED-4]
+ * @param index the zero-based position in the set, by which certificates identify signers
+ * @param key the address of the validator's bridge key; never zero, because a failed {@code
+ *     ecrecover} yields zero
+ * @param stake the validator's weight; a replica with zero stake still takes part, but adds nothing
+ *     to a quorum ([SCHED-4])
  */
 public record Validator(int index, BridgeAddress key, Stake stake) {
 

@@ -1,10 +1,10 @@
 /**
- * Who holds how much stake, and what that stake decides: identities, stake tables, fault models,
- * quorums and apportionment.
+ * Value types for validators and their stake: identities, validator sets, fault models, quorums and
+ * apportionment.
  *
- * <p>Everything here is a pure value of {@code java.base}: no thread, no IO, no clock. The protocol
- * core counts with these types, so two replicas with the same stake table always reach the same
- * decision [SCHED-5].
+ * <p>All types are pure values that depend only on {@code java.base}, and use no threads, I/O or
+ * clock. The protocol core does its stake arithmetic with them, so two replicas with the same
+ * validator set always reach the same decision ([SCHED-5]).
  */
 @NullMarked
 package dev.mallard.stake;

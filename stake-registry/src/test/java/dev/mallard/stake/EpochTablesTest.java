@@ -81,7 +81,7 @@ final class EpochTablesTest {
     assertTrue(tables.isBelieved(new Epoch(1)));
   }
 
-  /** The source's own registry is ahead of a stream that stands. */
+  /** The source's registry can name a validator set before a stalled stream announces it. */
   @Test
   @Tag("EPOCH-8")
   void whoWasNamedBeforeCertifiesOnceTheStreamIsThere() {

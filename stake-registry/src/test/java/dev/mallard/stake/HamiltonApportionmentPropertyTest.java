@@ -77,7 +77,10 @@ class HamiltonApportionmentPropertyTest {
         slotsByStake(shuffled, HamiltonApportionment.slots(shuffled, quantum)));
   }
 
-  /** Unequal stakes with equal remainders: their tie is broken by index, so order matters. */
+  /**
+   * Returns whether two unequal stakes have equal remainders. Such a tie is broken by index, so the
+   * result depends on the input order.
+   */
   private static boolean hasTiedUnequals(List<Stake> stakes, int quantum) {
     BigInteger total = stakes.stream().map(Stake::units).reduce(BigInteger.ZERO, BigInteger::add);
     if (total.signum() == 0) {
@@ -154,7 +157,10 @@ class HamiltonApportionmentPropertyTest {
     return stakes.stream().map(Stake::units).reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  /** How many slots all replicas of one stake hold, each replica's number kept, their order not. */
+  /**
+   * Groups the replicas' slot counts by stake, and sorts each group so that the replicas' order
+   * does not matter.
+   */
   private static Map<Stake, List<Integer>> slotsByStake(List<Stake> stakes, int[] slots) {
     Map<Stake, List<Integer>> byStake = new HashMap<>();
     for (int i = 0; i < slots.length; i++) {

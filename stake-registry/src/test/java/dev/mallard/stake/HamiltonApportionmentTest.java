@@ -28,7 +28,10 @@ class HamiltonApportionmentTest {
         new int[] {100, 0}, HamiltonApportionment.slots(List.of(HUGE, Stake.of(1)), 100));
   }
 
-  /** Exact shares 1.25, 1.25, 1.5; then 2.8, 2.1, 1.4, 0.7. */
+  /**
+   * The exact shares are 1.25, 1.25 and 1.5 in the first case, and 2.8, 2.1, 1.4 and 0.7 in the
+   * second.
+   */
   @Test
   @Tag("SCHED-1")
   void givesLeftOverSlotsToTheLargestRemainders() {

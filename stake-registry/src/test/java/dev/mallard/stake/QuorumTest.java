@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class QuorumTest {
 
-  /** Δ = 100, u = 33, r = 33. */
+  /** A BFT quorum with Δ = 100, u = 33 and r = 33. */
   private final Quorum bft = new Quorum(TestTables.of(1, 40, 30, 20, 10));
 
   @Test
@@ -60,7 +60,7 @@ class QuorumTest {
   void resendsAreCarriedOnceScaledStakeExceedsWhatBothSidesMayLose() {
     StakeTable four = TestTables.of(1, 1, 1, 1, 1);
     StakeTable ten = TestTables.of(2, 4, 3, 2, 1);
-    // lcm(4, 10) = 20: u = 1 of 4 weighs 5, u = 3 of 10 weighs 6.
+    // The common total is lcm(4, 10) = 20, so u = 1 of 4 scales to 5, and u = 3 of 10 scales to 6.
     BigInteger threshold = Quorum.resendCarried(four, ten);
     assertEquals(BigInteger.valueOf(11), threshold);
     assertFalse(Quorum.isResendCarried(BigInteger.valueOf(11), threshold));

@@ -5,7 +5,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Stake tables for tests: keys are made up from the index, the fault model is Byzantine. */
+/**
+ * Builds validator sets for tests. Keys are derived from the index, and the fault model defaults to
+ * BFT.
+ */
 public final class TestTables {
 
   private TestTables() {}

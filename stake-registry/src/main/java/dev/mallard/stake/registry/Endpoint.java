@@ -5,14 +5,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a bridge node listens for its peers.
+ * The network address on which a bridge node listens for its peers.
  *
- * @param host a name, an IPv4 address, or an IPv6 address without brackets
- * @param port 1 to 65535
+ * @param host a host name, an IPv4 address, or an IPv6 address without brackets
+ * @param port the TCP port, 1 to 65535
  */
 public record Endpoint(String host, int port) {
 
-  /** Longest text form taken: a DNS name's 253 characters, a colon and a port. */
+  /** The maximum length of the text form: 253 characters of a DNS name, a colon and a port. */
   public static final int ENDPOINT_CHARS_MAX = 259;
 
   private static final int PORT_MAX = 65_535;
@@ -28,8 +28,8 @@ public record Endpoint(String host, int port) {
   }
 
   /**
-   * Reads {@code host:port} or {@code [ipv6]:port}; empty if {@code text} is neither. Looks nothing
-   * up.
+   * Parses {@code host:port} or {@code [ipv6]:port}, without a DNS lookup. Returns empty if {@code
+   * text} has neither form.
    */
   public static Optional<Endpoint> parse(String text) {
     Matcher matcher = TEXT.matcher(text);
@@ -44,7 +44,7 @@ public record Endpoint(String host, int port) {
     return Optional.of(new Endpoint(ipv6 != null ? ipv6 : matcher.group(2), port));
   }
 
-  /** The form that {@link #parse} reads. */
+  /** Returns the text form that {@link #parse} accepts. */
   @Override
   public String toString() {
     return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;

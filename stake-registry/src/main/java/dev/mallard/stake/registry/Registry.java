@@ -10,9 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A stake table together with how to reach its validators.
+ * A validator set together with its validators' network endpoints.
  *
- * @param entries in index order, one for each validator of the table
+ * @param entries one entry for each validator of the set, in index order
  */
 public record Registry(StakeTable table, List<RegistryEntry> entries) {
 
@@ -25,8 +25,8 @@ public record Registry(StakeTable table, List<RegistryEntry> entries) {
   }
 
   /**
-   * Builds the stake table from the entries' validators, in whatever order they come: a table's
-   * order is that of its bridge keys, on every chain and in every node.
+   * Builds a registry from entries in any order. The validators are sorted by bridge key and
+   * re-indexed, which is the order of a validator set on every chain and in every node.
    */
   public static Registry of(
       RsmId rsm, Epoch epoch, List<RegistryEntry> entries, FaultModel faultModel) {
@@ -37,7 +37,7 @@ public record Registry(StakeTable table, List<RegistryEntry> entries) {
     return new Registry(new StakeTable(rsm, epoch, validators(ordered), faultModel), ordered);
   }
 
-  /** The validator at {@code index}, from 0 to below the table's size. */
+  /** Returns the entry of the validator at the zero-based {@code index}. */
   public RegistryEntry entry(int index) {
     return entries.get(index);
   }

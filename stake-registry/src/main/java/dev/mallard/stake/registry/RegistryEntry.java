@@ -4,12 +4,12 @@ import dev.mallard.stake.Validator;
 import java.util.Optional;
 
 /**
- * A validator and how its bridge node is reached.
+ * A validator and the network endpoint of its bridge node.
  *
- * @param validator its row of the stake table
- * @param endpoint as the validator gave it, at most {@link Endpoint#ENDPOINT_CHARS_MAX} characters.
- *     On a chain each validator writes its own, so it may be no usable address: that harms only
- *     that validator
+ * @param validator the member of the validator set
+ * @param endpoint the text that the validator registered, at most {@link
+ *     Endpoint#ENDPOINT_CHARS_MAX} characters. On a chain each validator sets its own, so the text
+ *     may not be a valid address, which harms only that validator
  */
 public record RegistryEntry(Validator validator, String endpoint) {
 
@@ -23,12 +23,12 @@ public record RegistryEntry(Validator validator, String endpoint) {
     }
   }
 
-  /** The same validator at its place in a table. */
+  /** Returns a copy of this entry with the given validator index. */
   RegistryEntry at(int index) {
     return new RegistryEntry(new Validator(index, validator.key(), validator.stake()), endpoint);
   }
 
-  /** Where to connect; empty if the endpoint is no usable address. */
+  /** Returns the parsed endpoint, or empty if the registered text is not a valid address. */
   public Optional<Endpoint> address() {
     return Endpoint.parse(endpoint);
   }

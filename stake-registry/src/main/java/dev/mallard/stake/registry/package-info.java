@@ -1,4 +1,7 @@
-/** A stake table with how to reach its validators: what a chain's registry tells. */
+/**
+ * Validator sets together with their validators' network endpoints, as read from a chain's
+ * registry.
+ */
 @NullMarked
 package dev.mallard.stake.registry;
 
