@@ -17,15 +17,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Runs one schedule to its end, or to the first violation. */
+/** Runs one fault schedule to its end, or to the first violation of a property. */
 public final class CampaignRun {
 
   private static final long TICK_MILLIS = 4_000;
 
-  /** After all traffic has arrived, every warning must end within this time. */
+  /**
+   * How long a run continues after all traffic has arrived. Every warning must clear within this
+   * time.
+   */
   private static final long QUIET_MILLIS = 80_000;
 
-  /** A backlog must have drained this long after the last fault. */
+  /** The time after the last fault within which any backlog must drain. */
   private static final long DRAIN_MILLIS = 400_000;
 
   /** How long a run goes on after the faults if a real reorg has broken the bridge. */
@@ -37,8 +40,8 @@ public final class CampaignRun {
   /**
    * The result of a run. Equal schedules give equal results.
    *
-   * @param entries that the two Inboxes executed
-   * @param requests HTTP requests to all endpoints
+   * @param entries the number of entries that the two Inboxes executed
+   * @param requests the number of HTTP requests to all endpoints
    */
   public record Result(
       Optional<Verdict.Failure> failure, long entries, long requests, long endMillis) {}
@@ -48,9 +51,13 @@ public final class CampaignRun {
     this.verdict = new Verdict(world.time());
   }
 
-  /** Blocks until the run is over. {@code trace} receives a line for each notable event. */
+  /**
+   * Runs the schedule and blocks until it ends. {@code trace} receives a line for each notable
+   * event.
+   */
   public static Result run(Schedule schedule, Consumer<String> trace) {
-    // Between virtual threads, control passes without the operating system's scheduler.
+    // The run uses a virtual thread, so that switching to a fiber bypasses the operating system's
+    // scheduler.
     return CompletableFuture.supplyAsync(
             () -> new CampaignRun(schedule, trace).run(), Thread::startVirtualThread)
         .join();
@@ -109,7 +116,10 @@ public final class CampaignRun {
     return !chain.hasPendingMessages() && chain.latest().state().sent() == executed(1 - source);
   }
 
-  /** Drops faults one by one while the run still breaks the same property. */
+  /**
+   * Returns a smaller failing schedule: removes, one by one, each fault without which the run still
+   * violates the same property.
+   */
   public static Schedule shrink(Schedule failing, Verdict.Property property) {
     Schedule smallest = failing;
     for (Fault fault : failing.faults().reversed()) {

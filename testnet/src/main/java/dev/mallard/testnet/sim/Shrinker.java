@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Makes a failing plan smaller: takes away what can be taken away while the same clause is still
- * violated, until nothing can, or the runs are used up.
+ * Minimizes a failing plan. It applies reductions as long as the same clause is still violated,
+ * until no reduction succeeds or the run budget is exhausted.
  *
- * <p>What is taken away also moves what chance decides later; so each smaller plan is tried with a
- * few seeds.
+ * <p>A reduction also shifts all later random choices, so each smaller plan is tried with several
+ * seeds.
  */
 public final class Shrinker {
   private static final int SEEDS_EACH = 3;
@@ -27,11 +27,11 @@ public final class Shrinker {
   private int runs;
 
   /**
-   * A shrinker for one kind of run.
+   * Creates a shrinker.
    *
-   * @param run says what a run of a plan violates
-   * @param runsMax after so many runs it stops with what it has
-   * @param progress told a line at each step forward
+   * @param run runs a plan and returns its violation, if any
+   * @param runsMax the number of runs after which the smallest plan so far is returned
+   * @param progress receives a line for the initial plan and for each successful reduction
    */
   public Shrinker(
       Function<SimPlan, Optional<Violation>> run, int runsMax, Consumer<String> progress) {
@@ -40,20 +40,25 @@ public final class Shrinker {
     this.progress = progress;
   }
 
-  /** A shrinker for runs with a mutant, or with {@link Mutant#NONE}. */
+  /**
+   * Returns a shrinker that simulates plans with the given mutant, which may be {@link
+   * Mutant#NONE}.
+   */
   public static Shrinker of(Mutant mutant, int runsMax, Consumer<String> progress) {
     return new Shrinker(plan -> Simulation.run(plan, mutant, false).violation(), runsMax, progress);
   }
 
   /**
-   * What came of it.
+   * The result of shrinking.
    *
-   * @param violation of the smaller plan
-   * @param isMinimal whether nothing more could be taken away; else the runs were used up
+   * @param violation the violation that the smaller plan produces
+   * @param isMinimal whether no further reduction succeeded; false if the run budget ran out
    */
   public record Shrunk(SimPlan plan, Violation violation, int runs, boolean isMinimal) {}
 
-  /** A smaller plan that violates the same clause; empty if the given one violates none. */
+  /**
+   * Returns a smaller plan that violates the same clause, or empty if the given plan violates none.
+   */
   public Optional<Shrunk> shrink(SimPlan failing) {
     runs = 1;
     return run.apply(failing).map(found -> shrink(new Shrunk(failing, found, runs, false)));
@@ -74,7 +79,8 @@ public final class Shrinker {
   }
 
   /**
-   * Goes through one kind's proposals; after a success goes on at the same place in the new ones.
+   * Tries each proposal of one reduction. After a success, recomputes the proposals and continues
+   * at the same position.
    */
   private Shrunk reduce(Shrunk start, Reduction reduction) {
     Shrunk smallest = start;

@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Runs plans. */
+/** The entry point for running simulation plans. */
 public final class Simulation {
   private Simulation() {}
 
   /**
-   * What became of a run.
+   * The result of one run.
    *
-   * @param violation the first guarantee that was broken; empty if all held
-   * @param digest of all events: the same whenever the plan is run
-   * @param endMillis virtual time at the end
-   * @param traces one for any two chains
+   * @param violation the first guarantee that was violated; empty if all held
+   * @param digest a digest of all events, identical for every run of the same plan
+   * @param endMillis the virtual time at which the run ended
+   * @param traces one trace per pair of chains
    */
   public record Result(
       SimPlan plan,
@@ -37,19 +37,22 @@ public final class Simulation {
       long endMillis,
       Coverage coverage,
       List<Trace> traces) {
-    /** What happened between the first two chains: all, where there are but two. */
+    /**
+     * Returns the trace of the first two chains, which is the whole trace in a plan of two chains.
+     */
     public Trace trace() {
       return traces.getFirst();
     }
   }
 
-  /** Runs the plan of a seed. */
+  /** Generates a plan from the seed, and runs it. */
   public static Result run(long seed) {
     return run(PlanGenerator.draw(seed), Mutant.NONE, false);
   }
 
   /**
-   * Runs a plan of two chains with a checker of its own instead of the usual ones, and returns it.
+   * Runs a plan of two chains with a custom checker in place of the standard ones, and returns that
+   * checker.
    *
    * @throws Violation if not everything was delivered
    */
@@ -71,7 +74,7 @@ public final class Simulation {
   /**
    * Runs a plan.
    *
-   * @param isTraced whether every event is kept for telling
+   * @param isTraced whether to keep every event, so that the trace can be printed
    */
   public static Result run(SimPlan plan, Mutant mutant, boolean isTraced) {
     World world = new World(plan, mutant, isTraced, Guarantees::of);

@@ -1,6 +1,7 @@
 /**
- * Two whole clusters in one thread with virtual time: the classes that a node runs, under every
- * fault of docs/ARCHITECTURE.md, from one seed, with every guarantee checked after every step.
+ * The deterministic simulator. It runs the node's own classes for whole clusters in one thread with
+ * virtual time, injects the faults of docs/ARCHITECTURE.md as drawn from one seed, and checks every
+ * guarantee after every step.
  */
 @NullMarked
 package dev.mallard.testnet.sim;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A short campaign, and hand-made schedules for faults that users have met. */
+/** Runs a short generated campaign, and fixed schedules for faults that users have encountered. */
 final class CampaignTest {
 
   private static final long START = 60_000;
@@ -38,7 +38,10 @@ final class CampaignTest {
     return result;
   }
 
-  /** Chain a has one plain validator, and chain b has these. */
+  /**
+   * Returns a schedule in which chain a has one validator with one endpoint, and chain b has the
+   * given configuration.
+   */
   private static Schedule schedule(
       Cadence cadence, int validators, int urls, int quorum, Fault... faults) {
     Schedule.Endpoint endpoint = new Schedule.Endpoint(10, 100, 10_000);
@@ -54,7 +57,7 @@ final class CampaignTest {
     return new Schedule(1, chains, 10_000, List.of(faults), end);
   }
 
-  /** A fault of the first endpoint of b0. */
+  /** Returns a fault of the first endpoint of node b0, the first validator of chain b. */
   private static Fault fault(Part part, Mode mode, int seconds, int percent, long amount) {
     return new Fault(part, mode, 1, 0, 0, START, START + 1_000L * seconds, percent, amount);
   }
@@ -147,7 +150,7 @@ final class CampaignTest {
             Cadence.PERIODIC, 1, 2, 1, fault(Part.REORG, Mode.WRONG, 1, 100, 0), stalled, down));
   }
 
-  /** The other validators deliver, so this node seldom has a turn in which it could try again. */
+  /** The other validators deliver, so the affected node seldom has a turn in which to retry. */
   @ParameterizedTest
   @CsvSource({"ERROR, 0", "WRONG, 1"})
   void aNodeWhosePoolRefusesOnlyNewTransactionsStaysUnready(Mode mode, long variant) {

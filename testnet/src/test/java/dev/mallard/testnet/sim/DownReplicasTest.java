@@ -15,10 +15,13 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How long bundles take to cross between four and four replicas of which some are down. */
+/**
+ * Tests how long bundles take to cross between two clusters of four replicas when some are down.
+ */
 class DownReplicasTest {
   /**
-   * Virtual milliseconds from the first certificate of a bundle to the first replica holding it.
+   * Returns, for each bundle, the virtual milliseconds from its first certificate until the first
+   * destination replica holds it.
    */
   private static Map<String, Long> crossings(SimPlan plan) {
     Simulation.Result result = Simulation.run(plan, Mutant.NONE, true);
@@ -49,7 +52,8 @@ class DownReplicasTest {
   }
 
   /**
-   * Only a Byzantine replica's word keeps the receivers awake; the last bundle must not need it.
+   * A partition drops the stream's last bundle. The loss must be detected although no other
+   * traffic, such as a Byzantine replica's announcements, keeps the receivers active.
    */
   @Test
   @Tag("LOSS-1")

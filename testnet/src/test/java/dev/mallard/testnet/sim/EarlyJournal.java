@@ -10,7 +10,7 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A mutant: says that a write is durable before it is. */
+/** A mutant journal that reports a write as durable before it is. */
 final class EarlyJournal extends ForwardingJournal {
   static final Mutant MUTANT =
       new Mutant() {

@@ -17,10 +17,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plans of seeds that once failed, each with what was wrong. */
+/**
+ * Regression tests that replay the plans of seeds that once failed. Each test describes its
+ * failure.
+ */
 @Tag("compute")
 class FoundSeedsTest {
-  /** Two paid for one bundle: T blocks were over before the one whose turn it was held it. */
+  /**
+   * Two validators paid for one bundle, because the takeover timeout of T blocks expired before the
+   * submitter in turn held the bundle.
+   */
   @Test
   @Tag("DLV-2")
   void aTakeoverThatDoesNotWaitForABroadcastMayPayTwice() {
@@ -29,7 +35,10 @@ class FoundSeedsTest {
     assertEquals(Optional.empty(), Simulation.run(plan, Mutant.NONE, false).violation());
   }
 
-  /** The Inbox had closed a gap, what lay beyond was sent, and the disk knew of the gap only. */
+  /**
+   * The Inbox had closed a gap and the bundles beyond the gap were submitted, but the replica's
+   * disk recorded only the gap.
+   */
   @Test
   @Tag("DLV-2")
   void whatWasSentBeyondAGapIsLeftAloneAfterARestartToo() {
@@ -37,7 +46,10 @@ class FoundSeedsTest {
     assertEquals(Optional.empty(), Simulation.run(plan, Mutant.NONE, false).violation());
   }
 
-  /** It had no room for the next bundle while it verified the one that the others held already. */
+  /**
+   * A replica had no capacity for the next bundle while it verified a bundle that its peers already
+   * held.
+   */
   @Test
   @Tag("LOSS-1")
   void whoIsAMomentBehindTheOthersStillTakesTheNextBundle() {
@@ -46,8 +58,8 @@ class FoundSeedsTest {
   }
 
   /**
-   * Whose window was full had not read yet that others validate now. When who knew it went by the
-   * new table alone, each left the resending to the others.
+   * Replicas with a full window had not yet read the validator set change. The replicas that had
+   * read it scheduled resends by the new set alone, so each group left the resend to the other.
    */
   @Test
   @Tag("EPOCH-3")
@@ -57,7 +69,8 @@ class FoundSeedsTest {
   }
 
   /**
-   * Who left sent on for ever, or was the only one who held a bundle, or who had its certificate.
+   * An exited validator kept sending forever, or was the only holder of a bundle or of its
+   * certificate.
    */
   @ParameterizedTest
   @ValueSource(
@@ -68,7 +81,10 @@ class FoundSeedsTest {
     assertEquals(Optional.empty(), Simulation.run(plan, Mutant.NONE, false).violation());
   }
 
-  /** Too few were left of those who had built it: whoever validates now says the same. */
+  /**
+   * Too few of the validators that built a bundle remained to certify it, so the current validators
+   * must re-sign it.
+   */
   @Test
   @Tag("EPOCH-8")
   void whatFormerValidatorsLeftUncertifiedArrives() {

@@ -24,7 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Named runs on chains that produce no block for a while. Nodes 4 to 7 validate chain b. */
+/**
+ * Tests fixed scenarios on chains that produce no block for a while. Nodes 4 to 7 validate chain b.
+ */
 @Tag("DLV-2")
 @Tag("G-2")
 @Tag("compute")

@@ -23,22 +23,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs written by hand, one fault each: how often bundles cross. */
+/** Tests how often bundles are resent in fixed scenarios with one fault each. */
 @Tag("system")
 @Tag("compute")
 final class NamedRunsTest {
   private static final int TRANSFERS = 400;
 
-  /** Of a stream; by then delays are known. */
+  /** The fraction of a stream after which the senders must have learned the delays. */
   private static final double SETTLED = 0.6;
 
   /**
-   * Of both streams: what is in flight, or follows before the first late copy was heard of, for
-   * each sender by itself.
+   * The resends allowed on both streams together. Each sender learns separately, and may resend
+   * bundles that are in flight or are sent before it learns of the first late arrival.
    */
   private static final int LEARNING_RESENDS_MAX = 50;
 
-  /** Every sending of a bundle after its first: the part of its stream that came before it. */
+  /**
+   * Runs the scenario and returns, for each resend, the bundle's position in its stream as a
+   * fraction.
+   */
   private static List<Double> resends(Consumer<PlanBuilder> more) {
     SimPlan plan = PlanFileTest.plan("calm.json").with(more);
     Simulation.Result result = Simulation.run(plan, Mutant.NONE, true);
@@ -70,7 +73,10 @@ final class NamedRunsTest {
     assertEquals(List.of(), resends(draft -> draft.byzantine.put(6, Set.of(act))));
   }
 
-  /** Networks that lose nothing. Nodes 0 to 3 are senders, and 4 to 7 receivers, of a stream. */
+  /**
+   * Scenarios with delays but no loss. Nodes 0 to 3 are the senders of one stream, and nodes 4 to 7
+   * its receivers.
+   */
   enum Delays {
     BECOME_LONG(slow(900, 5_000, 59_000, 0, 1, 2, 3)),
     TAKE_TURNS(
@@ -84,7 +90,7 @@ final class NamedRunsTest {
     OF_ONE_RECEIVER_GROW(slow(2_000, 5_000, 59_000, 5)),
     OF_A_SENDER_AND_A_RECEIVER(slow(1_000, 0, 59_000, 1, 5));
 
-    @SuppressWarnings("ImmutableEnumChecker") // made by toList()
+    @SuppressWarnings("ImmutableEnumChecker") // The lists come from toList() and are immutable.
     final List<Fault> faults;
 
     Delays(List<Fault> faults) {
@@ -98,7 +104,7 @@ final class NamedRunsTest {
     }
   }
 
-  /** What somebody takes is learnt from what it delivers, late or not; then nothing is resent. */
+  /** Senders learn a replica's delay from its arrivals, even late ones, and then stop resending. */
   @ParameterizedTest
   @EnumSource
   @Tag("LOSS-1")
@@ -114,7 +120,10 @@ final class NamedRunsTest {
         SimPlan.newTable(3, like.table().stakes(), _ -> like.table().faultModel()), like.chain());
   }
 
-  /** The longest time without a delivery between the first two of three chains. */
+  /**
+   * Returns the longest time, in milliseconds, without a delivery between the first two of three
+   * chains.
+   */
   private static long longestPause(List<Fault> faults) {
     SimPlan plan =
         PlanFileTest.plan("calm.json", "\"gapMillis\": 100", "\"gapMillis\": 1000")

@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Test;
 class ShrinkerTest {
   private static final int RUNS_MAX = 600;
 
-  /** A source replica trusts that no replica of the other side is Byzantine or fails. */
+  /**
+   * A mutant in which a source replica assumes that no destination replica fails or is Byzantine.
+   */
   private static final Mutant TRUSTING =
       new Mutant() {
         @Override

@@ -51,7 +51,10 @@ final class BlockBuilder {
     logs.add(ModelLog.sent(outgoing.destination(), entry, sentAcc, sentAcc));
   }
 
-  /** Includes a sender's transactions as far as they are executable and fit. */
+  /**
+   * Includes a sender's pooled transactions in nonce order, while they are executable and fit in
+   * the block.
+   */
   void include(ModelPool pool, int sender, BridgeAddress account) {
     while (true) {
       Optional<ModelTransaction> next = pool.executable(sender, nonces.get(sender), rules);

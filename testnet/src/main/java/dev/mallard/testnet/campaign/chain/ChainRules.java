@@ -6,8 +6,9 @@ import dev.mallard.testnet.campaign.schedule.Schedule;
 /**
  * A chain's prices and limits at one moment. Fees are in wei per gas.
  *
- * @param transactionGasMax what the pool takes; no header shows it
- * @param pricePercent the cost of execution, relative to the usual one
+ * @param transactionGasMax the highest gas limit that the pool accepts; block headers do not show
+ *     it
+ * @param pricePercent the gas cost of execution, in percent of the normal cost
  */
 public record ChainRules(
     long baseFee, long tipMin, long blockGasMax, long transactionGasMax, int pricePercent) {
@@ -27,7 +28,7 @@ public record ChainRules(
         gas == 2 ? 130 : 100);
   }
 
-  /** Returns -1 while the part has no fault. */
+  /** Returns the variant (0 to 2) of the part's active fault on the chain, or -1 if it has none. */
   static int variant(Schedule schedule, int side, long nowMillis, Fault.Part part) {
     return schedule
         .during(nowMillis, nowMillis, fault -> fault.part() == part && fault.side() == side)

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A block, with the state after it.
+ * A block of the model chain, with the state after its execution.
  *
- * @param baseFee 0 on a chain with free gas
- * @param receipts of the validators' transactions
+ * @param baseFee the base fee in wei per gas; 0 on a chain with free gas
+ * @param receipts the receipts of the validators' transactions
  */
 public record ModelBlock(
     BlockHead head,
@@ -22,10 +22,13 @@ public record ModelBlock(
     List<ModelLog> logs,
     List<Receipt> receipts) {
 
-  /** A mined transaction. */
+  /** The outcome of a mined transaction. */
   public record Receipt(ModelTransaction transaction, boolean isSuccess, long gasUsed) {}
 
-  /** Returns a block hash that names the block's number; the salt tells rival blocks apart. */
+  /**
+   * Returns a block hash that encodes the block's number. The salt distinguishes competing blocks
+   * of one height.
+   */
   public static Hash32 hash(long number, long salt) {
     return Hash32.of(
         ByteBuffer.allocate(Hash32.HASH_BYTES)
@@ -34,17 +37,16 @@ public record ModelBlock(
             .array());
   }
 
-  /** Returns the number that a hash names. */
+  /** Returns the block number that {@link #hash} encoded in a hash. */
   public static long numberOf(Hash32 hash) {
     return ByteBuffer.wrap(hash.toBytes()).getLong(Long.BYTES);
   }
 
-  /** Returns this block's number. */
   public long number() {
     return head.ref().number();
   }
 
-  /** Returns what the Outbox sent in this block, if anything. */
+  /** Returns the entries that the Outbox sent in this block, if any. */
   public Optional<BlockEntries> entries() {
     List<ModelLog> sent = logs.stream().filter(log -> log.entry().isPresent()).toList();
     return sent.isEmpty()

@@ -26,7 +26,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The true state of one chain. It produces blocks as its schedule says. */
+/** The true state of one model chain, which produces blocks according to the schedule. */
 public final class ModelChain {
 
   /** The Outbox's address on every chain. */
@@ -38,7 +38,7 @@ public final class ModelChain {
   /** The StakeRegistry's address on every chain. */
   public static final BridgeAddress REGISTRY = BridgeAddress.fromHex("0x" + "a3".repeat(20));
 
-  /** The time at which a run begins, in seconds since 1970. */
+  /** The Unix time at which a run begins, in seconds. */
   public static final long START_SECONDS = 1_800_000_000;
 
   private static final int ON_DEMAND_MILLIS = 1_000;
@@ -56,7 +56,10 @@ public final class ModelChain {
   private final ModelPool pool;
   private final List<ModelBlock> blocks = new ArrayList<>();
 
-  /** For each moment at which a block was produced, the heights of the two heads. */
+  /**
+   * The heights of the latest and the finalized block, keyed by each time at which a block was
+   * produced.
+   */
   private final NavigableMap<Long, Heights> history = new TreeMap<>();
 
   private final Deque<OutboxEntry> messages = new ArrayDeque<>();
@@ -65,7 +68,7 @@ public final class ModelChain {
   private Consumer<ModelBlock> onBlock = block -> {};
   private long finalized = 1;
 
-  /** The chain before finalized blocks were replaced, and when that happened. */
+  /** The chain as it was before the last reorg of finalized blocks; empty if there was none. */
   private List<ModelBlock> abandoned = List.of();
 
   private long replacedAtMillis;
@@ -73,7 +76,7 @@ public final class ModelChain {
   /** The numbers of the newest and the finalized block. */
   public record Heights(long latest, long finalized) {}
 
-  /** A chain whose contracts were deployed in block 1. */
+  /** Creates a chain whose contracts were deployed in block 1. */
   public ModelChain(
       Schedule schedule, int side, Timeline time, StakeTable validators, StakeTable remote) {
     this.schedule = schedule;
@@ -90,7 +93,7 @@ public final class ModelChain {
     history.put(Long.MIN_VALUE, new Heights(1, 1));
   }
 
-  /** Begins to produce blocks, and reports each one. */
+  /** Starts producing blocks, and passes each one to the listener. */
   public void start(Consumer<ModelBlock> listener) {
     onBlock = listener;
     time.after(ON_DEMAND_MILLIS, this::slot);
@@ -151,7 +154,10 @@ public final class ModelChain {
     return new BlockHead(ref, parent, START_SECONDS + time.now() / 1000);
   }
 
-  /** Replaces all blocks from one on, finalized or not, by as many others. */
+  /**
+   * Replaces all blocks from the given number on, even finalized ones, with a branch that is one
+   * block longer.
+   */
   public void replaceFrom(long number) {
     abandoned = List.copyOf(blocks);
     replacedAtMillis = time.now();
@@ -178,69 +184,75 @@ public final class ModelChain {
     }
   }
 
-  /** A user sends a message; its index is assigned in the next block. */
+  /** Queues a user's message. Its index is assigned when a block includes it. */
   public void send(OutboxEntry message) {
     messages.add(message);
   }
 
-  /** Offers a transaction to the pool, and returns its refusal. */
+  /**
+   * Offers a transaction to the pool, and returns the rejection message, or empty if it was
+   * accepted.
+   */
   public Optional<String> offer(ModelTransaction transaction) {
     return pool.add(transaction, latest().state().nonces().get(transaction.sender()), rules());
   }
 
-  /** The prices and limits now. */
+  /** Returns the current prices and limits. */
   public ChainRules rules() {
     return ChainRules.at(schedule, side, time.now());
   }
 
-  /** The heads at an earlier moment, or now. */
+  /**
+   * Returns the heights of the latest and the finalized block at the given past or present time.
+   */
   public Heights heightsAt(long millis) {
     return history.floorEntry(millis).getValue();
   }
 
-  /** The block with a number up to the newest. */
+  /** Returns the canonical block with the given number, which must not exceed the latest. */
   public ModelBlock block(long number) {
     return blocks.get((int) number);
   }
 
-  /** As {@link #block}, for an endpoint that last heard of the chain at some moment. */
+  /**
+   * Returns the block as seen by an endpoint that last synced at the given time. If that was before
+   * a reorg of finalized blocks, the block comes from the abandoned branch.
+   */
   public ModelBlock blockAsOf(long millis, long number) {
     return millis < replacedAtMillis && number < abandoned.size()
         ? abandoned.get((int) number)
         : block(number);
   }
 
-  /** The newest block. */
   public ModelBlock latest() {
     return blocks.getLast();
   }
 
-  /** The newest finalized block. */
+  /** Returns the newest finalized block. */
   public ModelBlock finalized() {
     return block(finalized);
   }
 
-  /** The blocks that were final at an earlier moment end with this one. */
+  /** Returns the block at the height that was finalized at the given time. */
   public ModelBlock finalizedAt(long millis) {
     return block(heightsAt(millis).finalized());
   }
 
-  /** The finalized blocks that have entries, in order. */
+  /** Returns the entries of each finalized block that has any, in order. */
   public List<BlockEntries> finalEntries() {
     return Collections.unmodifiableList(finalEntries);
   }
 
-  /** The block that holds a transaction. */
+  /** Returns the block that includes the transaction, or empty if it is not mined. */
   public Optional<ModelBlock> blockOf(Hash32 transaction) {
     return Optional.ofNullable(mined.get(transaction));
   }
 
-  /** Whether a user's message waits for a block. */
+  /** Returns whether any user's message is waiting for a block. */
   public boolean hasPendingMessages() {
     return !messages.isEmpty();
   }
 
-  /** The pool. */
   public ModelPool pool() {
     return pool;
   }
@@ -250,17 +262,17 @@ public final class ModelChain {
     return spec;
   }
 
-  /** This chain's validators. */
+  /** Returns this chain's validator set. */
   public StakeTable validators() {
     return validators;
   }
 
-  /** The other chain's validators. */
+  /** Returns the other chain's validator set. */
   public StakeTable remote() {
     return remote;
   }
 
-  /** The stream that leaves this chain. */
+  /** Returns the stream that this chain sends. */
   public StreamId outgoing() {
     return new StreamId(validators.rsm(), remote.rsm());
   }

@@ -15,7 +15,7 @@ public record ModelDelivery(List<OutboxEntry> entries, long sequence) {
   private static final long BASE_GAS = 130_000;
   private static final long ENTRY_GAS = 25_000;
 
-  /** Decodes call data. */
+  /** Decodes the hex call data of {@code Inbox.deliver}. */
   public static ModelDelivery decode(String callData) {
     Bytes data = Bytes.fromHexString(callData).slice(SELECTOR_BYTES);
     Bytes list = data.slice(Words.number(data, Words.BYTES));
@@ -41,17 +41,20 @@ public record ModelDelivery(List<OutboxEntry> entries, long sequence) {
         tuple.slice(payload + Words.BYTES, Words.number(tuple, payload)));
   }
 
-  /** The index of its first entry. */
+  /** Returns the index of the first entry. */
   public long first() {
     return entries.getFirst().index();
   }
 
-  /** The index of its last entry. */
+  /** Returns the index of the last entry. */
   public long last() {
     return entries.getLast().index();
   }
 
-  /** The least gas limit with which it succeeds: the last recipient must get all its gas. */
+  /**
+   * Returns the lowest gas limit with which this delivery succeeds. The last recipient must be able
+   * to get its full gas limit.
+   */
   public long gasNeeded(int pricePercent) {
     return gasUsed(pricePercent) + entries.getLast().gasLimit();
   }
@@ -60,7 +63,10 @@ public record ModelDelivery(List<OutboxEntry> entries, long sequence) {
     return (BASE_GAS + ENTRY_GAS * entries.size()) * pricePercent / 100;
   }
 
-  /** Returns the revert data with which an Inbox at this count refuses it, if it does. */
+  /**
+   * Returns the revert data with which an Inbox at the given count rejects this delivery, or empty
+   * if it succeeds.
+   */
   public Optional<String> refusal(long count, long gas, int pricePercent) {
     if (last() <= count) {
       return Optional.of(error("AlreadyDelivered(uint64)", count));

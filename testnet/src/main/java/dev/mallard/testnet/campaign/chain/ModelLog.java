@@ -13,10 +13,10 @@ import org.apache.tuweni.bytes.Bytes;
 import org.web3j.abi.EventEncoder;
 
 /**
- * An event.
+ * An event log of one of the model's contracts.
  *
- * @param topics in hex
- * @param data in hex
+ * @param topics the topics, in hex
+ * @param data the unindexed data, in hex
  * @param entry the message that a {@code Sent} event carries
  */
 public record ModelLog(
@@ -30,7 +30,10 @@ public record ModelLog(
   private static final String DELIVERED = EventEncoder.encode(Inbox.DELIVERED_EVENT);
   private static final String RECEIPT = EventEncoder.encode(Inbox.RECEIPTRECEIVED_EVENT);
 
-  /** The Outbox has taken an entry, after which it has this accumulator. */
+  /**
+   * Returns the Outbox's {@code Sent} event for an entry; {@code acc} is the accumulator after that
+   * entry.
+   */
   public static ModelLog sent(RsmId to, OutboxEntry entry, Hash32 acc, Hash32 transaction) {
     BridgeAddress sender = BridgeAddress.of(entry.sender().toArrayUnsafe());
     String data =
@@ -48,7 +51,7 @@ public record ModelLog(
     return new ModelLog(ModelChain.OUTBOX, topics, data, transaction, Optional.of(entry));
   }
 
-  /** The Inbox has executed the entries after {@code countBefore}. */
+  /** Returns the Inbox's {@code Delivered} event for the entries after {@code countBefore}. */
   public static ModelLog delivered(
       RsmId from, long countBefore, ModelState.Inbox now, BridgeAddress by, Hash32 transaction) {
     String data =

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The transaction pool that a chain's nodes share, with geth's rules and wording. */
+/** The transaction pool that a chain's nodes share, with geth's rules and error messages. */
 public final class ModelPool {
 
   private final List<NavigableMap<Long, ModelTransaction>> bySender = new ArrayList<>();
@@ -19,7 +19,7 @@ public final class ModelPool {
     }
   }
 
-  /** Returns the refusal, or empty if the transaction is pooled now. */
+  /** Adds a transaction, and returns the rejection message, or empty if it was accepted. */
   Optional<String> add(ModelTransaction offered, long minedNonce, ChainRules rules) {
     @Nullable ModelTransaction before = bySender.get(offered.sender()).get(offered.nonce());
     if (before != null && before.hash().equals(offered.hash())) {
@@ -54,7 +54,7 @@ public final class ModelPool {
         .filter(it -> Math.min(it.tip(), it.fee() - rules.baseFee()) >= rules.tipMin());
   }
 
-  /** A reorg has taken the transaction's block back. */
+  /** Returns a transaction to the pool after a reorg has removed its block. */
   void restore(ModelTransaction transaction) {
     bySender.get(transaction.sender()).putIfAbsent(transaction.nonce(), transaction);
   }
@@ -68,7 +68,7 @@ public final class ModelPool {
     return nonce;
   }
 
-  /** Whether the pool holds this transaction. */
+  /** Returns whether the pool holds the sender's transaction with this hash. */
   public boolean has(int sender, Hash32 hash) {
     return bySender.get(sender).values().stream().anyMatch(it -> it.hash().equals(hash));
   }

@@ -11,8 +11,8 @@ import org.web3j.crypto.transaction.type.Transaction1559;
 /**
  * A validator's transaction. Fees are in wei per gas.
  *
- * @param sender the validator's position on its chain
- * @param delivery empty for a transaction without call data
+ * @param sender the validator's index in its chain's validator set
+ * @param delivery the decoded call; empty for a transaction without call data
  */
 public record ModelTransaction(
     Hash32 hash,

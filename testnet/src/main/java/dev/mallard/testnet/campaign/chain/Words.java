@@ -11,12 +11,15 @@ import org.web3j.crypto.Hash;
 /** Encodes and decodes the 32-byte words of the contract ABI, independently of the node's code. */
 public final class Words {
 
-  /** Bytes of a word. */
+  /** The size of an ABI word. */
   public static final int BYTES = 32;
 
   private Words() {}
 
-  /** Encodes numbers, addresses and hashes as one word each, and bytes with length and padding. */
+  /**
+   * ABI-encodes the values in hex: numbers, addresses and hashes as one word each, and byte strings
+   * with length and padding.
+   */
   public static String hex(Object... values) {
     return Bytes.concatenate(Stream.of(values).map(Words::encode).toArray(Bytes[]::new))
         .toHexString();
@@ -37,7 +40,7 @@ public final class Words {
     };
   }
 
-  /** Returns the first four bytes of a function's or error's hash, in hex. */
+  /** Returns the four-byte selector of a function or error signature, in hex. */
   public static String selector(String signature) {
     return Hash.sha3String(signature).substring(0, 10);
   }

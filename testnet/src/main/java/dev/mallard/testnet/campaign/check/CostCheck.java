@@ -14,19 +14,22 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Fees, gas limits and duplicate deliveries stay within their documented bounds. */
+/** Checks that fees, gas limits and duplicate deliveries stay within their documented bounds. */
 public final class CostCheck implements CampaignWorld.Observer {
 
   private static final long FEE_FLOOR = 500_000_000_000L;
   private static final int FIRST_OFFERS_MAX = 10;
 
-  /** An endpoint that was without a fault for so long is usable. */
+  /** How long an endpoint must have been free of faults to count as usable. */
   private static final long USABLE_MILLIS = 75_000;
 
-  /** A validator has at most eight transactions pending, which one fault can all make revert. */
+  /**
+   * The reverts that one fault may cause: a validator has at most eight pending transactions, and
+   * all may revert.
+   */
   private static final int REVERTS_PER_FAULT = 8;
 
-  /** A gas limit that was chosen during a fault may be offered again for so long. */
+  /** How long a node may keep resending a transaction whose gas limit it chose during a fault. */
   private static final long PENDING_MILLIS = 300_000;
 
   private final CampaignWorld world;
@@ -36,13 +39,15 @@ public final class CostCheck implements CampaignWorld.Observer {
   private final Map<CampaignNode, Integer> reverts = new HashMap<>();
   private final long[] firstOfferMax = new long[2];
 
-  /** A delivery under one nonce of one process. */
+  /** Identifies one delivery that one process submits under one nonce. */
   private record Slot(NodeProcess process, long nonce, long first, long last) {}
 
-  /** Its most expensive version so far, and the endpoints that were offered it. */
+  /**
+   * The highest fee offered for a delivery so far, and the endpoints that were offered that
+   * transaction.
+   */
   private record Offer(long fee, Set<Integer> endpoints) {}
 
-  /** Checks all nodes of a world. */
   public CostCheck(CampaignWorld world, Verdict verdict) {
     this.world = world;
     this.faults = new FaultHistory(world);
@@ -96,8 +101,8 @@ public final class CostCheck implements CampaignWorld.Observer {
   }
 
   /**
-   * Some chains charge for unused gas. After a revert or a failed simulation, the limit is
-   * generous.
+   * Requires a gas limit of at most 1.5 times the need, because some chains charge for unused gas.
+   * A node may use a generous limit after a revert, or after a fault that can make simulation fail.
    */
   private void requireTightGas(
       CampaignNode node, ModelTransaction transaction, ModelDelivery delivery) {

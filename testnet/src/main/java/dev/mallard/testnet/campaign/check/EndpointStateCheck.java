@@ -14,13 +14,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The state of each endpoint names a fault that it has, and shows those that cannot be missed. */
+/**
+ * Checks that a node reports an endpoint as faulty only for a fault that it really has, and reports
+ * every obvious, lasting fault.
+ */
 public final class EndpointStateCheck implements CampaignWorld.Observer {
 
-  /** How long a state may outlast its cause, or take to show it. */
+  /** How long a reported state may lag behind the start or the end of its cause. */
   private static final long DELAY_MILLIS = 75_000;
 
-  /** After this time the preferred endpoint is in use, apart from single reads. */
+  /**
+   * The time after a fault by which the node must use its preferred endpoint again, apart from
+   * isolated reads.
+   */
   private static final long RETURN_MILLIS = 50_000;
 
   private final Map<CampaignNode, Long> preferredAt = new HashMap<>();
@@ -28,7 +34,6 @@ public final class EndpointStateCheck implements CampaignWorld.Observer {
   private final FaultHistory faults;
   private final Verdict verdict;
 
-  /** Checks all nodes of a world. */
   public EndpointStateCheck(CampaignWorld world, Verdict verdict) {
     this.world = world;
     this.faults = new FaultHistory(world);
@@ -88,7 +93,8 @@ public final class EndpointStateCheck implements CampaignWorld.Observer {
       case FORKED ->
           faults.had(
               endpoint, DELAY_MILLIS, it -> it.part() == Part.NETWORK || it.part() == Part.FORGERY);
-      // These two quote a response, or say that there was none.
+      // FAILING and REFUSING only quote a response or report its absence, so many faults justify
+      // them.
       case FAILING -> faults.had(endpoint, DELAY_MILLIS, fault -> true);
       case REFUSING ->
           !faults.wereAllSound(node, DELAY_MILLIS)

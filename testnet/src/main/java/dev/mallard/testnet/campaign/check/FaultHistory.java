@@ -8,7 +8,10 @@ import dev.mallard.testnet.campaign.schedule.Fault.Part;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Answers which faults were active in the last so many milliseconds of a run. */
+/**
+ * Answers which faults were active during a recent period of a run. Each {@code millis} parameter
+ * is the length of that period, which ends now.
+ */
 record FaultHistory(CampaignWorld world) {
 
   long now() {
@@ -19,7 +22,10 @@ record FaultHistory(CampaignWorld world) {
     return world.schedule().any(now() - millis, now(), which);
   }
 
-  /** Whether one of these parts of a node, its endpoints or its chain was faulty. */
+  /**
+   * Returns whether one of the given parts of the node, its endpoints or its chain had a fault in
+   * the period.
+   */
   boolean had(CampaignNode node, long millis, Part... parts) {
     return any(millis, fault -> node.isAffectedBy(fault) && List.of(parts).contains(fault.part()));
   }
@@ -29,7 +35,9 @@ record FaultHistory(CampaignWorld world) {
         .anyMatch(fault -> fault.overlaps(now() - millis, now()) && which.test(fault));
   }
 
-  /** Random failures leave an endpoint sound. */
+  /**
+   * Returns whether the endpoint had no fault in the period, apart from random request failures.
+   */
   boolean wasSound(ModelEndpoint endpoint, long millis) {
     return !had(endpoint, millis, fault -> fault.part() != Part.NOISE);
   }
@@ -39,7 +47,8 @@ record FaultHistory(CampaignWorld world) {
   }
 
   /**
-   * Whether a node was up, with a right clock and the same quorum of endpoints sound throughout.
+   * Returns whether the node was up throughout the period, with a correct clock and a quorum of
+   * endpoints that stayed sound.
    */
   boolean wasSound(CampaignNode node, long millis) {
     return !had(node, millis, Part.RESTART, Part.CLOCK)
@@ -47,7 +56,10 @@ record FaultHistory(CampaignWorld world) {
             >= node.quorum();
   }
 
-  /** After a real reorg the bridge is broken, and only safety can be expected. */
+  /**
+   * Returns whether a reorg of finalized blocks has begun. It breaks the bridge, so only safety can
+   * be expected afterwards.
+   */
   boolean isAfterReorg() {
     return any(now(), fault -> fault.part() == Part.REORG);
   }

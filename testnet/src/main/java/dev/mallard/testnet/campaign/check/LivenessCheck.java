@@ -11,23 +11,34 @@ import dev.mallard.testnet.campaign.node.NodeProcess;
 import dev.mallard.testnet.campaign.schedule.Fault.Part;
 import java.util.Optional;
 
-/** Recovery after the last fault, and progress while a quorum of endpoints is sound. */
+/**
+ * Checks that the bridge recovers after the last fault, and makes progress while a quorum of
+ * endpoints is sound.
+ */
 public final class LivenessCheck implements CampaignWorld.Observer {
 
-  /** No schedule has blocks with transactions so far apart that two of them take longer. */
+  /**
+   * The time allowed for a delivery when there are no faults. In every schedule, two blocks with
+   * transactions fit within it.
+   */
   private static final long RECOVERY_MILLIS = 60_000;
 
-  /** A node leaves a stalled endpoint after the head age limit, and then has to catch up. */
+  /**
+   * How far a sound node may lag behind its chain. It leaves a stalled endpoint only after the head
+   * age limit, and must then catch up.
+   */
   static final long KEEP_UP_MILLIS = 150_000;
 
-  /** As above, and the turn may have to pass a validator that cannot deliver. */
+  /**
+   * The time allowed for a delivery during faults. It covers {@link #KEEP_UP_MILLIS}, and the
+   * takeover from a validator that cannot deliver.
+   */
   private static final long DELIVERY_MILLIS = 210_000;
 
   private final CampaignWorld world;
   private final FaultHistory faults;
   private final Verdict verdict;
 
-  /** Checks both streams of a world. */
   public LivenessCheck(CampaignWorld world, Verdict verdict) {
     this.world = world;
     this.faults = new FaultHistory(world);
@@ -53,7 +64,10 @@ public final class LivenessCheck implements CampaignWorld.Observer {
     }
   }
 
-  /** Whether a chain was producing blocks, and enough of its nodes for a certificate were sound. */
+  /**
+   * Returns whether, throughout the delivery period, the chain produced blocks and enough of its
+   * nodes for a certificate were sound.
+   */
   private boolean isSound(int side) {
     int size = world.chain(side).validators().size();
     long sound =
@@ -64,7 +78,10 @@ public final class LivenessCheck implements CampaignWorld.Observer {
         && !faults.any(DELIVERY_MILLIS, fault -> fault.part() == Part.HALT && fault.side() == side);
   }
 
-  /** If an entry was final and undelivered so long ago, the Inbox must have moved since. */
+  /**
+   * Requires that the Inbox has advanced in the last {@code millis}, if a finalized entry was
+   * undelivered at the start of that period.
+   */
   private void requireDelivery(int source, long millis, Property property) {
     long then = faults.now() - millis;
     ModelChain destination = world.chain(1 - source);

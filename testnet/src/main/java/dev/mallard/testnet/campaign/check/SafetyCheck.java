@@ -29,11 +29,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No false attestation, no loss, and no execution of anything but the source's entries in order.
+ * Checks that no node attests a false bundle or discards one too early, and that each Inbox
+ * executes only the source's entries, in order.
  */
 public final class SafetyCheck implements CampaignWorld.Observer {
 
-  /** How long after the faults a node must have noticed a real reorg. */
+  /**
+   * The time within which a node must detect a reorg of finalized blocks, counted from the end of
+   * the faults or, for a sound node, from the reorg.
+   */
   private static final long NOTICE_MILLIS = 90_000;
 
   private final CampaignWorld world;
@@ -41,14 +45,13 @@ public final class SafetyCheck implements CampaignWorld.Observer {
   private final List<FinalizedBundles> bundles = new ArrayList<>();
   private final Map<CampaignNode, Long> attestedBlock = new HashMap<>();
 
-  /** Nodes that had attested a block which the chain then replaced. */
+  /** The nodes that attested a block which a reorg then replaced. */
   private final Set<CampaignNode> betrayed = new LinkedHashSet<>();
 
   private final Set<Hash32> replaced = new HashSet<>();
   private final boolean[] hadReorg = new boolean[2];
   private final long[] reorgAtMillis = new long[2];
 
-  /** Checks both streams of a world. */
   public SafetyCheck(CampaignWorld world, Verdict verdict) {
     this.world = world;
     this.verdict = verdict;
@@ -137,7 +140,10 @@ public final class SafetyCheck implements CampaignWorld.Observer {
     }
   }
 
-  /** Whether a quorum has long shown the reorg, and no other endpoint has been reachable. */
+  /**
+   * Returns whether a quorum of the node's endpoints has shown the reorg for long enough, while all
+   * its other endpoints were unreachable.
+   */
   private boolean mustHaveNoticed(CampaignNode node) {
     FaultHistory faults = new FaultHistory(world);
     long since = faults.now() - NOTICE_MILLIS;
@@ -147,7 +153,8 @@ public final class SafetyCheck implements CampaignWorld.Observer {
             fault.is(Part.TRANSPORT, Mode.ERROR)
                 && fault.fromMillis() < since
                 && fault.untilMillis() > faults.now();
-    // An endpoint that lagged went on finalizing the old blocks, which speaks against a reorg.
+    // A lagging endpoint kept finalizing the old blocks, which the node takes as evidence against a
+    // reorg.
     Predicate<Fault> isLagging = fault -> fault.mode() == Mode.LAG;
     return sinceReorg > NOTICE_MILLIS
         && faults.wasSound(node, sinceReorg + NOTICE_MILLIS)

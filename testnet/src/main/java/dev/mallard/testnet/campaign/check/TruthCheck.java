@@ -28,18 +28,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Compares each node's readiness and warnings with what really happens. */
+/** Checks each node's readiness and warnings against the true state of the run. */
 public final class TruthCheck implements CampaignWorld.Observer {
 
-  /** How long a report may outlast its cause. */
+  /** How long a failed health check or a warning may outlast its cause. */
   private static final long LINGER_MILLIS = 75_000;
 
-  /** How long a node may take to fail readiness for a lasting fault. */
+  /** How long a node may take to become unready after a lasting fault begins. */
   private static final long NOTICE_MILLIS = 100_000;
 
   private static final long OVERDUE_MILLIS = 60_000;
 
-  /** A response to a transaction from before a fault may still arrive for so long. */
+  /** How long after a fault begins the response to an earlier transaction may still arrive. */
   private static final long REFUSAL_SETTLE_MILLIS = 15_000;
 
   private final CampaignWorld world;
@@ -47,21 +47,26 @@ public final class TruthCheck implements CampaignWorld.Observer {
   private final Verdict verdict;
   private final Map<NodeProcess, Knowledge> knowledge = new HashMap<>();
 
-  /** When a process first knew of each position of the outgoing and the incoming stream. */
+  /**
+   * The observations of one process, including when it first reached each position of its outgoing
+   * and incoming streams.
+   */
   private static final class Knowledge {
     final NavigableMap<Long, Long> read = new TreeMap<>();
     final NavigableMap<Long, Long> held = new TreeMap<>();
     long pendingAt;
     String shown = "";
 
-    /** When it last failed readiness because a pool refused its transactions. */
+    /**
+     * The time at which the process was last unready because a pool rejected its transactions; -1
+     * if never.
+     */
     long refusalShownAt = -1;
 
-    /** The faults that put an endpoint on another network, which the node has seen through. */
+    /** The wrong-network faults of endpoints that the node has had time to detect. */
     final Set<Fault> exposedNetworks = new HashSet<>();
   }
 
-  /** Checks all nodes of a world. */
   public TruthCheck(CampaignWorld world, Verdict verdict) {
     this.world = world;
     this.faults = new FaultHistory(world);
@@ -111,7 +116,10 @@ public final class TruthCheck implements CampaignWorld.Observer {
         () -> node.name() + " is ready during a lasting fault");
   }
 
-  /** A node that has reported a refusal stays unready for as long as all its pools refuse. */
+  /**
+   * Requires that a node which has reported a rejected transaction stays unready while the pools of
+   * all its endpoints keep rejecting.
+   */
   private void requireSteadyRefusal(CampaignNode node, Knowledge known, List<Health> rows) {
     List<Health> failing = rows.stream().filter(row -> !row.ok()).toList();
     if (failing.stream().anyMatch(row -> row.detail().contains("the chain node says"))) {
@@ -141,7 +149,10 @@ public final class TruthCheck implements CampaignWorld.Observer {
                 || (fault.is(Part.POOL, Mode.WRONG) && fault.variant(4) < 2 && !isHolding));
   }
 
-  /** A node knows that an endpoint is on another network once its own chain has gone on. */
+  /**
+   * Records the wrong-network faults that the node must have detected, because its own chain has
+   * advanced since they began.
+   */
   private void findExposedNetworks(CampaignNode node, Knowledge known) {
     if (node.chain().spec().cadence() != Schedule.Cadence.PERIODIC
         || !faults.wasSound(node, NOTICE_MILLIS)
@@ -179,13 +190,19 @@ public final class TruthCheck implements CampaignWorld.Observer {
     }
   }
 
-  /** Whether all that a chain sent is executed in a finalized block. */
+  /**
+   * Returns whether every entry that the chain sent has been executed in a finalized block of the
+   * destination.
+   */
   private boolean isSettled(int side) {
     return world.chain(side).latest().state().sent()
         == world.chain(1 - side).finalized().state().inbox().count();
   }
 
-  /** A node whose RPC invents contract state cannot know what is overdue. */
+  /**
+   * Requires a warning for each stream with an overdue message. A node whose RPC has served false
+   * contract state is exempt, because it cannot know what is overdue.
+   */
   private void requireWarnings(
       CampaignNode node, NodeProcess process, Knowledge known, List<Overdue> overdue) {
     long life = faults.now() - process.startedMillis();
@@ -235,7 +252,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
                 + " s");
   }
 
-  /** An upper bound on a message's round trip without faults. */
+  /** Returns an upper bound on a message's round trip without faults. */
   private long usualMillis() {
     long millis = 35_000;
     for (Schedule.Chain chain : world.schedule().chains()) {
@@ -245,7 +262,10 @@ public final class TruthCheck implements CampaignWorld.Observer {
     return millis;
   }
 
-  /** A node that has an obvious fault on its own side must name that, and not blame others. */
+  /**
+   * Returns whether the warning blames the right chain. A node with an obvious fault on its own
+   * side must not blame the remote chain or other validators.
+   */
   private boolean namesRightChain(CampaignNode node, NodeProcess process, Overdue warning) {
     boolean isRemote = warning.cause() == Overdue.Cause.REMOTE_CHAIN;
     StakeTable named = isRemote ? node.chain().remote() : node.chain().validators();
@@ -264,11 +284,14 @@ public final class TruthCheck implements CampaignWorld.Observer {
       case CLOCK -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
       case TRANSACTIONS ->
           isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT, Part.FEES, Part.GAS_RULES);
-      case VALIDATORS, REMOTE_CHAIN -> true; // see namesRightChain
+      case VALIDATORS, REMOTE_CHAIN -> true; // namesRightChain checks these causes.
     };
   }
 
-  /** A failing check needs a fault that the node could not have worked around. */
+  /**
+   * Requires that a failing health check is explained by a fault that the node could not have
+   * worked around.
+   */
   private void requireCause(CampaignNode node, NodeProcess process, Knowledge known, Health row) {
     boolean isRpcFaulty = isHindered(node);
     boolean isNew =
@@ -277,15 +300,16 @@ public final class TruthCheck implements CampaignWorld.Observer {
     boolean isTrue =
         switch (row.component().split(" ", -1)[0]) {
           case "chain" -> isRpcFaulty || isNew || faults.had(node, LINGER_MILLIS, Part.HALT);
-          // On an idle chain, or without a clock, a stalled RPC looks the same, and the check says
-          // so.
+          // On an idle chain, or with a wrong clock, a stalled RPC looks like a forgery, and the
+          // health check says so.
           case "forgery" ->
               isRpcFaulty
                   && (node.chain().spec().cadence() == Schedule.Cadence.NO_EMPTY
                       || faults.had(node, LINGER_MILLIS, Part.CLOCK));
+          // The health check's message quotes the clock.
           case "validators" ->
               node.chain().spec().cadence() == Schedule.Cadence.NO_EMPTY
-                  && faults.had(node, LINGER_MILLIS, Part.CLOCK); // the check quotes the clock
+                  && faults.had(node, LINGER_MILLIS, Part.CLOCK);
           case "history" -> isRpcFaulty;
           case "clock" -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
           case "transactions" -> isPossible(node, known, Overdue.Cause.TRANSACTIONS);
@@ -299,7 +323,10 @@ public final class TruthCheck implements CampaignWorld.Observer {
         isTrue, Property.TRUTH, () -> node.name() + " is unready without cause: " + row);
   }
 
-  /** Whether a node lacked a quorum of endpoints that were sound, or lagged only now and then. */
+  /**
+   * Returns whether the node recently had a wrong clock, or lacked a quorum of endpoints that were
+   * sound or lagged only intermittently.
+   */
   private boolean isHindered(CampaignNode node) {
     Predicate<Fault> isSerious =
         fault ->

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The first violation of a run. Checks record it here and do not throw, because the node's code
- * would catch an exception.
+ * Records the first violation of a run. Checks report to it instead of throwing, because the node's
+ * code would catch the exception.
  */
 public final class Verdict {
 
-  /** The properties that a run must have. */
+  /** The properties that a run must satisfy. */
   public enum Property {
     SAFETY,
     RECOVERY,
@@ -20,7 +20,7 @@ public final class Verdict {
     COST
   }
 
-  /** A broken property, at a moment of virtual time. */
+  /** A violation of a property, at a moment of virtual time. */
   public record Failure(Property property, long atMillis, String what) {
     @Override
     public String toString() {
@@ -31,7 +31,6 @@ public final class Verdict {
   private final Timeline time;
   private Optional<Failure> failure = Optional.empty();
 
-  /** Starts without a violation. */
   public Verdict(Timeline time) {
     this.time = time;
   }
@@ -43,7 +42,7 @@ public final class Verdict {
     }
   }
 
-  /** The first violation. */
+  /** Returns the first violation, if any. */
   public Optional<Failure> failure() {
     return failure;
   }

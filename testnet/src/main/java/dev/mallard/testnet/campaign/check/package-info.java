@@ -1,4 +1,4 @@
-/** The properties that every run must have. */
+/** Checks of the properties that every campaign run must satisfy. */
 @NullMarked
 package dev.mallard.testnet.campaign.check;
 

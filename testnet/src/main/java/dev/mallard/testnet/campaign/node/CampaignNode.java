@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One validator: its key, disk and RPC endpoints, which outlive the processes of its node. */
+/**
+ * One validator of the campaign. Its key, disk and RPC endpoints persist across restarts of its
+ * node process.
+ */
 public final class CampaignNode {
 
   private final CampaignWorld world;
@@ -44,7 +47,7 @@ public final class CampaignNode {
     }
   }
 
-  /** Starts or kills the process, as the schedule has it at this moment. */
+  /** Starts or kills the process, depending on whether a restart fault is active now. */
   void followSchedule(CrashFate fate) {
     long now = world.time().now();
     boolean isDown = world.schedule().any(now, now, fault -> has(fault, Fault.Part.RESTART));
@@ -56,12 +59,12 @@ public final class CampaignNode {
     }
   }
 
-  /** Whether the fault is of this part, and affects this node or its whole chain. */
+  /** Returns whether the fault concerns the given part and affects this node or its whole chain. */
   public boolean has(Fault fault, Fault.Part part) {
     return fault.part() == part && isAffectedBy(fault);
   }
 
-  /** Whether the fault affects this node, one of its endpoints, or its whole chain. */
+  /** Returns whether the fault affects this node, one of its endpoints, or its whole chain. */
   public boolean isAffectedBy(Fault fault) {
     return fault.side() == side && (fault.part().isOfChain() || fault.node() == position);
   }
@@ -71,37 +74,38 @@ public final class CampaignNode {
     return clockFaults.stream().filter(it -> it.overlaps(now, now)).mapToLong(Fault::amount).sum();
   }
 
-  /** Its running process; empty while it is down. */
+  /** Returns the running process, or empty while the node is down. */
   public Optional<NodeProcess> process() {
     return Optional.ofNullable(process);
   }
 
-  /** {@code a0}, {@code b3}. */
+  /**
+   * Returns the chain's letter followed by the node's position, such as {@code a0} or {@code b3}.
+   */
   public String name() {
     return (char) ('a' + side) + Integer.toString(position);
   }
 
-  /** Its chain, 0 or 1. */
+  /** Returns the index of this node's chain, 0 or 1. */
   public int side() {
     return side;
   }
 
-  /** Its place in its chain's validator set. */
+  /** Returns this node's index in its chain's validator set. */
   public int position() {
     return position;
   }
 
-  /** Its chain. */
   public ModelChain chain() {
     return world.chain(side);
   }
 
-  /** Its endpoints, in order of preference. */
+  /** Returns this node's RPC endpoints, in order of preference. */
   public List<ModelEndpoint> endpoints() {
     return endpoints;
   }
 
-  /** Its {@code chain.rpc-quorum}. */
+  /** Returns this node's {@code chain.rpc-quorum} setting. */
   public int quorum() {
     return chain().spec().nodes().get(position).quorum();
   }

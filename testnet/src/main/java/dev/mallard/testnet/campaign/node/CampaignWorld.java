@@ -47,7 +47,10 @@ public final class CampaignWorld {
   private static final int MESSAGES_PER_BURST = 12;
   private static final int BURST_MAX = 70;
 
-  /** The mean interval at which even a quiet schedule sends, until the nodes have warmed up. */
+  /**
+   * The longest mean interval between messages while the nodes warm up, even in a schedule with
+   * little traffic.
+   */
   private static final int EARLY_MESSAGE_MILLIS = 10_000;
 
   private static final Bytes USER = Bytes.repeat((byte) 0x0b, BridgeAddress.ADDRESS_BYTES);
@@ -62,25 +65,25 @@ public final class CampaignWorld {
   private final List<Observer> observers = new ArrayList<>();
   private final Observer all = new AllObservers();
 
-  /** Hears what happens in a run. */
+  /** A listener for the events of a run. */
   public interface Observer {
 
-    /** A node is about to store this. It signs a bundle once that is durable. */
+    /** Called before a node stores a record. The node signs a bundle once its record is durable. */
     default void onWrite(CampaignNode node, StoreWrite write) {}
 
-    /** A node sends a transaction to one of its endpoints. */
+    /** Called when a node sends a transaction to one of its endpoints. */
     default void onOffer(CampaignNode node, int endpoint, ModelTransaction transaction) {}
 
-    /** A chain has produced a block. */
+    /** Called when a chain has produced a block. */
     default void onBlock(int side, ModelBlock block) {}
 
-    /** A chain is about to replace its finalized blocks from this one on. */
+    /** Called before a chain replaces its finalized blocks, starting at block {@code from}. */
     default void onReorg(int side, long from) {}
 
-    /** An exception has ended a thread or a stream of a node. */
+    /** Called when an exception has terminated one of a node's threads or streams. */
     default void onCrash(Throwable cause) {}
 
-    /** Some seconds have passed. */
+    /** Called every few seconds of virtual time. */
     default void onTick() {}
   }
 
@@ -106,7 +109,10 @@ public final class CampaignWorld {
     }
   }
 
-  /** {@code trace} receives a line for each notable event. */
+  /**
+   * Creates the chains and validators of a schedule. {@code trace} receives a line for each notable
+   * event.
+   */
   public CampaignWorld(Schedule schedule, Consumer<String> trace) {
     this.schedule = schedule;
     this.trace = trace;
@@ -137,7 +143,10 @@ public final class CampaignWorld {
         new RsmId(FIRST_CHAIN_ID + side), Epoch.FIRST, validators, FaultModel.bft(Stake.of(size)));
   }
 
-  /** Starts chains, nodes and users, and plans the faults that are events. */
+  /**
+   * Starts the chains, nodes and users, and schedules the faults that act at one moment, such as
+   * restarts and reorgs.
+   */
   public void start(List<? extends Observer> watching) {
     observers.addAll(watching);
     for (int side = 0; side < 2; side++) {
@@ -169,7 +178,10 @@ public final class CampaignWorld {
     }
   }
 
-  /** Sends until the faults end, and once more at that moment. */
+  /**
+   * Sends a user's message, or occasionally a burst, and schedules the next one. The last is sent
+   * when the faults end.
+   */
   private void sendMessages(int side) {
     BigInteger fee = chain(side).spec().isFree() ? BigInteger.ZERO : BigInteger.TEN;
     boolean isBurst = schedule.messageMillis() > 1_000 && random.nextInt(MESSAGES_PER_BURST) == 0;
@@ -188,7 +200,10 @@ public final class CampaignWorld {
     }
   }
 
-  /** A node's connections to its peers. They fail only when a process does. */
+  /**
+   * Returns a node's transport to its peers. It loses a message only if the receiving process is
+   * down.
+   */
   PeerTransport transport(CampaignNode from) {
     return new PeerTransport() {
       @Override
@@ -221,32 +236,31 @@ public final class CampaignWorld {
     trace.accept(time.now() / 1000.0 + " s: " + line);
   }
 
-  /** Tells all observers. */
+  /** Returns an observer that forwards writes, offers, crashes and ticks to all observers. */
   public Observer observer() {
     return all;
   }
 
-  /** The schedule of this run. */
   public Schedule schedule() {
     return schedule;
   }
 
-  /** Virtual time. */
+  /** Returns the run's virtual clock and event queue. */
   public Timeline time() {
     return time;
   }
 
-  /** The threads of all nodes. */
+  /** Returns the virtual-time threads of all nodes. */
   public Fibers fibers() {
     return fibers;
   }
 
-  /** Chain 0 or 1. */
+  /** Returns the chain with the given index, 0 or 1. */
   public ModelChain chain(int side) {
     return chains.get(side);
   }
 
-  /** The validators of both chains. */
+  /** Returns the validators of both chains. */
   public Collection<CampaignNode> nodes() {
     return nodes.values();
   }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A message index that keeps only which incoming entries were finally executed. */
+/** A message index that records only which incoming entries were executed in a finalized block. */
 final class ExecutionIndex extends NoOpIndex {
 
   private static final EntryFact EXECUTED =

@@ -52,12 +52,16 @@ import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of a node: the production connector, replica and {@link ChainMonitor}, wired as in a
- * real node. Threads, disk, peer connections and signatures are virtual.
+ * One run of a node, from start to kill: the production connector, replica and {@link
+ * ChainMonitor}, wired as in a real node. Threads, disk, peer connections and signatures are
+ * simulated.
  */
 public final class NodeProcess {
 
-  /** Twice the default, which halves the cost of a run and makes every deadline harder to meet. */
+  /**
+   * The poll interval. It is twice the default, which halves the cost of a run and makes every
+   * deadline harder to meet.
+   */
   private static final int POLL_MILLIS = 2_000;
 
   private static final int IDLE_TICK_MILLIS = 1_000;
@@ -163,7 +167,7 @@ public final class NodeProcess {
     }
   }
 
-  /** Reads from the chain what a starting node reads, and starts both streams. */
+  /** Reads the chain state that a real node reads at start-up, and starts both streams. */
   private void connect() throws IOException {
     StreamId outgoing = node.chain().outgoing();
     ChainMonitor.expectStored(chain, journal, List.of(outgoing));
@@ -240,7 +244,7 @@ public final class NodeProcess {
     };
   }
 
-  /** As {@code kill -9}. */
+  /** Kills the process abruptly, as {@code kill -9} does. */
   void kill(CrashFate fate) {
     isAlive = false;
     journal.crash(fate);
@@ -251,22 +255,22 @@ public final class NodeProcess {
     return router;
   }
 
-  /** Its streams, once it has read what it needs to start them. */
+  /** Returns the node's streams, or empty until it has read the chain state that they need. */
   public Optional<BridgeReplica> replica() {
     return Optional.ofNullable(replica);
   }
 
-  /** Its health checks and warnings. */
+  /** Returns the monitor that provides the node's health checks and warnings. */
   public ChainMonitor monitor() {
     return monitor;
   }
 
-  /** The states of its endpoints. */
+  /** Returns the status that the connector reports for each endpoint. */
   public List<EndpointStatus> endpoints() {
     return chain.endpoints();
   }
 
-  /** When it was started. */
+  /** Returns the virtual time at which this process started. */
   public long startedMillis() {
     return startedMillis;
   }

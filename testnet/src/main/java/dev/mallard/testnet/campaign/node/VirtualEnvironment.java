@@ -34,7 +34,7 @@ final class VirtualEnvironment implements RpcEnvironment, RpcEnvironment.Timer, 
     this.isAlive = isAlive;
   }
 
-  /** The URL's port is the endpoint's position plus one. */
+  /** Returns a placeholder URL for an endpoint, whose port is the endpoint's position plus one. */
   static URI url(int position) {
     return URI.create("http://rpc.invalid:" + (position + 1));
   }
@@ -67,7 +67,7 @@ final class VirtualEnvironment implements RpcEnvironment, RpcEnvironment.Timer, 
 
   @Override
   public void close() {
-    // Its fibers end with the process.
+    // The fibers end with the process, so there is nothing to release.
   }
 
   @Override
@@ -90,7 +90,7 @@ final class VirtualEnvironment implements RpcEnvironment, RpcEnvironment.Timer, 
     return 1000 * ModelChain.START_SECONDS + time.now() + node.clockErrorMillis();
   }
 
-  /** Returns one worker thread that may block. */
+  /** Returns a single-threaded worker whose tasks may block. */
   Workers blockingWorker() {
     Deque<Runnable> queue = new ArrayDeque<>();
     return new Workers() {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Serves {@code eth_call} and its relatives for the bridge's contracts. */
+/** Serves {@code eth_call} and related JSON-RPC methods for the bridge's contracts. */
 final class ContractCalls {
 
   /** The end of the remote validator set's trusting period. */
@@ -45,7 +45,7 @@ final class ContractCalls {
           .collect(
               Collectors.toMap(Words::selector, signature -> signature.replaceAll("\\(.*", "")));
 
-  /** Code that pushes each selector, as a contract's dispatcher does. */
+  /** Bytecode that pushes each supported selector, as a contract's dispatcher does. */
   static final String CODE =
       FUNCTIONS.keySet().stream()
           .sorted()
@@ -85,11 +85,14 @@ final class ContractCalls {
     };
   }
 
-  /** Returns the gas that a delivery needs. */
+  /**
+   * Simulates a delivery and returns the gas that it needs, or throws the error with which it
+   * reverts.
+   */
   static long simulate(EndpointView view, JsonNode params) throws RpcError {
     ModelDelivery delivery = ModelDelivery.decode(params.get(0).get("data").stringValue());
     long count = view.state(params.get(1)).inbox().count();
-    if (params.size() > 2) { // a state override puts the preceding deliveries into the Inbox
+    if (params.size() > 2) { // A state override applies the preceding deliveries to the Inbox.
       count = delivery.first() - 1;
     }
     int price = view.chain().rules().pricePercent();
@@ -101,7 +104,9 @@ final class ContractCalls {
     return delivery.gasNeeded(price);
   }
 
-  /** The storage slot in which the Inbox keeps a stream's position. */
+  /**
+   * Returns the content of the storage slot in which the Inbox keeps a stream's position, in hex.
+   */
   static String slot(ModelState.Inbox inbox) {
     return Words.hex(
         BigInteger.valueOf(inbox.count())

@@ -46,7 +46,10 @@ final class EndpointView {
             : lead + Math.min(heads.finalized(), chain.heightsAt(asOf(Part.FINALITY)).finalized());
   }
 
-  /** The moment up to which a part has followed the chain. */
+  /**
+   * Returns the time up to which the given part has followed the chain, considering its lag and
+   * stall faults.
+   */
   private long asOf(Part part) {
     long millis = nowMillis;
     for (Fault fault : faults) {
@@ -63,7 +66,9 @@ final class EndpointView {
     return faults.stream().filter(fault -> fault.is(part, mode)).findFirst();
   }
 
-  /** In which of so many ways a part is wrong; -1 if it is not. */
+  /**
+   * Returns which of {@code count} variants of wrong data the part serves, or -1 if it serves none.
+   */
   int variant(Part part, int count) {
     return fault(part, Mode.WRONG).map(fault -> fault.variant(count)).orElse(-1);
   }
@@ -87,7 +92,7 @@ final class EndpointView {
     return latest;
   }
 
-  /** The newest block of which a part has the data. */
+  /** Returns the number of the newest block for which the given part has data. */
   long heightOf(Part part) {
     return isForeign ? latest : Math.min(latest, chain.heightsAt(asOf(part)).latest());
   }
@@ -105,7 +110,10 @@ final class EndpointView {
             : chain.blockAsOf(asOf(Part.HEAD), number));
   }
 
-  /** Resolves a tag, a number, a hash, or an object that names a hash. */
+  /**
+   * Resolves a JSON-RPC block parameter: a tag, a number, a hash, or an object with a {@code
+   * blockHash}.
+   */
   Optional<ModelBlock> block(JsonNode name) {
     String text = (name.isObject() ? name.get("blockHash") : name).stringValue();
     if (text.length() > 2 * Hash32.HASH_BYTES) {
@@ -119,7 +127,10 @@ final class EndpointView {
     };
   }
 
-  /** The header of a block. A wrong head or finality garbles the header under its tag. */
+  /**
+   * Returns a block's header. A fault with wrong head or finality data corrupts or withholds the
+   * header for the tag {@code latest} or {@code finalized}, respectively.
+   */
   Optional<BlockHead> header(JsonNode name) throws RpcError {
     requireWorking(Part.HEAD);
     String tag = name.stringValue();
@@ -142,7 +153,10 @@ final class EndpointView {
         });
   }
 
-  /** The state at a block. A stale endpoint silently returns that of an earlier block. */
+  /**
+   * Returns the contract state at a block. A stale endpoint silently returns the state of an
+   * earlier block.
+   */
   ModelState state(JsonNode name) throws RpcError {
     requireWorking(Part.STATE);
     long number = block(name).orElseThrow(() -> new RpcError("header not found")).number();
@@ -165,7 +179,7 @@ final class EndpointView {
               state.unpaid(),
               new ModelState.Inbox(inbox.count(), inbox.sequence(), garbage),
               state.nonces());
-      case 3 -> block(latest).orElseThrow().state(); // it ignores the block that was named
+      case 3 -> block(latest).orElseThrow().state(); // The endpoint ignores the requested block.
       default -> state;
     };
   }

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Map;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Consistent chains that are not the true one, as functions from a number to a block. */
+/** Generates the blocks of false but internally consistent chains, which faulty endpoints serve. */
 final class FalseChains {
 
-  /** By how many blocks another network is ahead. */
+  /** The number of blocks by which the foreign network is ahead of the true chain. */
   static final int FOREIGN_LEAD = 300;
 
   private static final long FOREIGN_SALT = 1;
@@ -35,7 +35,7 @@ final class FalseChains {
     this.chain = chain;
   }
 
-  /** A block of another network, which has the same contracts and no traffic. */
+  /** Returns a block of a foreign network, which has the same contracts and no traffic. */
   ModelBlock foreign(long number) {
     ModelBlock like = chain.latest();
     BlockHead head =
@@ -51,8 +51,9 @@ final class FalseChains {
   }
 
   /**
-   * A block of a forgery that begins with the fault. Messages have other payloads, and the Inbox
-   * claims a delivery in every block. The block hashes are false too, or the true ones.
+   * Returns a block of a forged chain that diverges when the fault begins. Its messages have
+   * different payloads, and its Inbox claims a delivery in every block. The fault's variant decides
+   * whether the block hashes are true or forged.
    */
   ModelBlock forged(Fault fault, long number) {
     ModelBlock real = chain.block(number);

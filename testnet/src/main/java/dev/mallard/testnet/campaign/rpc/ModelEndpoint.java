@@ -26,7 +26,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One RPC URL of one validator: JSON-RPC over a connection that takes virtual time and may fail.
+ * One RPC endpoint of one validator. It serves JSON-RPC over a connection that takes virtual time
+ * and may fail.
  */
 public final class ModelEndpoint {
 
@@ -34,7 +35,7 @@ public final class ModelEndpoint {
   private static final int EMPTY_LOGS_PERCENT = 10;
   private static final int SLOW_MILLIS_MAX = 1_500;
 
-  /** One random failure in so many is a timeout; the others are quick. */
+  /** The number of random failures for each one that is a timeout. The others fail immediately. */
   private static final int FAILURES_PER_TIMEOUT = 40;
 
   private final ModelChain chain;
@@ -50,7 +51,7 @@ public final class ModelEndpoint {
   private Consumer<String> trace = line -> {};
   private long requests;
 
-  /** The endpoint at a position of a validator's URLs. */
+  /** Creates the endpoint at the given position in a validator's list of URLs. */
   public ModelEndpoint(
       Schedule schedule,
       int side,
@@ -75,22 +76,25 @@ public final class ModelEndpoint {
     this.pool = new PoolMethods(chain, time, node);
   }
 
-  /** Reports each transaction that the node tries to send here, whatever becomes of the request. */
+  /**
+   * Sets the listener for each transaction that the node tries to send to this endpoint, even if
+   * the request then fails.
+   */
   public void onOffer(Consumer<ModelTransaction> listener) {
     onOffer = listener;
   }
 
-  /** Reports each transaction's response. */
+  /** Sets the listener that receives a trace line with the response to each transaction. */
   public void onTrace(Consumer<String> listener) {
     trace = listener;
   }
 
-  /** This endpoint's faults, also those that are not active. */
+  /** Returns all scheduled faults of this endpoint, including inactive ones. */
   public List<Fault> faults() {
     return faults;
   }
 
-  /** HTTP requests so far. */
+  /** Returns the number of HTTP requests received so far. */
   public long requests() {
     return requests;
   }

@@ -15,14 +15,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Serves the JSON-RPC methods about one validator's transactions, at one endpoint. */
+/**
+ * Serves the JSON-RPC methods that submit and look up one validator's transactions at one model
+ * endpoint.
+ */
 final class PoolMethods {
 
   private final ModelChain chain;
   private final Timeline time;
   private final int sender;
 
-  /** Accepted here, and not relayed to the chain's pool. */
+  /** Transactions that this endpoint has accepted but not yet relayed to the chain's pool. */
   private final Map<Hash32, ModelTransaction> held = new LinkedHashMap<>();
 
   PoolMethods(ModelChain chain, Timeline time, int sender) {
@@ -37,7 +40,7 @@ final class PoolMethods {
     }
     Optional<Fault> refusing = view.fault(Part.POOL, Mode.ERROR);
     if (refusing.isPresent()) {
-      // geth looks at the nonce first, so a full pool treats old transactions as a sound one does.
+      // geth checks the nonce first, so even a full pool rejects a used nonce with "nonce too low".
       boolean isNonceFirst = refusing.get().variant(2) == 0;
       boolean isOld = transaction.nonce() < chain.latest().state().nonces().get(sender);
       throw new RpcError(isNonceFirst && isOld ? "nonce too low" : "txpool is full");
@@ -62,7 +65,10 @@ final class PoolMethods {
     return transaction.hash().toHex();
   }
 
-  /** The transaction is mined despite the error. */
+  /**
+   * Relays the transaction to the chain but returns an error, so that it can be mined although the
+   * sender saw a failure.
+   */
   private Optional<String> relayAndRefuse(EndpointView view, ModelTransaction transaction) {
     Optional<String> refusal = chain.offer(transaction);
     return view.variant(Part.POOL, 8) == 2
@@ -70,7 +76,10 @@ final class PoolMethods {
         : Optional.of("upstream timed out");
   }
 
-  /** A stalled pool relays what it holds when it recovers, or loses it. */
+  /**
+   * Delays the relay of a transaction. A lagging pool relays it after the lag. A stalled pool
+   * relays it on recovery or drops it, depending on the fault's variant.
+   */
   private void hold(ModelTransaction transaction, Fault fault) {
     held.put(transaction.hash(), transaction);
     long remaining = fault.untilMillis() - time.now();
@@ -96,7 +105,10 @@ final class PoolMethods {
     return ReadMethods.quantity(nonce);
   }
 
-  /** Serves both a transaction and its receipt. */
+  /**
+   * Returns the response to a lookup of a transaction or of its receipt, or null if this endpoint
+   * has neither to show.
+   */
   @Nullable Object lookUp(EndpointView view, Hash32 hash, boolean isReceipt) {
     Optional<ModelBlock> found =
         chain.blockOf(hash).filter(block -> block.number() <= view.latestNumber());

@@ -119,7 +119,10 @@ final class ReadMethods {
     return true;
   }
 
-  /** A corrupt log has one bit of its second word flipped. */
+  /**
+   * Returns a log in its JSON-RPC form. If {@code isCorrupt} is set, one bit of the second data
+   * word is flipped.
+   */
   private static Object log(ModelBlock block, int index, boolean isCorrupt) {
     ModelLog log = block.logs().get(index);
     char[] data = log.data().toCharArray();

@@ -5,7 +5,7 @@ final class RpcError extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** Revert data in hex; empty for none. */
+  /** The revert data in hex, or an empty string if the error has none. */
   final String data;
 
   RpcError(String message) {

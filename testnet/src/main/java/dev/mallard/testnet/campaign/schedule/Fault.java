@@ -3,13 +3,14 @@ package dev.mallard.testnet.campaign.schedule;
 import java.util.Locale;
 
 /**
- * One fault of a schedule: something goes wrong in some way, for a while.
+ * One fault of a schedule: a component fails in a given mode during a time interval.
  *
- * @param side the chain, 0 or 1
- * @param node the validator on that chain; unused for a fault of the chain
+ * @param side the index of the chain, 0 or 1
+ * @param node the index of the validator on that chain; unused for a chain-wide fault
  * @param endpoint the position in the node's RPC URLs; unused for a fault of the chain or the node
- * @param percent of the endpoint's requests that it affects; below 100 for a load balancer
- * @param amount how far it lags or steps in milliseconds, and which of several variants applies
+ * @param percent the share of the endpoint's requests that are affected; below 100 models a load
+ *     balancer
+ * @param amount the lag or clock step in milliseconds; it also selects the fault's variant
  */
 public record Fault(
     Part part,
@@ -30,35 +31,35 @@ public record Fault(
     STATE,
     POOL,
     CHAIN_ID,
-    /** The connection, whatever is requested. */
+    /** The connection to the endpoint, which affects every request. */
     TRANSPORT,
     /** Up to 20 % of requests fail at random, and 10 % of log results are empty. */
     NOISE,
     /** The URL leads to another network that has the same chain id. */
     NETWORK,
-    /** The endpoint serves a consistent chain that is false from some block on. */
+    /** The endpoint serves a self-consistent chain that is forged from some block on. */
     FORGERY,
     FEES,
     GAS_RULES,
     CADENCE,
     HALT,
-    /** The chain really replaces finalized blocks. */
+    /** The chain itself replaces finalized blocks. */
     REORG,
     CLOCK,
     RESTART;
 
-    /** Whether it is a part of one RPC endpoint. */
+    /** Returns whether faults of this part affect a single RPC endpoint. */
     public boolean isOfEndpoint() {
       return compareTo(FORGERY) <= 0;
     }
 
-    /** Whether it affects all nodes of a chain. */
+    /** Returns whether faults of this part affect all nodes of a chain. */
     public boolean isOfChain() {
       return compareTo(FEES) >= 0 && compareTo(REORG) <= 0;
     }
   }
 
-  /** How a part of an endpoint goes wrong. */
+  /** The way in which a part of an endpoint fails. */
   public enum Mode {
     LAG,
     STALL,
@@ -66,17 +67,22 @@ public record Fault(
     WRONG
   }
 
-  /** Whether it is active at some moment of an interval. */
+  /**
+   * Returns whether this fault is active at any time in the given closed interval, in milliseconds.
+   */
   public boolean overlaps(long from, long to) {
     return fromMillis <= to && untilMillis > from;
   }
 
-  /** Whether it is this kind of fault. */
+  /** Returns whether this fault has the given part and mode. */
   public boolean is(Part otherPart, Mode otherMode) {
     return part == otherPart && mode == otherMode;
   }
 
-  /** Which of so many variants applies. */
+  /**
+   * Returns the variant of this fault, from 0 to {@code count - 1}, which is derived from its
+   * amount.
+   */
   public int variant(int count) {
     return Math.floorMod(amount, count);
   }

@@ -7,33 +7,36 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Everything that is decided before a run.
+ * The chains, traffic and faults of one campaign run, all fixed before the run starts.
  *
  * @param chains the two chains
  * @param messageMillis the mean time between two messages from each chain
- * @param endMillis when the last fault has ended
+ * @param endMillis the time at which the last fault ends
  */
 public record Schedule(
     long seed, List<Chain> chains, int messageMillis, List<Fault> faults, long endMillis) {
 
-  /** The nodes' {@code chain.head-age-seconds-max}, at its default. */
+  /** The default of {@code chain.head-age-seconds-max}, which the nodes use. */
   public static final int HEAD_AGE_SECONDS = 60;
 
-  /** When a chain produces blocks. */
+  /** The rule by which a chain produces blocks. */
   public enum Cadence {
-    /** At a fixed interval. */
+    /** The chain produces blocks at a fixed interval. */
     PERIODIC,
-    /** For each transaction, and an empty one now and then, as GoQuorum does. */
+    /**
+     * The chain produces blocks for transactions, and occasionally an empty block, as GoQuorum
+     * does.
+     */
     RARE_EMPTY,
-    /** Only for transactions, as Avalanche does. */
+    /** The chain produces blocks only for transactions, as Avalanche does. */
     NO_EMPTY
   }
 
   /**
    * A chain and its validators.
    *
-   * @param blockMillis the time between two blocks; between empty ones for {@code RARE_EMPTY}
-   * @param finalityDepth blocks that follow one before it is final
+   * @param blockMillis the block interval; for {@code RARE_EMPTY}, the interval of empty blocks
+   * @param finalityDepth the number of blocks that must follow a block before it is final
    * @param isFree whether gas and messages cost nothing
    */
   public record Chain(
@@ -42,25 +45,32 @@ public record Schedule(
   /** A validator's RPC endpoints, and its {@code chain.rpc-quorum}. */
   public record Node(List<Endpoint> endpoints, int quorum) {}
 
-  /** The lasting limits of an endpoint, which are no faults. */
+  /**
+   * The latency and request limits of an endpoint, which hold for the whole run and do not count as
+   * faults.
+   */
   public record Endpoint(int latencyMillis, int batchCallsMax, int logRangeMax) {}
 
-  /** The faults that match and are active at some moment of an interval. */
+  /**
+   * Returns the faults that match the predicate and are active at any time in the given interval.
+   */
   public Stream<Fault> during(long fromMillis, long toMillis, Predicate<Fault> which) {
     return faults.stream().filter(fault -> fault.overlaps(fromMillis, toMillis)).filter(which);
   }
 
-  /** Whether there is such a fault. */
+  /**
+   * Returns whether a fault that matches the predicate is active at any time in the given interval.
+   */
   public boolean any(long fromMillis, long toMillis, Predicate<Fault> which) {
     return during(fromMillis, toMillis, which).findAny().isPresent();
   }
 
-  /** The same chains and traffic with other faults. */
+  /** Returns a copy of this schedule with the faults replaced. */
   public Schedule with(List<Fault> others) {
     return new Schedule(seed, chains, messageMillis, others, endMillis);
   }
 
-  /** One line for each chain, node and fault. */
+  /** Returns a text description with one line for each chain, node and fault. */
   public List<String> describe() {
     List<String> lines = new ArrayList<>();
     lines.add("seed " + seed + ": a message every " + messageMillis + " ms from each chain");

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
  */
 public final class ScheduleGenerator {
 
-  /** Until then nothing fails, so that every node has stored a block of the true chain. */
+  /** The initial period without faults, in which every node stores a block of the genuine chain. */
   private static final long WARM_UP_MILLIS = 60_000;
 
   private static final int WINDOW_MILLIS = 120_000;
   private static final int FAULTS_MAX = 10;
   private static final long DAY_MILLIS = 86_400_000;
 
-  /** How often each part is drawn, relative to the others. */
+  /** The parts to draw from. Each part is repeated according to its relative probability. */
   private static final List<Part> PARTS =
       Stream.of(
               Collections.nCopies(3, Part.HEAD),
@@ -48,7 +48,7 @@ public final class ScheduleGenerator {
     this.random = new SplittableRandom(Chance.mix(seed));
   }
 
-  /** The same seed always gives the same schedule. */
+  /** Generates a schedule. The same seed always gives the same schedule. */
   public static Schedule draw(long seed) {
     return new ScheduleGenerator(seed).schedule(seed);
   }
@@ -95,14 +95,15 @@ public final class ScheduleGenerator {
   }
 
   /**
-   * One time in three the same fault hits every node of the chain, as a shared provider's would.
+   * Adds a random fault of the given part. With probability 1/3, a fault of a node or an endpoint
+   * affects every node of the chain, like an outage of a shared RPC provider.
    */
   private void addFault(Part part) {
     int side = random.nextInt(2);
     List<Schedule.Node> nodes = chains.get(side).nodes();
     Mode mode = List.of(Mode.values()).get(random.nextInt(Mode.values().length));
     if (part == Part.CHAIN_ID && mode != Mode.ERROR) {
-      mode = Mode.WRONG; // a constant can neither lag nor stall
+      mode = Mode.WRONG; // A chain id is constant, so it can neither lag nor stall.
     }
     long from = WARM_UP_MILLIS + random.nextInt(WINDOW_MILLIS);
     long until = from + oneOf(2_000, 10_000, 40_000, 100_000, 280_000) + random.nextInt(3_000);
@@ -139,7 +140,10 @@ public final class ScheduleGenerator {
     return oneOf(3_000, 20_000, 150_000) + (long) random.nextInt(1_000);
   }
 
-  /** Safety is promised only while fewer endpoints forge than the node's quorum. */
+  /**
+   * Returns whether the fault stays within the fault model. Safety is guaranteed only while fewer
+   * of a node's endpoints forge blocks than its RPC quorum.
+   */
   private boolean isTolerated(Fault fault) {
     Predicate<Fault> isForeign = it -> it.part() == Part.FORGERY || it.part() == Part.NETWORK;
     boolean isSecond =

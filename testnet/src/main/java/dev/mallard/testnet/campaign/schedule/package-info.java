@@ -1,4 +1,4 @@
-/** Fault schedules, and how a seed generates one. */
+/** Fault schedules for the fault campaign, and their generation from a seed. */
 @NullMarked
 package dev.mallard.testnet.campaign.schedule;
 

@@ -8,10 +8,10 @@ import java.nio.ByteOrder;
 import java.util.List;
 
 /**
- * A block, and how far everything had come at its end.
+ * A simulated block, with the position of the contracts' state at its end.
  *
- * @param mix 64 bits that the block's hash spells out, and its children's follow from
- * @param marks of the contracts for each other chain
+ * @param mix the 64-bit seed of the block's hash, from which its children's seeds are derived
+ * @param marks the position of the contracts' state for each remote chain
  */
 record Block(
     BlockHead head, long mix, List<VirtualContracts.Mark> marks, List<Transaction> transactions) {
@@ -20,7 +20,12 @@ record Block(
     return head.ref().number();
   }
 
-  /** The header of a child; the salt tells it from one that it replaces. */
+  /**
+   * Returns the header of a child block.
+   *
+   * @param mix the seed of the child's hash; its salt distinguishes the child from a block that it
+   *     replaces in a reorg
+   */
   static BlockHead headAfter(BlockHead parent, long mix, long timestampSeconds) {
     return new BlockHead(
         new BlockRef(parent.ref().number() + 1, hash(mix)), parent.ref().hash(), timestampSeconds);
@@ -30,7 +35,7 @@ record Block(
     return Chance.mix(Chance.mix(parent ^ number) ^ salt);
   }
 
-  /** A hash that nothing else in the simulator has. */
+  /** Expands a seed into a hash that is unique in the simulation. */
   static Hash32 hash(long seed) {
     ByteBuffer bytes = ByteBuffer.allocate(Hash32.HASH_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     for (long state = Chance.mix(seed); bytes.hasRemaining(); state = Chance.mix(state)) {

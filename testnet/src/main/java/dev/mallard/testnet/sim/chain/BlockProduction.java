@@ -1,11 +1,11 @@
 package dev.mallard.testnet.sim.chain;
 
-/** When a virtual chain produces a block. */
+/** The policy that decides when a virtual chain produces a block. */
 public enum BlockProduction {
-  /** At every block time, empty or not. */
+  /** A block is produced at every block interval, even if it is empty. */
   REGULAR,
-  /** Only while an executable transaction is pending, as on Avalanche. */
+  /** A block is produced only while an executable transaction is pending, as on Avalanche. */
   ON_DEMAND,
-  /** The same, but the nodes expect empty blocks. */
+  /** Blocks are produced as in {@link #ON_DEMAND}, but the bridge nodes expect empty blocks. */
   ON_DEMAND_UNDETECTED
 }

@@ -7,31 +7,35 @@ import dev.mallard.chain.Outcome;
 import java.util.List;
 
 /**
- * Told what happens on one chain, as it happens. What a reorganisation undoes is not taken back:
- * {@link #onReorg} says so, and what is done again is told again.
+ * Receives the events of one chain as they happen. Events that a reorg undoes are not retracted:
+ * {@link #onReorg} reports the reorg, and re-executed transactions are reported again.
  */
 public interface ChainObserver {
-  /** An entry entered the Outbox, receipts included. */
+  /** Called when the Outbox appends an entry, including a receipt. */
   default void onSent(OutboxEntry entry, BlockHead block) {}
 
-  /** A block became final; every block is told once, in order. */
+  /** Called when a block becomes final; once for every block, in order. */
   default void onFinalized(BlockHead block) {}
 
   /**
-   * The Inbox took a delivery.
+   * Called when the Inbox accepts a delivery.
    *
-   * @param submitter the replica whose transaction it was
-   * @param outcomes of the entries that were new: the last ones of the delivery
+   * @param submitter the replica that sent the transaction
+   * @param outcomes the outcomes of the newly executed entries, which are the last entries of the
+   *     delivery
    */
   default void onDelivered(
       Delivery delivery, int submitter, List<Outcome> outcomes, BlockHead block) {}
 
-  /** A transaction in a block reverted. */
+  /** Called when a delivery transaction reverts in a block. */
   default void onRefused(Delivery delivery, int submitter, String reason) {}
 
-  /** The outcome of an entry that was sent here came back; {@code refunded} if that cost money. */
+  /**
+   * Called when the receipt for an entry sent from this chain arrives. {@code refunded} is true if
+   * the receipt caused a refund.
+   */
   default void onReceipt(long index, Outcome outcome, boolean refunded) {}
 
-  /** This many newest blocks were replaced; told before they are. */
+  /** Called just before a reorg replaces the newest {@code depth} blocks. */
   default void onReorg(int depth) {}
 }

@@ -1,17 +1,19 @@
 package dev.mallard.testnet.sim.chain;
 
 /**
- * How a virtual chain behaves. Chances are in thousandths.
+ * The timing and fault rates of a virtual chain. Probabilities are in thousandths.
  *
- * @param blockMillis between two blocks
- * @param finalityBlocks a block is final when this many lie on it; 0 for instant finality
- * @param reorgPerMille chance at each block that some that are not final are replaced
- * @param reorgDepthMax blocks replaced at once, never a final one
- * @param dropPerMille chance that a delivery's transaction vanishes from the pool
- * @param stuckPerMille chance that it stays in the pool until it is replaced
- * @param delayPerMille chance that it waits for some blocks
- * @param delayBlocksMax blocks that it waits at the most
- * @param production on demand only with instant finality
+ * @param blockMillis the interval between blocks
+ * @param finalityBlocks the number of descendants after which a block is final; 0 for instant
+ *     finality
+ * @param reorgPerMille the probability, at each block, of a reorg of unfinalized blocks
+ * @param reorgDepthMax the maximum depth of a reorg; finalized blocks are never replaced
+ * @param dropPerMille the probability that the pool drops a delivery transaction
+ * @param stuckPerMille the probability that a delivery transaction stays in the pool until it is
+ *     replaced
+ * @param delayPerMille the probability that a delivery transaction is delayed by some blocks
+ * @param delayBlocksMax the maximum length of such a delay, in blocks
+ * @param production when blocks are produced; production on demand requires instant finality
  */
 public record ChainProfile(
     long blockMillis,
@@ -39,12 +41,12 @@ public record ChainProfile(
     requireChance(delayPerMille);
   }
 
-  /** A chain without whims. */
+  /** Returns a profile with regular blocks, and without reorgs or pool faults. */
   public static ChainProfile calm(long blockMillis, int finalityBlocks) {
     return new ChainProfile(blockMillis, finalityBlocks, 0, 0, 0, 0, 0, 0, BlockProduction.REGULAR);
   }
 
-  /** The same chain, replacing blocks. */
+  /** Returns a copy with the given reorg probability and maximum depth. */
   public ChainProfile withReorgs(int perMille, int depthMax) {
     return new ChainProfile(
         blockMillis,
@@ -58,7 +60,10 @@ public record ChainProfile(
         production);
   }
 
-  /** The same chain, whose pool loses, holds back and delays transactions. */
+  /**
+   * Returns a copy whose pool drops, holds back and delays transactions with the given
+   * probabilities.
+   */
   public ChainProfile withPool(int dropped, int stuck, int delayed, int delayedBlocksMax) {
     return new ChainProfile(
         blockMillis,
@@ -72,7 +77,10 @@ public record ChainProfile(
         production);
   }
 
-  /** The same chain with another block production; blocks on demand are final at once. */
+  /**
+   * Returns a copy with the given block production. Production on demand also sets instant
+   * finality.
+   */
   public ChainProfile withProduction(BlockProduction other) {
     return new ChainProfile(
         blockMillis,
@@ -86,7 +94,7 @@ public record ChainProfile(
         other);
   }
 
-  /** The same chain without reorgs and pool faults. */
+  /** Returns a copy without reorgs or pool faults. */
   public ChainProfile calmed() {
     return calm(blockMillis, finalityBlocks).withProduction(production);
   }

@@ -4,14 +4,14 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws by thousandths; what cannot happen costs no draw. Each part of a chain has its own, so that
- * how often a replica asks does not change which blocks are replaced.
+ * A seeded random source for probabilities in thousandths. A probability of 0 consumes no random
+ * number. Each component of a chain has its own instance, so that the number of a replica's RPC
+ * calls does not affect which blocks are reorged.
  */
 public final class Chance {
   private static final int PER_MILLE = 1000;
   private final RandomGenerator random;
 
-  /** Of its own, from a seed. */
   Chance(long seed) {
     random = new SplittableRandom(seed);
   }
@@ -20,12 +20,12 @@ public final class Chance {
     return perMille > 0 && random.nextInt(PER_MILLE) < perMille;
   }
 
-  /** From 0 to below {@code bound}. */
+  /** Returns a random number from 0 (inclusive) to {@code bound} (exclusive). */
   int below(int bound) {
     return random.nextInt(bound);
   }
 
-  /** SplitMix64's step: every bit of the input reaches every bit of the result. */
+  /** Applies the SplitMix64 mixing step, in which every input bit affects every output bit. */
   public static long mix(long value) {
     long z = value + 0x9e37_79b9_7f4a_7c15L;
     z = (z ^ (z >>> 30)) * 0xbf58_476d_1ce4_e5b9L;

@@ -4,25 +4,26 @@ import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.chain.Accumulator;
 
 /**
- * How the contracts of a chain behave towards one other chain, replaceable by mutants.
+ * The behaviour of a chain's contracts towards one remote chain. Mutants replace its parts.
  *
- * @param rules of the Inbox
- * @param application that dapps use
- * @param accumulator of Outbox and Inbox; best one {@link RememberedAccumulator} for a whole run
+ * @param rules the Inbox's checks on a delivery
+ * @param application the application that sends and receives the messages
+ * @param accumulator the accumulator of the Outbox and the Inbox; for speed, share one {@link
+ *     RememberedAccumulator} across a run
  */
 public record ContractLogic(InboxRules rules, Transfers application, Accumulator accumulator) {
 
-  /** As they should be, with certificates judged by the node's own verifier. */
+  /** Returns the correct behaviour, with certificates checked by the node's own verifier. */
   public static ContractLogic of(CertificateVerifier verifier, Accumulator accumulator) {
     return new ContractLogic(verifier::isValid, new Transfers(), accumulator);
   }
 
-  /** With other rules. */
+  /** Returns a copy with the given Inbox rules. */
   public ContractLogic with(InboxRules other) {
     return new ContractLogic(other, application, accumulator);
   }
 
-  /** With another application. */
+  /** Returns a copy with the given application. */
   public ContractLogic with(Transfers other) {
     return new ContractLogic(rules, other, accumulator);
   }

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Executes what the Inbox has accepted, each entry in isolation ([DLV-1]), and remembers the order.
+ * Executes the entries that the Inbox has accepted, each in isolation ([DLV-1]), and records the
+ * order of execution.
  */
 final class EntryRunner {
   private final Transfers application;
@@ -39,7 +40,9 @@ final class EntryRunner {
     executions.subList(mark, executions.size()).clear();
   }
 
-  /** Runs the entries of a delivery from place {@code skip} on. */
+  /**
+   * Executes a delivery's entries, except for the first {@code skip}, and returns their outcomes.
+   */
   List<Outcome> run(Delivery delivery, int skip, BlockHead block) {
     int entries = delivery.entries().size();
     List<Outcome> outcomes = new ArrayList<>(entries - skip);
@@ -67,10 +70,13 @@ final class EntryRunner {
     return Outcome.FAILED;
   }
 
-  /** Applies what the other chain's Inbox reports; what cannot be read harms nobody ([DLV-4]). */
+  /**
+   * Executes a system entry: a validator set update, or a receipt from the remote Inbox. A
+   * malformed receipt fails without any other effect ([DLV-4]).
+   */
   private Outcome runSystem(OutboxEntry entry) {
     if (TableUpdate.isIn(entry)) {
-      return Outcome.EXECUTED; // the Inbox has taken it up
+      return Outcome.EXECUTED; // The Inbox has already adopted the set.
     }
     Optional<Receipt> receipt = Receipt.of(entry.payload());
     if (receipt.isEmpty()) {

@@ -3,8 +3,8 @@ package dev.mallard.testnet.sim.chain;
 import dev.mallard.chain.Outcome;
 
 /**
- * An incoming entry was executed.
+ * The record of an incoming entry's execution.
  *
- * @param block the number of the block
+ * @param block the number of the block that executed the entry
  */
 public record Execution(long index, Outcome outcome, long block) {}

@@ -5,37 +5,40 @@ import dev.mallard.chain.Delivery;
 import dev.mallard.stake.Epoch;
 
 /**
- * What Inbox.sol demands of a delivery ([DLV-1], [DLV-3]), condition by condition; {@link
- * VirtualInbox} asks in the contract's order. The defaults are the contract's. A mutant answers one
- * of them wrongly.
+ * The individual checks that Inbox.sol applies to a delivery ([DLV-1], [DLV-3]). {@link
+ * VirtualInbox} calls them in the contract's order. The default methods match the contract; a
+ * mutant overrides one with a wrong rule.
  */
 public interface InboxRules {
-  /** Entries at a delivery's head that are passed over because they were accepted before. */
+  /**
+   * Returns how many of a delivery's leading entries are skipped because the Inbox has already
+   * accepted them.
+   */
   default int skip(long count, Delivery delivery) {
     long had = count + 1 - delivery.firstIndex();
     return Math.clamp(had, 0, delivery.entries().size());
   }
 
-  /** Whether an entry continues the count. */
+  /** Returns whether an entry has the next expected index. */
   default boolean isNext(long expected, long found) {
     return expected == found;
   }
 
-  /** Whether a certificate's epoch is the one in force. */
+  /** Returns whether a certificate's epoch is the Inbox's current one. */
   default boolean isEpochInForce(Epoch inForce, Epoch found) {
     return inForce.equals(found);
   }
 
-  /** Whether an entry may follow the last one of an epoch in a delivery ([EPOCH-1]). */
+  /** Returns whether a delivery may continue past the last entry of an epoch ([EPOCH-1]). */
   default boolean isEpochPassable() {
     return false;
   }
 
-  /** Whether a bundle's number is beyond the last one. */
+  /** Returns whether a bundle's number is higher than the last accepted one. */
   default boolean isSequenceNew(long last, long found) {
     return found > last;
   }
 
-  /** Whether enough stake has signed ([CERT-2]). */
+  /** Returns whether enough stake has signed the certificate ([CERT-2]). */
   boolean isCertified(Certificate certificate);
 }

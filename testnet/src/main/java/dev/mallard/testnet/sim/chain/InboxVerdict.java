@@ -2,20 +2,20 @@ package dev.mallard.testnet.sim.chain;
 
 import dev.mallard.stake.Hash32;
 
-/** What the Inbox says to a delivery. */
+/** The result of the Inbox's checks on a delivery. */
 sealed interface InboxVerdict {
   /**
-   * It would be taken.
+   * The Inbox would accept the delivery.
    *
-   * @param skip entries that were accepted before
-   * @param count accepted after it
-   * @param acc the accumulator after it
+   * @param skip the number of leading entries that it has already accepted
+   * @param count its entry count after the delivery
+   * @param acc its accumulator after the delivery
    */
   record Accepted(int skip, long count, Hash32 acc) implements InboxVerdict {}
 
-  /** Nothing in it is new. */
+  /** The delivery contains no new entry. */
   record AlreadyDelivered() implements InboxVerdict {}
 
-  /** It reverts. */
+  /** The delivery would revert. */
   record Refused(String reason) implements InboxVerdict {}
 }

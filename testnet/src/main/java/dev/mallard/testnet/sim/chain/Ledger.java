@@ -4,34 +4,35 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The value on one chain: what accounts hold, what transfers have locked, what was minted for
- * transfers that arrived. A journal of postings, so that replaced blocks are undone exactly.
+ * The token balances on one chain: the total in accounts, the amount locked by outgoing transfers,
+ * and the amount minted for incoming transfers. Changes are kept as a journal of postings, so that
+ * a reorg can undo them exactly.
  */
 public final class Ledger {
-  /** What accounts hold before anything moves. */
+  /** The total account balance before any transfer. */
   public static final long INITIAL = 1L << 60;
 
-  /** What a posting does. */
+  /** The kind of a posting. */
   public enum Kind {
-    /** An account's value is locked for an outgoing entry. */
+    /** Tokens are locked from an account for an outgoing entry. */
     LOCKED,
-    /** Value is minted to an account for an incoming entry. */
+    /** Tokens are minted to an account for an incoming entry. */
     MINTED,
-    /** Locked value goes back to the account of an outgoing entry. */
+    /** The tokens locked for an outgoing entry are returned to the account. */
     REFUNDED
   }
 
   /**
-   * One movement.
+   * One change of the balances.
    *
-   * @param index the entry it was made for, in the outgoing stream for LOCKED and REFUNDED, in the
-   *     incoming one for MINTED
+   * @param index the index of the entry that caused it: in the outgoing stream for LOCKED and
+   *     REFUNDED, in the incoming stream for MINTED
    */
   public record Posting(Kind kind, long index, long amount) {}
 
-  /** Follows a ledger. */
+  /** Receives a ledger's postings. */
   public interface Watch {
-    /** A posting was made, or taken back. */
+    /** Called when a posting is applied or undone. */
     void onPosting(Posting posting, boolean isUndone);
   }
 
@@ -41,32 +42,32 @@ public final class Ledger {
   private long locked;
   private long minted;
 
-  /** What accounts hold. */
+  /** Returns the total balance of all accounts. */
   public long accounts() {
     return accounts;
   }
 
-  /** What is locked and was not refunded. */
+  /** Returns the amount that was locked and not refunded. */
   public long locked() {
     return locked;
   }
 
-  /** What was minted here. */
+  /** Returns the amount minted on this chain. */
   public long minted() {
     return minted;
   }
 
-  /** Locks value for an outgoing entry. */
+  /** Locks tokens for an outgoing entry. */
   public void lock(long index, long amount) {
     post(new Posting(Kind.LOCKED, index, amount));
   }
 
-  /** Mints value for an incoming entry. */
+  /** Mints tokens for an incoming entry. */
   public void mint(long index, long amount) {
     post(new Posting(Kind.MINTED, index, amount));
   }
 
-  /** Gives locked value back. */
+  /** Refunds the tokens locked for an outgoing entry. */
   public void refund(long index, long amount) {
     post(new Posting(Kind.REFUNDED, index, amount));
   }

@@ -8,18 +8,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Transactions that wait for a block, in the order in which they came; those of one replica's
- * account in the order of their nonces, and none before the one ahead of it.
+ * The pending transactions of a virtual chain. Blocks include them in order of arrival, except that
+ * a replica's transactions are included in nonce order, without gaps.
  */
 final class Pool {
   private final ChainProfile profile;
   private final Chance chance;
   private final long salt;
 
-  /** Deliveries by every hash they had; only looked up, never walked. */
+  /**
+   * Delivery transactions by every hash they have had. It is never iterated, so its order cannot
+   * affect a run.
+   */
   private final Map<Hash32, Transaction> byHash = new HashMap<>();
 
-  /** Nonces that blocks hold, by replica; only looked up, never walked. */
+  /**
+   * The number of mined nonces, by replica. It is never iterated, so its order cannot affect a run.
+   */
   private final Map<Integer, Long> mined = new HashMap<>();
 
   private List<Transaction> waiting = new ArrayList<>();
@@ -35,17 +40,17 @@ final class Pool {
     return waiting.size();
   }
 
-  /** Of a client or of the chain itself: always included in the next block. */
+  /** Adds a transaction of a client or of the chain itself. The next block always includes it. */
   void send(Transaction.Call call) {
     waiting.add(new Transaction(call, nextHash(), 0, Transaction.State.POOLED, 0));
   }
 
-  /** How many nonces of a replica's account blocks hold. */
+  /** Returns the number of a replica's nonces that have been mined. */
   long minedCount(int replica) {
     return mined.getOrDefault(replica, 0L);
   }
 
-  /** The same, and what waits here without a gap. */
+  /** Returns the number of a replica's nonces that are mined or pending without a gap. */
   long pendingCount(int replica) {
     long count = minedCount(replica);
     while (waiting(replica, count).isPresent()) {
@@ -54,12 +59,15 @@ final class Pool {
     return count;
   }
 
-  /** What waits here of a replica under a nonce. */
+  /** Returns a replica's pending transaction with the given nonce. */
   Optional<Transaction> waiting(int replica, long nonce) {
     return waiting.stream().filter(transaction -> transaction.isOf(replica, nonce)).findFirst();
   }
 
-  /** A replica's transaction, with the whims of this pool; in place of one with that nonce. */
+  /**
+   * Adds a replica's delivery transaction, replacing any with the same nonce. The profile's pool
+   * faults may drop it, delay it or leave it stuck.
+   */
   Transaction deliver(Transaction.Call.Deliver call, long nonce, long latestBlock) {
     remove(call.submitter(), nonce);
     Transaction.State state = Transaction.State.POOLED;
@@ -81,7 +89,10 @@ final class Pool {
     return transaction;
   }
 
-  /** Once more, without whims: it pays more, and may have moved to a lower nonce. */
+  /**
+   * Resubmits a transaction as if with a higher fee, so that it is neither dropped nor stuck. Its
+   * nonce may be lower than before.
+   */
   void sendAgain(Transaction transaction, int replica, long nonce) {
     waiting.remove(transaction);
     remove(replica, nonce);
@@ -99,12 +110,12 @@ final class Pool {
     return Optional.ofNullable(byHash.get(hash));
   }
 
-  /** Whether blocks would take a transaction, after its delay if it has one. */
+  /** Returns whether a block could include some pending transaction, now or after its delay. */
   boolean hasExecutable() {
     return waiting.stream().anyMatch(each -> each.isReadyFor(Long.MAX_VALUE) && isNext(each));
   }
 
-  /** Takes out what a block includes, at most {@code max}. */
+  /** Removes and returns up to {@code max} transactions for inclusion in the given block. */
   List<Transaction> takeFor(long block, int max) {
     if (waiting.isEmpty() || max == 0) {
       return List.of();
@@ -132,7 +143,9 @@ final class Pool {
         || transaction.nonce() == minedCount(call.submitter());
   }
 
-  /** The next nonce may follow in the same block. */
+  /**
+   * Marks the transaction's nonce as mined, so that the next nonce can follow in the same block.
+   */
   private void onTaken(Transaction transaction) {
     if (transaction.call() instanceof Transaction.Call.Deliver call) {
       mined.put(call.submitter(), transaction.nonce() + 1);
@@ -140,8 +153,9 @@ final class Pool {
   }
 
   /**
-   * Transactions of replaced blocks come back, before all others. Some get lost: a delivery for
-   * ever, as its replica will find out; what a client sent is sent again, behind all others.
+   * Returns the transactions of reorged blocks to the front of the pool. Some are dropped at
+   * random: a dropped delivery stays lost until its replica notices, while any other transaction is
+   * resent at the back of the pool.
    */
   void putBack(List<Transaction> undone) {
     List<Transaction> all = new ArrayList<>(undone.size() + waiting.size());

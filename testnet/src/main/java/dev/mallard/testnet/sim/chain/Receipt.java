@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What one Inbox tells the other of a delivery's entries ([DLV-4]): the first index in 8 bytes,
- * their number in 4, a byte for each. The contract's encoding has fees beside; they are not
- * modelled.
+ * A receipt that reports the outcomes of a delivery's entries to the source ([DLV-4]). The payload
+ * holds the first index in 8 bytes, the number of entries in 4 bytes, and one byte per outcome. The
+ * contract's encoding also carries fees, which are not modelled.
  */
 record Receipt(long firstIndex, List<Outcome> outcomes) {
   private static final int HEAD_BYTES = Long.BYTES + Integer.BYTES;
@@ -27,7 +27,7 @@ record Receipt(long firstIndex, List<Outcome> outcomes) {
     return SystemEntry.of(index, Bytes.wrap(payload.array()));
   }
 
-  /** Of a system entry's payload; empty if it is none. */
+  /** Decodes a system entry's payload, or returns empty if it is not a valid receipt. */
   static Optional<Receipt> of(Bytes payload) {
     if (payload.size() <= HEAD_BYTES
         || payload.getInt(Long.BYTES) != payload.size() - HEAD_BYTES

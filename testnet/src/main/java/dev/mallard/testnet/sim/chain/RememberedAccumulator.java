@@ -13,15 +13,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * [OUT-1] with a memory: what was hashed last at an index of a stream is not hashed again. Handed
- * to both chains and to all replicas, a whole run hashes each entry once, where they would do so
- * for each of them. The answers are those of {@link KeccakAccumulator}: an entry that differs in
- * anything is hashed. For one thread.
+ * An accumulator ([OUT-1]) that caches the last result for each index of a stream. When the chains
+ * and all replicas share one instance, a run hashes each entry once instead of once per
+ * participant. Results always equal those of {@link KeccakAccumulator}, because any difference in
+ * the input is a cache miss. Not thread-safe.
  */
 public final class RememberedAccumulator implements Accumulator {
   /**
-   * Beyond the last remembered one; an index that a Byzantine replica made up is hashed and
-   * forgotten.
+   * How far an index may exceed the cached range. A higher index, such as one that a Byzantine
+   * replica invented, is hashed but not cached.
    */
   private static final int AHEAD_MAX = 4096;
 
@@ -29,7 +29,10 @@ public final class RememberedAccumulator implements Accumulator {
 
   private final Accumulator keccak = new KeccakAccumulator();
 
-  /** By stream, then by index; only looked up, never walked. */
+  /**
+   * The cached results, by stream and then by index. The map is never iterated, so its order cannot
+   * affect a run.
+   */
   private final Map<StreamId, List<@Nullable Link>> links = new HashMap<>();
 
   @Override
@@ -51,7 +54,10 @@ public final class RememberedAccumulator implements Accumulator {
     return after;
   }
 
-  /** As {@code equals}, but payloads are compared as arrays, which machines do fast. */
+  /**
+   * Returns whether two entries are equal. Unlike {@code equals}, compares the payloads as arrays,
+   * which is faster.
+   */
   private static boolean isSame(OutboxEntry a, OutboxEntry b) {
     return a.index() == b.index()
         && a.gasLimit() == b.gasLimit()

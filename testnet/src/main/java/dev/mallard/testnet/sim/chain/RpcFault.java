@@ -1,18 +1,18 @@
 package dev.mallard.testnet.sim.chain;
 
-/** What can be wrong with a replica's RPC. Several may be at once. */
+/** A fault of a replica's RPC endpoint. Several can be active at once. */
 public enum RpcFault {
-  /** No call is answered. */
+  /** Every call fails. */
   DOWN,
-  /** It knows the chain as it was some blocks ago; the strength is their number. */
+  /** The endpoint lags behind the chain. The strength is the lag in blocks. */
   STALE,
-  /** Logs are missing from a reading; the strength is the chance of each, in thousandths. */
+  /** Responses omit logs. The strength is the probability for each log, in thousandths. */
   DROPS_LOGS,
   /**
-   * Calls fail, half of the submissions after the chain took them; the strength is the chance of
-   * each, in thousandths.
+   * Calls fail at random; half of the failed submissions still reach the chain. The strength is the
+   * probability for each call, in thousandths.
    */
   ERRORS,
-  /** It is on a wrong fork: it contradicts what it called final. */
+  /** The endpoint is on a wrong fork, and contradicts blocks that it reported as final. */
   BREAKS_FINALITY
 }

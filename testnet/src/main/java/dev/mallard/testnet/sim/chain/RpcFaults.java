@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What is wrong with one replica's RPC now. It belongs to the endpoint, so it outlives a restart of
- * the replica. Where two faults of a kind overlap the later one's strength holds, until the end of
- * both.
+ * The active faults of one replica's RPC endpoint. They belong to the endpoint, so they survive a
+ * restart of the replica. If two faults of the same kind overlap, the later one's strength applies
+ * until both have ended.
  */
 public final class RpcFaults {
   private final Timeline time;
@@ -22,7 +22,7 @@ public final class RpcFaults {
     this.chance = chance;
   }
 
-  /** Switches a fault on for a while; {@link RpcFault} says what its strength is. */
+  /** Activates a fault for the given time. {@link RpcFault} defines the meaning of the strength. */
   public void during(RpcFault fault, int strength, long millis) {
     long until = time.now() + Math.min(millis, Long.MAX_VALUE - time.now());
     Active before = faults.get(fault);
@@ -30,12 +30,12 @@ public final class RpcFaults {
         fault, new Active(strength, before == null ? until : Math.max(before.until(), until)));
   }
 
-  /** Switches everything off. */
+  /** Ends all faults. */
   public void heal() {
     faults.clear();
   }
 
-  /** Whether anything is wrong. */
+  /** Returns whether no fault is active. */
   public boolean isHealthy() {
     return faults.keySet().stream().noneMatch(this::has);
   }
@@ -45,17 +45,17 @@ public final class RpcFaults {
     return active != null && time.now() < active.until();
   }
 
-  /** 0 while the fault is off. */
+  /** Returns the fault's strength, or 0 if it is inactive. */
   int strength(RpcFault fault) {
     return has(fault) ? Objects.requireNonNull(faults.get(fault)).strength() : 0;
   }
 
-  /** Whether the fault hits this call or log. */
+  /** Decides at random whether the fault affects the current call or log. */
   boolean hits(RpcFault fault) {
     return chance.happens(strength(fault));
   }
 
-  /** Of calls that fail, whether this one was done all the same. */
+  /** Decides at random whether a failing call took effect nevertheless. */
   boolean isDoneThough() {
     return chance.below(2) == 1;
   }

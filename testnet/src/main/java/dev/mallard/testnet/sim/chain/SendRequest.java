@@ -5,10 +5,11 @@ import java.math.BigInteger;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What a client asks the Outbox to send; the Outbox adds the index. Limits are those of Outbox.sol.
+ * A client's request to send a message through the Outbox, which assigns the index. The limits are
+ * those of Outbox.sol.
  *
  * @param flags 0 or {@link OutboxEntry#RECEIPT}
- * @param deadlineSeconds 0 for none
+ * @param deadlineSeconds the time after which the message expires, or 0 for no deadline
  */
 public record SendRequest(
     Bytes sender,
@@ -18,10 +19,10 @@ public record SendRequest(
     long deadlineSeconds,
     BigInteger fee,
     Bytes payload) {
-  /** Longest payload, as the contract has it. */
+  /** The contract's maximum payload size. */
   public static final int PAYLOAD_BYTES_MAX = 8192;
 
-  /** Highest gas limit, as the contract has it. */
+  /** The contract's maximum gas limit. */
   public static final long GAS_LIMIT_MAX = 2_000_000;
 
   public SendRequest {

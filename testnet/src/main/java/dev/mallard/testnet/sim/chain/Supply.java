@@ -3,8 +3,9 @@ package dev.mallard.testnet.sim.chain;
 import java.util.Optional;
 
 /**
- * Whether value is conserved over two chains, at any instant, from their newest blocks. It follows
- * both ledgers, so asking costs nothing.
+ * Checks that the token supply is conserved across two chains, as of their latest blocks. It
+ * updates its totals as the two ledgers change, so a check takes constant time and can run at any
+ * instant.
  */
 public final class Supply {
   private final VirtualContracts left;
@@ -12,7 +13,7 @@ public final class Supply {
   private final TransferLane rightwards;
   private final TransferLane leftwards;
 
-  /** Over the contracts of two chains for each other. */
+  /** Tracks the contracts that two chains have for each other. */
   public Supply(VirtualContracts left, VirtualContracts right) {
     this.left = left;
     this.right = right;
@@ -20,17 +21,17 @@ public final class Supply {
     leftwards = new TransferLane(right, left);
   }
 
-  /** What is locked and neither executed nor refunded, in both directions. */
+  /** Returns the amount that is locked but neither minted nor refunded, in both directions. */
   public long inFlight() {
     return rightwards.inFlight() + leftwards.inFlight();
   }
 
-  /** Whether accounts and what is in flight add up to what there was. */
+  /** Returns whether the account balances and the amount in flight add up to the initial supply. */
   public boolean isConserved() {
     return left.ledger().accounts() + right.ledger().accounts() + inFlight() == 2 * Ledger.INITIAL;
   }
 
-  /** The first thing that is wrong, in words; empty while all is well. */
+  /** Returns a description of the first violated invariant, or empty if all hold. */
   public Optional<String> violation() {
     Optional<String> found = rightwards.violation().or(leftwards::violation);
     if (found.isEmpty() && !isConserved()) {

@@ -4,7 +4,10 @@ import dev.mallard.chain.OutboxEntry;
 import java.math.BigInteger;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Entries that the contracts themselves write: from nobody, to nobody, for nothing. */
+/**
+ * Builds the entries that the contracts themselves send, which have a zero sender, recipient and
+ * fee.
+ */
 final class SystemEntry {
   private static final Bytes ZERO_ACCOUNT = Bytes.wrap(new byte[20]);
 

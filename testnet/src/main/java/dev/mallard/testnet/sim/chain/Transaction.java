@@ -7,35 +7,40 @@ import dev.mallard.stake.StakeTable;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction on its way into a block, and back into the pool if that block is replaced. */
+/**
+ * A transaction of a virtual chain. It moves from the pool into a block, and back into the pool if
+ * that block is reorged.
+ */
 final class Transaction {
-  /** Where it is. */
+  /** The lifecycle state of a transaction. */
   enum State {
-    /** In the pool; a block includes it. */
+    /** The transaction is in the pool, and a block will include it. */
     POOLED,
-    /** In the pool, but pays too little to be included. */
+    /** The transaction is in the pool, but its fee is too low for inclusion. */
     STUCK,
-    /** In a block. */
+    /** A block has included the transaction. */
     MINED,
-    /** Gone. */
+    /** The pool has dropped the transaction. */
     DROPPED
   }
 
-  /** What it does. */
+  /** The contract call that a transaction makes. */
   sealed interface Call {
-    /** The contracts that it calls. */
+    /** Returns the contracts that are called. */
     VirtualContracts contracts();
 
-    /** Of the Outbox. */
+    /** A client's call to the Outbox that sends a message. */
     record Send(VirtualContracts contracts, SendRequest request) implements Call {}
 
-    /** Of the Outbox, when an epoch ends ([EPOCH-1]). */
+    /**
+     * A call to the Outbox that announces the next validator set when an epoch ends ([EPOCH-1]).
+     */
     record Announce(VirtualContracts contracts, StakeTable next) implements Call {}
 
-    /** Of the Inbox, by the council ([EPOCH-8]). */
+    /** The council's call to the Inbox that replaces the remote validator set ([EPOCH-8]). */
     record Renew(VirtualContracts contracts, StakeTable present) implements Call {}
 
-    /** Of the Inbox, with the account of a replica. */
+    /** A call to the Inbox that submits a delivery from a replica's account. */
     record Deliver(VirtualContracts contracts, Delivery delivery, int submitter) implements Call {}
   }
 
@@ -71,12 +76,12 @@ final class Transaction {
     return state;
   }
 
-  /** Where it was mined. */
+  /** Returns the block that includes this transaction, or null if it is not mined. */
   @Nullable BlockRef block() {
     return block;
   }
 
-  /** The same, once it was. */
+  /** Returns the block that includes this transaction, which must be mined. */
   BlockRef minedIn() {
     return Objects.requireNonNull(block, "not in a block");
   }
@@ -85,7 +90,7 @@ final class Transaction {
     return success;
   }
 
-  /** Of a replica's account, under this nonce. */
+  /** Returns whether this is the given replica's delivery with the given nonce. */
   boolean isOf(int replica, long itsNonce) {
     return call instanceof Call.Deliver deliver
         && deliver.submitter() == replica
@@ -102,7 +107,7 @@ final class Transaction {
     success = succeeded;
   }
 
-  /** Its block was replaced. */
+  /** Makes the transaction pending again after its block was reorged. */
   void onUndone() {
     state = State.POOLED;
     block = null;
@@ -113,7 +118,7 @@ final class Transaction {
     block = null;
   }
 
-  /** It pays more now, under a new hash. */
+  /** Records a resubmission with a higher fee, which has a new hash. */
   void onSentAgain(Hash32 newHash, long newNonce) {
     hash = newHash;
     nonce = newNonce;

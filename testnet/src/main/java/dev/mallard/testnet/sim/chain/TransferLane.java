@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The transfers of one stream: locked at its source, then minted or refunded, each once. */
+/**
+ * Tracks the transfers of one stream, and checks that each is locked at the source and then either
+ * minted or refunded, at most once.
+ */
 final class TransferLane {
   private static final class Row {
     private long locked;
@@ -32,7 +35,7 @@ final class TransferLane {
     return inFlight;
   }
 
-  /** The first thing that is wrong, in words; empty while all is well. */
+  /** Returns a description of the first violated invariant, or empty if all hold. */
   Optional<String> violation() {
     return ifAny(mintedTwice, "were executed twice")
         .or(() -> ifAny(refundedTwice, "were refunded twice"))
@@ -46,7 +49,10 @@ final class TransferLane {
         : Optional.empty();
   }
 
-  /** What the source mints belongs to the other stream. */
+  /**
+   * Applies a posting of the source chain. Its mints are ignored because they belong to the reverse
+   * stream.
+   */
   private void onSource(Ledger.Posting posting, boolean isUndone) {
     if (posting.kind() != Ledger.Kind.MINTED) {
       apply(posting, isUndone ? -1 : 1);
@@ -73,7 +79,7 @@ final class TransferLane {
     count(row, 1);
   }
 
-  /** Adds a row to the sums, or takes it out. */
+  /** Adds a transfer to the totals if {@code by} is 1, or removes it if {@code by} is -1. */
   private void count(Row row, int by) {
     if (row.mints == 0 && row.refunds == 0) {
       inFlight += by * row.locked;

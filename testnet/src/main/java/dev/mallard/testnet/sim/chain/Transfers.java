@@ -7,11 +7,13 @@ import java.nio.ByteBuffer;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The application on a chain ([DLV-4]). It moves value: locks it here, mints it there, pays it back
- * when the receipt says that it failed or expired. A transfer's payload is its amount in 8 bytes
- * and zeros up to a wanted size; a shorter one carries the amount 0. As the contract does, it
- * relies on the Inbox to be told once. Its only state is the {@link Ledger}, which a reorg rolls
- * back. Mutants override it.
+ * The simulated token bridge application ([DLV-4]). It locks tokens on the source, mints them on
+ * the destination, and refunds them if the receipt reports failure or expiry.
+ *
+ * <p>A transfer's payload is the amount in 8 bytes, padded with zeros to the requested size; a
+ * shorter payload means an amount of 0. Like the real contract, the application relies on the Inbox
+ * to deliver each message only once. Its only state is the {@link Ledger}, which a reorg rolls
+ * back. Mutants override its methods.
  */
 public class Transfers {
   private static final Bytes SENDER = account(1);
@@ -19,41 +21,44 @@ public class Transfers {
   private static final Bytes REVERTING = account(3);
   private static final long GAS_LIMIT = 100_000;
 
-  /** A transfer that arrives. */
+  /** Returns a transfer that succeeds. */
   public static SendRequest good(long amount, int payloadBytes) {
     return request(GOOD, 0, amount, payloadBytes);
   }
 
-  /** A transfer whose recipient reverts. */
+  /** Returns a transfer whose recipient reverts. */
   public static SendRequest reverting(long amount, int payloadBytes) {
     return request(REVERTING, 0, amount, payloadBytes);
   }
 
-  /** A transfer that arrives only while the other chain's time is not beyond the deadline. */
+  /** Returns a transfer that expires once the destination chain's time is past the deadline. */
   public static SendRequest expiring(long amount, int payloadBytes, long deadlineSeconds) {
     return request(GOOD, deadlineSeconds, amount, payloadBytes);
   }
 
-  /** The amount that an entry moves; 0 for one that is no transfer. */
+  /** Returns the amount that an entry transfers, or 0 if it is not a transfer. */
   public static long amountOf(OutboxEntry entry) {
     return isTransfer(entry) && entry.payload().size() >= Long.BYTES
         ? entry.payload().getLong(0)
         : 0;
   }
 
-  /** Whether an entry was sent by this application. */
+  /** Returns whether this application sent the entry. */
   public static boolean isTransfer(OutboxEntry entry) {
     return (entry.flags() & OutboxEntry.SYSTEM) == 0 && entry.sender().equals(SENDER);
   }
 
-  /** An entry entered the Outbox. */
+  /** Locks the amount of a transfer that the Outbox has appended. */
   public void onSend(OutboxEntry entry, Ledger ledger) {
     if (isTransfer(entry)) {
       ledger.lock(entry.index(), amountOf(entry));
     }
   }
 
-  /** Runs an incoming entry; false if it reverts, and then nothing it posted counts. */
+  /**
+   * Executes an incoming entry. Returns false if it reverts, in which case the caller undoes its
+   * postings.
+   */
   public boolean onMessage(OutboxEntry entry, Ledger ledger) {
     if (entry.recipient().equals(REVERTING)) {
       return false;
@@ -64,7 +69,7 @@ public class Transfers {
     return true;
   }
 
-  /** The outcome of an entry that asked for it came back; whether it was refunded. */
+  /** Handles the receipt for a sent entry, and returns whether the transfer was refunded. */
   public boolean onReceipt(OutboxEntry sent, Outcome outcome, Ledger ledger) {
     if (outcome == Outcome.EXECUTED || !isTransfer(sent)) {
       return false;

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * One replica's paying account, as FlightQueue keeps it: all streams into the chain share it. Each
- * delivery gets the next nonce, and all are sent again when blocks or time pass and none is mined.
+ * The account from which one replica pays for deliveries, modelled on {@code FlightQueue}. All
+ * streams into the chain share it. Each delivery gets the next nonce, and all pending deliveries
+ * are resubmitted if none is mined within a number of blocks or seconds.
  */
 final class VirtualAccount {
   private static final int STILL_BLOCKS_MAX = 3;
@@ -22,10 +23,13 @@ final class VirtualAccount {
   private final VirtualRpc rpc;
   private final int replica;
 
-  /** By nonce. Some may be mined and not asked for yet. */
+  /**
+   * The tracked deliveries, in nonce order. Some may be mined already, if their status has not been
+   * checked since.
+   */
   private final List<Flight> flights = new ArrayList<>();
 
-  /** Nonces of what was given up, with flights behind them. */
+  /** The nonces of abandoned deliveries that have pending deliveries after them. */
   private final TreeSet<Long> holes = new TreeSet<>();
 
   private long nextNonce;
@@ -47,9 +51,12 @@ final class VirtualAccount {
     this.nextNonce = chain.pool().pendingCount(replica);
   }
 
-  // --- what is in flight ---
+  // --- Pending deliveries ---
 
-  /** Frees the nonces of deliveries that begin at an entry or behind it. */
+  /**
+   * Abandons the deliveries to an Inbox that start at or after the given entry, and frees their
+   * nonces.
+   */
   void giveUp(VirtualContracts to, long firstIndex) {
     for (int i = flights.size() - 1; i >= 0; i--) {
       Flight flight = flights.get(i);
@@ -66,7 +73,7 @@ final class VirtualAccount {
     holes.tailSet(nextNonce).clear();
   }
 
-  /** The newest delivery to an Inbox that is in flight. */
+  /** Returns the newest pending delivery to an Inbox. */
   Optional<Transaction> last(VirtualContracts to) {
     return flights.reversed().stream()
         .filter(flight -> flight.isOf(to))
@@ -74,9 +81,12 @@ final class VirtualAccount {
         .findFirst();
   }
 
-  // --- sending ---
+  // --- Submission ---
 
-  /** An error may come before the chain took it, or after: then the same is sent again. */
+  /**
+   * Submits a delivery. An injected RPC error can occur before or after the pool accepts the
+   * transaction; in the latter case, a retry reuses that transaction.
+   */
   Submission send(VirtualContracts to, Delivery delivery) throws ChainUnavailableException {
     boolean isFailing = rpc.faults().hits(RpcFault.ERRORS);
     if (isFailing && !rpc.faults().isDoneThough()) {
@@ -102,7 +112,7 @@ final class VirtualAccount {
     return current(sent);
   }
 
-  /** The lowest free one behind the stream's other ones. */
+  /** Returns the lowest free nonce after the stream's previous pending delivery. */
   private long nonceBehind(Optional<Transaction> before) {
     holes.headSet(mined).clear();
     Long hole = holes.ceiling(before.map(flight -> flight.nonce() + 1).orElse(0L));
@@ -131,7 +141,7 @@ final class VirtualAccount {
     }
   }
 
-  // --- watching ---
+  // --- Status checks ---
 
   SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
     rpc.answer();

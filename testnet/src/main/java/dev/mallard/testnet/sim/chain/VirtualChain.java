@@ -13,13 +13,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 
 /**
- * One chain of the simulator: blocks in virtual time, of which the newest may be replaced until
- * they are final. For each chain that it is {@link #connect}ed to it has {@link VirtualContracts}.
- * Each replica sees it through {@link #rpc}.
+ * A simulated chain that produces blocks in virtual time. Blocks can be reorged until they are
+ * final. The chain has one {@link VirtualContracts} for each remote chain added with {@link
+ * #connect}, and each replica reads it through {@link #rpc}.
  */
 public final class VirtualChain {
   /**
-   * The chain's time when the run begins, seconds since 1970; a constant, for there is no clock.
+   * The chain's time at the start of a run, in Unix seconds. It is a constant because the simulator
+   * reads no real clock.
    */
   public static final long EPOCH_SECONDS = 1_700_000_000L;
 
@@ -40,7 +41,7 @@ public final class VirtualChain {
   private long haltedUntil;
   private long salt;
 
-  /** A chain with its first block, which knows of no other chain yet. */
+  /** Creates a chain that has only its genesis block and no connected chain. */
   public VirtualChain(RsmId id, Timeline time, ChainProfile profile, RandomGenerator random) {
     this.id = id;
     this.time = time;
@@ -56,9 +57,10 @@ public final class VirtualChain {
   }
 
   /**
-   * Deploys contracts for the traffic with another chain; before {@link #start}.
+   * Deploys the contracts for the streams to and from a remote chain. Must be called before {@link
+   * #start}.
    *
-   * @param remote who validates the other chain
+   * @param remote the remote chain's first validator set
    */
   public VirtualContracts connect(StakeTable remote, ContractLogic logic, ChainObserver observer) {
     Block genesis = blocks.getFirst();
@@ -73,34 +75,39 @@ public final class VirtualChain {
     return made;
   }
 
-  // --- the world's handles ---
+  // --- Controls for the simulation ---
 
-  /** Begins to make blocks, the first one after a block time. */
+  /** Starts block production. The first block is due after one block interval. */
   public void start() {
     time.after(profile.blockMillis(), tick);
   }
 
-  /** Makes no blocks for a while from now on. */
+  /** Halts block production for the given time, starting now. */
   public void halt(long millis) {
     haltedUntil = Math.max(haltedUntil, time.now() + millis);
   }
 
-  /** Others validate from some block on: all chains that it is connected to are told. */
+  /**
+   * Ends the epoch by submitting transactions that announce the next validator set to every
+   * connected chain.
+   */
   public void endEpoch(StakeTable next) {
     contracts.forEach(each -> pool.send(new Transaction.Call.Announce(each, next)));
   }
 
-  /** A replica's connector, as a process makes it when it starts: it remembers nothing. */
+  /** Returns a new connector for a replica, without any earlier state, as after a process start. */
   public VirtualRpc rpc(int replica) {
     return new VirtualRpc(this, replica, faults(replica), false);
   }
 
-  /** A connector that takes every reading for whole: for mutants. */
+  /**
+   * Returns a connector that does not check its responses for missing logs. Only mutants use it.
+   */
   public VirtualRpc trustingRpc(int replica) {
     return new VirtualRpc(this, replica, faults(replica), true);
   }
 
-  /** What is wrong with a replica's RPC. */
+  /** Returns the faults of a replica's RPC endpoint. */
   public RpcFaults faults(int replica) {
     while (faults.size() <= replica) {
       faults.add(new RpcFaults(time, new Chance(Chance.mix(rpcSeed + faults.size()))));
@@ -108,22 +115,21 @@ public final class VirtualChain {
     return faults.get(replica);
   }
 
-  /** Which chain. */
   public RsmId id() {
     return id;
   }
 
-  /** Newest and newest final block. */
+  /** Returns the latest and the finalized block. */
   public ChainHeads heads() {
     return heads;
   }
 
-  /** Seconds since 1970 by this chain's clock, which deadlines are compared with. */
+  /** Returns the chain's time in Unix seconds, against which deadlines are checked. */
   public long nowSeconds() {
     return secondsAt(time.now());
   }
 
-  // --- making blocks ---
+  // --- Block production ---
 
   private void tick() {
     time.after(profile.blockMillis(), tick);
@@ -137,7 +143,7 @@ public final class VirtualChain {
     hinted.forEach(VirtualRpc::hint);
   }
 
-  /** Replaces some blocks that are not final, by chance. */
+  /** Reorgs some unfinalized blocks, with the profile's probability. */
   private void replaceSome() {
     int depthMax = Math.min(open(), profile.reorgDepthMax());
     if (depthMax == 0 || !chance.happens(profile.reorgPerMille())) {
@@ -146,12 +152,12 @@ public final class VirtualChain {
     reorg(1 + chance.below(depthMax));
   }
 
-  /** Blocks that are not final. */
+  /** Returns the number of blocks that are not final yet. */
   private int open() {
     return (int) (latest().number() - heads.finalized().ref().number());
   }
 
-  /** Replaces the newest blocks, at most those that are not final. */
+  /** Replaces the newest {@code depth} blocks, none of which may be final. */
   public void reorg(int depth) {
     if (depth < 1 || depth > open()) {
       throw new IllegalArgumentException(
@@ -194,12 +200,12 @@ public final class VirtualChain {
     }
   }
 
-  // --- what connectors see ---
+  // --- Access for connectors ---
 
   /**
-   * Those for the traffic with another chain.
+   * Returns the contracts for the streams to and from a remote chain.
    *
-   * @throws IllegalArgumentException if there are none
+   * @throws IllegalArgumentException if that chain is not connected
    */
   VirtualContracts contracts(RsmId other) {
     return contracts.stream()

@@ -21,9 +21,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one chain has for its traffic with one other: an Outbox, an Inbox, and the application that
- * uses both. Blocks are executed on it and undone. Clients {@link #send}; checkers read the truth
- * here, as the newest block has it unless said otherwise.
+ * The contracts that one chain has for one remote chain: an Outbox, an Inbox and the application
+ * that uses both. The chain executes blocks against them, and undoes blocks in a reorg. Clients
+ * call {@link #send}. Checkers read the actual state here, as of the latest block unless stated
+ * otherwise.
  */
 public final class VirtualContracts {
   private static final int ARRIVALS_MAX = 256;
@@ -38,12 +39,15 @@ public final class VirtualContracts {
   private final EntryRunner runner;
   private final Ledger ledger = new Ledger();
 
-  /** The newest ones, in the order of their blocks; some of these may have been taken back. */
+  /**
+   * The most recent accepted deliveries, in block order. Some may be in blocks that have since been
+   * reorged.
+   */
   private final Deque<Arrival> arrivals = new ArrayDeque<>();
 
   private long digest;
 
-  /** A delivery that a block has taken, and the replica that sent it. */
+  /** A delivery that a block accepted, with the replica that submitted it. */
   record Arrival(
       BlockHead block,
       Hash32 transaction,
@@ -53,14 +57,16 @@ public final class VirtualContracts {
       List<Outcome> outcomes) {}
 
   /**
-   * How far everything had come at the end of a block, so that all after it can be undone. Entries,
-   * postings and executions lie in arrays; a mark says how many there were.
+   * The position of the contracts' state at the end of a block, to which a reorg can roll back.
+   * Entries, executions and postings are kept in lists, so their counts suffice.
    */
   record Mark(InboxState inbox, int sent, int executions, int postings) {}
 
   /**
-   * @param remote who validates the other chain
-   * @param place of its marks in each block
+   * Deploys the contracts in the genesis block.
+   *
+   * @param remote the remote chain's first validator set
+   * @param place the index of these contracts in each block's list of marks
    */
   VirtualContracts(
       VirtualChain chain,
@@ -81,88 +87,94 @@ public final class VirtualContracts {
     this.runner = new EntryRunner(application, ledger, outbox, observer);
   }
 
-  // --- the truth ---
+  // --- State for clients and checkers ---
 
-  /** The chain that they are on. */
   public VirtualChain chain() {
     return chain;
   }
 
-  /** The stream that leaves here. */
   public StreamId outgoing() {
     return new StreamId(chain.id(), remote.rsm());
   }
 
-  /** The stream that arrives here. */
   public StreamId incoming() {
     return outgoing().reverse();
   }
 
-  /** The Outbox. */
   public VirtualOutbox outbox() {
     return outbox;
   }
 
-  /** Deliveries that blocks have taken of late. */
+  /** Returns the most recent accepted deliveries, which may include reorged ones. */
   Collection<Arrival> arrivals() {
     return arrivals;
   }
 
-  /** The Inbox. */
+  /** Returns the Inbox's state at the latest block. */
   public InboxState inboxLatest() {
     return inbox.state();
   }
 
-  /** The Inbox in the newest final block. */
+  /** Returns the Inbox's state at the finalized block. */
   public InboxState inboxFinalized() {
     return mark(chain.finalized()).inbox();
   }
 
-  /** What was executed, in order; a view. */
+  /** Returns a read-only view of the executed entries, in order. */
   public List<Execution> executions() {
     return runner.executions();
   }
 
-  /** How many of {@link #executions} are final. */
+  /** Returns how many of the {@link #executions} are in finalized blocks. */
   public int finalizedExecutions() {
     return mark(chain.finalized()).executions();
   }
 
-  /** The value that this application moves. */
+  /** Returns the application's token balances. */
   public Ledger ledger() {
     return ledger;
   }
 
-  /** Mixed from all that was executed, what was undone included: the same for equal runs. */
+  /**
+   * Returns a digest of everything executed, including reorged blocks. Identical runs give the same
+   * digest.
+   */
   public long digest() {
     return digest;
   }
 
-  /** A client's message: in the next block. */
+  /** Submits a client's message for inclusion in the next block. */
   public void send(SendRequest request) {
     chain.pool().send(new Transaction.Call.Send(this, request));
   }
 
   /**
-   * From a moment on the Inbox trusts only the set that its council names ([EPOCH-5]).
+   * Sets the time at which the Inbox's trusted validator sets expire. After that, deliveries fail
+   * until the council names a new set ([EPOCH-5]).
    *
-   * @param seconds by the chain's time
+   * @param seconds the expiry in Unix seconds, by the chain's clock
    */
   public void endTables(long seconds) {
     inbox.endTables(seconds);
   }
 
-  /** Until when the Inbox trusts those of an epoch; empty if for ever. */
+  /**
+   * Returns the end of the trusting period of an epoch's validator set, or empty if the set never
+   * expires.
+   */
   public Optional<Instant> believesUntil(Epoch epoch) {
     return inbox.end(epoch).map(Instant::ofEpochSecond);
   }
 
-  /** The council names who validates the other chain now ([EPOCH-8]): in the next block. */
+  /**
+   * Submits the council's replacement of the remote validator set ([EPOCH-8]) for inclusion in the
+   * next block.
+   */
   public void renewTable(StakeTable present) {
     chain.pool().send(new Transaction.Call.Renew(this, present));
   }
 
-  /** By whom the finalized Inbox has certificates signed. */
+  /** Returns the remote validator set that the Inbox trusts at the finalized block. */
   public BelievedTable believed() {
     InboxState at = inboxFinalized();
     StakeTable table = remote(at.epoch()).orElseThrow();
@@ -171,13 +183,13 @@ public final class VirtualContracts {
         believesUntil(at.epoch()).map(Instant::toEpochMilli));
   }
 
-  // --- what connectors see ---
+  // --- Access for connectors ---
 
   StakeTable remote() {
     return remote;
   }
 
-  /** Who validates the other chain in an epoch, if the Inbox has heard of it. */
+  /** Returns the remote validator set of an epoch, if the Inbox knows it. */
   Optional<StakeTable> remote(Epoch epoch) {
     return inbox.table(epoch);
   }
@@ -186,19 +198,19 @@ public final class VirtualContracts {
     return block.marks().get(place);
   }
 
-  /** What the Inbox would say in a certain state. */
+  /** Returns the Inbox's verdict on a delivery in the given state, without changing anything. */
   InboxVerdict judge(InboxState in, Delivery delivery) {
     return inbox.judge(in, delivery);
   }
 
-  // --- blocks ---
+  // --- Block execution ---
 
-  /** A new block begins. */
+  /** Begins the execution of a new block. */
   void onBlock(BlockRef ref) {
     inbox.onBlock(ref);
   }
 
-  /** Executes one of its transactions; false if it reverts. */
+  /** Executes a transaction, and returns false if it reverts. */
   boolean execute(Transaction transaction, BlockHead block) {
     return switch (transaction.call()) {
       case Transaction.Call.Send send -> {
@@ -214,7 +226,7 @@ public final class VirtualContracts {
     };
   }
 
-  /** The block is complete. */
+  /** Ends the execution of a block, and returns the resulting mark. */
   Mark endBlock(long mix) {
     note(mix);
     note(outbox.accAt(outbox.count()).hashCode());
@@ -231,12 +243,12 @@ public final class VirtualContracts {
     observer.onFinalized(block.head());
   }
 
-  /** This many newest blocks are about to be replaced. */
+  /** Notifies the observer that the newest {@code depth} blocks are about to be replaced. */
   void onReorg(int depth) {
     observer.onReorg(depth);
   }
 
-  /** Takes back all that came after a block. */
+  /** Rolls the state back to the end of the given block. */
   void undoTo(Block block) {
     Mark mark = mark(block);
     outbox.undoTo(mark.sent());
@@ -245,7 +257,10 @@ public final class VirtualContracts {
     ledger.undoTo(mark.postings());
   }
 
-  /** Epochs follow each other; after a reorganisation one may have gone with its block. */
+  /**
+   * Appends a validator set update, or returns false unless it is for the next epoch. A reorg may
+   * have removed the preceding epoch's update.
+   */
   private boolean announce(StakeTable next, Hash32 transaction, BlockHead block) {
     if (!next.epoch().equals(outbox.epoch().next())) {
       return false;
@@ -300,7 +315,10 @@ public final class VirtualContracts {
     return true;
   }
 
-  /** One receipt for the whole delivery, if one of its new entries asked ([DLV-4]). */
+  /**
+   * Returns whether any new entry of a delivery requests a receipt. One receipt then covers the
+   * whole delivery ([DLV-4]).
+   */
   private static boolean isReceiptAskedFor(Delivery delivery, int skip) {
     return delivery.entries().stream().skip(skip).anyMatch(EntryRunner::isAskedFor);
   }

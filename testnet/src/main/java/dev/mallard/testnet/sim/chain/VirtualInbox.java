@@ -23,8 +23,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * What Inbox.sol demands of a delivery, in its order ([DLV-1], [DLV-3]): known stream, something
- * new, no gap, the epoch in force, a new bundle, a certificate over the result.
+ * A model of Inbox.sol. It checks a delivery in the contract's order ([DLV-1], [DLV-3]): the stream
+ * is known, some entry is new, there is no gap, the epoch is current, the bundle number is new, and
+ * a certificate covers the resulting count and accumulator.
  */
 final class VirtualInbox {
   private static final int GAP_MAX = 4096;
@@ -35,19 +36,26 @@ final class VirtualInbox {
   private final Accumulator accumulator;
   private final EpochTables tables;
 
-  /** After entry i at place i, as far as was ever accepted; what was undone is overwritten. */
+  /**
+   * The accumulator after entry i, at index i, for every entry ever accepted. Values undone by a
+   * reorg stay until they are overwritten.
+   */
   private final List<Hash32> accs = new ArrayList<>(List.of(Hash32.ZERO));
 
   private InboxState state;
 
-  /** In seconds: when the tables end that are known by then. */
+  /** The time, in Unix seconds, at which all validator sets adopted before it expire. */
   private long end = Long.MAX_VALUE;
 
-  /** The first epoch that was adopted after that. */
+  /**
+   * The first epoch adopted after the expiry. Its validator set and all later ones never expire.
+   */
   private Optional<Epoch> endless = Optional.empty();
 
   /**
-   * @param clock seconds since 1970 by the chain's time
+   * Creates an Inbox that has accepted no entry.
+   *
+   * @param clock supplies the chain's time in Unix seconds
    */
   VirtualInbox(
       StreamId stream,
@@ -76,7 +84,7 @@ final class VirtualInbox {
     state = before;
   }
 
-  /** The state belongs to a new block from now on. */
+  /** Assigns the current state to a new block. */
   void onBlock(BlockRef ref) {
     state = new InboxState(ref, state.count(), state.sequence(), state.epoch(), state.acc());
   }
@@ -85,13 +93,13 @@ final class VirtualInbox {
     end = seconds;
   }
 
-  /** When an epoch's table ends; empty if it does not. */
+  /** Returns when an epoch's validator set expires, in Unix seconds, or empty if it never does. */
   Optional<Long> end(Epoch epoch) {
     boolean ends = end < Long.MAX_VALUE && endless.filter(e -> e.compareTo(epoch) <= 0).isEmpty();
     return ends ? Optional.of(end) : Optional.empty();
   }
 
-  /** The council names the source's present validators. */
+  /** Adopts the source's current validator set, as named by the council. */
   void renew(StakeTable present) {
     takeUp(new EpochStart(present, state.sequence() + 1));
     state =
@@ -105,7 +113,7 @@ final class VirtualInbox {
     }
   }
 
-  /** What the contract would say in a certain state. */
+  /** Returns the contract's verdict on a delivery in the given state, without changing anything. */
   InboxVerdict judge(InboxState in, Delivery delivery) {
     if (!delivery.stream().equals(stream)) {
       return new InboxVerdict.Refused("UnknownSource");
@@ -149,7 +157,10 @@ final class VirtualInbox {
     return new InboxVerdict.Accepted(skip, count, acc);
   }
 
-  /** Where the hash chain goes on; only wrong rules ever ask for what lies behind. */
+  /**
+   * Returns the accumulator that the entry with the given index extends. Only mutant rules ask for
+   * an entry that was already accepted.
+   */
   private Hash32 accBefore(InboxState in, long index) {
     boolean isBehind = index >= 1 && index <= in.count();
     return isBehind && index <= accs.size() ? accs.get((int) index - 1) : in.acc();
@@ -171,7 +182,7 @@ final class VirtualInbox {
     return Optional.of(new Certificate(attestation, signers, list));
   }
 
-  /** Takes what was judged, in the state at hand. */
+  /** Applies a delivery that was found acceptable in the current state. */
   void accept(Delivery delivery, InboxVerdict.Accepted verdict, BlockHead block) {
     Hash32 acc = accBefore(state, delivery.entries().get(verdict.skip()).index());
     for (int i = verdict.skip(); i < delivery.entries().size(); i++) {
@@ -184,7 +195,10 @@ final class VirtualInbox {
             block.ref(), verdict.count(), delivery.sequence(), epochAfter(delivery), verdict.acc());
   }
 
-  /** An update to the present epoch or a former one changes nothing. */
+  /**
+   * Adopts the validator set update that ends a delivery, if there is one, and returns the
+   * resulting epoch. An update to the current or an earlier epoch is ignored.
+   */
   private Epoch epochAfter(Delivery delivery) {
     Optional<StakeTable> next =
         TableUpdate.read(stream.source(), delivery.entries().getLast())
@@ -194,8 +208,8 @@ final class VirtualInbox {
   }
 
   /**
-   * Wrong rules may leave gaps: they are filled with what no entry hashes to, unless they are
-   * absurd.
+   * Stores the accumulator after an entry. Mutant rules may skip indices, which are filled with the
+   * zero hash; if the gap is too large, nothing is stored.
    */
   private void remember(long index, Hash32 acc) {
     if (index > accs.size() + GAP_MAX) {

@@ -15,19 +15,22 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** The Outbox of one stream ([OUT-1]): everything that was ever sent and is still on the chain. */
+/**
+ * A model of one stream's Outbox ([OUT-1]). It holds every entry that was sent and not removed by a
+ * reorg.
+ */
 public final class VirtualOutbox {
   private final StreamId stream;
   private final Accumulator accumulator;
   private final List<OutboxEntry> entries = new ArrayList<>();
   private final List<Hash32> transactions = new ArrayList<>();
 
-  /** After entry i at place i. */
+  /** The accumulator after entry i, at index i. */
   private final List<Hash32> accs = new ArrayList<>(List.of(Hash32.ZERO));
 
   private final List<BlockEntries> finalized = new ArrayList<>();
 
-  /** Which of {@link #finalized} holds entry i + 1. */
+  /** At index i, the position in {@link #finalized} of the block that holds entry i + 1. */
   private final List<Integer> placeOf = new ArrayList<>();
 
   VirtualOutbox(StreamId stream, Accumulator accumulator) {
@@ -35,17 +38,23 @@ public final class VirtualOutbox {
     this.accumulator = accumulator;
   }
 
-  /** Of which the last word is that it has begun ([EPOCH-1]). */
+  /** Returns the epoch of the last announced validator set ([EPOCH-1]). */
   Epoch epoch() {
     return present().map(StakeTable::epoch).orElse(Epoch.FIRST);
   }
 
-  /** Who validates this chain now, as it has told the other one; empty in the first epoch. */
+  /**
+   * Returns this chain's validator set as last announced on the stream, or empty in the first
+   * epoch.
+   */
   public Optional<StakeTable> present() {
     return lastTable(count());
   }
 
-  /** The same as far as blocks are final, as the registry has it. */
+  /**
+   * Returns the last validator set announced in a finalized block, which is the set that the
+   * registry reports; empty in the first epoch.
+   */
   public Optional<StakeTable> presentFinally() {
     return lastTable(finalizedCount());
   }
@@ -56,7 +65,7 @@ public final class VirtualOutbox {
         .findFirst();
   }
 
-  /** Entries sent. */
+  /** Returns the number of entries sent. */
   public int count() {
     return entries.size();
   }
@@ -65,7 +74,7 @@ public final class VirtualOutbox {
     return accs.get((int) count);
   }
 
-  /** By index, from 1. */
+  /** Returns the entry with the given index, starting at 1. */
   public OutboxEntry entry(long index) {
     return entries.get((int) index - 1);
   }
@@ -84,7 +93,10 @@ public final class VirtualOutbox {
     }
   }
 
-  /** A block is final that holds the entries beyond what is final already up to {@code count}. */
+  /**
+   * Records a finalized block, which holds the entries after the previously finalized ones, up to
+   * {@code count}.
+   */
   void onFinalized(BlockHead head, int count) {
     int from = placeOf.size();
     if (count > from) {
@@ -94,17 +106,20 @@ public final class VirtualOutbox {
     }
   }
 
-  /** Blocks with entries that are final, in order; a view. */
+  /** Returns a read-only view of the finalized blocks that have entries, in order. */
   public List<BlockEntries> finalized() {
     return Collections.unmodifiableList(finalized);
   }
 
-  /** Entries sent that are final. */
+  /** Returns the number of entries in finalized blocks. */
   public int finalizedCount() {
     return placeOf.size();
   }
 
-  /** The blocks that hold what follows the cursor, up to a count; a view. */
+  /**
+   * Returns a view of up to {@code blocksMax} finalized blocks that hold the entries after the
+   * cursor, up to {@code count}.
+   */
   List<BlockEntries> after(OutboxCursor cursor, long count, int blocksMax) {
     if (cursor.count() >= count) {
       return List.of();

@@ -28,9 +28,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A virtual chain as one replica's process sees it: with the checks of the EVM connector, and with
- * what is wrong with its RPC ({@link RpcFaults}). Answers are shared between replicas wherever
- * nothing is wrong.
+ * One replica's connector to a virtual chain. It applies the EVM connector's checks, and injects
+ * the endpoint's {@link RpcFaults}. Responses that no fault alters are shared between replicas.
  */
 public final class VirtualRpc implements ChainConnector {
   private final VirtualChain chain;
@@ -69,7 +68,10 @@ public final class VirtualRpc implements ChainConnector {
     return heads;
   }
 
-  /** As with the EVM connector, a stream that has halted for a wrong fork resumes by itself. */
+  /**
+   * Confirms continuity unless the endpoint is on a wrong fork, so that a halted stream resumes by
+   * itself, as with the EVM connector.
+   */
   @Override
   public Continuity continuity() {
     return faults.has(RpcFault.BREAKS_FINALITY)
@@ -118,7 +120,10 @@ public final class VirtualRpc implements ChainConnector {
         : new OutboxRead.Progress(blocks, next);
   }
 
-  /** The contract's word behind the blocks, or at the head if nothing is left to read. */
+  /**
+   * Returns the Outbox's actual cursor after the given blocks, or at the finalized head if nothing
+   * is left to read.
+   */
   private static OutboxCursor next(
       VirtualOutbox outbox, List<BlockEntries> blocks, BlockRef head, long target) {
     BlockRef ref = head;
@@ -130,7 +135,10 @@ public final class VirtualRpc implements ChainConnector {
     return new OutboxCursor(ref, count, outbox.accAt(count));
   }
 
-  /** A sound connector sees what is missing: entries count up, and are hashed ([OUT-2]). */
+  /**
+   * Reports a read with missing logs as suspect, unless this is a mutant's trusting connector. A
+   * real connector detects them from the indices and the accumulator ([OUT-2]).
+   */
   private OutboxRead judge(OutboxCursor cursor, List<BlockEntries> read, OutboxCursor claimed) {
     long entries = read.stream().mapToLong(block -> block.entries().size()).sum();
     return isTrusting || entries == claimed.count() - cursor.count()
@@ -138,7 +146,7 @@ public final class VirtualRpc implements ChainConnector {
         : suspect(entries + " entries lead to " + claimed.count());
   }
 
-  /** What is left when logs are missing. */
+  /** Returns the blocks with some of their logs dropped at random. */
   private List<BlockEntries> lossy(List<BlockEntries> blocks) {
     List<BlockEntries> left = new ArrayList<>();
     for (BlockEntries block : blocks) {
@@ -168,7 +176,10 @@ public final class VirtualRpc implements ChainConnector {
     return contracts.mark(chain.block(at.number())).inbox();
   }
 
-  /** Of deliveries alone, each by {@link #account}: the rest is for people. */
+  /**
+   * Returns only delivery events, each with its submitter's account. The other events serve only
+   * for display, and are not modelled.
+   */
   @Override
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
       throws ChainUnavailableException {
@@ -192,7 +203,7 @@ public final class VirtualRpc implements ChainConnector {
         arrival.outcomes());
   }
 
-  /** The account that a replica of this chain pays from. */
+  /** Returns the address from which a replica of this chain pays for transactions. */
   public static BridgeAddress account(int replica) {
     byte[] address = new byte[BridgeAddress.ADDRESS_BYTES];
     ByteBuffer.wrap(address).putInt(replica);
@@ -251,7 +262,7 @@ public final class VirtualRpc implements ChainConnector {
     }
   }
 
-  /** Throws if this call gets no answer. */
+  /** Throws if an injected fault makes the current call fail. */
   void answer() throws ChainUnavailableException {
     if (faults.has(RpcFault.DOWN)) {
       throw unavailable("it is down");
@@ -265,7 +276,7 @@ public final class VirtualRpc implements ChainConnector {
     return faults;
   }
 
-  /** The chain as this RPC knows it. */
+  /** Returns the chain heads as this endpoint sees them, which lag while it is stale. */
   ChainHeads visible() {
     int stale = faults.strength(RpcFault.STALE);
     if (stale == 0) {
@@ -276,7 +287,7 @@ public final class VirtualRpc implements ChainConnector {
     return new ChainHeads(chain.block(latest).head(), chain.block(finalized).head());
   }
 
-  /** Whether a transaction is in a block that it knows. */
+  /** Returns whether a transaction is in a block that this endpoint has seen. */
   boolean isMined(Transaction transaction) {
     BlockRef block = transaction.block();
     return block != null && block.number() <= visible().latest().ref().number();

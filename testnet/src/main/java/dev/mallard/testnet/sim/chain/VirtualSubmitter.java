@@ -9,9 +9,9 @@ import dev.mallard.chain.SubmissionStatus;
 import java.util.Optional;
 
 /**
- * One replica's way into an Inbox, as EvmSubmitter goes it: simulates at the newest block it knows,
- * as if what is in flight were accepted, and hands what would be taken to the {@link
- * VirtualAccount}.
+ * Submits one replica's deliveries to an Inbox, as {@code EvmSubmitter} does. It simulates each
+ * delivery at the latest visible block, assuming that the pending deliveries succeed, and passes it
+ * to the {@link VirtualAccount} if the Inbox would accept it.
  */
 final class VirtualSubmitter implements DeliverySubmitter {
   private final VirtualContracts contracts;

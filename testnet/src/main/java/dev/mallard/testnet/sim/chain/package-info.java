@@ -1,7 +1,8 @@
 /**
- * Chains of the simulator: blocks with finality and reorganisations, an Outbox and an Inbox by the
- * rules of the contracts, an application that moves value, and each replica's view of them with the
- * faults of an RPC. Virtual time, one thread, all chance from the generator handed in.
+ * The simulator's chains: blocks with finality and reorgs, an Outbox and an Inbox that follow the
+ * contracts' rules, a token transfer application, and each replica's RPC view with injectable
+ * faults. All of it runs in one thread with virtual time, and draws randomness only from the
+ * generator passed in.
  */
 @NullMarked
 package dev.mallard.testnet.sim.chain;

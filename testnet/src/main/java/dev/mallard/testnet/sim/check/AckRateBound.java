@@ -4,22 +4,23 @@ import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
 
 /**
- * How often one replica may acknowledge to each replica of a source ([ACK-2]), by what it went
- * through. Acks go round, so each source replica gets
+ * An upper bound on the acks that one destination replica may send to each source replica
+ * ([ACK-2]), derived from the run's history. Acks rotate over the source replicas in sweeps, so
+ * each of them gets:
  *
  * <ul>
- *   <li>one at the start, and one for each growth of p;
- *   <li>one more when something begins to be missing, and then one each time that a sweep can have
- *       come round: it takes at most eight steps an ack interval apart, and rests for two;
- *   <li>one when it shows that it lacks one ({@link #answersMax});
+ *   <li>one at the start, and one each time the cumulative ack p grows;
+ *   <li>one when a bundle is first missing, and then one per sweep, which takes at most eight steps
+ *       an ack interval apart and then pauses for two intervals;
+ *   <li>one in response when it shows that it lacks an ack ({@link #answersMax});
  *   <li>its share of the heartbeats.
  * </ul>
  *
- * What is missing is seen from outside: bundles that the source's chain has finalized. So nothing
- * here is measured on what is checked.
+ * <p>A bundle counts as missing from the moment the source chain finalizes it, so the bound does
+ * not depend on measurements by the code under test.
  */
 final class AckRateBound {
-  /** A sweep takes at most so many steps (docs of AckSchedule). */
+  /** The maximum number of steps in a sweep, as in {@code AckSchedule}. */
   private static final int SWEEP_STEPS_MAX = 8;
 
   private final int sources;
@@ -40,14 +41,18 @@ final class AckRateBound {
     this.sweepMillis = (steps + 1) * ackIntervalMillis;
   }
 
-  /** The replica has made a step and holds everything up to a bundle. */
+  /**
+   * Updates the bound after a step of the replica.
+   *
+   * @param nowHeld the bundle up to which the replica now holds all bundles
+   */
   void onStep(long nowHeld, FinalizedBundles source, long now) {
     if (nowHeld == held) {
       return;
     }
     long since = source.finalizedAt(held + 1);
     if (since > grownAt) {
-      sweeps++; // the first one, as soon as it hears of it
+      sweeps++; // The first sweep starts as soon as the replica learns of the missing bundle.
     }
     sweeps += (now - Math.max(since, grownAt)) / sweepMillis;
     growths++;
@@ -56,16 +61,19 @@ final class AckRateBound {
   }
 
   /**
-   * Acks to one source replica by some time.
+   * Returns the maximum number of acks to one source replica up to the given time.
    *
-   * @param asks messages of that replica that can have shown that it lacks an ack
+   * @param asks the number of that replica's messages that may have shown that it lacks an ack
    */
   long acksMax(long asks, long now) {
     long heartbeats = now / heartbeatMillis / sources + 1;
     return 2 + growths + sweeps + Math.min(asks, answersMax(now)) + heartbeats;
   }
 
-  /** Pauses between two answers double from two ack intervals to a heartbeat, reset with p. */
+  /**
+   * Returns the maximum number of acks sent in response. The pause between responses doubles from
+   * two ack intervals up to the heartbeat interval, and resets when the cumulative ack grows.
+   */
   private long answersMax(long now) {
     long doublings = 64L - Long.numberOfLeadingZeros(heartbeatMillis / (2 * ackIntervalMillis));
     return (growths + 1) * (1 + doublings) + now / heartbeatMillis;

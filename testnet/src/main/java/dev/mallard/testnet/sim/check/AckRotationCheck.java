@@ -8,8 +8,8 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 
 /**
- * Acks rotate over all replicas of the source ([ACK-2]), and those of replicas too small for a slot
- * come too ([SCHED-4]).
+ * Checks that acks rotate over all source replicas ([ACK-2]), and that replicas too small for a
+ * slot also acknowledge ([SCHED-4]).
  */
 final class AckRotationCheck extends PairCheck {
   private final int[][] slots = new int[2][];

@@ -11,9 +11,9 @@ import java.util.BitSet;
 import java.util.stream.LongStream;
 
 /**
- * Acks go to collectors ([ACK-3]), and each quack is shared once and with a valid proof
- * ([QUACK-3]). In a fault-free run a replica that never falls behind sends a source replica no more
- * acks than that one has collected bundles and has asked for.
+ * Checks that acks go to collectors ([ACK-3]), and that each quack is shared once, with a valid
+ * proof ([QUACK-3]). In a fault-free run, the acks that a source replica gets from a replica that
+ * never falls behind are bounded by the bundles it collects and the requests it sends.
  */
 final class AckRouteCheck extends PairCheck {
   private final int nodes;
@@ -89,7 +89,11 @@ final class AckRouteCheck extends PairCheck {
     }
   }
 
-  /** Two at the start, then one when a bundle is durable and one when p reaches it. */
+  /**
+   * Checks the number of acks to one source replica. The bound is two at the start, two per bundle
+   * that it collects (when the bundle is durable, and when the cumulative ack reaches it), one per
+   * request, and the heartbeats.
+   */
   private void checkAcksTo(int to) {
     int side = plan.sideOf(to);
     long collected =

@@ -14,8 +14,9 @@ import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
 
 /**
- * Queues and windows within limits ([G-4], [SEND-2]); frontiers that only rise and keep their order
- * ([G-7]); no honest stream halts but on a sick disk or a chain that takes back what is final.
+ * Checks that windows stay within their limits ([G-4], [SEND-2]), and that frontiers never decrease
+ * and keep their order ([G-7]). Also checks that an honest replica halts a stream only after a disk
+ * failure or a reorg of a finalized block.
  */
 final class BoundsCheck extends PairCheck {
   private final long[] quacked;
@@ -64,7 +65,10 @@ final class BoundsCheck extends PairCheck {
     executed[node] = receiver.executed();
   }
 
-  /** A loop that lags hears of a wrong fork when its RPC has come back to the right one. */
+  /**
+   * Returns whether the replica's RPC is, or recently was, on a wrong fork. A lagging event loop
+   * may process the fork only after the RPC has recovered.
+   */
   private boolean wasOnWrongFork(SimReplica replica) {
     long now = now();
     return plan.faults().stream()

@@ -21,9 +21,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Attestations go to the scheduled sender and to released nodes at once, and to few others before a
- * timeout; collectors share what they make, and only valid certificates are stored ([CERT-4]).
- * Watches sides with collectors, in runs whose stakes stay.
+ * Checks certification through collectors ([CERT-4]). An attestation must go at once to the
+ * scheduled sender and to nodes of older releases, and to only a few collectors before a timeout.
+ * Collectors must share the certificates that they assemble, and only valid certificates may be
+ * stored. Applies to chains that use collectors, in runs without stake changes.
  */
 final class CollectorCheck extends PairCheck {
   private record Key(int node, int life, long sequence) {
@@ -32,23 +33,26 @@ final class CollectorCheck extends PairCheck {
     }
   }
 
-  /** When an attestation first left, and who has got it. */
+  /** The time at which an attestation was first sent, and its recipients so far. */
   private record Sent(long atMillis, BitSet to) {}
 
   private final List<CollectorOrder> orders;
   private final boolean isSteady;
 
-  /** Whether connections stay up; a peer that reconnects is told by itself. */
+  /**
+   * Whether all connections stay up. Otherwise, a peer that reconnects gets the attestation
+   * separately from the others.
+   */
   private final boolean isConnected;
 
   private final Map<Key, Sent> attestations = new HashMap<>();
   private final Map<Key, BitSet> shared = new HashMap<>();
   private final Set<Key> received = new HashSet<>();
 
-  /** Attestations that first left in the step that is in flight. */
+  /** The attestations that were first sent during the current step. */
   private final Set<Key> fresh = new HashSet<>();
 
-  /** Nodes that had a timeout, and so may suspect collectors. */
+  /** The nodes that have had a timeout, and so may suspect collectors. */
   private final BitSet widened = new BitSet();
 
   CollectorCheck(Pair pair) {
@@ -61,7 +65,7 @@ final class CollectorCheck extends PairCheck {
                 .noneMatch(acts -> acts.contains(Misbehaviour.HANGS_UP));
   }
 
-  /** Of each side's first validator set. */
+  /** Returns the collector order of each chain's first validator set. */
   static List<CollectorOrder> orders(SimPlan plan) {
     return plan.sides().stream()
         .map(side -> new CollectorOrder(side.table(), plan.c3b().quantum()))

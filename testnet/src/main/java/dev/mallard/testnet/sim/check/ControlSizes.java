@@ -20,12 +20,13 @@ import java.util.Collections;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * How many bytes of a frame the control messages of one stream may take ([G-5]): the node's own
- * encoding of the largest that its parameters allow, whatever has happened before.
+ * The maximum encoded size, in bytes, of each control message of one stream ([G-5]). Each is the
+ * node's own encoding of the largest message that the parameters allow, and so is independent of
+ * the stream's history.
  *
- * @param ack with a phi-list of φ bits
- * @param certificate signed by every replica of the source
- * @param envelope a bundle but for its entries
+ * @param ack the size of an ack with a phi-list of φ bits
+ * @param certificate the size of a certificate signed by every source replica
+ * @param envelope the size of a bundle message without its entries
  */
 record ControlSizes(int ack, int announcement, int attestation, int certificate, int envelope) {
   private static final Signature SIGNATURE = new Signature(Bytes.wrap(new byte[Signature.BYTES]));
@@ -33,9 +34,9 @@ record ControlSizes(int ack, int announcement, int attestation, int certificate,
   private static final EncodedEntries NOTHING = new EncodedEntries(Bytes.EMPTY);
 
   /**
-   * Of one stream.
+   * Computes the sizes for a stream.
    *
-   * @param signers replicas of its source
+   * @param signers the number of source replicas
    */
   static ControlSizes of(StreamId stream, int phiBits, int signers) {
     Attestation attestation = new Attestation(stream, Epoch.FIRST, 1, 1, Hash32.ZERO, Hash32.ZERO);

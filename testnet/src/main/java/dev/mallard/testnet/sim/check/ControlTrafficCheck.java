@@ -12,13 +12,16 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * What is said about bundles does not grow with time ([G-5]), in bytes of the node's own encoding.
- * In every run each message stays within the size that parameters allow ({@link ControlSizes}); in
- * a fault-free run all that one node tells another stays within the number that {@link
- * AckRateBound} and {@link SourceRateBound} derive, times that size.
+ * Checks that control traffic does not grow with time ([G-5]), measured in bytes of the node's own
+ * encoding. In every run, each message must fit the size that the parameters allow ({@link
+ * ControlSizes}). In a fault-free run, the total from one node to another must not exceed that size
+ * times the message count that {@link AckRateBound} and {@link SourceRateBound} derive.
  */
 final class ControlTrafficCheck extends PairCheck {
-  /** What one node said to another, in bytes, and what the other said that asks for an answer. */
+  /**
+   * The traffic from one node to another: the bytes sent per message type, and the counts of
+   * messages that entitle the recipient to respond.
+   */
   private static final class Link {
     long acks;
     long announcements;
@@ -81,7 +84,7 @@ final class ControlTrafficCheck extends PairCheck {
     }
   }
 
-  /** Checks a message but for its payload; returns its size. */
+  /** Checks a message's size without its payload, and returns that size. */
   private int sized(SimReplica from, PeerMessage message, int bytesMax, int payloadBytes) {
     int bytes = MessageSize.bytes(message) - payloadBytes;
     check(

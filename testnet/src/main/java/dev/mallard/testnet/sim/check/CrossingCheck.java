@@ -15,10 +15,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What crosses between the RSMs: by whose turn it is ([SEND-1], [SCHED-2]), within the window
- * ([SEND-2]), with a certificate ([CERT-2]), and in a fault-free run once ([G-5], [LOSS-1]). Where
- * a slow network made a peer fetch what was on its way to it, there are as many local copies more;
- * that each of them was asked for by that very peer is {@link ServingCheck}'s.
+ * Checks the bundles that cross between the chains. They must follow the schedule ([SEND-1],
+ * [SCHED-2]), stay within the window ([SEND-2]), carry a valid certificate ([CERT-2]), and in a
+ * fault-free run cross only once ([G-5], [LOSS-1]). On a slow network a peer may fetch a bundle
+ * that is already in flight, so each fetch allows one more local copy. {@link ServingCheck}
+ * verifies that the recipient requested each such copy.
  */
 final class CrossingCheck extends PairCheck {
   private record Asked(int by, int of, long sequence) {}
@@ -32,7 +33,10 @@ final class CrossingCheck extends PairCheck {
   private final BitSet[] missed;
   private final List<Map<Long, Sends>> sends = List.of(new HashMap<>(), new HashMap<>());
 
-  /** What replicas have asked the other side for, because nobody of theirs has it ([EPOCH-4]). */
+  /**
+   * The bundles that replicas have requested from the source, because no local peer holds them
+   * ([EPOCH-4]).
+   */
   private final Set<Asked> asked = new HashSet<>();
 
   CrossingCheck(Pair pair) {
@@ -112,7 +116,10 @@ final class CrossingCheck extends PairCheck {
     }
   }
 
-  /** A replica of the destination shows this one which bundles it misses, or asks for them. */
+  /**
+   * Records the bundles that a destination replica requests from a source replica, or reports to it
+   * as missing.
+   */
   @Override
   public void onArrival(int from, SimReplica to, PeerMessage message) {
     if (message instanceof PeerMessage.FetchMessage fetch && !to.isLocal(from)) {

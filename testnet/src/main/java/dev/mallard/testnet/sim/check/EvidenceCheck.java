@@ -13,7 +13,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Evidence is kept only of who contradicted itself, and is true ([CERT-3]). */
+/**
+ * Checks that replicas store evidence only against Byzantine replicas that equivocated, and that
+ * the evidence is valid ([CERT-3]).
+ */
 final class EvidenceCheck extends PairCheck {
   private static final long MEMORY_BUNDLES = 100;
 
@@ -58,7 +61,10 @@ final class EvidenceCheck extends PairCheck {
     }
   }
 
-  /** A certifier remembers what lies around its frontier; what it was told elsewhere it forgot. */
+  /**
+   * Returns whether the replica's certifier tracks the bundle. It keeps statements only for bundles
+   * near its frontier.
+   */
   private boolean isInMemory(SimReplica replica, long sequence) {
     BridgeReplica running = replica.replica();
     if (running == null) {
@@ -68,7 +74,10 @@ final class EvidenceCheck extends PairCheck {
     return sequence > top - MEMORY_BUNDLES && sequence <= top + plan.c3b().windowBundles();
   }
 
-  /** Who was shown a contradiction has it on disk, unless it was restarted in between. */
+  /**
+   * Checks that every replica that saw an equivocation has stored the evidence. Runs with faults
+   * are exempt, because a restart may lose a statement.
+   */
   @Override
   public void onEnd() {
     if (plan.faults().isEmpty()) {

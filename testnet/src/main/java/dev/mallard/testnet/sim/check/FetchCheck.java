@@ -13,9 +13,10 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Who catches up asks only for what somebody honest said was quacked ([GC-2]), a few requests at a
- * time, each to another peer and for other bundles, until it is answered or its timeout ends
- * ([CATCH-1]): an outage of one replica is no burst of traffic for the others.
+ * Checks the requests of a replica that is catching up. It may fetch only bundles that an honest
+ * sender has announced as quacked ([GC-2]). Only a few requests may be outstanding, each to a
+ * different peer and for different bundles, until they are served or time out ([CATCH-1]). So one
+ * replica's outage causes no burst of traffic for the others.
  */
 final class FetchCheck extends PairCheck {
   private record Request(int peer, long from, long to, long at) {
@@ -24,7 +25,7 @@ final class FetchCheck extends PairCheck {
     }
   }
 
-  /** What one replica asked for and got, in one life of its process. */
+  /** One replica's outstanding requests and received bundles, since its last start. */
   private static final class Asker {
     final List<Request> open = new ArrayList<>();
     final BitSet arrived = new BitSet();
@@ -92,7 +93,10 @@ final class FetchCheck extends PairCheck {
     open.add(new Request(to, fetch.from(), fetch.from() + fetch.count() - 1L, now()));
   }
 
-  /** Whether the one who asked may have what it asked for, or has waited long enough for it. */
+  /**
+   * Returns whether a request no longer counts as outstanding: it has timed out, its bundles have
+   * arrived or been executed, or it went to a remote peer that is no longer a validator.
+   */
   private boolean isOver(SimReplica asker, Request request) {
     boolean isForgotten = !asker.isLocal(request.peer()) && !asker.isInOffice(request.peer());
     if (isForgotten || now() - request.at() >= timeoutMillis) {

@@ -4,11 +4,11 @@ import dev.mallard.testnet.sim.world.Checker;
 import dev.mallard.testnet.sim.world.Pair;
 import java.util.List;
 
-/** The checkers that every run has. */
+/** The standard set of checkers, which every run uses. */
 public final class Guarantees {
   private Guarantees() {}
 
-  /** Every guarantee. */
+  /** Returns the checkers of all guarantees for one pair of chains. */
   public static List<Checker> of(Pair pair) {
     ReceiveCheck receivers = new ReceiveCheck(pair);
     return List.of(

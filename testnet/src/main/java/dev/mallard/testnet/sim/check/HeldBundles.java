@@ -2,7 +2,7 @@ package dev.mallard.testnet.sim.check;
 
 import java.util.BitSet;
 
-/** Which incoming bundles one replica has durably, seen from outside. */
+/** The incoming bundles that one replica holds durably, as observed by the checkers. */
 final class HeldBundles {
   private final BitSet bundles = new BitSet();
   private long executed;
@@ -11,7 +11,9 @@ final class HeldBundles {
     bundles.set(Math.toIntExact(sequence));
   }
 
-  /** The local chain has executed up to a bundle at a finalized block. */
+  /**
+   * Records that the local chain has executed all bundles up to the given one, in finalized blocks.
+   */
   void execute(long sequence) {
     executed = Math.max(executed, sequence);
   }
@@ -20,7 +22,7 @@ final class HeldBundles {
     return sequence <= executed || (sequence < Integer.MAX_VALUE && bundles.get((int) sequence));
   }
 
-  /** The last bundle of which all before it are held too. */
+  /** Returns the highest number up to which every bundle is held or executed. */
   long upTo() {
     int gap = bundles.nextClearBit(Math.toIntExact(executed) + 1);
     return gap - 1L;

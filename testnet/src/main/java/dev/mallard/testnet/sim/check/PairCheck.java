@@ -9,12 +9,15 @@ import dev.mallard.testnet.sim.world.Run;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** A checker of the streams of one {@link Pair}. */
+/** The base class of checkers for the two streams of a {@link Pair}. */
 abstract class PairCheck implements Checker {
   final Pair pair;
   final SimPlan plan;
 
-  /** When all nodes of a run without faults have heard of all their connections. */
+  /**
+   * The virtual time, in milliseconds, by which every node of a fault-free run knows of all its
+   * connections.
+   */
   final long connectedBy;
 
   PairCheck(Pair pair) {
@@ -29,7 +32,7 @@ abstract class PairCheck implements Checker {
   }
 
   /**
-   * Checks, and counts that it was checked.
+   * Checks a condition, and counts the clause as covered.
    *
    * @throws Violation unless {@code holds}
    */
@@ -37,13 +40,16 @@ abstract class PairCheck implements Checker {
     pair.coverage().check(clause, holds, what);
   }
 
-  /** Something happened that the clause speaks of. */
+  /** Counts the clause as covered, because an event occurred that it applies to. */
   final void count(Clause clause) {
     pair.coverage().count(clause);
   }
 
-  /** What is wrong, with the values in their places; not made unless it is needed. */
-  @SuppressWarnings("AnnotateFormatMethod") // its annotation is no dependency of ours
+  /**
+   * Formats a violation message. Callers use it inside a supplier, so that the text is built only
+   * on a violation.
+   */
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation is not among our dependencies.
   static String text(String format, Object... values) {
     return String.format(Locale.ROOT, format, values);
   }

@@ -16,12 +16,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every queue and table behind the ports stays within its limit ([G-4], docs/LIMITS.md), whatever
- * Byzantine replicas pour in: what waits on the loops, on the workers and for the disk, what is not
- * verified yet, and what certification remembers.
+ * Checks that every queue and table behind the ports stays within its limit ([G-4],
+ * docs/LIMITS.md), even when Byzantine replicas flood a node. It covers the tasks queued for the
+ * event loops, the workers and the disk, the unverified bundles, and the certifier's state.
  */
 final class QueueCheck extends PairCheck {
-  /** Heads of the chain, deliveries and readings that may wait on a loop. */
+  /**
+   * The allowance for chain heads, delivery results and Outbox reads that are queued on an event
+   * loop.
+   */
   private static final int CHAIN_NEWS_MAX = 64;
 
   private final int window;
@@ -51,7 +54,10 @@ final class QueueCheck extends PairCheck {
     check(Clause.G_4, isWithin(replica.process().commits(), storeLimits), state);
   }
 
-  /** Unverified bytes within two windows', but for a single bundle that is larger. */
+  /**
+   * Returns whether the receiver is within its limits. Unverified bytes may exceed two windows only
+   * if they belong to a single bundle.
+   */
   private boolean isReceiverWithin(StreamReceiver receiver) {
     return receiver.pendingBundles() <= 2 * window
         && receiver.unverifiedCopies() <= 2 * window * (1 + PendingBundle.ALTERNATES_MAX)
@@ -66,7 +72,10 @@ final class QueueCheck extends PairCheck {
         && source.attestedBundles() <= attestedMax;
   }
 
-  /** What was in flight when the disk fell behind is written all the same. */
+  /**
+   * Returns whether the commit queue is within its limits. Work that was in flight when the disk
+   * fell behind is still committed, and may exceed the limit on commits.
+   */
   private boolean isWithin(@Nullable CommitQueue commits, StoreLimits limits) {
     return commits == null
         || (commits.waitingCommits() <= limits.journalQueueCommitsMax() + completionsMax

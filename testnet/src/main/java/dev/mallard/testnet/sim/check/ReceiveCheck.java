@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The destination side: what is taken is true ([G-1], [RECV-1]), acks never run ahead of the disk
- * ([G-3], [ACK-1], [RECV-3]), what was acknowledged is there after any crash.
+ * Checks the destination side: accepted bundles are genuine ([G-1], [RECV-1]), acks are never ahead
+ * of the disk ([G-3], [ACK-1], [RECV-3]), and acknowledged bundles survive any crash.
  */
 final class ReceiveCheck extends PairCheck {
   private final HeldBundles[] held;
@@ -33,7 +33,7 @@ final class ReceiveCheck extends PairCheck {
     Arrays.setAll(held, _ -> new HeldBundles());
   }
 
-  /** What a node has durably. */
+  /** Returns the bundles that a node holds durably. */
   HeldBundles heldOf(int node) {
     return held[node];
   }
@@ -51,7 +51,10 @@ final class ReceiveCheck extends PairCheck {
     checkDiskBounded(replica);
   }
 
-  /** What was executed is dropped once retention has passed, or the disk would grow for ever. */
+  /**
+   * Checks that executed bundles are pruned after the retention period; otherwise disk usage would
+   * grow without bound.
+   */
   private void checkDiskBounded(SimReplica replica) {
     int node = replica.node();
     check(
@@ -164,7 +167,10 @@ final class ReceiveCheck extends PairCheck {
                 replica.name(), dropped, destination.held().size()));
   }
 
-  /** The last executed bundle is always kept: it serves as a checkpoint. */
+  /**
+   * Returns how many executed bundles a replica retains. The last one is always kept, because it
+   * serves as a checkpoint.
+   */
   private int retained() {
     return Math.max(1, plan.retentionBundles());
   }

@@ -19,11 +19,14 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A statement that differs from the chain is relayed, and evidence reaches every correct local peer
- * ([CERT-5]). Watches runs in which no relayed message can get lost.
+ * Checks that a statement which contradicts the chain is relayed, and that evidence reaches every
+ * correct local peer ([CERT-5]). Applies only to runs in which no relayed message can be lost.
  */
 final class RelayCheck extends PairCheck {
-  /** A run may end before what was relayed so late is durable. */
+  /**
+   * The grace period at the end of a run, which may end before a statement relayed this late is
+   * durable.
+   */
   private static final long LAST_MILLIS = 2_000;
 
   private record Evidence(int node, int byzantine) {}
@@ -37,7 +40,10 @@ final class RelayCheck extends PairCheck {
   private final Set<Evidence> relayed = new HashSet<>();
   private final Set<Evidence> kept = new HashSet<>();
 
-  /** Both say since when. */
+  /**
+   * The statements that a node has yet to relay, with the time at which each became due. The next
+   * map does the same for evidence that a node has yet to store.
+   */
   private final Map<Told, Long> unrelayed = new HashMap<>();
 
   private final Map<Evidence, Long> owed = new HashMap<>();
@@ -86,7 +92,11 @@ final class RelayCheck extends PairCheck {
     }
   }
 
-  /** A relay is owed by a replica that is at this bundle, and is told nothing else about it. */
+  /**
+   * Records a Byzantine replica's statement. The recipient must relay a false statement if it is
+   * for the last bundle that the recipient attested, and the sender makes no other statement about
+   * that bundle.
+   */
   private void onStatement(int byzantine, SimReplica to, SignedAttestation signed) {
     Attestation said = signed.attestation();
     long sequence = said.sequence();

@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How often a bundle may be sent again ([SCHED-3], [LOSS-2]). A sender's sends of one bundle go on
- * along the walk, each in a later round than the one before, and every round before the one at hand
- * has taken the shortest time-out and the time between two acks. What it carries in the place of
- * others comes on top, once with each receiver ([DLV-5]). So no sender sends more often than rounds
- * fit into the time, and none repeats a pair or runs ahead to a later one.
+ * Checks how often a bundle is resent ([SCHED-3], [LOSS-2]). A sender's transmissions of one bundle
+ * must follow the bundle's resend order, each in a later round than the last. Every earlier round
+ * must have lasted at least the minimum loss timeout plus the time between two acks. In addition, a
+ * substitute may send once to each receiver ([DLV-5]). So no sender sends more often than the
+ * elapsed time allows, repeats a pair, or skips ahead to a later pair.
  */
 final class ResendOrderCheck extends PairCheck {
-  /** A bundle at one sender, in one life of its process. */
+  /** The progress of one bundle through its resend order, at one sender since its last start. */
   private static final class Walk {
     final long inFlightSince;
     final Set<SendPair> substituted = new HashSet<>();
@@ -36,7 +36,7 @@ final class ResendOrderCheck extends PairCheck {
     }
   }
 
-  /** What one sender has in flight or had, by bundle. */
+  /** The progress of each bundle that one sender has or had in flight. */
   private static final class Walks {
     final Map<Long, Walk> bySequence = new HashMap<>();
     long known;
@@ -60,7 +60,7 @@ final class ResendOrderCheck extends PairCheck {
     ofNodes.set(replica.node(), new Walks());
   }
 
-  /** Notes since when bundles are in flight. */
+  /** Records the time at which each bundle is first in flight. */
   @Override
   public void onStep(SimReplica replica, BridgeReplica running) {
     StreamSender sender = running.source().core();
@@ -76,7 +76,7 @@ final class ResendOrderCheck extends PairCheck {
   public void onSend(SimReplica from, int to, PeerMessage message) {
     if (message instanceof PeerMessage.BundleMessage bundle
         && plan.sideOf(to) != from.side()
-        && bundle.top() > 0 // what is given again announces nothing
+        && bundle.top() > 0 // A bundle served on request has a top of 0.
         && plan.isSteady()) {
       onCrossing(from, to, bundle.bundle().header().sequence());
     }
@@ -90,7 +90,7 @@ final class ResendOrderCheck extends PairCheck {
     Walk walk =
         ofNodes.get(from.node()).bySequence.computeIfAbsent(sequence, ignored -> new Walk(now));
     if (place < 0 || (Substitutes.isSubstitute(from, to, sequence) && walk.substituted.add(ends))) {
-      return; // [SEND-1] is another checker's; whoever stands in does so once
+      return; // Another checker covers [SEND-1], and a substitute's first send uses no round.
     }
     walk.round = next(walk.round, place, pairs.size());
     long passed = now - walk.inFlightSince;
@@ -114,7 +114,12 @@ final class ResendOrderCheck extends PairCheck {
                 from.name(), sequence, walk.round, pairs.size(), passed, roundMillisMin));
   }
 
-  /** With collectors: 1, 2, 4 and 8 places a third of a timeout apart, then 8 for each, then 1. */
+  /**
+   * Returns the earliest time, in milliseconds after the bundle is first in flight, at which a
+   * position in the resend order is due with collectors. After the timeout, groups of 1, 2, 4 and 8
+   * pairs are due a third of a timeout apart, then 8 per timeout, and after the last pair one per
+   * timeout.
+   */
   private long turnMillisMin(long place, int pairs) {
     long timeout = plan.c3b().lossTimeoutMillisMin();
     if (place >= pairs) {
@@ -126,7 +131,10 @@ final class ResendOrderCheck extends PairCheck {
     return place == 0 ? 0 : timeout + timeout * (63 - Long.numberOfLeadingZeros(place)) / 3;
   }
 
-  /** The first round behind {@code round} that belongs to the pair at a place of the walk. */
+  /**
+   * Returns the first round after {@code round} that belongs to the pair at the given position in
+   * the resend order.
+   */
   private static long next(long round, int place, int pairs) {
     long ahead = Math.floorMod(place - (round + 1), (long) pairs);
     return round + 1 + ahead;

@@ -12,13 +12,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Catching up has a budget of its own beside live traffic ([CATCH-1]). What a replica shows a local
- * peer is a broadcast of what crossed to it, once for each crossing, or was asked for by that peer;
- * and what it was asked for it serves within a burst of requests and one more each interval,
- * however often it is asked. {@link FetchCheck} watches those who ask.
+ * Checks that catch-up traffic keeps to a budget separate from live traffic ([CATCH-1]). A replica
+ * may send a bundle to a local peer only as a broadcast, once for each time it received the bundle
+ * from the source, or because that peer requested it. However many requests arrive, it may serve
+ * only an initial burst plus one request per interval. {@link FetchCheck} checks the requesting
+ * side.
  */
 final class ServingCheck extends PairCheck {
-  /** What a server owes its peers of one bundle. */
+  /** The copies of one bundle that a replica may still send to each peer. */
   private static final class Owed {
     final int[] broadcasts;
     final int[] asked;
@@ -49,8 +50,8 @@ final class ServingCheck extends PairCheck {
   }
 
   /**
-   * Requests granted that the disk has yet to answer: as many as are earned while a worker is busy,
-   * and one that was earned just now.
+   * Returns the allowance for granted requests that still wait for the disk: those earned while a
+   * worker is busy, plus one earned just now.
    */
   private long inFlight() {
     return plan.machine().workMillis() / refillMillis + 1;

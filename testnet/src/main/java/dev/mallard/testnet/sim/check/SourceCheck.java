@@ -15,9 +15,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The source side: bundles are the chain's ([OUT-2], [OUT-3]), nothing is signed twice or before it
- * is durable ([CERT-1]), certificates hold ([CERT-2]), what is dropped is held by somebody correct
- * ([QUACK-1], [GC-1]) and that can be shown ([QUACK-2]).
+ * Checks the source side. Bundles must match the chain ([OUT-2], [OUT-3]); no statement may
+ * conflict with an earlier one or be sent before it is durable ([CERT-1]); and certificates must be
+ * valid ([CERT-2]). A discarded bundle must be held by a correct destination replica ([QUACK-1],
+ * [GC-1]), with acks that prove it ([QUACK-2]).
  */
 final class SourceCheck extends PairCheck {
   private final ReceiveCheck receivers;
@@ -70,7 +71,7 @@ final class SourceCheck extends PairCheck {
     count(Clause.GC_1);
     check(
         Clause.QUACK_2,
-        !plan.isSteady() // acks of two epochs are behind it for a moment
+        !plan.isSteady() // After an epoch change, the acks briefly span two epochs.
             || new QuackCertificate(frontier.stream(), q, frontier.acks())
                 .isValid(plan.table(remote), pair.ackDigest(replica.side()), pair.world().scheme),
         () -> replica.name() + " cannot show why it drops up to " + q);
@@ -90,7 +91,10 @@ final class SourceCheck extends PairCheck {
     }
   }
 
-  /** What it repeats in a later epoch. */
+  /**
+   * Returns an attestation as it reads in the bundle's original epoch. Checks that a re-signed
+   * attestation names a later epoch.
+   */
   private Attestation first(SimReplica from, Attestation renewed) {
     Attestation first = pair.bundles(from.side()).attestation(renewed.sequence());
     if (first == null || renewed.epoch().equals(first.epoch())) {

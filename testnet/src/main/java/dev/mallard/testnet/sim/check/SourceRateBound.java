@@ -5,11 +5,14 @@ import dev.mallard.store.journal.StoreWrite;
 import java.util.ArrayDeque;
 
 /**
- * How often one source replica may announce ([SEND-3]) and attest ([CERT-1]) without faults, by
- * what it went through.
+ * An upper bound on the announcements ([SEND-3]) and attestations ([CERT-1]) that one source
+ * replica may send in a fault-free run, derived from the run's history.
  */
 final class SourceRateBound {
-  /** The certifier's pauses between two tellings of what lacks stake: they double. */
+  /**
+   * The certifier's first pause before it resends attestations that still lack a certificate. Each
+   * further pause doubles, up to the maximum below.
+   */
   private static final long RETELL_MILLIS_MIN = 500;
 
   private static final long RETELL_MILLIS_MAX = 8_000;
@@ -29,7 +32,9 @@ final class SourceRateBound {
   private long retold;
 
   /**
-   * @param connectedBy when everybody has heard that everybody is there
+   * Creates a bound for a replica that has sent nothing yet.
+   *
+   * @param connectedBy the time by which every node knows of all its connections
    */
   SourceRateBound(C3bParameters c3b, long connectedBy) {
     this.announceMillis = c3b.announceMillis();
@@ -37,7 +42,10 @@ final class SourceRateBound {
     this.connectedBy = connectedBy;
   }
 
-  /** The replica has made a step and knows bundles certified and quacked. */
+  /**
+   * Updates the bound after a step of the replica, given its highest certified and highest quacked
+   * bundle.
+   */
   void onStep(long top, long nowQuacked, long now) {
     if (nowQuacked > quacked) {
       quacked = nowQuacked;
@@ -51,7 +59,10 @@ final class SourceRateBound {
     }
   }
 
-  /** A bundle of its own, a certificate, or a quack of several is durable. */
+  /**
+   * Updates the bound when a built bundle, a certificate or a quack frontier becomes durable. A
+   * frontier counts as the certification of all bundles up to it.
+   */
   void onDurable(StoreWrite write, long now) {
     switch (write) {
       case StoreWrite.Outbound made when made.header().sequence() > built -> {
@@ -90,10 +101,11 @@ final class SourceRateBound {
   }
 
   /**
-   * Announcements to one destination replica: one at the start, one for each silence in which
-   * something waits for its quack, and answers to acks that show how far it lags.
+   * Returns the maximum number of announcements to one destination replica: one at the start, one
+   * per announcement interval while a bundle awaits its quack, and the responses to acks that show
+   * that the replica lags.
    *
-   * @param laggingAcks of that replica
+   * @param laggingAcks the number of such acks from that replica
    */
   long announcementsMax(long laggingAcks, long now) {
     long doublings = 64L - Long.numberOfLeadingZeros(heartbeatMillis / announceMillis);
@@ -102,8 +114,8 @@ final class SourceRateBound {
   }
 
   /**
-   * Attestations to one local peer: each once, and again at growing pauses while it lacks stake,
-   * and at connecting.
+   * Returns the maximum number of attestations to one local peer: one per bundle, plus the resends
+   * on connecting and, with back-off, while a bundle lacks a certificate.
    */
   long attestationsMax(long bundles) {
     return bundles + retold;

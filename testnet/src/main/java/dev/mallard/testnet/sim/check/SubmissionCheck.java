@@ -13,13 +13,14 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.Arrays;
 
 /**
- * A crash between the sending of a transaction and the news of it is no reason to pay twice
- * ([DLV-2]): whoever starts again does not know what it has sent, so what was due before waits for
- * T blocks, in which a transaction that is out gets executed. Once the Inbox has moved the rest is
- * new business; an RPC that is wrong, or a chain that takes blocks back, may show an older one.
+ * Checks that a crash between sending a transaction and learning its result does not make a replica
+ * pay twice ([DLV-2]). A restarted replica does not know which transactions it sent, so it must
+ * wait T blocks before it resubmits a delivery that was due before the crash; a pending transaction
+ * executes in that time. The check ends once the Inbox has advanced. It skips replicas with RPC
+ * faults and chains with reorgs, which may show an older Inbox state.
  */
 final class SubmissionCheck extends PairCheck {
-  /** What one replica sent, and how its present life began. */
+  /** The last entries that one replica submitted, and the state of its chain at its last start. */
   private static final class Account {
     long sentEarlier;
     long sent;
@@ -66,7 +67,10 @@ final class SubmissionCheck extends PairCheck {
     }
   }
 
-  /** Time replaces blocks only as far as the chain produced none. */
+  /**
+   * Returns whether the wait after a restart has passed. Elapsed time counts in place of blocks
+   * only while the chain produced none.
+   */
   private boolean isWaitOver(SimReplica replica, long blocks, long millis) {
     ChainProfile chain = plan.chain(replica.side());
     if (chain.production() == BlockProduction.ON_DEMAND) {

@@ -7,16 +7,23 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * Who may carry a bundle in the place of others ([DLV-5]): who had no connection with any of those
- * before it in the walk, some time since the bundle was final.
+ * Decides which replicas may carry a bundle in place of its scheduled pair ([DLV-5]). A replica
+ * qualifies if the sender has been disconnected from each replica before it in the resend order, at
+ * some time since the bundle was finalized.
  */
 final class Substitutes {
-  /** An idle loop looks so rarely that somebody may have come back meanwhile. */
+  /**
+   * The tolerance for an idle event loop, which polls so rarely that a peer may have reconnected in
+   * the meantime.
+   */
   private static final long LOOK_MILLIS = 2 * SimReplica.IDLE_TICK_MILLIS;
 
   private Substitutes() {}
 
-  /** Whether the two stand in for the pair that was to carry the bundle first. */
+  /**
+   * Returns whether the sender and receiver are valid substitutes for the bundle's first scheduled
+   * pair.
+   */
   static boolean isSubstitute(SimReplica from, int to, long sequence) {
     Pair pair = from.pair();
     int side = from.side();

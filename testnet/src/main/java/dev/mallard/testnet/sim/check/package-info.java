@@ -1,4 +1,4 @@
-/** Checkers of the protocol's guarantees, which observe a run. */
+/** Checkers that observe a simulation run and verify the protocol's guarantees. */
 @NullMarked
 package dev.mallard.testnet.sim.check;
 

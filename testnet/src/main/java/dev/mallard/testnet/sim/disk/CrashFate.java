@@ -1,25 +1,26 @@
 package dev.mallard.testnet.sim.disk;
 
 /**
- * What a crash leaves of the batches that no fsync had confirmed, oldest first. RocksDB's log holds
- * batches one after the other, each behind a checksum, and its recovery cuts the log at the first
- * one that is not whole; so however the log was torn, a prefix of these batches survives and each
- * of them whole. Any other damage refuses to open and is no matter of crashes.
+ * Decides how many of the unsynced batches survive a crash. RocksDB's write-ahead log stores
+ * batches in sequence, each with a checksum, and recovery truncates the log at the first incomplete
+ * batch. So however the log is torn, the survivors are a prefix of whole batches. Any other damage
+ * prevents the database from opening, and is not a result of a crash.
  */
 @FunctionalInterface
 public interface CrashFate {
-  /** Only what was confirmed is left. */
+  /** No unsynced batch survives. */
   CrashFate LOST = inFlight -> 0;
 
-  /** Everything had reached the disk, confirmed or not. */
+  /** Every unsynced batch survives. */
   CrashFate KEPT = inFlight -> inFlight;
 
   /**
-   * How many of the oldest survive, 0 to {@code inFlight}; not asked when nothing was in flight.
+   * Returns how many of the oldest unsynced batches survive, from 0 to {@code inFlight}. It is not
+   * called if there are none.
    */
   int kept(int inFlight);
 
-  /** The log is torn behind so many batches. */
+  /** Returns an outcome in which the log is torn after the given number of batches. */
   static CrashFate tornBehind(int batches) {
     return inFlight -> Math.min(batches, inFlight);
   }

@@ -10,14 +10,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What is on a disk: records by family, in the unsigned byte order of their keys. */
+/**
+ * The contents of a virtual disk: records by column family, in the unsigned byte order of their
+ * keys.
+ */
 final class DiskRecords {
   private final Map<Family, SortedMap<byte[], byte[]>> families = new HashMap<>();
   private @Nullable List<Change> undone;
 
-  /** One change of a batch. */
+  /** One operation of a write batch. */
   interface Change {
-    /** Does it. */
     void applyTo(DiskRecords records);
   }
 
@@ -31,7 +33,7 @@ final class DiskRecords {
     }
   }
 
-  /** Applies changes; returns those that take them back. */
+  /** Applies the changes, and returns the changes that undo them. */
   List<Change> applyReversibly(List<Change> changes) {
     List<Change> reverse = new ArrayList<>(changes.size());
     undone = reverse;

@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A batch of a {@link VirtualDisk}: records are copied once, into the array that the disk keeps.
+ * A write batch of a {@link VirtualDisk}. Each value is copied only once, into the array that the
+ * disk then keeps.
  */
 final class VirtualBatch implements RecordBatch {
   private static final int SAVE_POINTS_EXPECTED = 4;

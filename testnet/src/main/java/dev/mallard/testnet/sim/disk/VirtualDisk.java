@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory that outlives the crashes of its replica. It answers as RocksDB does, and fails
- * when told to: full, or with read errors. Batches that no fsync had confirmed meet their {@link
- * CrashFate} at a crash. One thread; the same calls give the same answers.
+ * An in-memory disk that survives its replica's crashes. It behaves as RocksDB does, and can be
+ * made to fill up or fail reads. At a crash, a {@link CrashFate} decides which unsynced batches
+ * survive. It is deterministic and not thread-safe.
  */
 public final class VirtualDisk implements RecordStore {
   private final String name;
@@ -28,10 +28,10 @@ public final class VirtualDisk implements RecordStore {
   private int readErrors;
 
   /**
-   * A batch that a crash may take back.
+   * An unsynced batch, which a crash may undo.
    *
-   * @param reverse takes it back; empty if it failed: then it may be on the disk, but nobody reads
-   *     it before the next life
+   * @param reverse the changes that undo it; empty if the write failed, in which case the batch may
+   *     be on disk but is not visible before a restart
    */
   private record Unconfirmed(List<Change> changes, Optional<List<Change>> reverse) {}
 
@@ -57,15 +57,18 @@ public final class VirtualDisk implements RecordStore {
   }
 
   /**
-   * An empty disk.
+   * Creates an empty disk.
    *
-   * @param name for errors
+   * @param name the name to use in error messages
    */
   public VirtualDisk(String name) {
     this.name = name;
   }
 
-  /** From now on writes fail, until space is freed and the replica has begun a new life. */
+  /**
+   * Makes writes fail from now on. After a write has failed, recovery needs both free space and a
+   * restart of the replica.
+   */
   public void fill() {
     full = true;
   }
@@ -75,20 +78,21 @@ public final class VirtualDisk implements RecordStore {
     full = false;
   }
 
-  /** So many reads and scans from now on fail; 0 makes reads go well again. */
+  /** Makes the next {@code count} reads and scans fail. A count of 0 ends the fault. */
   public void failReads(int count) {
     readErrors = count;
   }
 
-  /** Batches that a crash now could take back. */
+  /** Returns the number of unsynced batches, which a crash could undo. */
   public int unconfirmed() {
     return unconfirmed.size();
   }
 
   /**
-   * The replica dies and the disk is as its next life finds it: well, unless it is still full.
+   * Simulates a crash, and leaves the disk as the restarted replica finds it. A write failure is
+   * cleared, but a full disk stays full.
    *
-   * @param kept how many of the {@link #unconfirmed} batches survive, the oldest ones
+   * @param kept how many of the oldest {@link #unconfirmed} batches survive
    */
   public void crash(int kept) {
     if (kept < 0 || kept > unconfirmed.size()) {
@@ -177,7 +181,7 @@ public final class VirtualDisk implements RecordStore {
     return Optional.ofNullable(failure);
   }
 
-  /** Whether it has failed a write, or fails reads now. */
+  /** Returns whether a write has failed, or reads are currently failing. */
   public boolean isFailing() {
     return failure != null || readErrors > 0;
   }

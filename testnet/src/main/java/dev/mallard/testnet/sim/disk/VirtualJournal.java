@@ -17,10 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * One life of a replica's journal in virtual time: queue, groups, batches and recovery are the
- * node's, thread and disk are not. All commits that wait when the disk is free share one fsync
- * ([RECV-3]), and their futures complete behind it, in order, from the timeline ([G-3]). After a
- * {@link #crash} nothing of this life happens any more; the next one is opened over the same disk.
+ * A replica's journal in virtual time, from one start to the next crash. It uses the node's own
+ * queue, grouping, batches and recovery; only the writer thread and the disk are simulated.
+ *
+ * <p>It models group commit: all commits that are waiting when the disk becomes free share one
+ * fsync ([RECV-3]). Their futures complete after that fsync, in order, from the timeline ([G-3]).
+ * After {@link #crash} this instance does nothing, and the restarted replica opens a new one on the
+ * same disk.
  */
 public final class VirtualJournal extends StoredJournal {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -35,20 +38,20 @@ public final class VirtualJournal extends StoredJournal {
   private State state = State.IDLE;
 
   private enum State {
-    /** No commit waits. */
+    /** No commit is waiting. */
     IDLE,
-    /** Commits of this moment gather before their group begins. */
+    /** A group is about to begin, and commits made at the same instant still join it. */
     GATHERING,
-    /** A group's fsync is in flight; commits gather for the next. */
+    /** A group's fsync is in flight, and new commits queue for the next group. */
     SYNCING,
-    /** This life is over. */
+    /** The replica has crashed. */
     CRASHED
   }
 
   /**
-   * Begins a life over what earlier ones left on the disk.
+   * Opens a journal on a disk that may hold data from before a crash.
    *
-   * @param syncMillis how long the next fsync takes
+   * @param syncMillis supplies the duration of each fsync
    */
   public VirtualJournal(
       VirtualDisk disk,
@@ -90,19 +93,19 @@ public final class VirtualJournal extends StoredJournal {
     return disk;
   }
 
-  /** What waits for the disk now. */
+  /** Returns the queue of commits that are waiting for the disk. */
   public CommitQueue queue() {
     return queue;
   }
 
-  /** What this life has done. */
+  /** Returns the metrics since this journal was opened. */
   public StoreMetrics metrics() {
     return metrics;
   }
 
   /**
-   * Ends this life at once: no future of it completes any more. The group that is in flight, if
-   * there is one, is the newest of the batches whose fate is asked for.
+   * Simulates a crash, after which no pending future completes. A group whose fsync is in flight
+   * counts as the newest unsynced batch when the survivors are chosen.
    */
   public void crash(CrashFate fate) {
     if (state == State.CRASHED) {

@@ -1,6 +1,6 @@
 /**
- * The disk of a simulated replica: in memory, with the crashes, full disks and read errors of a
- * real one, under the journal and recovery that the node runs.
+ * The disk of a simulated replica. It is kept in memory, can crash, fill up and fail reads like a
+ * real disk, and runs under the node's own journal and recovery code.
  */
 @NullMarked
 package dev.mallard.testnet.sim.disk;

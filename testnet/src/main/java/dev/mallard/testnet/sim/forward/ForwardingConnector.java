@@ -21,7 +21,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Forwards every call to a connector; subclasses override what they observe or alter. */
+/**
+ * A connector that forwards calls to a delegate. Subclasses override the methods that they observe
+ * or alter.
+ */
 public class ForwardingConnector implements ChainConnector {
   private final ChainConnector delegate;
 

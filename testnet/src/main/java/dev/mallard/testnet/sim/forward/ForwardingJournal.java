@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Forwards every call to a journal; subclasses override what they observe or alter. */
+/**
+ * A journal that forwards calls to a delegate. Subclasses override the methods that they observe or
+ * alter.
+ */
 public class ForwardingJournal implements Journal {
   private final Journal delegate;
 

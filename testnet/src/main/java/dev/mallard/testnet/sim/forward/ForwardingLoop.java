@@ -2,7 +2,10 @@ package dev.mallard.testnet.sim.forward;
 
 import dev.mallard.replica.StreamLoop;
 
-/** Forwards every call to a loop; subclasses override what they observe or alter. */
+/**
+ * A stream loop that forwards calls to a delegate. Subclasses override the methods that they
+ * observe or alter.
+ */
 public class ForwardingLoop implements StreamLoop {
   private final StreamLoop delegate;
 
@@ -10,7 +13,7 @@ public class ForwardingLoop implements StreamLoop {
     this.delegate = delegate;
   }
 
-  /** Does something more with every tick. */
+  /** Returns a loop that runs {@code more} after each tick of {@code delegate}. */
   public static StreamLoop ticking(StreamLoop delegate, Runnable more) {
     return new ForwardingLoop(delegate) {
       @Override

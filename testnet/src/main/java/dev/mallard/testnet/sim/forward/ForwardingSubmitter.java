@@ -6,12 +6,15 @@ import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 
-/** A submitter with another {@link #submit}; every other call goes to its delegate. */
+/**
+ * A submitter that replaces {@link #submit} with the given function, and forwards every other call
+ * to its delegate.
+ */
 public record ForwardingSubmitter(DeliverySubmitter delegate, Submit instead)
     implements DeliverySubmitter {
-  /** Takes the place of the delegate's {@code submit}. */
+  /** The function that replaces the delegate's {@code submit}. */
   public interface Submit {
-    /** As {@link DeliverySubmitter#submit}. */
+    /** Submits a delivery, under the contract of {@link DeliverySubmitter#submit}. */
     Submission submit(Delivery delivery) throws ChainUnavailableException;
   }
 

@@ -7,7 +7,10 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.wire.PeerMessage;
 import java.util.function.BiPredicate;
 
-/** A transport with another {@link #send}; every other call goes to its delegate. */
+/**
+ * A transport that replaces {@link #send} with the given function, and forwards every other call to
+ * its delegate.
+ */
 public class ForwardingTransport implements PeerTransport {
   private final PeerTransport delegate;
   private final BiPredicate<ReplicaId, PeerMessage> send;

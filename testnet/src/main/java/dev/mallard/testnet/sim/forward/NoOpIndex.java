@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A message index that keeps nothing: no guarantee depends on it. */
+/** A message index that stores nothing. No protocol guarantee depends on the index. */
 public class NoOpIndex implements MessageIndex {
   @Override
   public void onEntries(

@@ -5,7 +5,7 @@ import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 
-/** Sends nothing, and gives the same answer to every delivery. */
+/** A submitter that sends no transaction and returns the same result for every delivery. */
 public record StubSubmitter(Submission answer, boolean hasEmptyBlocks)
     implements DeliverySubmitter {
   @Override

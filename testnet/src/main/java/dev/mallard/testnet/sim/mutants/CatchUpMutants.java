@@ -13,19 +13,21 @@ import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Catching up at the cost of live traffic ([CATCH-1], [GC-2]). */
+/** Mutants whose catch-up traffic takes capacity from live traffic ([CATCH-1], [GC-2]). */
 final class CatchUpMutants {
-  /** More than any run has. */
+  /** A bundle count that no run reaches. */
   private static final int ALL_BUNDLES = 10_000;
 
   private CatchUpMutants() {}
 
-  /** Serves what is asked for, however often. */
+  /** Returns a mutant that serves every fetch of a local peer, ignoring the rate limit. */
   static Mutant unlimited() {
     return serving(asked -> asked);
   }
 
-  /** Serves all that is held from the first bundle asked for on. */
+  /**
+   * Returns a mutant that answers a fetch with all held bundles from the first requested bundle on.
+   */
   static Mutant everything() {
     return serving(asked -> ALL_BUNDLES);
   }
@@ -70,11 +72,11 @@ final class CatchUpMutants {
                 new OfferedBundle(bundle.header(), bundle.body(), bundle.proof()), 0, 0));
       }
     } catch (StoreException unreadable) {
-      // who cannot read serves nothing
+      // A replica that cannot read its store serves nothing.
     }
   }
 
-  /** Takes what a source replica has certified for quacked. */
+  /** Returns a mutant that treats a sender's highest certified bundle as quacked. */
   static Mutant announcedIsQuacked() {
     return Replacing.arrival((to, from, message) -> {
       return switch (message) {
@@ -87,7 +89,7 @@ final class CatchUpMutants {
     });
   }
 
-  /** Sends each fetch to all local peers. */
+  /** Returns a mutant that sends each fetch to all local peers. */
   static Mutant askingAll() {
     return MessageMutants.sending((from, to, message) -> {
       if (message instanceof PeerMessage.FetchMessage) {

@@ -20,11 +20,11 @@ import dev.mallard.testnet.sim.forward.ForwardingConnector;
 import dev.mallard.testnet.sim.world.Mutant;
 import java.util.function.UnaryOperator;
 
-/** Contracts and readers of the chain that are wrong. */
+/** Mutants of the contracts and of the chain connector. */
 final class ChainMutants {
   private ChainMutants() {}
 
-  /** An Inbox or application that is wrong, on both chains. */
+  /** Returns a mutant that alters the Inbox or application logic on every chain. */
   static Mutant contracts(UnaryOperator<ContractLogic> wrong) {
     return new Mutant() {
       @Override
@@ -34,7 +34,10 @@ final class ChainMutants {
     };
   }
 
-  /** Forgets what it had: every delivery is executed whole. */
+  /**
+   * Returns an Inbox that executes every delivery in full, including entries that it has already
+   * executed.
+   */
   static ContractLogic recounting(ContractLogic sound) {
     return sound.with(
         new InboxRules() {
@@ -60,7 +63,9 @@ final class ChainMutants {
         });
   }
 
-  /** Takes certificates of any epoch that it knows. */
+  /**
+   * Returns an Inbox that accepts certificates of any known epoch, not only of the epoch in force.
+   */
   static ContractLogic timeless(ContractLogic sound) {
     return sound.with(
         new InboxRules() {
@@ -76,12 +81,12 @@ final class ChainMutants {
         });
   }
 
-  /** Takes any certificate. */
+  /** Returns an Inbox that accepts any certificate. */
   static ContractLogic trusting(ContractLogic sound) {
     return sound.with(certificate -> true);
   }
 
-  /** Refunds whatever comes back. */
+  /** Returns an application that refunds on every receipt, whatever the outcome. */
   static ContractLogic refundingAlways(ContractLogic sound) {
     return sound.with(
         new Transfers() {
@@ -93,12 +98,12 @@ final class ChainMutants {
         });
   }
 
-  /** Takes what an RPC says for whole, whatever is missing. */
+  /** Returns a mutant that treats every RPC response as complete, even if logs are missing. */
   static Mutant trustingReader() {
     return Replacing.chain((node, sound) -> node.trustingConnector());
   }
 
-  /** Takes the newest block for final. */
+  /** Returns a mutant that reports the latest block as finalized. */
   static Mutant hastyReader() {
     return Replacing.chain((node, sound) -> new HastyReader(sound));
   }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 
-/** Faults in how attestations and certificates travel ([CERT-4], [CERT-5]). */
+/** Mutants of the routing of attestations and certificates ([CERT-4], [CERT-5]). */
 final class CollectorMutants {
   private CollectorMutants() {}
 
@@ -73,7 +73,11 @@ final class CollectorMutants {
         });
   }
 
-  /** Ranks are places among a bundle's collectors, -1 for other peers. */
+  /**
+   * Returns a mutant that, in a set with collectors, sends attestations only to peers whose rank
+   * satisfies {@code ranks}. A rank is a position in the bundle's collector order, or -1 for a peer
+   * that is not a collector.
+   */
   private static Mutant attestingTo(IntPredicate ranks) {
     return MessageMutants.sending((from, to, message) ->
         message instanceof PeerMessage.AttestationMessage(var signed)

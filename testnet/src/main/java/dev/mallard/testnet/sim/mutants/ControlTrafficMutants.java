@@ -15,11 +15,14 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Too much talk ([G-5]). */
+/** Mutants that send more traffic than [G-5] allows. */
 final class ControlTrafficMutants {
   private ControlTrafficMutants() {}
 
-  /** With every tick, says what it said last to everybody once more. */
+  /**
+   * Returns a mutant that, on every tick, resends to each peer the last message that matched {@code
+   * which}.
+   */
   static Mutant eachTick(Predicate<PeerMessage> which) {
     return Replacing.ports((replica, sound) -> {
       Map<ReplicaId, PeerMessage> last = new LinkedHashMap<>();
@@ -38,7 +41,7 @@ final class ControlTrafficMutants {
     });
   }
 
-  /** Sees no connection with one peer of its own side. */
+  /** Returns a mutant that sees the local peer with the given index as disconnected. */
   static Mutant blindTo(int local) {
     return Replacing.transport((replica, sound) -> {
       ReplicaId unseen = replica.values().topology().localTable().replica(local);
@@ -56,7 +59,10 @@ final class ControlTrafficMutants {
     });
   }
 
-  /** The phi-list goes back to the first bundle instead of beginning behind p. */
+  /**
+   * Replaces an ack's phi-list with an empty list that is long enough to start at the first bundle,
+   * instead of after the cumulative number.
+   */
   static @Nullable PeerMessage phiOfAll(SimReplica from, ReplicaId to, PeerMessage message) {
     if (!(message instanceof PeerMessage.AckMessage ack)) {
       return message;

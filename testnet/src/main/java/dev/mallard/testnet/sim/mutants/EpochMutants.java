@@ -34,11 +34,15 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes that trust the wrong epoch's validators. */
+/** Mutants that trust the validator set of the wrong epoch. */
 final class EpochMutants {
   private EpochMutants() {}
 
-  /** Replicas judge a certificate by the table that its epoch had. */
+  /**
+   * Returns a mutant whose replicas accept bundles certified by another epoch's validators. It
+   * relabels such a bundle with the current epoch, and makes signature recovery attribute the
+   * signatures to the current validators.
+   */
   static Mutant receivers() {
     return new Mutant() {
       private final Map<Signed, BridgeAddress> accepted = new HashMap<>();
@@ -90,7 +94,10 @@ final class EpochMutants {
     };
   }
 
-  /** What the own Inbox says of who validates the other chain is not adopted. */
+  /**
+   * Returns a mutant that never adopts a new remote validator set from its own Inbox, which always
+   * seems to be in the first epoch.
+   */
   static Mutant deafToInbox() {
     return Replacing.chain((node, sound) -> {
       return new ForwardingConnector(sound) {

@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** State machines made with wrong tables and schedules. */
+/** Mutants that build the state machines with wrong validator sets or schedules. */
 final class MachineMutants {
   private MachineMutants() {}
 
-  /** With other tables of the local and of the remote side. */
+  /** Returns a copy of {@code values} with altered local and remote validator sets. */
   private static ReplicaValues with(
       ReplicaValues values, UnaryOperator<StakeTable> local, UnaryOperator<StakeTable> remote) {
     Topology sound = values.topology();
@@ -36,7 +36,7 @@ final class MachineMutants {
     return Altered.of(values, "topology", wrong);
   }
 
-  /** The sender judges acks by another table. */
+  /** Returns a mutant whose sender weighs acks by an altered destination validator set. */
   static Mutant sender(UnaryOperator<StakeTable> wrong) {
     return Replacing.sender((values, quacked) -> {
       StakeTable judged = wrong.apply(values.topology().remoteTable());
@@ -44,7 +44,7 @@ final class MachineMutants {
     });
   }
 
-  /** The sender follows another schedule. */
+  /** Returns a mutant whose sender follows an altered schedule. */
   static Mutant schedule(UnaryOperator<Schedule> wrong) {
     return Replacing.sender((values, quacked) ->
         newSender(values, values.topology().remoteTable(), wrong.apply(sound(values)), quacked));
@@ -68,18 +68,20 @@ final class MachineMutants {
         quacked);
   }
 
-  /** The receiver trusts announcements by another table of the source. */
+  /** Returns a mutant whose receiver weighs announcements by an altered source validator set. */
   static Mutant receiver(UnaryOperator<StakeTable> wrong) {
     return Replacing.receiver(
         (values, held) -> Replacing.SOUND.receiver(with(values, same -> same, wrong), held));
   }
 
-  /** The certifier counts by another table. */
+  /** Returns a mutant whose certifier weighs attestations by an altered local validator set. */
   static Mutant certifier(UnaryOperator<StakeTable> wrong) {
     return Replacing.certifier(values -> with(values, wrong, same -> same));
   }
 
-  /** The verifier of what arrives counts by another table. */
+  /**
+   * Returns a mutant that verifies incoming certificates against an altered source validator set.
+   */
   static Mutant verifier(UnaryOperator<StakeTable> wrong) {
     return Replacing.machines(
         new StateMachines() {
@@ -90,7 +92,7 @@ final class MachineMutants {
         });
   }
 
-  /** Everybody thinks that it is the only one who submits. */
+  /** Returns a mutant in which every replica considers itself the only submitter. */
   static Mutant everybodySubmits() {
     return Replacing.turns(values -> {
       StakeTable alone = Models.alone(values.topology().localTable(), values.topology().self());
@@ -98,7 +100,10 @@ final class MachineMutants {
     });
   }
 
-  /** After a restart nobody asks what was sent before. */
+  /**
+   * Returns a mutant that, after a restart, ignores that deliveries may already be pending, and
+   * submits them again at once.
+   */
   static Mutant sentForgotten() {
     return Replacing.machines(
         new StateMachines() {
@@ -109,7 +114,10 @@ final class MachineMutants {
         });
   }
 
-  /** The receiver with the highest index never gets a first crossing. */
+  /**
+   * Returns a schedule that moves each first transmission to the receiver with the next lower
+   * index, if there is one. The last receiver then gets none.
+   */
   static Schedule skippingLastReceiver(Schedule sound) {
     return new Schedule() {
       @Override
@@ -125,12 +133,15 @@ final class MachineMutants {
     };
   }
 
-  /** The walk over pairs stops short of its end. */
+  /** Returns a schedule that omits each bundle's last resend pair, unless that is the only pair. */
   static Schedule withoutLastPair(Schedule sound) {
     return pairs(sound, pairs -> pairs.subList(0, Math.max(1, pairs.size() - 1)));
   }
 
-  /** A pair after one that used up both its ends, as all do where stakes are equal, is lost. */
+  /**
+   * Returns a schedule that omits each resend pair whose predecessor used up the stake of both its
+   * sender and its receiver. With equal stakes, only the first pair remains.
+   */
   static Schedule equalStakesLost(Schedule sound) {
     return pairs(
         sound,
@@ -144,7 +155,7 @@ final class MachineMutants {
                 .toList());
   }
 
-  /** The first pair resends for ever. */
+  /** Returns a schedule in which the first pair makes every resend. */
   static Schedule firstPairOnly(Schedule sound) {
     return pairs(sound, pairs -> pairs.subList(0, 1));
   }

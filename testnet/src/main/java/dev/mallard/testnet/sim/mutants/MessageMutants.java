@@ -20,16 +20,16 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Messages that are wrong, missing or too many. */
+/** Mutants that alter, drop or repeat peer messages. */
 final class MessageMutants {
   private MessageMutants() {}
 
-  /** What a replica sends instead; null for nothing. */
+  /** Maps an outgoing message to the message that is actually sent, or to null to drop it. */
   interface Instead {
     @Nullable PeerMessage of(SimReplica from, ReplicaId to, PeerMessage message);
   }
 
-  /** The mutant that sends it. */
+  /** Returns a mutant that passes every outgoing message through {@code instead}. */
   static Mutant sending(Instead instead) {
     return Replacing.transport((replica, sound) -> {
       return new ForwardingTransport(
@@ -41,7 +41,7 @@ final class MessageMutants {
     });
   }
 
-  /** Leaves out one kind of message. */
+  /** Returns a mutant that never sends messages of the given type. */
   static Mutant without(Class<? extends PeerMessage> kind) {
     return sending((from, to, message) -> kind.isInstance(message) ? null : message);
   }
@@ -77,7 +77,7 @@ final class MessageMutants {
     return message instanceof PeerMessage.AckMessage && !isFirst ? null : message;
   }
 
-  /** Who does not validate any more gets no more messages of a kind. */
+  /** Returns a mutant that sends no messages of the given type to former validators. */
   static Mutant forgettingFormer(Class<? extends PeerMessage> kind) {
     return sending((from, to, message) -> {
       Topology topology = from.values().topology();
@@ -86,7 +86,7 @@ final class MessageMutants {
     });
   }
 
-  /** Who catches up asks those who validate its own side now, and nobody else. */
+  /** Returns a mutant that fetches only from current local validators. */
   static Mutant askingNeighboursOnly() {
     return sending((from, to, message) -> {
       boolean isNeighbour = from.values().topology().localTable().indexOf(to).isPresent();
@@ -94,7 +94,10 @@ final class MessageMutants {
     });
   }
 
-  /** Who does not validate any more sends no more messages of a kind. */
+  /**
+   * Returns a mutant whose replicas stop sending messages of the given type once they leave the
+   * validator set.
+   */
   static Mutant leaverSilent(Class<? extends PeerMessage> kind) {
     return sending((from, to, message) -> {
       Topology topology = from.values().topology();
@@ -103,12 +106,15 @@ final class MessageMutants {
     });
   }
 
-  /** What those say who do not validate any more is passed over. */
+  /** Returns a mutant that drops all messages from former validators. */
   static Mutant deafToFormer() {
     return Replacing.arrival((to, from, message) -> to.isInOffice(from) ? message : null);
   }
 
-  /** Sends messages of a kind that go across several times. */
+  /**
+   * Returns a mutant that sends each message of the given type {@code times} times if the recipient
+   * is remote.
+   */
   static Mutant repeating(int times, Class<? extends PeerMessage> kind) {
     return sending((from, to, message) -> {
       for (int i = 1; i < times && kind.isInstance(message) && isRemote(from, to); i++) {
@@ -122,7 +128,7 @@ final class MessageMutants {
     return !to.rsm().equals(from.values().topology().localTable().rsm());
   }
 
-  /** Passes on what a local peer broadcast. */
+  /** Returns a mutant that rebroadcasts, once, each bundle that it receives from a local peer. */
   static Mutant rebroadcasting() {
     Set<String> passedOn = new HashSet<>();
     return Replacing.arrival((to, from, message) -> {
@@ -135,7 +141,10 @@ final class MessageMutants {
     });
   }
 
-  /** Takes the address that a signature claims, whatever was signed. */
+  /**
+   * Returns a mutant that accepts the address embedded in a simulated signature without checking
+   * the digest.
+   */
   static Mutant unboundSignatures() {
     SignerRecovery claimed =
         (_, signature) -> Optional.of(BridgeAddress.of(signature.compact().toArrayUnsafe(), 0));

@@ -9,11 +9,14 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Stake tables that somebody got wrong. */
+/** Builds validator sets with wrong stakes or fault models, for use in mutants. */
 final class Models {
   private Models() {}
 
-  /** The same validators under another fault model. */
+  /**
+   * Returns the same validators with the bounds {@code u} and {@code r}. Negative bounds become
+   * zero, and {@code r} is capped at {@code u}.
+   */
   static StakeTable with(StakeTable table, BigInteger u, BigInteger r) {
     BigInteger byzantine = r.min(u).max(BigInteger.ZERO);
     return rebuilt(
@@ -22,35 +25,38 @@ final class Models {
         new FaultModel(new Stake(u.max(BigInteger.ZERO)), new Stake(byzantine)));
   }
 
-  /** One unit less may fail than the model says. */
+  /** Returns the set with {@code u}, the stake that may fail, reduced by one unit. */
   static StakeTable oneLess(StakeTable table) {
     BigInteger u = table.faultModel().u().units().subtract(BigInteger.ONE);
     return with(table, u, table.faultModel().r().units());
   }
 
-  /** One unit less may be Byzantine than the model says. */
+  /** Returns the set with {@code r}, the stake that may be Byzantine, reduced by one unit. */
   static StakeTable oneByzantineLess(StakeTable table) {
     BigInteger r = table.faultModel().r().units().subtract(BigInteger.ONE);
     return with(table, table.faultModel().u().units(), r);
   }
 
-  /** Nobody may fail. */
+  /** Returns the set with a fault model that tolerates no faults. */
   static StakeTable trusting(StakeTable table) {
     return with(table, BigInteger.ZERO, BigInteger.ZERO);
   }
 
-  /** No stake is Byzantine, and just under half may crash. */
+  /** Returns the set with the CFT model: no stake is Byzantine, and just under half may crash. */
   static StakeTable crashOnly(StakeTable table) {
     return rebuilt(table, table.stakes(), FaultModel.cft(table.total()));
   }
 
-  /** Heads are counted and not stake. */
+  /**
+   * Returns a BFT set in which each validator has one unit of stake, so that quorums count
+   * validators instead of stake.
+   */
   static StakeTable byHeads(StakeTable table) {
     List<Stake> ones = table.stakes().stream().map(stake -> Stake.of(1)).toList();
     return rebuilt(table, ones, FaultModel.bft(Stake.of(ones.size())));
   }
 
-  /** One replica has all the stake. */
+  /** Returns the set with all stake assigned to {@code self}. */
   static StakeTable alone(StakeTable table, ReplicaId self) {
     List<Stake> stakes =
         table.replicas().stream().map(each -> Stake.of(each.equals(self) ? 1 : 0)).toList();

@@ -9,11 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Faults that somebody could make, each of which the simulator must find. */
+/** The catalogue of mutants: plausible bugs, each of which the simulator must detect. */
 public final class Mutants {
   private Mutants() {}
 
-  /** All of them. */
   public static List<NamedMutant> all() {
     return Stream.of(
             thresholds(),

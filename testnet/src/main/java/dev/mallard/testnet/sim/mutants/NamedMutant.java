@@ -3,9 +3,9 @@ package dev.mallard.testnet.sim.mutants;
 import dev.mallard.testnet.sim.world.Mutant;
 
 /**
- * A mutant.
+ * A mutant with its name and description.
  *
- * @param name on the command line
- * @param what was done wrong, in a sentence
+ * @param name the name that selects the mutant on the command line
+ * @param what a sentence that describes the bug
  */
 public record NamedMutant(String name, String what, Mutant mutant) {}

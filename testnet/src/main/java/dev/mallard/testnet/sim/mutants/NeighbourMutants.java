@@ -17,11 +17,14 @@ import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimNode;
 import dev.mallard.wire.PeerMessage;
 
-/** Nodes that serve two chains and take one for the other; with a single one they are sound. */
+/**
+ * Mutants that confuse two remote chains. They behave correctly in a node with only one remote
+ * chain.
+ */
 final class NeighbourMutants {
   private NeighbourMutants() {}
 
-  /** Reads the Outbox towards the other one. */
+  /** Returns a mutant that reads the Outbox stream to the wrong remote chain. */
   static Mutant wrongOutbox() {
     return Replacing.chain((node, sound) -> {
       return new ForwardingConnector(sound) {
@@ -35,7 +38,7 @@ final class NeighbourMutants {
     });
   }
 
-  /** Takes what the Inbox has of the other one for what it has of this one. */
+  /** Returns a mutant that reads the Inbox state of the wrong remote chain. */
   static Mutant wrongInbox() {
     return Replacing.chain((node, sound) -> {
       return new ForwardingConnector(sound) {
@@ -47,7 +50,10 @@ final class NeighbourMutants {
     });
   }
 
-  /** After a restart goes on with what the disk remembers of the other one. */
+  /**
+   * Returns a mutant that, after a restart, loads the stored source state of the wrong remote
+   * chain.
+   */
   static Mutant wrongRecords() {
     return Replacing.ports((replica, sound) -> {
       return Altered.of(
@@ -62,7 +68,10 @@ final class NeighbourMutants {
     });
   }
 
-  /** Knows who speaks by the place in a table, and looks it up in the table of the stream. */
+  /**
+   * Returns a mutant that attributes a remote peer's message to the validator with the same index
+   * on the remote chain of the message's stream, even if the peer belongs to another chain.
+   */
   static Mutant wrongSpeaker() {
     return new Mutant() {
       @Override

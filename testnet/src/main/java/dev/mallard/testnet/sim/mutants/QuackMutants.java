@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Faults in collecting acks, sharing quacks and resending by time. */
+/** Mutants of ack collection, quack sharing and time-based resends. */
 final class QuackMutants {
   private QuackMutants() {}
 
@@ -55,7 +55,10 @@ final class QuackMutants {
     return replica.values().topology().localTable().size() > replica.values().allToAllMax();
   }
 
-  /** Whatever a shared quack claims is signed on arrival, so that the check finds nothing. */
+  /**
+   * Returns a mutant that accepts any shared quack. It re-signs the quack's acks on arrival, so
+   * that verification always passes.
+   */
   private static Mutant unverified() {
     return Replacing.arrival((to, from, message) -> {
       if (!(message instanceof PeerMessage.QuackMessage quack)) {

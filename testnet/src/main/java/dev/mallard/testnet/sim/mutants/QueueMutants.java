@@ -6,11 +6,11 @@ import dev.mallard.testnet.sim.forward.ForwardingLoop;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;
 
-/** Queues and tables whose limit was forgotten ([G-4]). */
+/** Mutants that remove the bound of a queue or table ([G-4]). */
 final class QueueMutants {
   private QueueMutants() {}
 
-  /** Whatever peers send is queued, however much waits. */
+  /** Returns a mutant whose loops accept every peer message, however long the queue is. */
   static Mutant endlessInbox() {
     return Replacing.ports((replica, sound) ->
         Altered.of(
@@ -30,7 +30,7 @@ final class QueueMutants {
     };
   }
 
-  /** Copies that nobody has verified are kept, however many bytes they have. */
+  /** Returns a mutant that keeps unverified bundle copies without a byte limit. */
   static Mutant endlessCopies() {
     return Replacing.receiver((values, held) -> {
       C3bParameters endless = Altered.of(values.c3b(), "windowBytes", Long.MAX_VALUE / 2);
@@ -38,7 +38,7 @@ final class QueueMutants {
     });
   }
 
-  /** Attestations are kept, however far ahead their bundle is. */
+  /** Returns a mutant that keeps attestations for bundles arbitrarily far ahead. */
   static Mutant endlessAttestations() {
     return Replacing.certifier(values ->
         Altered.of(values, "c3b", Altered.of(values.c3b(), "windowBundles", Integer.MAX_VALUE)));

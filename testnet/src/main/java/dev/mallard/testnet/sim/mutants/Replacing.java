@@ -23,14 +23,16 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a mutant that replaces one part of a node. */
+/** Factory methods for mutants that replace one component of a node. */
 final class Replacing {
-  /** The state machines that a node runs. */
+  /** The unmutated state machines. */
   static final StateMachines SOUND = new StateMachines() {};
 
   private Replacing() {}
 
-  /** What a replica gets in place of a message; null for nothing. */
+  /**
+   * Maps an arriving message to the message that the replica actually gets, or to null to drop it.
+   */
   interface Arrival {
     @Nullable PeerMessage of(SimReplica to, int from, PeerMessage message);
   }
@@ -96,7 +98,7 @@ final class Replacing {
         });
   }
 
-  /** The certifier is made of other values. */
+  /** Returns a mutant that builds the certifier from altered values. */
   static Mutant certifier(UnaryOperator<ReplicaValues> wrong) {
     return machines(
         new StateMachines() {
@@ -107,7 +109,7 @@ final class Replacing {
         });
   }
 
-  /** Submitting goes by other turns. */
+  /** Returns a mutant that submits deliveries according to the given turns. */
   static Mutant turns(Function<ReplicaValues, DeliveryTurns> wrong) {
     return machines(
         new StateMachines() {

@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** State machines that go by the wrong epoch's validators. */
+/** Mutants whose state machines use the validator set of the wrong epoch. */
 final class TableMutants {
   private TableMutants() {}
 
-  /** Former validators are trusted beyond the end of their epoch. */
+  /** Returns a mutant that trusts former validators for bundles after the end of their epoch. */
   static Mutant endlessEpochs() {
     return Replacing.machines(
         new StateMachines() {
@@ -43,7 +43,10 @@ final class TableMutants {
         });
   }
 
-  /** Who certifies a bundle is looked up in the newest table. */
+  /**
+   * Returns a mutant that certifies every bundle with the newest validator set, whatever the
+   * bundle's epoch.
+   */
   static Mutant certifierOfToday() {
     return Replacing.machines(
         new StateMachines() {
@@ -60,23 +63,23 @@ final class TableMutants {
         });
   }
 
-  /** Acks weigh as in the first epoch. */
+  /** Returns a mutant that weighs acks by the first epoch's validator set. */
   static Mutant acksOfFormers() {
     return sender(same -> same, TableMutants::first);
   }
 
-  /** Everything crosses by the first epoch's schedule. */
+  /** Returns a mutant that sends every bundle by the first epoch's schedule. */
   static Mutant scheduleOfFormers() {
     return sender(locals -> StakeTables.only(locals.known().getFirst()), same -> same);
   }
 
-  /** What is announced weighs as in the first epoch. */
+  /** Returns a mutant that weighs announcements by the first epoch's validator set. */
   static Mutant announcementsOfFormers() {
     return Replacing.receiver(
         (values, held) -> newReceiver(values, first(values.topology().remotes()), held));
   }
 
-  /** Turns to submit are those of the first epoch. */
+  /** Returns a mutant that assigns delivery turns by the first epoch's validator set. */
   static Mutant turnsOfFormers() {
     return Replacing.turns(values ->
         new DeliveryTurns(
@@ -85,7 +88,9 @@ final class TableMutants {
             values.delivery().turnBundles()));
   }
 
-  /** What was built in a former epoch goes by today's schedule. */
+  /**
+   * Returns a mutant that sends bundles of former epochs by the newest validator set's schedule.
+   */
   static Mutant scheduleOfToday() {
     return sender(TableMutants::newestOnly, same -> same);
   }
@@ -114,7 +119,9 @@ final class TableMutants {
         held.held());
   }
 
-  /** Tables that answer one question wrongly. */
+  /**
+   * Forwards to a history of validator sets. Subclasses override a lookup to return a wrong set.
+   */
   private static class Tables implements StakeTables {
     private final StakeTables sound;
 
@@ -167,7 +174,7 @@ final class TableMutants {
     };
   }
 
-  /** The first one is the newest for ever. */
+  /** Returns a view that reports the oldest known validator set as the newest. */
   private static StakeTables first(StakeTables sound) {
     return new Tables(sound) {
       @Override
@@ -177,7 +184,7 @@ final class TableMutants {
     };
   }
 
-  /** Those of now validated in every epoch. */
+  /** Returns a view that reports the newest validator set for every epoch. */
   private static StakeTables ofToday(StakeTables sound) {
     return new Tables(sound) {
       @Override
@@ -187,7 +194,7 @@ final class TableMutants {
     };
   }
 
-  /** Others are forgotten. */
+  /** Returns a view whose lookup by epoch finds only the newest validator set. */
   private static StakeTables newestOnly(StakeTables sound) {
     return new Tables(sound) {
       @Override

@@ -8,7 +8,7 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Parameters that are wrong. */
+/** Mutants that run with wrong protocol parameters. */
 final class ValueMutants {
   private ValueMutants() {}
 
@@ -43,23 +43,26 @@ final class ValueMutants {
                 Map.of("slotMillis", Long.MAX_VALUE, "stallMillis", Long.MAX_VALUE))));
   }
 
-  /** Four times what may be in flight. */
+  /** Quadruples the send window, in bundles and in bytes. */
   static C3bParameters wideWindow(C3bParameters p) {
     return Altered.of(
         p, Map.of("windowBundles", 4 * p.windowBundles(), "windowBytes", 4 * p.windowBytes()));
   }
 
-  /** A schedule of another length than everybody else's. */
+  /** Adds one slot to the schedule's quantum, so that it differs from the agreed value. */
   static C3bParameters otherQuantum(C3bParameters p) {
     return Altered.of(p, "quantum", p.quantum() + 1);
   }
 
-  /** Acks with every tick, whether there is news or not. */
+  /**
+   * Shortens the ack and heartbeat intervals so that an ack is sent on every tick, even if nothing
+   * has changed.
+   */
   static C3bParameters ackingEachTick(C3bParameters p) {
     return Altered.of(p, Map.of("ackIntervalMillis", 1, "heartbeatMillis", 1));
   }
 
-  /** Losses are assumed before an ack can be there. */
+  /** Sets the loss timeout to 1 ms, so that bundles count as lost before an ack can arrive. */
   static C3bParameters impatient(C3bParameters p) {
     return Altered.of(
         p,
@@ -67,7 +70,10 @@ final class ValueMutants {
             "lossTimeoutMillisInitial", 1, "lossTimeoutMillisMin", 1, "lossTimeoutMillisMax", 1));
   }
 
-  /** Fetches ask for more than a batch, and are served as much. */
+  /**
+   * Raises the size of the fetches that are requested and served to 1,000 bundles, and sets the ack
+   * interval to 1 ms.
+   */
   static C3bParameters greedy(C3bParameters p) {
     return Altered.of(p, Map.of("ackIntervalMillis", 1, "fetchBatchBundles", 1_000));
   }

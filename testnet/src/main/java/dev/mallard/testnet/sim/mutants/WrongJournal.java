@@ -12,17 +12,20 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** A journal that answers too early, loses records, or remembers wrongly. */
+/** Mutants whose journal completes commits too early, drops records or recovers a wrong state. */
 final class WrongJournal {
   private WrongJournal() {}
 
-  /** The mutant that hands it to replicas. */
+  /** Returns a mutant that wraps each replica's journal with {@code wrong}. */
   static Mutant in(UnaryOperator<Journal> wrong) {
     return Replacing.ports(
         (replica, ports) -> Altered.of(ports, "journal", wrong.apply(ports.journal())));
   }
 
-  /** Says "durable" before the fsync for commits that hold such a write. */
+  /**
+   * Returns a mutant that completes a commit before its fsync if the commit contains a write of the
+   * given type.
+   */
   static Mutant early(Class<? extends StoreWrite> kind) {
     return in(sound ->
         new ForwardingJournal(sound) {
@@ -36,7 +39,7 @@ final class WrongJournal {
         });
   }
 
-  /** Writes all but some records. */
+  /** Returns a mutant that silently drops writes of the given type. */
   static Mutant without(Class<? extends StoreWrite> kind) {
     return in(sound ->
         new ForwardingJournal(sound) {
@@ -47,7 +50,7 @@ final class WrongJournal {
         });
   }
 
-  /** Reads back something else of the source side. */
+  /** Returns a journal that alters the recovered source state with {@code wrong}. */
   static Journal remembering(Journal sound, UnaryOperator<RecoveredSource> wrong) {
     return new ForwardingJournal(sound) {
       @Override

@@ -1,4 +1,7 @@
-/** Mutants: the proof that the simulator can fail. */
+/**
+ * Mutants: deliberate bugs that the simulator must detect, which shows that its checks are
+ * effective.
+ */
 @NullMarked
 package dev.mallard.testnet.sim.mutants;
 

@@ -6,19 +6,23 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Records in which something is replaced: what a mutant hands out is else as it was. */
+/**
+ * Copies a record by reflection, replacing components by name. Mutants, forgeries and plan edits
+ * use it to change some values and keep the rest.
+ */
 public final class Altered {
   private Altered() {}
 
-  /** The same record with another value for one component. */
+  /** Returns a copy of a record in which one component has the given value. */
   public static <R> R of(R sound, String component, Object value) {
     return of(sound, Map.of(component, value));
   }
 
   /**
-   * The same record with other values for some of its components.
+   * Returns a copy of a record in which the components named in {@code changes} have new values.
    *
-   * @throws IllegalArgumentException if it has no such component, or refuses a value
+   * @throws IllegalArgumentException if the record has no such component, or its constructor
+   *     rejects a value
    */
   public static <R> R of(R sound, Map<String, ?> changes) {
     RecordComponent[] components = sound.getClass().getRecordComponents();
@@ -35,7 +39,7 @@ public final class Altered {
       }
       Class<?>[] types =
           Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-      @SuppressWarnings("unchecked") // the record's own class
+      @SuppressWarnings("unchecked") // The copy has the same class as the original.
       R altered = (R) sound.getClass().getDeclaredConstructor(types).newInstance(values);
       return altered;
     } catch (ReflectiveOperationException refused) {

@@ -3,15 +3,18 @@ package dev.mallard.testnet.sim.plan;
 import dev.mallard.testnet.sim.chain.RpcFault;
 import java.util.Set;
 
-/** Something that goes wrong for a while; times are milliseconds since the run began. */
+/**
+ * A fault that is injected into a run for a period. Times are in milliseconds since the start of
+ * the run.
+ */
 public sealed interface Fault {
-  /** When it begins. */
+  /** Returns the time at which the fault begins. */
   long from();
 
-  /** When it is over; {@link #FOR_EVER} if never. */
+  /** Returns the time at which the fault ends, or {@link #FOR_EVER} if it is permanent. */
   long to();
 
-  /** Whom it befalls; empty if that is a chain. */
+  /** Returns the affected nodes, or an empty set if the fault affects a chain. */
   default Set<Integer> nodes() {
     return switch (this) {
       case Crash crash -> Set.of(crash.node());
@@ -26,21 +29,21 @@ public sealed interface Fault {
     };
   }
 
-  /** The same fault with another end. */
+  /** Returns a copy of this fault that ends at the given time. */
   default Fault until(long to) {
     return Altered.of(this, "to", to);
   }
 
-  /** Past any run. */
+  /** The end time of a permanent fault. */
   long FOR_EVER = Long.MAX_VALUE;
 
-  /** A process is killed, and started again at the end. */
+  /** A node's process is killed, and restarted when the fault ends. */
   record Crash(int node, long from, long to) implements Fault {}
 
   /**
-   * Messages from one group of nodes to the other are lost.
+   * A network partition: messages from the nodes in {@code group} to all other nodes are lost.
    *
-   * @param isOneWay whether answers still arrive
+   * @param isOneWay whether messages to the group still arrive
    */
   record Partition(Set<Integer> group, boolean isOneWay, long from, long to) implements Fault {
     public Partition {
@@ -48,28 +51,29 @@ public sealed interface Fault {
     }
   }
 
-  /** Messages to and from a node take longer. */
+  /** Messages to and from a node are delayed by {@code extraMillis}. */
   record SlowLinks(int node, int extraMillis, long from, long to) implements Fault {}
 
   /** A node's chain RPC misbehaves. */
   record Rpc(int node, RpcFault kind, long from, long to) implements Fault {}
 
-  /** A chain makes no blocks. */
+  /** A chain produces no blocks. */
   record ChainHalt(int side, long from, long to) implements Fault {}
 
   /**
-   * A chain has heard of no newer validators of the others for so long that it trusts no validator
-   * set ([EPOCH-5]); at the end its council names who validates there now ([EPOCH-8]).
+   * A chain's Inbox no longer trusts any remote validator set, because their trusting periods have
+   * expired ([EPOCH-5]). When the fault ends, the chain's council installs the current sets
+   * ([EPOCH-8]).
    */
   record TablesEnd(int side, long from, long to) implements Fault {}
 
   /**
-   * A chain ends its epoch: from there on each validator has the stake that another one had.
+   * A chain ends its epoch, and the stakes rotate among its validators.
    *
-   * @param places by which stakes move on
-   * @param away who does not validate then
-   * @param to from when on those of this side who have left are ended as soon as they may be;
-   *     {@link #FOR_EVER} if their processes run on
+   * @param places the number of positions by which the stakes rotate
+   * @param away the nodes that are not in the new validator set
+   * @param to the time from which this side's exited validators stop their nodes as soon as they
+   *     may, or {@link #FOR_EVER} if their nodes keep running
    */
   record NewEpoch(int side, int places, Set<Integer> away, long from, long to) implements Fault {
     public NewEpoch {
@@ -77,9 +81,9 @@ public sealed interface Fault {
     }
   }
 
-  /** A node's disk takes no writes; the process is restarted at the end. */
+  /** A node's disk rejects writes. The process is restarted when the fault ends. */
   record DiskFull(int node, long from, long to) implements Fault {}
 
-  /** A node's disk answers reads with errors; the process is restarted at the end. */
+  /** A node's disk fails all reads. The process is restarted when the fault ends. */
   record DiskReads(int node, long from, long to) implements Fault {}
 }

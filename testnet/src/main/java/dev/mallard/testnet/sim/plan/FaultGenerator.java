@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Draws what goes wrong in a plan: who is Byzantine, what breaks, from when to when. */
+/** Generates a plan's random faults and chooses its Byzantine replicas. */
 final class FaultGenerator {
   private final Random random;
   private final Set<FaultKind> kinds;
@@ -28,7 +28,10 @@ final class FaultGenerator {
     this.kinds = kinds;
   }
 
-  /** The Byzantine nodes and their misbehaviour: up to r stake of either side. */
+  /**
+   * Chooses Byzantine nodes with at most {@code r} stake on each side, and returns each node's
+   * misbehaviours.
+   */
   Map<Integer, Set<Misbehaviour>> byzantine(SimPlan plan) {
     Map<Integer, Set<Misbehaviour>> byzantine = new TreeMap<>();
     boolean isLeague = random.nextBoolean();
@@ -58,7 +61,7 @@ final class FaultGenerator {
     return acts.get(random.nextInt(acts.size()));
   }
 
-  /** Replicas in random order as long as their stake together stays within a limit. */
+  /** Returns the indexes of randomly chosen replicas whose total stake is at most {@code limit}. */
   private List<Integer> withStakeUpTo(StakeTable table, BigInteger limit) {
     List<Integer> order = new ArrayList<>(IntStream.range(0, table.size()).boxed().toList());
     Collections.shuffle(order, random);
@@ -74,7 +77,7 @@ final class FaultGenerator {
     return chosen;
   }
 
-  /** What goes wrong, and when. */
+  /** Generates faults of the enabled kinds, with random start and end times. */
   List<Fault> faults(SimPlan plan, Map<Integer, Set<Misbehaviour>> byzantine) {
     List<Fault> faults = new ArrayList<>();
     if (kinds.contains(FaultKind.CRASHES_FOR_EVER)) {
@@ -94,7 +97,7 @@ final class FaultGenerator {
     return faults.stream().map(fault -> lasting(plan, fault)).toList();
   }
 
-  /** Adds one or more faults if the run has their kind. */
+  /** Adds between one and {@code countMax} faults if their kind is enabled for this run. */
   private void draw(List<Fault> faults, FaultKind kind, int countMax, Supplier<Fault> fault) {
     if (kinds.contains(kind)) {
       Stream.generate(fault).limit(1L + random.nextInt(countMax)).forEach(faults::add);
@@ -107,7 +110,10 @@ final class FaultGenerator {
     return fault.to() == Fault.FOR_EVER ? fault : fault.until(to);
   }
 
-  /** Byzantine replicas and those that never come back have together at most u stake. */
+  /**
+   * Adds permanent crashes, such that the crashed and the Byzantine replicas of a side together
+   * have at most {@code u} stake.
+   */
   private void crashesForEver(
       SimPlan plan, Map<Integer, Set<Misbehaviour>> byzantine, List<Fault> faults) {
     for (int side = 0; side < plan.sides().size(); side++) {

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.plan;
 
-/** Kinds of faults that a run has or has not. */
+/** The kinds of fault that can be enabled or disabled for a generated run. */
 enum FaultKind {
   LOSS,
   DUPLICATES,

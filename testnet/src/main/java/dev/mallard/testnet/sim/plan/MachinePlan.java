@@ -3,18 +3,19 @@ package dev.mallard.testnet.sim.plan;
 import dev.mallard.store.kv.StoreLimits;
 
 /**
- * How slow machines are: each piece of work takes up to so long. Zero means at once.
+ * The speed of the simulated machines. Each step takes a random time up to its bound; a bound of
+ * zero makes it immediate.
  *
- * @param lagMillis until a loop begins what was handed to it
- * @param workMillis signatures and disk reads
- * @param fsyncMillis a group commit
- * @param rpcMillis a call to the chain
- * @param journalCommits that may wait for the disk before bundles are turned away; a node's limit
- *     is never met in a run, few are
+ * @param lagMillis the longest delay before a loop starts queued work
+ * @param workMillis the longest time for a signature operation or a disk read
+ * @param fsyncMillis the longest time for a group commit
+ * @param rpcMillis the longest time for a call to the chain
+ * @param journalCommits the number of commits that may wait for the disk before bundles are
+ *     rejected. No run reaches a real node's limit, so only a small value exercises backpressure
  */
 public record MachinePlan(
     int lagMillis, int workMillis, int fsyncMillis, int rpcMillis, int journalCommits) {
 
-  /** As many commits as a node lets wait. */
+  /** The number of commits that a real node allows to wait for the disk. */
   public static final int JOURNAL_COMMITS_MAX = StoreLimits.defaults().journalQueueCommitsMax();
 }

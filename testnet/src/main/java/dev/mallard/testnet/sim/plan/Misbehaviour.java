@@ -5,70 +5,83 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What a Byzantine replica may do (docs/ARCHITECTURE.md); a Byzantine replica does one or several,
- * alone or with others.
+ * A way in which a Byzantine replica deviates from the protocol (see docs/ARCHITECTURE.md). A
+ * replica may combine several, alone or in collusion with other replicas.
  */
 public enum Misbehaviour {
-  /** Acknowledges what it does not have. */
+  /** Acknowledges bundles that it does not hold. */
   ACKS_HIGH,
-  /** Acknowledges nothing and complains about everything. */
+  /** Acknowledges no bundle and reports all bundles as missing. */
   ACKS_LOW,
-  /** Tells every source replica something else. */
+  /** Sends a different random ack to each source replica. */
   ACKS_RANDOM,
   /** Falsifies phi-lists only. */
   PHI_LIES,
-  /** Acknowledges nothing at all, and shares no quack. */
+  /** Sends no acks and shares no quacks. */
   NO_ACKS,
-  /** Keeps what came across to itself. */
+  /** Does not broadcast received bundles to its local peers. */
   NO_BROADCAST,
-  /** Shows what came across to a single peer, and a certificate to a few. */
+  /** Sends each received bundle, certificate and quack to only about a third of its local peers. */
   SINGLE_BROADCAST,
-  /** Offers false copies of bundles to local peers and across. */
+  /** Sends corrupted copies of bundles to local and remote peers. */
   FORGED_BUNDLES,
-  /** Sends what it heard before once more, to anybody, and in any order. */
+  /** Replays received messages to random peers, in random order. */
   REPLAYS,
-  /** Keeps what it has to say for a while, and says it in another order. */
+  /** Delays some outgoing messages and sends them in random order. */
   REORDERS,
-  /** Changes messages on the way: another number, another stream, another epoch. */
+  /** Alters the number, stream, epoch or content of outgoing messages. */
   MUTATES,
-  /** Never takes its turn to send. */
+  /** Never sends a bundle to the remote chain, even when it is scheduled to. */
   SILENT_SENDER,
-  /** Attests nothing, and collects for nobody. */
+  /** Sends no attestations and does not act as a collector. */
   NO_ATTESTATIONS,
-  /** Signs two accumulators for one bundle. */
+  /** Signs two different accumulators for the same bundle. */
   EQUIVOCATES,
-  /** Tells of bundles that do not exist, and of quacks that never were. */
+  /** Announces bundles and quacks that do not exist. */
   FALSE_ANNOUNCEMENTS,
-  /** Says nothing at all for a while, then wakes. */
+  /** Alternates between periods of complete silence and periods of activity. */
   SLEEPS,
-  /** Ends connections, each for a while. */
+  /** Closes connections to random peers, each for a random time. */
   HANGS_UP,
-  /** Sends the same over and over. */
+  /** Floods peers with repeated messages. */
   FLOODS,
-  /** Asks peers for bundles without end. */
+  /** Floods local peers with fetch requests. */
   FETCH_FLOOD,
-  /** Never takes its turn to submit. */
+  /** Never submits a delivery, even in its turn. */
   SILENT_SUBMITTER,
-  /** Submits out of turn, twice, and with wrong certificates. */
+  /**
+   * Submits each delivery with a mismatched certificate first, and twice more unchanged if that was
+   * not sent.
+   */
   RUDE_SUBMITTER,
-  /** Certifies with too little stake, in collusion, something false; shares such certificates. */
+  /**
+   * Colludes to certify forged bundles with too little stake, and shares certificates that lack a
+   * signer.
+   */
   SHORT_CERTIFICATES,
   /**
-   * Shows, and submits, false bundles that the validators of another epoch certified; speaks in the
-   * name of those who have left.
+   * Sends and submits forged bundles certified by another epoch's validators, and impersonates
+   * exited validators.
    */
   OTHER_EPOCH,
-  /** Speaks with one chain about its traffic with another; only where there are three. */
+  /**
+   * Sends a remote peer messages about that peer's streams with a third chain. Generated only for
+   * runs with more than two chains.
+   */
   MEDDLES;
 
-  /** Stays connected and says nothing: the worst for the others that does not look like a crash. */
+  /**
+   * The misbehaviours of a replica that stays connected but sends nothing. This is the worst case
+   * for the other replicas that does not look like a crash.
+   */
   public static final Set<Misbehaviour> SILENCE =
       Collections.unmodifiableSet(
           EnumSet.of(SILENT_SENDER, NO_ACKS, NO_BROADCAST, NO_ATTESTATIONS, SILENT_SUBMITTER));
 
   /**
-   * Acts that make no bundle get lost: r stake of them may not cause a resend ([LOSS-1]). A false
-   * copy does: a true one that follows it from the same peer while it is judged is passed over.
+   * The misbehaviours that cannot lose a bundle, so that up to {@code r} stake with only these must
+   * cause no resend ([LOSS-1]). Forged copies are excluded: while a forged copy is being verified,
+   * a genuine copy from the same peer is ignored.
    */
   public static final Set<Misbehaviour> HARMLESS =
       EnumSet.of(

@@ -1,13 +1,13 @@
 package dev.mallard.testnet.sim.plan;
 
 /**
- * What the network does to every message while faults last.
+ * The behaviour of the simulated network until the faults are healed.
  *
- * @param delayMillis least time in flight
- * @param jitterMillis at most so much more, each message by itself
- * @param lossPermille messages lost
- * @param duplicatePermille messages that arrive twice
- * @param isReordering whether messages of one pair may overtake each other
+ * @param delayMillis the minimum delay of a message
+ * @param jitterMillis the maximum additional delay, drawn for each message
+ * @param lossPermille the probability that a message is lost, in thousandths
+ * @param duplicatePermille the probability that a message arrives twice, in thousandths
+ * @param isReordering whether messages between two nodes may arrive out of order
  */
 public record NetPlan(
     int delayMillis,
@@ -15,12 +15,12 @@ public record NetPlan(
     int lossPermille,
     int duplicatePermille,
     boolean isReordering) {
-  /** The same network without faults. */
+  /** Returns a network with the same delays, but without loss, duplication or reordering. */
   public NetPlan healed() {
     return new NetPlan(delayMillis, jitterMillis, 0, 0, false);
   }
 
-  /** Whether it does nothing but delay. */
+  /** Returns whether the network neither loses nor duplicates messages. */
   public boolean isFaultless() {
     return lossPermille == 0 && duplicatePermille == 0;
   }

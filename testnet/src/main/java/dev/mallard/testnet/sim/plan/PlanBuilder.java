@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A plan that is being changed; what depends on a removed replica or chain goes with it. */
+/**
+ * A mutable copy of a plan. Removing a replica or a chain also removes the faults that refer to it.
+ */
 public final class PlanBuilder {
   private static final BigInteger THREE = BigInteger.valueOf(3);
 
@@ -77,13 +79,16 @@ public final class PlanBuilder {
     faults.removeIf(fault -> fault instanceof Fault.Partition cut && cut.group().size() == nodes);
   }
 
-  /** Every replica that has stake has one unit. */
+  /** Gives one unit of stake to each replica of a side that has any stake. */
   void equalStakes(int side) {
     List<Stake> stakes = sides.get(side).table().stakes();
     setStakes(side, stakes.stream().map(stake -> stake.isZero() ? stake : Stake.of(1)).toList());
   }
 
-  /** Heals earlier; faults that would begin later go, others end by then. */
+  /**
+   * Moves the healing time forward to {@code millis}. Faults that would begin later are removed,
+   * and the other temporary faults end by then.
+   */
   void healAt(long millis) {
     healAtMillis = millis;
     faults.removeIf(fault -> fault.from() >= millis);
@@ -100,7 +105,10 @@ public final class PlanBuilder {
     }
   }
 
-  /** The same kind of model for another total; a model of its own is kept as far as it is sound. */
+  /**
+   * Returns a fault model of the same kind as the table's for another total stake. Custom bounds
+   * are lowered only as far as the new total requires.
+   */
   static FaultModel rescaled(StakeTable table, Stake total) {
     FaultModel before = table.faultModel();
     if (before.equals(FaultModel.bft(table.total()))) {

@@ -23,8 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.StdConverter;
 
 /**
- * A plan as JSON, for a file that keeps a failing case: what {@link SimPlan} holds, in its words.
- * Nodes are numbered through from 0, those of the first chain first.
+ * Reads and writes a {@link SimPlan} as JSON, so that a failing case can be kept in a file. Nodes
+ * are numbered consecutively from 0, starting with the first chain.
  */
 public final class PlanFile {
   private static final JsonMapper JSON =
@@ -40,13 +40,16 @@ public final class PlanFile {
           .addMixIn(Fault.class, ByName.class)
           .build();
 
-  /** The start of a chain's profile, a flat object, that does not name its block production. */
+  /**
+   * Matches the start of a chain's profile, a flat JSON object, if the profile has no {@code
+   * production} property.
+   */
   private static final Pattern NO_PRODUCTION =
       Pattern.compile("\"blocks\"\\s*:\\s*\\{(?=\\s*\")(?![^}]*\"production\")");
 
   private static final Pattern START = Pattern.compile("^\\s*\\{(?=\\s*\")");
 
-  /** The kind of a fault is the name of its record. */
+  /** A Jackson mix-in that identifies a fault's type by the simple name of its record. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "fault")
   private interface ByName {}
 
@@ -58,7 +61,10 @@ public final class PlanFile {
     }
   }
 
-  /** Where the file differs from {@link SimPlan}. */
+  /**
+   * A Jackson mix-in for the properties whose name or form in the file differs from {@link
+   * SimPlan}.
+   */
   private interface PlanFields {
     @JsonProperty("chains")
     @JsonSerialize(contentConverter = ToChain.class)
@@ -87,14 +93,16 @@ public final class PlanFile {
 
   private PlanFile() {}
 
-  /** Writes a plan; reading the text gives the same plan. */
+  /** Returns the plan as JSON, from which {@code read} restores an equal plan. */
   public static String write(SimPlan plan) {
     DefaultPrettyPrinter lines =
         new DefaultPrettyPrinter().withObjectIndenter(new Lines(1)).withArrayIndenter(new Lines(2));
     return JSON.writer().with(lines).writeValueAsString(plan) + "\n";
   }
 
-  /** A new line for each of the outer things, so that a subject fits on one. */
+  /**
+   * Breaks lines only up to a nesting depth, so that each deeper object or array stays on one line.
+   */
   private record Lines(int depthMax) implements DefaultPrettyPrinter.Indenter {
     @Override
     public void writeIndentation(JsonGenerator json, int level) {
@@ -108,9 +116,9 @@ public final class PlanFile {
   }
 
   /**
-   * Reads a plan.
+   * Parses and validates a plan.
    *
-   * @throws PlanException saying where, and what is wrong
+   * @throws PlanException if the text is malformed or the plan is invalid
    */
   public static SimPlan read(String text) throws PlanException {
     try {
@@ -129,7 +137,10 @@ public final class PlanFile {
     }
   }
 
-  /** Adds what a file may omit. It edits the text, so that errors keep their line numbers. */
+  /**
+   * Inserts defaults for the optional properties. It edits the text instead of a parsed tree, so
+   * that errors keep their line numbers.
+   */
   private static String withDefaults(String text) {
     String whole = NO_PRODUCTION.matcher(text).replaceAll("$0\"production\": \"REGULAR\", ");
     return whole.contains("\"wire\"")

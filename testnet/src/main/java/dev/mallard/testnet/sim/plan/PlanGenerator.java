@@ -20,35 +20,41 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Draws a plan from a seed. Some runs have faults of many kinds, some of one kind only, some none:
- * what hides behind the noise of one kind shows in runs without it ("swarm testing").
+ * Generates a plan from a seed. Some runs have many kinds of fault, some only one kind, and some
+ * none ("swarm testing"): a bug that one kind of fault masks shows up in runs without that kind.
  */
 public final class PlanGenerator {
   private static final int BIG_REPLICAS_MAX = 31;
   private static final int MEDIUM_REPLICAS_MAX = 13;
   private static final int SMALL_REPLICAS_MAX = 7;
 
-  /** Where three chains are connected, each node works for two neighbours. */
+  /**
+   * The maximum size of a side in a run with three chains, where each node serves two remote
+   * chains.
+   */
   private static final int REPLICAS_OF_THREE_MAX = 4;
 
-  /** With the amount in front of it, as much as the Outbox takes. */
+  /**
+   * The padding that, after the transfer's amount, fills the largest payload that the Outbox
+   * accepts.
+   */
   private static final int PADDING_BYTES_MAX = SendRequest.PAYLOAD_BYTES_MAX - Long.BYTES;
 
-  /** So many runs have one in which stakes change. */
+  /** One run in this many has validator set changes, if it has any faults. */
   private static final int EPOCHS_ONE_IN = 5;
 
   private static final int EPOCHS_MAX = 3;
 
-  /** Of the runs with epochs. */
+  /** Among the runs with validator set changes, one in this many lets a trusting period expire. */
   private static final int TABLES_END_ONE_IN = 3;
 
-  /** So many runs have one with chains that produce blocks on demand. */
+  /** One run in this many may have chains that produce blocks on demand. */
   private static final int ON_DEMAND_ONE_IN = 11;
 
-  /** Two of so many runs have released nodes in them. */
+  /** Two runs in this many include nodes with the older, released wire version. */
   private static final int MIXED_ONE_IN = 13;
 
-  /** So many runs have one in which even the smallest sets use collectors. */
+  /** One run in this many uses collectors even in small validator sets. */
   private static final int COLLECTORS_ONE_IN = 3;
 
   private final Random random;
@@ -61,12 +67,12 @@ public final class PlanGenerator {
     this.kinds = kinds();
   }
 
-  /** The plan of a seed. */
+  /** Returns the plan for a seed. */
   public static SimPlan draw(long seed) {
     return draw(seed, Optional.empty());
   }
 
-  /** The plan of a seed with given tables. */
+  /** Returns the plan for a seed, using the given validator sets if they are present. */
   public static SimPlan draw(long seed, Optional<List<StakeTable>> tables) {
     return new PlanGenerator(seed).plan(tables);
   }
@@ -118,7 +124,8 @@ public final class PlanGenerator {
       draft.byzantine.putAll(faults.byzantine(peaceful));
     }
     draft.faults.addAll(faults.faults(peaceful, draft.byzantine));
-    if (seed % (2 * COLLECTORS_ONE_IN) == 1) { // half of the runs with collectors relay conflicts
+    if (seed % (2 * COLLECTORS_ONE_IN) == 1) {
+      // Half of the runs with collectors exercise conflict relaying.
       addToByzantine(draft, Misbehaviour.EQUIVOCATES);
     }
     if (Math.floorMod(seed, EPOCHS_ONE_IN) == EPOCHS_ONE_IN - 1 && !kinds.isEmpty()) {
@@ -127,7 +134,10 @@ public final class PlanGenerator {
     return draft.plan();
   }
 
-  /** As long as no epoch has more Byzantine replicas than may be. */
+  /**
+   * Adds up to {@code EPOCHS_MAX} validator set changes, omitting any that would exceed the fault
+   * model's bounds.
+   */
   private static void addEpochs(PlanBuilder draft) {
     Random itsOwn = new Random(draft.seed);
     for (int i = 0; i < EPOCHS_MAX; i++) {
@@ -144,7 +154,7 @@ public final class PlanGenerator {
     if (draft.seed / EPOCHS_ONE_IN % TABLES_END_ONE_IN == 0) {
       addTablesEnd(draft, itsOwn);
     }
-    if (itsOwn.nextBoolean()) { // Byzantine replicas buy the keys of those who have left
+    if (itsOwn.nextBoolean()) { // Byzantine replicas obtain the keys of exited validators.
       addToByzantine(draft, Misbehaviour.OTHER_EPOCH);
     }
     if (itsOwn.nextBoolean()) {
@@ -157,12 +167,16 @@ public final class PlanGenerator {
     draft.byzantine.replaceAll((_, acts) -> EnumSet.of(act, acts.toArray(Misbehaviour[]::new)));
   }
 
-  /** Whether an entry of its Outbox has room for its stakes. */
+  /** Returns whether the side's stakes are small enough to be encoded in a validator set update. */
   private static boolean canTell(SimPlan.Side side) {
     return side.table().total().units().bitLength() <= TableUpdate.STAKE_BITS_MAX;
   }
 
-  /** The council can name others only where others validate. */
+  /**
+   * Adds the expiry of one chain's trusted validator sets, unless that makes the plan invalid. The
+   * other chains end their epochs at the same time, because the council can install only a newer
+   * set.
+   */
   private static void addTablesEnd(PlanBuilder draft, Random itsOwn) {
     int council = itsOwn.nextInt(draft.sides.size());
     long end = 100L + itsOwn.nextInt((int) draft.healAtMillis - 200);
@@ -181,7 +195,10 @@ public final class PlanGenerator {
     }
   }
 
-  /** Nobody in half of the epochs; in some runs two thirds leave, in the others one. */
+  /**
+   * Chooses the nodes to exclude from an epoch. Half of the epochs exclude none; the others exclude
+   * each node with probability 1/3, or 2/3 in some runs.
+   */
   private static Set<Integer> away(SimPlan plan, int side, Random random) {
     if (random.nextBoolean()) {
       return Set.of();
@@ -193,7 +210,7 @@ public final class PlanGenerator {
         .collect(Collectors.toSet());
   }
 
-  // --- who ---
+  // --- validator sets ---
 
   private static int replicasMax(int chains, boolean isBig, boolean isMedium) {
     if (isBig) {
@@ -211,7 +228,10 @@ public final class PlanGenerator {
     return SimPlan.newTable(rsm, stakes(Math.max(size, another)), this::model);
   }
 
-  /** Crash faults only, the common Byzantine one, or any u and r that the stake allows. */
+  /**
+   * Draws a fault model: CFT, BFT, or random bounds {@code u} and {@code r} that the total stake
+   * allows.
+   */
   private FaultModel model(Stake total) {
     return switch (random.nextInt(6)) {
       case 0, 1 -> FaultModel.cft(total);
@@ -247,7 +267,7 @@ public final class PlanGenerator {
     return stakes;
   }
 
-  // --- how ---
+  // --- chains, network, machines and traffic ---
 
   private ChainProfile chain() {
     int[] blockMillis = {200, 400, 1_000};
@@ -261,7 +281,10 @@ public final class PlanGenerator {
     return chain;
   }
 
-  /** Such runs go through all combinations, in base 3. No random number is drawn for it. */
+  /**
+   * Returns a side's block production. The selected seeds enumerate all combinations, with one
+   * base-3 digit for each side. This consumes no random number.
+   */
   private BlockProduction production(int side) {
     if (Math.floorMod(seed, ON_DEMAND_ONE_IN) != ON_DEMAND_ONE_IN - 1) {
       return BlockProduction.REGULAR;
@@ -296,7 +319,10 @@ public final class PlanGenerator {
         1 + random.nextInt(32));
   }
 
-  /** No random number is drawn for it. */
+  /**
+   * Derives the wire versions and the use of collectors from the seed, without consuming a random
+   * number.
+   */
   private WirePlan wire() {
     boolean isMixed = Math.floorMod(seed, MIXED_ONE_IN) < 2;
     int releasedEvery = isMixed ? 1 + Math.floorMod(seed / MIXED_ONE_IN, 4) : 0;
@@ -313,7 +339,10 @@ public final class PlanGenerator {
         has(FaultKind.DISORDER));
   }
 
-  /** Sometimes so few that the disk has no room now and then. */
+  /**
+   * Draws the machines' speed. One seed in four gets a journal queue of 1 to 4 commits, to exercise
+   * backpressure.
+   */
   private MachinePlan machine() {
     int journalCommits = seed % 4 == 3 ? 1 + (int) (seed / 4 % 4) : MachinePlan.JOURNAL_COMMITS_MAX;
     return random.nextInt(3) == 0

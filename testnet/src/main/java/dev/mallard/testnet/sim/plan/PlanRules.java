@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a plan must keep to for the guarantees to be owed: Byzantine stake within r, failures within
- * u, faults before healing.
+ * Validates a plan. The guarantees apply only if Byzantine stake is at most {@code r}, permanently
+ * faulty stake is at most {@code u}, and all faults begin before healing.
  */
 public final class PlanRules {
   private static final int COUNT_MAX = 1_000_000;
@@ -18,7 +18,7 @@ public final class PlanRules {
 
   private PlanRules() {}
 
-  /** Why nothing can be asked of a run of the plan; empty if it is sound. */
+  /** Returns the reason why the plan is invalid, or an empty string if it is valid. */
   public static String objection(SimPlan plan) {
     String size = sizes(plan);
     if (!size.isEmpty()) {
@@ -40,7 +40,10 @@ public final class PlanRules {
         .orElse("");
   }
 
-  /** Why too much stake is Byzantine or gone in one epoch of a side; empty if not. */
+  /**
+   * Returns an error if too much stake is Byzantine or permanently crashed in one epoch of a side,
+   * or else an empty string.
+   */
   private static String stakes(SimPlan plan, int side, StakeTable table) {
     FaultModel model = table.faultModel();
     String who = "Byzantine replicas of side " + plan.sideName(side);
@@ -57,7 +60,7 @@ public final class PlanRules {
         : who + " have stake " + failing + ", at most u = " + model.u();
   }
 
-  /** What no run could be made of; empty if there is nothing. */
+  /** Returns an error if a count, time or node number is out of range, or else an empty string. */
   private static String sizes(SimPlan plan) {
     List<Integer> counts =
         List.of(

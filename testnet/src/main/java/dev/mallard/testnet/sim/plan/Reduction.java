@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Ways to make a plan smaller, the boldest first. Each proposes plans; none looks whether they
- * fail.
+ * The strategies for shrinking a plan, most aggressive first. Each proposes candidates; the caller
+ * checks whether they still fail.
  */
 public enum Reduction {
-  /** Fewer faults: halves, quarters, single ones. */
+  /** Removes faults: all of them, then halves, quarters and so on, down to single faults. */
   FAULTS {
     @Override
     public List<SimPlan> of(SimPlan plan) {
@@ -26,7 +26,7 @@ public enum Reduction {
       return smaller;
     }
   },
-  /** Fewer Byzantine replicas. */
+  /** Makes all Byzantine replicas honest, or one of them. */
   BYZANTINE {
     @Override
     public List<SimPlan> of(SimPlan plan) {
@@ -38,7 +38,7 @@ public enum Reduction {
       return smaller;
     }
   },
-  /** Fewer replicas. */
+  /** Removes half of a side's replicas, or a single replica. */
   REPLICAS {
     @Override
     public List<SimPlan> of(SimPlan plan) {
@@ -65,7 +65,7 @@ public enum Reduction {
       smaller.add(cut);
     }
   },
-  /** Fewer transfers and probes. */
+  /** Reduces the number of transfers or probes. */
   TRANSFERS {
     @Override
     public List<SimPlan> of(SimPlan plan) {
@@ -84,7 +84,7 @@ public enum Reduction {
       return smaller;
     }
   },
-  /** Fewer things that a Byzantine replica does. */
+  /** Removes one misbehaviour from a Byzantine replica that has several. */
   ACTS {
     @Override
     public List<SimPlan> of(SimPlan plan) {
@@ -100,7 +100,10 @@ public enum Reduction {
       return smaller;
     }
   },
-  /** A calmer network, quicker machines, chains without whims, plain messages. */
+  /**
+   * Simplifies the environment: removes network faults, machine delays, older nodes, chain faults,
+   * padding, or failing and expiring transfers.
+   */
   WEATHER {
     @Override
     public List<SimPlan> of(SimPlan plan) {
@@ -125,7 +128,7 @@ public enum Reduction {
           plan.with(d -> d.traffic = Altered.of(d.traffic, "deadlinePermille", 0)));
     }
   },
-  /** Shorter faults, and an earlier end of them all. */
+  /** Heals earlier, or halves the duration of a fault. */
   TIME {
     @Override
     public List<SimPlan> of(SimPlan plan) {
@@ -149,7 +152,7 @@ public enum Reduction {
       return smaller;
     }
   },
-  /** Equal stakes. */
+  /** Equalizes the stakes of a side. */
   STAKES {
     @Override
     public List<SimPlan> of(SimPlan plan) {
@@ -161,7 +164,10 @@ public enum Reduction {
   private static final long HEAL_MILLIS_MIN = 1_000;
   private static final long FAULT_MILLIS_MIN = 200;
 
-  /** Smaller plans, none equal to the one given. */
+  /**
+   * Returns candidate simplifications of the plan. A candidate may equal the plan if there is
+   * nothing to simplify.
+   */
   public abstract List<SimPlan> of(SimPlan plan);
 
   private static SimPlan.Side calm(SimPlan.Side side) {

@@ -10,14 +10,15 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * Stake tables as people write them: {@code 40,30,20,10/25,25,25,25}, with a fault model for all
- * sides or for each: {@code bft}, {@code cft}, or u and r as in {@code 33:10}.
+ * Parses validator sets from the command line. Stakes are written as {@code
+ * 40,30,20,10/25,25,25,25}. The fault model, given once or for each side, is {@code bft}, {@code
+ * cft}, or u and r as in {@code 33:10}.
  */
 public final class SideSpec {
-  /** Chains at the most. */
+  /** The maximum number of chains in a run. */
   public static final int SIDES_MAX = 4;
 
-  /** Replicas of a side at the most. */
+  /** The maximum number of replicas that can be specified for a side. */
   public static final int REPLICAS_MAX = 31;
 
   private static final String STAKES_REMEDY =
@@ -28,10 +29,11 @@ public final class SideSpec {
   private SideSpec() {}
 
   /**
-   * Reads all sides.
+   * Returns the validator set of each side.
    *
-   * @param models one for each side, or one for all
-   * @throws IllegalArgumentException naming what is wrong, its value and what is allowed
+   * @param models one fault model for each side, or a single model for all sides
+   * @throws IllegalArgumentException if a value is invalid; the message names it and the allowed
+   *     values
    */
   public static List<StakeTable> parse(String stakes, String models) {
     String[] sides = stakes.split("/", -1);
@@ -108,7 +110,8 @@ public final class SideSpec {
     return new BigInteger(text.trim());
   }
 
-  @SuppressWarnings("AnnotateFormatMethod") // its annotation is no dependency of ours
+  // The @FormatMethod annotation is not on the class path.
+  @SuppressWarnings("AnnotateFormatMethod")
   private static IllegalArgumentException invalid(String format, Object... values) {
     return new IllegalArgumentException(String.format(Locale.ROOT, format, values));
   }

@@ -24,12 +24,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Everything that is decided before a run; with the seed it decides the run.
+ * The complete input of a simulator run. Equal plans, including the seed, produce identical runs.
  *
- * @param sides the RSMs, each connected to all others; nodes are numbered through, those of the
- *     first side first
- * @param faults until {@code healAtMillis}, then all but crashes for ever are over
- * @param byzantine Byzantine nodes and what they do; they go on after healing
+ * @param sides the RSMs, each connected to all others. Nodes are numbered consecutively, starting
+ *     with the first side
+ * @param faults the injected faults. All except permanent crashes end by {@code healAtMillis}
+ * @param byzantine the misbehaviours of each Byzantine node, which continue after healing
  */
 public record SimPlan(
     long seed,
@@ -47,13 +47,13 @@ public record SimPlan(
   private static final int QUEUE_MIN = 256;
   private static final int QUEUE_PER_NODE = 32;
 
-  /** One RSM: who validates, and how its chain behaves. */
+  /** One RSM: its first validator set and the behaviour of its chain. */
   public record Side(StakeTable table, ChainProfile chain) {}
 
   /**
-   * A validator set with the simulator's keys.
+   * Creates a first-epoch validator set with the simulator's keys.
    *
-   * @param model gives the fault model for the total stake
+   * @param model computes the fault model from the total stake
    */
   public static StakeTable newTable(
       long rsm, List<Stake> stakes, Function<Stake, FaultModel> model) {
@@ -76,39 +76,41 @@ public record SimPlan(
     byzantine = Collections.unmodifiableMap(sorted);
   }
 
-  /** A changed copy. */
+  /** Returns a copy of this plan with the given change applied. */
   public SimPlan with(Consumer<PlanBuilder> change) {
     PlanBuilder draft = new PlanBuilder(this);
     change.accept(draft);
     return draft.plan();
   }
 
-  /** A side's first validator set. */
+  /** Returns a side's first validator set. */
   public StakeTable table(int side) {
     return sides.get(side).table();
   }
 
-  /** How a side's chain behaves. */
   public ChainProfile chain(int side) {
     return sides.get(side).chain();
   }
 
-  /** The wire version that two connected nodes agree on ([WIRE-1]). */
+  /** Returns the wire version that two connected nodes agree on ([WIRE-1]). */
   public int wireVersion(int node, int other) {
     return Math.min(wire.versionOf(indexOf(node)), wire.versionOf(indexOf(other)));
   }
 
-  /** Whether a side's first validator set is large enough for collectors ([CERT-4]). */
+  /** Returns whether a side's first validator set is large enough to use collectors ([CERT-4]). */
   public boolean hasCollectors(int side) {
     return table(side).size() > wire.allToAllMax();
   }
 
-  /** Whether two nodes exchange nothing that a released node would not understand. */
+  /** Returns whether two nodes use the older, released wire version, which has no collectors. */
   public boolean isReleased(int node, int other) {
     return wireVersion(node, other) < WireFormat.VERSION_LINEAR;
   }
 
-  /** Who validates a side, epoch by epoch; all of its replicas in the first one. */
+  /**
+   * Returns a side's validator sets in epoch order. The first set contains all of the side's
+   * replicas.
+   */
   public List<StakeTable> tables(int side) {
     List<StakeTable> tables = new ArrayList<>(List.of(table(side)));
     List<Stake> stakes = new ArrayList<>(tables.getFirst().stakes());
@@ -123,7 +125,10 @@ public record SimPlan(
     return List.copyOf(tables);
   }
 
-  /** Nobody is left out if that would leave no stake. */
+  /**
+   * Returns an epoch's validator set without the nodes in {@code away}, or with all nodes if no
+   * stake would remain.
+   */
   private StakeTable without(Set<Integer> away, int side, List<Stake> stakes, Epoch epoch) {
     StakeTable all = table(side);
     List<Validator> validators = new ArrayList<>();
@@ -140,17 +145,17 @@ public record SimPlan(
     return new StakeTable(all.rsm(), epoch, validators, model);
   }
 
-  /** Whether nobody's stake changes. */
+  /** Returns whether the plan has no validator set change. */
   public boolean isSteady() {
     return faults.stream().noneMatch(Fault.NewEpoch.class::isInstance);
   }
 
-  /** All replicas of all sides. */
+  /** Returns the number of nodes on all sides. */
   public int nodes() {
     return nodeOf(sides.size(), 0);
   }
 
-  /** Which side a node belongs to. */
+  /** Returns the side that a node belongs to. */
   public int sideOf(int node) {
     int side = 0;
     for (int left = node; left >= table(side).size(); side++) {
@@ -159,17 +164,18 @@ public record SimPlan(
     return side;
   }
 
-  /** A node's index in its stake table. */
+  /** Returns a node's index in its side's first validator set. */
   public int indexOf(int node) {
     return node - nodeOf(sideOf(node), 0);
   }
 
-  /** Who a node is. */
   public ReplicaId replicaOf(int node) {
     return table(sideOf(node)).replica(indexOf(node));
   }
 
-  /** The node of a replica. */
+  /**
+   * Returns the node number of the replica with the given index in a side's first validator set.
+   */
   public int nodeOf(int side, int index) {
     int node = index;
     for (int before = 0; before < side; before++) {
@@ -178,7 +184,10 @@ public record SimPlan(
     return node;
   }
 
-  /** The plan as two of the sides see it: without the others and what befalls them alone. */
+  /**
+   * Returns this plan restricted to two sides, without the other sides and the faults that affect
+   * only those.
+   */
   public SimPlan between(int one, int other) {
     PlanBuilder draft = new PlanBuilder(this);
     for (int side = sides.size() - 1; side >= 0; side--) {
@@ -189,53 +198,59 @@ public record SimPlan(
     return draft.plan();
   }
 
-  /** Whether a node is down from some time on. */
+  /** Returns whether a node crashes permanently during the run. */
   public boolean isLostForEver(int node) {
     return faults.stream()
         .anyMatch(f ->
             f instanceof Fault.Crash crash && crash.node() == node && f.to() == Fault.FOR_EVER);
   }
 
-  /** Bundles of a turn to deliver: few, so that a run sees many turns. */
+  /**
+   * Returns the number of bundles in a delivery turn. It is small, so that a run has many turns.
+   */
   public int turnBundles() {
     return 1 + (int) (seed % 8);
   }
 
   /**
-   * Work that may wait on a loop or for workers: less than in a real node, so that runs get there.
+   * Returns the capacity of the loops' and workers' queues. It is smaller than in a real node, so
+   * that runs reach it.
    */
   public int queueMax() {
     return Math.max(QUEUE_MIN, QUEUE_PER_NODE * nodes());
   }
 
-  /** A node's limits but for the commits that may wait for the disk. */
+  /** Returns a node's default store limits, with this plan's journal queue capacity. */
   public StoreLimits storeLimits() {
     return Altered.of(StoreLimits.defaults(), "journalQueueCommitsMax", machine.journalCommits());
   }
 
   /**
-   * Whether nothing at all goes wrong: no fault, no Byzantine replica, and all that is sent is
-   * taken.
+   * Returns whether the plan has no faults, no Byzantine replicas, no message loss or duplication,
+   * and no journal backpressure.
    */
   public boolean isFaultless() {
     return faults.isEmpty() && byzantine.isEmpty() && isAllTaken();
   }
 
-  /** Whether the network only delays, and no disk is so far behind that bundles are turned away. */
+  /**
+   * Returns whether the network neither loses nor duplicates messages, and the journal queue is too
+   * large to reject bundles.
+   */
   public boolean isAllTaken() {
     return net.isFaultless() && machine.journalCommits() == MachinePlan.JOURNAL_COMMITS_MAX;
   }
 
-  /** Whether a side's chain keeps its blocks and its pool does what it should. */
+  /** Returns whether a side's chain has no reorgs and no transaction pool faults. */
   public boolean isCalm(int side) {
     ChainProfile chain = chain(side);
     return chain.equals(chain.calmed());
   }
 
   /**
-   * Whether a takeover waits long enough: T blocks outlast a bundle's broadcast to the replica
-   * whose turn it is, its submission, the block that takes it and the news of it. Otherwise two may
-   * pay though nothing is wrong ([DLV-2]).
+   * Returns whether the takeover timeout of T blocks outlasts a bundle's broadcast to the
+   * submitter, its submission, its inclusion in a block and the notification of that block.
+   * Otherwise two replicas may pay for the same delivery in a fault-free run ([DLV-2]).
    */
   public boolean isTakeoverTimeoutSafe(int side) {
     long broadcast = (long) net.delayMillis() + net.jitterMillis() + machine.workMillis();
@@ -245,7 +260,7 @@ public record SimPlan(
         > broadcast + disk + submission + 5L * machine.lagMillis();
   }
 
-  /** A few lines for people. */
+  /** Returns a human-readable, multi-line summary of the plan. */
   public String describe() {
     StringBuilder text = new StringBuilder();
     for (int side = 0; side < sides.size(); side++) {
@@ -266,17 +281,17 @@ public record SimPlan(
     return text.append("healed at ").append(healAtMillis).append(" ms").toString();
   }
 
-  /** {@code a0}, {@code b3}: side and index. */
+  /** Returns a node's name, made of its side and index, such as {@code a0} or {@code b3}. */
   public String nameOf(int node) {
     return sideName(sideOf(node)) + indexOf(node);
   }
 
-  /** {@code a} for the chain with the number 1, {@code b} for 2. */
+  /** Returns a side's name: {@code a} for chain 1, {@code b} for chain 2, and so on. */
   public String sideName(int side) {
     return Character.toString((char) ('a' + table(side).rsm().value() - 1));
   }
 
-  /** All nodes of a side. */
+  /** Returns the node numbers of a side. */
   public IntStream nodesOf(int side) {
     return IntStream.range(0, table(side).size()).map(i -> nodeOf(side, i));
   }

@@ -11,11 +11,12 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A fake of secp256k1 for the simulator, a thousand times cheaper: a signature is the signer's
- * address, zeros, and 64 bits mixed from the digest and a secret that follows from the address. It
- * is no cryptography. What it keeps is what the protocol relies on: a signature fits one digest and
- * one address, any changed bit spoils it, and only the holder of a key can make one, since nothing
- * in the simulator computes the mix for somebody else's key.
+ * A fake of secp256k1 for the simulator, about a thousand times cheaper. A signature consists of
+ * the signer's address, zeros, and a 64-bit tag mixed from the digest, the address and a constant.
+ *
+ * <p>The scheme is not secure, but it has the properties that the protocol relies on: a signature
+ * matches one digest and one address, and changing any bit invalidates it. Only a key's holder
+ * signs with it, because no simulator code computes the tag for another replica's key.
  */
 public final class SimSignatures implements SignatureScheme {
   private static final int KEY_BYTES = 32;
@@ -24,9 +25,10 @@ public final class SimSignatures implements SignatureScheme {
   private static final int PLACE_BITS = 12;
   private static final long SECRET = 0x6d61_6c6c_6172_6473L;
 
-  /** The private key of a replica, numbered from 0, of a cluster: never the same for two. */
+  /** Returns a private key that is unique to the given RSM and zero-based replica index. */
   public static byte[] privateKey(long rsm, int replica) {
-    long place = (long) replica << (Long.SIZE - PLACE_BITS); // as in validator sets, keys ascend
+    // Addresses ascend with the index, as in a validator set.
+    long place = (long) replica << (Long.SIZE - PLACE_BITS);
     return ByteBuffer.allocate(KEY_BYTES)
         .putLong(Chance.mix(rsm))
         .position(ADDRESS_AT)
@@ -57,7 +59,7 @@ public final class SimSignatures implements SignatureScheme {
         : Optional.empty();
   }
 
-  /** The last 20 bytes of the key. */
+  /** Returns the last 20 bytes of the key as its address. */
   @Override
   public BridgeAddress addressOf(byte[] privateKey) {
     if (privateKey.length != KEY_BYTES) {
@@ -66,7 +68,7 @@ public final class SimSignatures implements SignatureScheme {
     return BridgeAddress.of(Arrays.copyOfRange(privateKey, ADDRESS_AT, KEY_BYTES));
   }
 
-  /** Of the digest and of the address that {@code compact} begins with. */
+  /** Computes the 64-bit tag from the digest and the address at the start of {@code compact}. */
   private static long tag(Hash32 digest, byte[] compact) {
     ByteBuffer address = ByteBuffer.wrap(compact);
     long tag = Chance.mix(SECRET ^ address.getLong(0));

@@ -1,14 +1,15 @@
 package dev.mallard.testnet.sim.plan;
 
 /**
- * What clients send on each chain.
+ * The traffic that clients send on each chain.
  *
- * @param transfers on each chain
- * @param gapMillis between two of them on the average
- * @param paddingBytesMax payload beyond what a transfer needs
- * @param failPermille transfers to recipients that refuse
- * @param deadlinePermille transfers whose deadline is short
- * @param probes transfers on each chain after the faults, which must arrive in time
+ * @param transfers the number of transfers on each chain
+ * @param gapMillis the mean interval between transfers
+ * @param paddingBytesMax the maximum size of the padding in a transfer's payload
+ * @param failPermille the share of transfers whose recipient reverts, in thousandths
+ * @param deadlinePermille the share of transfers with a short deadline, in thousandths
+ * @param probes the number of transfers sent on each chain after healing, which must arrive within
+ *     the liveness bound
  */
 public record TrafficPlan(
     int transfers,

@@ -4,14 +4,16 @@ import dev.mallard.certify.Routing;
 import dev.mallard.wire.WireFormat;
 
 /**
- * Which control traffic the replicas of a run exchange.
+ * The wire versions of a run's replicas, and the threshold for using collectors.
  *
- * @param releasedEvery every replica whose index is a multiple of this acts as a released node: it
- *     sends and understands nothing of {@link WireFormat#VERSION_LINEAR}. 0 for none, 1 for all
- * @param allToAllMax the largest validator set in which attestations go to everybody
+ * @param releasedEvery every replica whose index is a multiple of this value acts as a released
+ *     node, which neither sends nor understands the messages of {@link WireFormat#VERSION_LINEAR};
+ *     0 selects no replica and 1 selects all
+ * @param allToAllMax the size of the largest validator set in which attestations go to every local
+ *     peer
  */
 public record WirePlan(int releasedEvery, int allToAllMax) {
-  /** Only current nodes, set as they ship. */
+  /** The plan in which all nodes have the current wire version and the default threshold. */
   public static final WirePlan CURRENT = new WirePlan(0, Routing.ALL_TO_ALL_MAX);
 
   public WirePlan {
@@ -20,7 +22,10 @@ public record WirePlan(int releasedEvery, int allToAllMax) {
     }
   }
 
-  /** The highest wire version of the replica with this index in its side's first stake table. */
+  /**
+   * Returns the highest wire version of the replica with this index in its side's first validator
+   * set.
+   */
   public int versionOf(int index) {
     boolean isReleased = releasedEvery > 0 && index % releasedEvery == 0;
     return isReleased ? WireFormat.VERSION_LINEAR - 1 : WireFormat.VERSION_MAX;

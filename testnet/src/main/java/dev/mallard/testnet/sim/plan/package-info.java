@@ -1,4 +1,7 @@
-/** The plan of a run: its values and faults, drawn from a seed, saved, read and reduced. */
+/**
+ * The plan of a simulator run: its parameters and faults. Plans are generated from a seed, saved as
+ * JSON and shrunk.
+ */
 @NullMarked
 package dev.mallard.testnet.sim.plan;
 

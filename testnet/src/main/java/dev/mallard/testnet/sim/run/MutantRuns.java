@@ -13,19 +13,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.LongFunction;
 
-/** How many seeds it takes to find each mutant. */
+/** Measures how many seeds the simulator needs to detect each mutant. */
 public final class MutantRuns {
   private final LongFunction<SimPlan> plans;
   private final RunLog log;
 
   /**
-   * What came of one mutant.
+   * The result of the search for one mutant.
    *
-   * @param seeds runs up to the first violation, or all that were tried
-   * @param violation the first one; empty if none was found
+   * @param seeds the number of seeds that were run, including the first that caused a violation
+   * @param violation the first violation, or empty if the mutant survived
    */
   public record Caught(NamedMutant named, long seeds, Optional<Violation> violation) {
-    /** A row of the report. */
+    /** Formats this result as a row of the text report. */
     public String describe() {
       return String.format(
           java.util.Locale.ROOT,
@@ -37,13 +37,16 @@ public final class MutantRuns {
     }
   }
 
-  /** Runs of plans that follow from their seeds. */
+  /** Creates a runner that gets the plan for each seed from {@code plans}. */
   public MutantRuns(LongFunction<SimPlan> plans, RunLog log) {
     this.plans = plans;
     this.log = log;
   }
 
-  /** Runs seeds 1, 2, 3 … for each until it is found, or up to a number of them; blocks. */
+  /**
+   * Runs each mutant with seeds from 1 up, until it is detected or {@code seedsMax} is reached.
+   * Blocks until all searches have finished.
+   */
   public List<Caught> run(List<NamedMutant> all, long seedsMax, int jobs)
       throws InterruptedException {
     try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
@@ -73,7 +76,10 @@ public final class MutantRuns {
     return new Caught(named, seedsMax, Optional.empty());
   }
 
-  /** The median of seeds needed; one that was not found counts as all that were tried. */
+  /**
+   * Returns the median number of seeds needed. A surviving mutant counts with the number of seeds
+   * tried.
+   */
   public static long median(List<Caught> caught) {
     List<Long> seeds = caught.stream().map(Caught::seeds).sorted().toList();
     return seeds.get(seeds.size() / 2);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reports as JSON. */
+/** Formats the results of seed and mutant runs as JSON. */
 public final class RunJson {
   private RunJson() {}
 
@@ -26,7 +26,7 @@ public final class RunJson {
 
   record Row(String name, String what, boolean caught, long seeds, Optional<String> clause) {}
 
-  /** A range of seeds. */
+  /** Returns the report on a range of seeds as JSON. */
   public static String of(SeedRuns.Report report) {
     Map<String, Long> clauses = new LinkedHashMap<>();
     for (Clause clause : Clause.values()) {
@@ -45,7 +45,7 @@ public final class RunJson {
             clauses));
   }
 
-  /** Mutants. */
+  /** Returns the results of the mutant searches as JSON. */
   public static String of(List<MutantRuns.Caught> runs) {
     List<Row> rows = runs.stream().map(RunJson::row).toList();
     long caught = rows.stream().filter(Row::caught).count();

@@ -2,25 +2,24 @@ package dev.mallard.testnet.sim.run;
 
 import java.io.PrintWriter;
 
-/** Lines of progress on long work, at most one in a while; any thread. */
+/** A thread-safe log for long runs, which prints at most one progress line every three seconds. */
 public final class RunLog {
   private static final long GAP_NANOS = 3_000_000_000L;
 
   private final PrintWriter out;
   private long lastAt = System.nanoTime();
 
-  /** Writes to a console or log. */
   public RunLog(PrintWriter out) {
     this.out = out;
   }
 
-  /** A line that must not be missed. */
+  /** Prints a line without throttling. */
   public synchronized void say(String line) {
     out.println(line);
     out.flush();
   }
 
-  /** A line of progress, unless there was one just now. */
+  /** Prints a progress line, unless the previous one was printed less than three seconds ago. */
   public synchronized void progress(String line) {
     long now = System.nanoTime();
     if (now - lastAt >= GAP_NANOS) {

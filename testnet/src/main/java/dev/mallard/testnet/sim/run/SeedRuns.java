@@ -18,7 +18,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
-/** Runs a range of seeds on a few threads; each run is alone on its thread. */
+/** Runs a range of seeds in parallel. Each run executes on a single thread. */
 public final class SeedRuns {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -33,16 +33,16 @@ public final class SeedRuns {
   private final AtomicLong cpuNanos = new AtomicLong();
 
   /**
-   * A run that broke a guarantee.
+   * A run that violated a guarantee.
    *
-   * @param atMillis virtual time
+   * @param atMillis the virtual time of the violation
    */
   public record Failure(long seed, String clause, String what, long atMillis) {}
 
   /**
-   * What came of a range.
+   * The results of a range of seeds.
    *
-   * @param cpuMillis of the threads that ran, together
+   * @param cpuMillis the total CPU time of all runs
    */
   public record Report(
       long from,
@@ -54,17 +54,16 @@ public final class SeedRuns {
       long wallMillis,
       Coverage coverage) {}
 
-  /**
-   * Runs of plans that follow from their seeds.
-   *
-   * @param plans makes the plan of a seed
-   */
+  /** Creates a runner that gets the plan for each seed from {@code plans}. */
   public SeedRuns(LongFunction<SimPlan> plans, RunLog log) {
     this.plans = plans;
     this.log = log;
   }
 
-  /** Runs seeds {@code from .. from+count-1}; blocks. */
+  /**
+   * Runs {@code count} seeds starting at {@code from} on {@code jobs} threads, and blocks until all
+   * have finished.
+   */
   public Report run(long from, long count, int jobs) throws InterruptedException {
     long begun = System.nanoTime();
     next.set(from);

@@ -1,4 +1,4 @@
-/** Many runs: ranges of seeds, mutants, and what came of them. */
+/** Runs the simulator over ranges of seeds and over mutants, and reports the results. */
 @NullMarked
 package dev.mallard.testnet.sim.run;
 

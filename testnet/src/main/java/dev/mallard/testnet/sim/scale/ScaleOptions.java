@@ -21,13 +21,15 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What a scale run goes through: every size with every spread of stake and every share of it
- * silent.
+ * The parameters of a scale run, which simulates every combination of size, stake distribution and
+ * silent share.
  *
- * @param sizes replicas a side
- * @param silentPercents of each side's stake: replicas that are up, hear everything and say nothing
- * @param transfersMax on each chain, one a second
- * @param messagesMax fewer transfers where more signatures than this would be verified
+ * @param sizes the numbers of replicas per side
+ * @param silentPercents the percentages of each side's stake held by replicas that stay connected
+ *     and receive messages, but send none
+ * @param transfersMax the maximum number of transfers on each chain, sent at one per second
+ * @param messagesMax the budget of signature verifications, which reduces the number of transfers
+ *     for large sets
  */
 public record ScaleOptions(
     List<Integer> sizes,
@@ -35,10 +37,16 @@ public record ScaleOptions(
     List<Integer> silentPercents,
     int transfersMax,
     long messagesMax) {
-  /** Above it more than r of a Byzantine table would be silent, and nothing is owed. */
+  /**
+   * The largest silent share. A larger share would exceed {@code r} in a BFT validator set, so the
+   * guarantees would not apply.
+   */
   public static final int SILENT_PERCENT_MAX = 33;
 
-  /** The first bundle is not measured alone: every replica hears of it. */
+  /**
+   * The minimum number of transfers. The first bundle alone is not representative, because every
+   * replica gets messages about it.
+   */
   public static final int TRANSFERS_MIN = 3;
 
   private static final int GAP_MILLIS = 1_000;
@@ -52,7 +60,7 @@ public record ScaleOptions(
         percent -> check("percent of the stake silent", percent, 0, SILENT_PERCENT_MAX));
   }
 
-  /** From a small network to the largest validator sets, as docs/SCALE.md shows them. */
+  /** Returns the options used for docs/SCALE.md, from 4 to 1,000 replicas per side. */
   public static ScaleOptions defaults() {
     return new ScaleOptions(
         List.of(4, 10, 19, 50, 100, 300, 1000),
@@ -62,12 +70,11 @@ public record ScaleOptions(
         4_000_000);
   }
 
-  /** With only these sizes. */
   public ScaleOptions withSizes(List<Integer> chosen) {
     return new ScaleOptions(chosen, stakes, silentPercents, transfersMax, messagesMax);
   }
 
-  /** With so many transfers at every size. */
+  /** Returns a copy that sends exactly this many transfers at every size. */
   public ScaleOptions withTransfers(int transfers) {
     check("transfers", transfers, TRANSFERS_MIN, 10_000);
     return new ScaleOptions(sizes, stakes, silentPercents, transfers, Long.MAX_VALUE);
@@ -79,7 +86,10 @@ public record ScaleOptions(
     }
   }
 
-  /** Two calm chains whose replicas differ in stake alone. */
+  /**
+   * Returns a plan with two fault-free chains of {@code size} replicas each, of which up to {@code
+   * silentPercent} percent of the stake is silent.
+   */
   SimPlan plan(int size, ScaleStakes spread, int silentPercent) {
     int transfers = Math.clamp(messagesMax / (8L * size * size), TRANSFERS_MIN, transfersMax);
     SimPlan.Side left = side(1, size, spread);
@@ -111,7 +121,10 @@ public record ScaleOptions(
         SimPlan.newTable(rsm, spread.of(size), FaultModel::bft), ChainProfile.calm(GAP_MILLIS, 0));
   }
 
-  /** Replicas in a shuffled order, each that still fits below the percentage. */
+  /**
+   * Returns the indexes of randomly chosen replicas that together hold at most {@code percent}
+   * percent of the stake.
+   */
   private static List<Integer> silent(StakeTable table, int percent, long seed) {
     List<Integer> order = new ArrayList<>(IntStream.range(0, table.size()).boxed().toList());
     Collections.shuffle(order, new Random(seed));

@@ -7,7 +7,7 @@ import java.util.Locale;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a scale run found, one row a run. */
+/** The results of a scale run, with one row for each simulated configuration. */
 public record ScaleReport(List<ScaleRow> runs) {
   private static final List<String> HEAD =
       List.of(
@@ -30,7 +30,7 @@ public record ScaleReport(List<ScaleRow> runs) {
     runs = List.copyOf(runs);
   }
 
-  /** A table for people: figures of one bundle. */
+  /** Returns a text table of the costs and latencies per bundle. */
   public String toText() {
     TextTable table = new TextTable(HEAD);
     for (ScaleRow run : runs) {
@@ -58,7 +58,7 @@ public record ScaleReport(List<ScaleRow> runs) {
     return String.format(Locale.ROOT, "%,." + digits + "f", value);
   }
 
-  /** All figures for programs. */
+  /** Returns all figures as JSON. */
   public String toJson() {
     return JsonMapper.builder()
         .enable(SerializationFeature.INDENT_OUTPUT)

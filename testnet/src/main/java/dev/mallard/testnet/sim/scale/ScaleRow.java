@@ -4,20 +4,22 @@ import dev.mallard.testnet.sim.trace.Trace;
 import java.util.Map;
 
 /**
- * One run of one size. Counts are of both streams together and the same on every machine.
+ * The measurements of one configuration in a scale run. Counts cover both streams and are the same
+ * on every machine.
  *
- * @param size replicas a side
- * @param silentPercent of each side's stake at most
- * @param honest replicas of both sides that do what the protocol says
- * @param crossingsMax the most often that one bundle was sent across
- * @param messages of honest replicas, by kind
- * @param bytes of these, entries left out
- * @param laterControl messages that are no bundles, from each stream's second bundle on
- * @param heldMillis half of the bundles were held by all honest replicas so long after they were
- *     final
- * @param heldMillisP99 the same for 99 % of them
- * @param heldMillisMax the slowest one
- * @param runMillis that the run took on this machine
+ * @param size the number of replicas per side
+ * @param silentPercent the upper bound on the silent share of each side's stake
+ * @param honest the number of honest replicas on both sides
+ * @param crossingsMax the highest number of times that any bundle was sent between the chains
+ * @param messages the number of messages sent by honest replicas, by kind
+ * @param bytes the size of those messages, by kind, excluding the bundles' entries
+ * @param laterControl the number of messages other than bundles, from each stream's second bundle
+ *     on
+ * @param heldMillis the median time from a bundle's finalization until all honest destination
+ *     replicas hold it
+ * @param heldMillisP99 the 99th percentile of that time
+ * @param heldMillisMax the maximum of that time
+ * @param runMillis the wall-clock duration of the run
  */
 public record ScaleRow(
     int size,
@@ -38,12 +40,14 @@ public record ScaleRow(
     return (double) messages.getOrDefault(kind.label(), 0L) / bundles;
   }
 
-  /** All control messages for one bundle, once both streams have started. */
+  /**
+   * Returns the mean number of control messages per bundle, excluding each stream's first bundle.
+   */
   double controlOfABundle() {
     return (double) laterControl / Math.max(1, bundles - 2);
   }
 
-  /** Control bytes that one replica sends for one bundle. */
+  /** Returns the mean number of control bytes that an honest replica sends per bundle. */
   double bytesOfABundle() {
     return (double) bytes.values().stream().mapToLong(Long::longValue).sum() / bundles / honest;
   }

@@ -7,15 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Runs the protocol at many sizes and says what it cost ({@code docs/SCALE.md}). */
+/**
+ * Simulates the protocol at several validator set sizes and reports its cost ({@code
+ * docs/SCALE.md}).
+ */
 public final class ScaleRun {
   private ScaleRun() {}
 
   /**
-   * Runs every size, a line of progress each.
+   * Runs every configuration and prints a progress line after each.
    *
-   * @throws dev.mallard.testnet.sim.spec.Violation if a run does not deliver everything: a bug in
-   *     the protocol
+   * @throws dev.mallard.testnet.sim.spec.Violation if a run does not deliver every message, which
+   *     indicates a protocol bug
    */
   public static ScaleReport run(ScaleOptions options, PrintWriter progress) {
     List<ScaleRow> runs = new ArrayList<>();

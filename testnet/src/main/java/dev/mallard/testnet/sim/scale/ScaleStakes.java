@@ -5,17 +5,22 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** How stake is spread over a side's replicas, in units of 10^-18 as chains have them. */
+/**
+ * The distribution of stake over a side's replicas. Amounts have 18 decimals, as on real chains.
+ */
 public enum ScaleStakes {
-  /** Everybody has the same. */
+  /** All replicas have the same stake. */
   EQUAL,
-  /** The i-th has a share of 1/i, as validator sets of public chains roughly have it. */
+  /**
+   * The stake of the i-th replica is proportional to 1/i, which approximates the validator sets of
+   * public chains.
+   */
   ZIPF;
 
   private static final BigInteger RICHEST =
       BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(32_000));
 
-  /** The stakes of so many replicas. */
+  /** Returns the stakes of {@code size} replicas. */
   List<Stake> of(int size) {
     return IntStream.rangeClosed(1, size)
         .mapToObj(i -> this == EQUAL ? RICHEST : RICHEST.divide(BigInteger.valueOf(i)))

@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
-/** Counts what honest replicas say, and how long bundles take until the last one holds them. */
+/**
+ * Counts the messages that honest replicas send, and measures the time until the last honest
+ * replica holds each bundle.
+ */
 final class Tally implements Checker {
   private record Sum(long messages, long bytes) {
     Sum plus(Sum other) {
@@ -51,7 +54,7 @@ final class Tally implements Checker {
     sums.merge(pair.trace().kindOf(from.node(), to, message), new Sum(1, bytes), Sum::plus);
   }
 
-  /** Whether the stream that a message is about has its second bundle. */
+  /** Returns whether the message's stream has finalized its second bundle. */
   private boolean isStarted(PeerMessage message) {
     boolean isOfFirst = message.subject().equals(Optional.of(pair.bundles(0).stream()));
     return pair.bundles(isOfFirst ? 0 : 1).count() > 1;
@@ -64,7 +67,7 @@ final class Tally implements Checker {
     }
   }
 
-  /** The figures of both streams at the end of the run. */
+  /** Returns the measurements of both streams. Call it at the end of the run. */
   ScaleRow row(ScaleStakes stakes, int silentPercent, long runMillis) {
     SimPlan plan = pair.plan();
     return new ScaleRow(
@@ -89,7 +92,10 @@ final class Tally implements Checker {
     return figures;
   }
 
-  /** From final to held by the last honest replica, of the bundle at this share of all. */
+  /**
+   * Returns the given percentile of the time from a bundle's finalization until the last honest
+   * replica holds it.
+   */
   private long heldMillis(int percent) {
     long[] sorted =
         LongStream.concat(heldMillis(pair.bundles(0), 0), heldMillis(pair.bundles(1), 1))

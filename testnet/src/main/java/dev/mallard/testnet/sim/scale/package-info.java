@@ -1,6 +1,6 @@
 /**
- * What the protocol costs as validator sets grow: runs of the simulator over a network that only
- * delays. Counts are the same on every machine; times are this machine's.
+ * Measures the protocol's cost as validator sets grow, with simulator runs over a network that only
+ * delays messages. Counts are the same on every machine; wall-clock times are not.
  */
 @NullMarked
 package dev.mallard.testnet.sim.scale;

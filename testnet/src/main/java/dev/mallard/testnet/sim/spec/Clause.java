@@ -55,12 +55,12 @@ public enum Clause {
     this.meaning = meaning;
   }
 
-  /** What it says, in a sentence. */
+  /** Returns a one-sentence summary of the clause. */
   public String meaning() {
     return meaning;
   }
 
-  /** As it is written: {@code G-1}. */
+  /** Returns the clause's tag as PROTOCOL.md writes it, such as {@code G-1}. */
   public String tag() {
     return name().replace('_', '-');
   }

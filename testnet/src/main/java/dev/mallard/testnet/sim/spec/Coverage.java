@@ -4,14 +4,14 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** How often each clause was put to the test. */
+/** Counts how often each protocol clause was checked or exercised. */
 public final class Coverage {
   private final Map<Clause, long[]> counts = new EnumMap<>(Clause.class);
 
   /**
-   * Checks, and counts that it was checked.
+   * Counts a check of the clause, and fails if the clause does not hold.
    *
-   * @throws Violation unless {@code holds}
+   * @throws Violation if {@code holds} is false
    */
   public void check(Clause clause, boolean holds, Supplier<String> what) {
     count(clause);
@@ -20,12 +20,12 @@ public final class Coverage {
     }
   }
 
-  /** Something happened that the clause speaks of. */
+  /** Counts an event that exercises the clause. */
   public void count(Clause clause) {
     cell(clause)[0]++;
   }
 
-  /** How often so far. */
+  /** Returns how often the clause has been checked or exercised. */
   public long of(Clause clause) {
     return cell(clause)[0];
   }

@@ -1,22 +1,22 @@
 package dev.mallard.testnet.sim.spec;
 
-/** A guarantee was broken; ends the run. */
+/** Thrown when a run violates a guarantee. It ends the run. */
 public final class Violation extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final String clause;
 
   /**
-   * A breach.
+   * Creates a violation of a clause.
    *
-   * @param clause its tag, such as {@code G-1}
+   * @param clause the clause's tag, such as {@code G-1}
    */
   public Violation(String clause, String what) {
     super("[" + clause + "] " + what);
     this.clause = clause;
   }
 
-  /** The tag of the clause that was broken. */
+  /** Returns the tag of the violated clause. */
   public String clause() {
     return clause;
   }

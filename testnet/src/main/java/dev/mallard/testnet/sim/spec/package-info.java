@@ -1,4 +1,7 @@
-/** The clauses of docs/PROTOCOL.md that a run checks: their coverage and violations. */
+/**
+ * The clauses of docs/PROTOCOL.md that the simulator checks, with their coverage counts and
+ * violations.
+ */
 @NullMarked
 package dev.mallard.testnet.sim.spec;
 

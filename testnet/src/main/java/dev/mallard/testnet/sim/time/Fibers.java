@@ -22,7 +22,7 @@ public final class Fibers {
   private volatile @Nullable Fiber running;
   private volatile Thread driver = Thread.currentThread();
 
-  /** Unwinds a fiber whose process has ended. */
+  /** Thrown inside a fiber to unwind its stack after its simulated process has ended. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
 
@@ -65,13 +65,16 @@ public final class Fibers {
     }
   }
 
-  /** {@code onCrash} hears of an exception that ends a fiber. */
+  /** Creates a scheduler that passes any exception that ends a fiber to {@code onCrash}. */
   public Fibers(Timeline time, Consumer<Throwable> onCrash) {
     this.time = time;
     this.onCrash = onCrash;
   }
 
-  /** Starts a fiber soon. It ends at its next sleep once {@code isAlive} is false. */
+  /**
+   * Schedules a new fiber at the current virtual time. Once {@code isAlive} is false, the fiber is
+   * killed when it next resumes.
+   */
   public void start(Runnable body, BooleanSupplier isAlive) {
     Fiber fiber = new Fiber(body, isAlive);
     live.add(fiber);
@@ -79,7 +82,7 @@ public final class Fibers {
     time.after(0, () -> resume(fiber));
   }
 
-  /** Suspends the calling fiber for some virtual time. */
+  /** Suspends the calling fiber for {@code millis} of virtual time. */
   public void sleep(long millis) {
     Fiber fiber = Objects.requireNonNull(running, "only a fiber may sleep");
     time.after(millis, () -> resume(fiber));

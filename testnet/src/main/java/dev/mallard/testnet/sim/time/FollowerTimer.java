@@ -3,7 +3,10 @@ package dev.mallard.testnet.sim.time;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.follow.ChainFollower;
 
-/** Drives a node's follower of its chain in virtual time: at hints, and when it asks to. */
+/**
+ * Polls a node's chain follower in virtual time: on each new-head notification, and after the
+ * interval that the follower requests.
+ */
 public final class FollowerTimer {
   private final Timeline time;
   private final ChainConnector chain;
@@ -18,7 +21,7 @@ public final class FollowerTimer {
     this.follower = follower;
   }
 
-  /** Begins to poll, and listens for new heads. */
+  /** Starts polling and subscribes to new-head notifications. */
   public void start() {
     chain.onHeadHint(() -> {
       isHinted = true;
@@ -32,7 +35,7 @@ public final class FollowerTimer {
     isClosed = true;
   }
 
-  /** Look soon. */
+  /** Schedules an immediate poll, which replaces the pending poll. */
   public void wake() {
     lookAfter(0);
   }
@@ -46,7 +49,7 @@ public final class FollowerTimer {
             boolean hinted = isHinted;
             isHinted = false;
             int wait = follower.look(hinted);
-            if (mine == planned) { // nobody woke it meanwhile
+            if (mine == planned) { // No wake-up has scheduled another poll meanwhile.
               lookAfter(wait);
             }
           }

@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Virtual time: what is to happen, in order of time, and of scheduling where times are equal. What
- * is near lies in a ring of milliseconds, since nearly everything is; only the rest is sorted.
+ * The simulator's virtual clock and event queue. Events run in order of time, and in order of
+ * scheduling at equal times.
+ *
+ * <p>Almost all events are due soon, so they go into a ring with one bucket per millisecond. Only
+ * later events need a priority queue.
  */
 public final class Timeline {
-  /** A power of two. */
+  /** The size of the ring of near events, in milliseconds. It must be a power of two. */
   private static final int NEAR_MILLIS = 1024;
 
   private record Due(long at, long order, Runnable event) implements Comparable<Due> {
@@ -27,19 +30,18 @@ public final class Timeline {
   private long now;
   private long order;
 
-  /** Nothing is to happen yet. */
   public Timeline() {
     for (int i = 0; i < NEAR_MILLIS; i++) {
       near.add(new ArrayDeque<>(1));
     }
   }
 
-  /** Milliseconds since the run began. */
+  /** Returns the milliseconds since the start of the run. */
   public long now() {
     return now;
   }
 
-  /** Lets something happen after a while, which is not negative. */
+  /** Schedules an event after a delay, which must not be negative. */
   public void after(long delayMillis, Runnable event) {
     if (delayMillis < 0) {
       throw new IllegalArgumentException("an event " + -delayMillis + " ms ago");
@@ -52,7 +54,10 @@ public final class Timeline {
     }
   }
 
-  /** Goes on to the next event up to a time; false if there is none. */
+  /**
+   * Runs the next event that is due by {@code untilMillis} and returns true. If there is none,
+   * moves the clock to that time and returns false.
+   */
   public boolean advance(long untilMillis) {
     Due first = far.peek();
     long farAt = first == null ? Long.MAX_VALUE : first.at();
@@ -62,7 +67,8 @@ public final class Timeline {
       return false;
     }
     now = next;
-    if (farAt == next) { // scheduled before anything near was: its turn comes first
+    if (farAt == next) {
+      // A far event was scheduled before any near event of the same time, so it runs first.
       far.remove().event().run();
     } else {
       nearCount--;
@@ -71,7 +77,9 @@ public final class Timeline {
     return true;
   }
 
-  /** When the first near event is due; later than {@code last} if it is not until then. */
+  /**
+   * Returns the time of the first near event, or a time after {@code last} if none is due by then.
+   */
   private long firstNear(long last) {
     long at = now;
     while (at <= last && nearAt(at).isEmpty()) {

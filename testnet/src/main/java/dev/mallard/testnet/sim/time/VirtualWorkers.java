@@ -6,7 +6,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Workers in virtual time: work takes a while, and dies with its process; only so much may wait.
+ * A worker pool in virtual time. Tasks run after a simulated delay and are dropped if their process
+ * has ended; {@code offer} rejects tasks when the queue is full.
  */
 public final class VirtualWorkers implements Workers {
   private final Timeline time;

@@ -9,17 +9,19 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened in a run: a digest always, and on demand every event, for people.
+ * The record of a run. It always computes a digest of the events, and keeps the events themselves
+ * only if the run is traced.
  *
- * <p>Two runs of one plan have the same digest, on any machine, traced or not: what is only shown
- * is no part of it.
+ * <p>Two runs of the same plan have the same digest on any machine, whether traced or not:
+ * display-only events are not part of the digest.
  */
 public final class Trace {
   /**
-   * Something that happened; a message if {@code to} is a node.
+   * An event of a run. It is a message if {@code to} is a node number.
    *
-   * @param node a replica, {@link #NOBODY}, or {@link #chain}
-   * @param until when a message arrives or is found lost; otherwise {@code at}
+   * @param node a node number, {@link #NOBODY}, or a value returned by {@link #chain}
+   * @param until the time at which a message arrives or is found to be lost; equal to {@code at}
+   *     for other events
    */
   public record Event(
       long at,
@@ -31,7 +33,7 @@ public final class Trace {
       Fate fate,
       Tampering tampering,
       long until) {
-    /** Whether it is a message between two replicas. */
+    /** Returns whether this event is a message between two replicas. */
     public boolean isMessage() {
       return to >= 0;
     }
@@ -41,21 +43,21 @@ public final class Trace {
     }
   }
 
-  /** What becomes of a message. */
+  /** The outcome of sending a message. */
   public enum Fate {
-    /** It arrives, unless {@link #ENDED} is told later. */
+    /** The message arrives, unless a later event reports {@link #ENDED}. */
     ARRIVES("arrived"),
-    /** It arrives once more. */
+    /** The network delivers an additional copy of the message. */
     DUPLICATE("duplicated"),
-    /** The network loses it. */
+    /** The network loses the message. */
     LOST("lost"),
-    /** A partition is in its way. */
+    /** A partition blocks the message. */
     CUT("cut off by a partition"),
-    /** The receiver is down, and the sender sees it. */
+    /** The message is not sent, because the sender has no connection to the receiver. */
     DOWN("not sent: receiver down"),
-    /** The receiver went down while it was in flight. */
+    /** The receiver went down while the message was in flight. */
     ENDED("lost: receiver went down"),
-    /** A Byzantine replica does not send it. */
+    /** A Byzantine replica withholds the message. */
     WITHHELD("withheld");
 
     private final String words;
@@ -64,34 +66,37 @@ public final class Trace {
       this.words = words;
     }
 
-    /** For people. */
+    /** Returns the text that describes this outcome in a trace. */
     public String words() {
       return words;
     }
   }
 
-  /** What a Byzantine replica did with a message. */
+  /** The way in which a Byzantine replica tampered with a message. */
   public enum Tampering {
-    /** Nothing: it is what the protocol says. */
+    /** The message follows the protocol. */
     NONE,
-    /** Sends something else; the text says what was meant, empty if its number is the same. */
+    /**
+     * The message was altered. If its sequence number changed, the event's text gives the original
+     * number.
+     */
     CHANGED,
-    /** Sends it unasked. */
+    /** The message is unsolicited: the protocol did not call for it. */
     UNASKED,
-    /** Keeps it to itself. */
+    /** The message was not sent. */
     WITHHELD;
 
-    /** For people. */
+    /** Returns the text that describes this tampering in a trace. */
     public String words() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /** What kind of thing happened; its code is part of the digest. */
+  /** The type of an event. Its code is part of the digest. */
   public enum Kind {
-    /** Something that is only told. */
+    /** An event that only its text describes, or a message without a kind of its own. */
     NOTE(1, "note"),
-    /** A bundle sent across by its scheduled sender or in a resend round. */
+    /** A bundle sent to the remote chain, as a first transmission or a resend. */
     CROSSING(2, "bundle"),
     /** A bundle sent to a local peer. */
     LOCAL_COPY(3, "local copy"),
@@ -100,7 +105,7 @@ public final class Trace {
     CERTIFICATE(6, "certificate"),
     ANNOUNCEMENT(7, "announcement"),
     FETCH(8, "fetch"),
-    /** The acks behind a quack, sent to a local peer. */
+    /** The acks that prove a quack, sent to a local peer. */
     SHARED_QUACK(19, "shared quack"),
     /** A bundle is durable at a destination replica. */
     HELD(9, "held"),
@@ -112,13 +117,16 @@ public final class Trace {
     STARTS(12, "starts"),
     /** A process is killed. */
     KILLED(13, "is killed"),
-    /** Another fault begins or ends. */
+    /** A fault other than a crash begins or ends. */
     FAULT(14, "fault"),
-    /** A bundle's certificate is durable at a source replica; only shown. */
+    /** A bundle's certificate is durable at a source replica. The event is display-only. */
     CERTIFIED(15, "certified"),
-    /** A block became final; the number is the block's, the text its bundles; only shown. */
+    /**
+     * A block is finalized. The event is display-only; its sequence is the block number, and its
+     * text describes the block's bundles.
+     */
     BLOCK(16, "block"),
-    /** A chain replaces blocks; the number says how many. */
+    /** A chain reorganizes. The event's sequence is the number of replaced blocks. */
     REORG(17, "replaced blocks"),
     /** A chain refuses a delivery. */
     REFUSED(18, "refused delivery");
@@ -131,27 +139,27 @@ public final class Trace {
       this.words = words;
     }
 
-    /** For people. */
+    /** Returns the text that names this kind in a trace. */
     public String words() {
       return words;
     }
 
-    /** So many of them, for people. */
+    /** Returns a count with this kind's name in singular or plural, such as "3 acks". */
     public String words(int times) {
       String plural = words.replaceFirst("y$", "ie").replaceFirst("h$", "he") + "s";
       return times + " " + (times == 1 ? words : plural);
     }
 
-    /** As JSON names it. */
+    /** Returns the name of this kind in JSON. */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /** No node: the event is the world's. */
+  /** The node number of an event that belongs to no node or chain. */
   public static final int NOBODY = -1;
 
-  /** What a Byzantine replica is about to send. */
+  /** A tampered message that a Byzantine replica is about to send. */
   private record Tampered(PeerMessage message, Tampering how, String text) {}
 
   private static final long PRIME = 0x9E3779B97F4A7C15L;
@@ -170,30 +178,33 @@ public final class Trace {
     this.isTraced = isTraced;
   }
 
-  /** In the place of a node: a side's chain. */
+  /** Returns the negative pseudo node number that stands for a side's chain in events. */
   public static int chain(int side) {
     return -2 - side;
   }
 
-  /** An event that is rare and needs words. */
+  /** Records a free-text note and adds it to the digest. */
   public void tell(int node, String text) {
     tell(Kind.NOTE, node, 0, text);
   }
 
-  /** An event of a kind. */
+  /** Records an event with a text, and adds both to the digest. */
   public void tell(Kind kind, int node, long sequence, String text) {
     digest(kind, node, NOBODY, sequence);
     digest = (digest ^ text.hashCode()) * PRIME;
     show(kind, node, sequence, text);
   }
 
-  /** An event that is frequent; its words follow from its kind. */
+  /**
+   * Records an event without a text and adds it to the digest. This is the cheap variant for
+   * frequent events.
+   */
   public void mark(Kind kind, int node, long sequence) {
     digest(kind, node, NOBODY, sequence);
     show(kind, node, sequence, "");
   }
 
-  /** Something that follows from other events: only for people. */
+  /** Records a display-only event if the run is traced. The digest does not change. */
   public void show(Kind kind, int node, long sequence, String text) {
     if (isTraced) {
       long now = time.now();
@@ -202,19 +213,18 @@ public final class Trace {
     }
   }
 
-  /** What was decided beforehand. */
   public SimPlan plan() {
     return plan;
   }
 
-  /** Whether {@link #show} does anything. */
+  /** Returns whether events are kept, which is necessary for {@link #show} to have an effect. */
   public boolean isTraced() {
     return isTraced;
   }
 
   // --- messages ---
 
-  /** A message goes out; {@link #onFate} says what becomes of it. */
+  /** Records that a message is sent. A call of {@link #onFate} then records its outcome. */
   public void onSend(int from, int to, PeerMessage message) {
     digest(kindOf(from, to, message), from, to, sequenceOf(message));
     if (expected != null && expected.message().equals(message)) {
@@ -225,7 +235,10 @@ public final class Trace {
     expected = null;
   }
 
-  /** What becomes of a message: told right after it was sent, or when it does not arrive. */
+  /**
+   * Records a message's outcome. It must be called directly after {@code onSend}, except for {@code
+   * Fate.ENDED}, which is reported at the time of arrival.
+   */
   public void onFate(int from, int to, PeerMessage message, Fate fate, long until) {
     if (!isTraced || events.isEmpty()) {
       return;
@@ -241,8 +254,8 @@ public final class Trace {
   }
 
   /**
-   * What a Byzantine replica is about to say in place of what the protocol has it say; null for
-   * nothing.
+   * Records that a Byzantine replica is about to send {@code said} instead of {@code meant}. A null
+   * {@code said} means that the message is withheld.
    */
   public void onSaid(int from, int to, PeerMessage meant, @Nullable PeerMessage said) {
     if (!isTraced || meant.equals(said)) {
@@ -256,7 +269,7 @@ public final class Trace {
     expected = new Tampered(said, Tampering.CHANGED, text);
   }
 
-  /** A Byzantine replica is about to say something that nothing asks for. */
+  /** Records that a Byzantine replica is about to send an unsolicited message. */
   public void onMischief(PeerMessage said) {
     if (isTraced) {
       expected = new Tampered(said, Tampering.UNASKED, "");
@@ -278,7 +291,7 @@ public final class Trace {
     digest ^= digest >>> 29;
   }
 
-  /** What a message from one node to another is. */
+  /** Returns the event kind of a message between two nodes. */
   public Kind kindOf(int from, int to, PeerMessage message) {
     return switch (message) {
       case PeerMessage.BundleMessage m ->
@@ -317,17 +330,17 @@ public final class Trace {
     };
   }
 
-  /** Equal for equal runs. */
+  /** Returns the digest of the events so far, which is equal for equal runs. */
   public long digest() {
     return digest;
   }
 
-  /** Events so far. */
+  /** Returns the number of events in the digest. */
   public long count() {
     return count;
   }
 
-  /** All events, in order; empty if the run is not traced. */
+  /** Returns all events in order, or an empty list if the run is not traced. */
   public List<Event> events() {
     return List.copyOf(events);
   }

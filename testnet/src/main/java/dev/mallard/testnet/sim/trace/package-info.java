@@ -1,4 +1,4 @@
-/** The events of a run, recorded and digested. */
+/** Records the events of a simulator run and computes their digest. */
 @NullMarked
 package dev.mallard.testnet.sim.trace;
 

@@ -21,8 +21,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Byzantine replica: it runs what a node runs, and on the way out does its {@link Misbehaviour}s.
- * It has its own key and those of the Byzantine replicas it is in league with, nobody else's.
+ * The faulty behaviour of a Byzantine replica. The replica runs the normal node code, and this
+ * class applies its {@link Misbehaviour}s to outgoing messages and deliveries. It can sign with its
+ * own key and those of colluding or former validators, but not with an active honest validator's
+ * key.
  */
 final class ByzantineReplica {
   private static final int REMEMBERED_MAX = 64;
@@ -38,7 +40,7 @@ final class ByzantineReplica {
   private static final long SLEEP_MILLIS = 4_000;
   private static final int HANG_UP_MILLIS_MAX = 3_000;
 
-  /** Something that was to be said before. */
+  /** A message that is held back to be sent out of order. */
   private record Late(int to, PeerMessage message) {}
 
   private final Pair pair;
@@ -67,7 +69,7 @@ final class ByzantineReplica {
     return does(Misbehaviour.SLEEPS) && pair.time().now() / SLEEP_MILLIS % 2 == 0;
   }
 
-  // --- what the state machines want to send ---
+  // --- tampering with the state machines' messages ---
 
   PeerTransport transport(PeerTransport honest) {
     return new ForwardingTransport(
@@ -130,7 +132,10 @@ final class ByzantineReplica {
         : ack;
   }
 
-  /** As a collector ([QUACK-3]). */
+  /**
+   * Returns the quack that this replica shares as a collector ([QUACK-3]), or null if it withholds
+   * the quack.
+   */
   private @Nullable PeerMessage quack(int to, PeerMessage.QuackMessage message) {
     if (does(Misbehaviour.NO_ACKS) || (does(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {
       return null;
@@ -166,7 +171,10 @@ final class ByzantineReplica {
         : message;
   }
 
-  /** As a collector ([CERT-4]). */
+  /**
+   * Returns the certificate that this replica shares as a collector ([CERT-4]), or null if it
+   * withholds the certificate.
+   */
   private @Nullable PeerMessage certificate(int to, PeerMessage.CertificateMessage message) {
     if (does(Misbehaviour.NO_ATTESTATIONS)
         || (does(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {
@@ -185,7 +193,7 @@ final class ByzantineReplica {
     };
   }
 
-  // --- what it thinks of by itself ---
+  // --- unsolicited messages ---
 
   void onHeard(PeerMessage message) {
     if (heard.size() < REMEMBERED_MAX) {
@@ -252,7 +260,10 @@ final class ByzantineReplica {
     }
   }
 
-  /** Who has left and stopped sold its keys: all of them tell one peer the same falsehoods. */
+  /**
+   * Uses the keys of this side's exited validators to send the same false announcement and ack to
+   * one remote peer from each of them.
+   */
   private void speakForLeavers() {
     List<SimReplica> leavers = pair.leavers(self.side());
     if (leavers.isEmpty()) {
@@ -270,8 +281,9 @@ final class ByzantineReplica {
   }
 
   /**
-   * The same again and again, now and then attestations that somebody might keep, and a few times
-   * in a life more news than a loop takes.
+   * Sends several copies of a received message. Occasionally it also sends many attestations for
+   * future bundles, and at most {@code TORRENTS_A_LIFE} times per process start more announcements
+   * than a loop can queue.
    */
   private void flood() {
     repeat(FLOOD_MESSAGES, anybody(), heard.get(random.nextInt(heard.size())));
@@ -303,14 +315,20 @@ final class ByzantineReplica {
     self.send(to, message);
   }
 
-  /** Sometimes long enough to be seen to be down, by that peer alone ([DLV-5]). */
+  /**
+   * Disconnects from a peer, sometimes for long enough that this peer alone suspects the replica to
+   * be down ([DLV-5]).
+   */
   private void hangUp(int peer) {
     if (peer != self.node()) {
       pair.hangUp(self.node(), peer, random.nextInt(HANG_UP_MILLIS_MAX));
     }
   }
 
-  /** Asks one peer for far more than it is owed, now and then for more than anybody is. */
+  /**
+   * Sends one local peer more fetches than its serving budget allows. Some fetches may also exceed
+   * the batch size.
+   */
   private void fetchFlood() {
     int victim = anyNodeOf(self.side());
     int batch = self.values().c3b().fetchBatchBundles();
@@ -321,7 +339,9 @@ final class ByzantineReplica {
     }
   }
 
-  /** About what a node has to do with a third chain. */
+  /**
+   * Sends a remote peer a false announcement or ack about that peer's stream with a third chain.
+   */
   private void meddle(int peer) {
     SimNode victim = pair.replica(peer).process();
     if (random.nextBoolean()) {
@@ -343,7 +363,7 @@ final class ByzantineReplica {
     return pair.plan().nodeOf(side, random.nextInt(pair.plan().table(side).size()));
   }
 
-  // --- the chain ---
+  // --- deliveries ---
 
   DeliverySubmitter submitter(DeliverySubmitter honest) {
     if (does(Misbehaviour.SILENT_SUBMITTER)) {
@@ -356,14 +376,17 @@ final class ByzantineReplica {
     return does(Misbehaviour.OTHER_EPOCH) ? rude(honest, forgery::ofAnotherEpoch) : honest;
   }
 
-  /** Submits a falsified delivery first, then the true one twice. */
+  /**
+   * Returns a submitter that submits a falsified delivery first. Unless that transaction is sent,
+   * it then submits the genuine delivery twice.
+   */
   private static DeliverySubmitter rude(DeliverySubmitter chain, UnaryOperator<Delivery> falsely) {
     return new ForwardingSubmitter(
         chain,
         delivery -> {
           Submission wrong = chain.submit(falsely.apply(delivery));
           if (wrong instanceof Submission.Sent) {
-            return wrong; // whatever followed would take its place
+            return wrong; // A further submission would replace the falsified transaction.
           }
           Submission first = chain.submit(delivery);
           Submission _ = chain.submit(delivery);

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What happens on one chain: entries are executed in order and once ([DLV-1]), by one transaction
- * where nothing goes wrong ([DLV-2]); wrong certificates do nothing ([DLV-3]); receipts come back
- * and value is conserved ([DLV-4]).
+ * Checks the deliveries on one chain. Entries must execute once and in order ([DLV-1]), with a
+ * single transaction in a fault-free run ([DLV-2]). Invalid certificates must have no effect
+ * ([DLV-3]), and receipts must conserve value ([DLV-4]).
  */
 final class ChainCheck implements ChainObserver {
   private final Pair pair;
@@ -44,7 +44,10 @@ final class ChainCheck implements ChainObserver {
     pair.trace().show(Trace.Kind.BLOCK, Trace.chain(side), block.ref().number(), text);
   }
 
-  /** Entries count from 1, each follows the one before, and each is what the source sent. */
+  /**
+   * Checks that finalized executions have consecutive indexes from 1, and that the token supply is
+   * conserved.
+   */
   private void checkExecutions() {
     List<Execution> all = pair.contracts(side).executions();
     int finalCount = pair.contracts(side).finalizedExecutions();

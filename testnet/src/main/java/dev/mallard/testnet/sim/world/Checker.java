@@ -9,35 +9,40 @@ import dev.mallard.testnet.sim.spec.Violation;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;
 
-/** Watches a run for breaches of one or a few clauses; throws {@link Violation}. */
+/**
+ * Observes a run and throws a {@link Violation} if one of the clauses that it checks does not hold.
+ */
 public interface Checker {
-  /** An honest replica sends. */
+  /** Called when an honest replica sends a message. */
   default void onSend(SimReplica from, int to, PeerMessage message) {}
 
-  /** A message reached an honest replica. */
+  /** Called when a message reaches an honest replica. */
   default void onArrival(int from, SimReplica to, PeerMessage message) {}
 
-  /** An honest replica's commit is durable. */
+  /**
+   * Called when an honest replica's commit is durable. By default, it calls {@code onDurable} for
+   * each write.
+   */
   default void onCommit(SimReplica replica, List<StoreWrite> writes) {
     writes.forEach(write -> onDurable(replica, write));
   }
 
-  /** One write of such a commit. */
+  /** Called for each write of an honest replica's durable commit. */
   default void onDurable(SimReplica replica, StoreWrite write) {}
 
-  /** An honest replica starts with what its disk remembers. */
+  /** Called when an honest replica starts, with the state recovered from its disk. */
   default void onStart(
       SimReplica replica, RecoveredSource source, RecoveredDestination destination) {}
 
-  /** The chain took a transaction of an honest replica. */
+  /** Called when the chain accepts an honest replica's delivery transaction into its pool. */
   default void onSubmitted(SimReplica replica, Delivery delivery) {}
 
-  /** A loop of an honest replica has made a step. */
+  /** Called after each step of an honest replica's loop. */
   default void onStep(SimReplica replica, BridgeReplica running) {}
 
-  /** A loop of an honest replica stopped permanently. */
+  /** Called when an honest replica's loop halts permanently. */
   default void onHalt(SimReplica replica, Throwable cause) {}
 
-  /** Everything that is owed has happened. */
+  /** Called at the end of the run, after all messages have been delivered. */
   default void onEnd() {}
 }

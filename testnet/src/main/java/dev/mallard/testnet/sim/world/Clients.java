@@ -6,7 +6,10 @@ import dev.mallard.testnet.sim.chain.VirtualContracts;
 import dev.mallard.testnet.sim.plan.TrafficPlan;
 import java.util.Random;
 
-/** Dapps on two chains: they send transfers while faults last, and probes when they are over. */
+/**
+ * Simulates the dapps on two chains. They send transfers during the faults, and probe transfers
+ * after healing.
+ */
 final class Clients {
   private static final long PROBE_GAP_MILLIS = 300;
   private static final int AMOUNT_MAX = 1_000;
@@ -59,7 +62,9 @@ final class Clients {
     return Transfers.good(amount, bytes);
   }
 
-  /** Whether everything has been sent, and a block or two has passed since. */
+  /**
+   * Returns whether all transfers have been sent, and two block times have passed since the last.
+   */
   boolean areDone() {
     long blockMillis =
         Math.max(pair.plan().chain(0).blockMillis(), pair.plan().chain(1).blockMillis());

@@ -5,11 +5,15 @@ import java.util.Arrays;
 import java.util.function.BiConsumer;
 
 /**
- * Which nodes have a connection, as both ends see it. That a process was killed is known once the
- * news has travelled; a partition shows by silence only; a new connection takes a round trip.
+ * Tracks which nodes are connected; both ends see the same state. A killed process is noticed after
+ * one network delay, a partition only after a silence timeout, and a new connection takes a round
+ * trip.
  */
 final class Connections {
-  /** A node's own limit is 35 s; shorter here, so that partitions outlast it. */
+  /**
+   * The silence after which a connection counts as lost. A real node waits 35 s; this is shorter so
+   * that simulated partitions outlast it.
+   */
   private static final int SILENCE_MILLIS = 1_500;
 
   private static final class Link {
@@ -26,8 +30,10 @@ final class Connections {
   private final BiConsumer<Integer, Integer> onUp;
 
   /**
-   * @param delayMillis that news travel
-   * @param onUp hears which two nodes have a new connection
+   * Creates a tracker in which no nodes are connected.
+   *
+   * @param delayMillis the one-way network delay
+   * @param onUp called with the two nodes of each new connection
    */
   Connections(Timeline time, long delayMillis, int nodes, BiConsumer<Integer, Integer> onUp) {
     this.time = time;
@@ -46,20 +52,23 @@ final class Connections {
     return link(one, other).isUp;
   }
 
-  /** When the two last had no connection; now if they have none. */
+  /**
+   * Returns the last time at which two nodes were disconnected, which is the current time if they
+   * still are.
+   */
   long lastGone(int one, int other) {
     Link link = link(one, other);
     return link.isUp ? link.goneUntil : time.now();
   }
 
-  /** A process begins without any. */
+  /** Resets all connections of a node whose process has just started. */
   void onStart(int node) {
     for (int other = 0; other < nodes; other++) {
       onHungUp(node, other);
     }
   }
 
-  /** One of the two has ended the connection. */
+  /** Closes the connection between two nodes immediately. */
   void onHungUp(int one, int other) {
     Link link = link(one, other);
     link.changes++;
@@ -67,17 +76,20 @@ final class Connections {
     link.isUp = false;
   }
 
-  /** Messages between the two arrive now, both ways. */
+  /** Connects two nodes after a round trip, now that messages pass in both directions. */
   void onReachable(int one, int other) {
     change(one, other, /* willBeUp= */ true, 2 * delayMillis);
   }
 
-  /** A process of the two is gone. */
+  /** Closes the connection after one network delay, because the process at one end was killed. */
   void onKilled(int one, int other) {
     change(one, other, /* willBeUp= */ false, delayMillis);
   }
 
-  /** Messages of one of the two get lost. */
+  /**
+   * Closes the connection after the silence timeout, because a partition blocks at least one
+   * direction.
+   */
   void onCut(int one, int other) {
     change(one, other, /* willBeUp= */ false, SILENCE_MILLIS);
   }

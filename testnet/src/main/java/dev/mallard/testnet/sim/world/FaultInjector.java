@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Makes the planned faults happen, each in its time. */
+/** Starts and ends each of the plan's faults at its scheduled time. */
 final class FaultInjector {
   private static final int STALE_BLOCKS = 5;
   private static final int PER_MILLE_OF_LOGS = 300;
@@ -19,7 +19,7 @@ final class FaultInjector {
   private final World world;
   private final ValidatorExits leavers;
 
-  /** That each side has ended. */
+  /** The number of epochs that each side has ended. */
   private final int[] epochs;
 
   FaultInjector(World world) {
@@ -30,7 +30,8 @@ final class FaultInjector {
 
   void schedule() {
     for (Fault fault : world.plan.faults()) {
-      if (fault instanceof Fault.TablesEnd end) { // it is written in the tables
+      if (fault instanceof Fault.TablesEnd end) {
+        // The expiry is part of the validator sets, so it is set in advance.
         long seconds = VirtualChain.EPOCH_SECONDS + end.from() / 1000;
         pairsOf(end.side()).forEach(pair -> pair.endTables(end.side(), seconds));
       }
@@ -160,7 +161,7 @@ final class FaultInjector {
     return group.stream().sorted().map(world.plan::nameOf).toList().toString();
   }
 
-  /** Of the one node that the fault befalls. */
+  /** Returns the name of the node that a single-node fault affects. */
   private String name(Fault fault) {
     return world.plan.nameOf(fault.nodes().iterator().next());
   }

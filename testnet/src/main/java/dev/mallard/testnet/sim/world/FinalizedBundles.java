@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the source of a stream has transmitted: the bundles of its finalized chain ([OUT-3]). */
+/**
+ * The bundles of a stream's finalized source chain ([OUT-3]). Checkers use them as the ground
+ * truth.
+ */
 public final class FinalizedBundles {
   private BundleBuilder builder;
   private final StreamId stream;
@@ -25,13 +28,16 @@ public final class FinalizedBundles {
   private Hash32 acc = Hash32.ZERO;
   private int blocksSeen;
 
-  /** Starts before the first block. */
+  /** Creates an empty history that starts before the first block. */
   public FinalizedBundles(StreamId stream, StakeTable source, Accumulator accumulator) {
     this.stream = stream;
     this.builder = new BundleBuilder(stream, source.epoch(), BundleLimits.V1, accumulator);
   }
 
-  /** Takes what the chain has finalized since the last look. */
+  /**
+   * Builds the bundles of the blocks that were finalized since the previous call. {@code blocks}
+   * must contain all finalized blocks with entries.
+   */
   public void onFinalized(List<BlockEntries> blocks, long now) {
     if (blocks.size() > blocksSeen) {
       List<BuiltBundle> built =
@@ -49,38 +55,39 @@ public final class FinalizedBundles {
     }
   }
 
-  /** Which stream. */
   public StreamId stream() {
     return stream;
   }
 
-  /** When the chain finalized a bundle that is there. */
+  /** Returns the virtual time at which a bundle was finalized. The bundle must exist. */
   public long finalizedAt(long sequence) {
     return finalizedAt.get((int) sequence - 1);
   }
 
-  /** Bundles so far. */
+  /** Returns the number of finalized bundles. */
   public long count() {
     return bundles.size();
   }
 
-  /** A bundle; null if there is none of that number. */
+  /** Returns the bundle with this sequence number, or null if there is none. */
   public @Nullable BuiltBundle bundle(long sequence) {
     return sequence < 1 || sequence > bundles.size() ? null : bundles.get((int) sequence - 1);
   }
 
-  /** What is attested of a bundle; null if there is none of that number. */
+  /** Returns the correct attestation for a bundle, or null if there is no such bundle. */
   public @Nullable Attestation attestation(long sequence) {
     return bundle(sequence) == null ? null : attestations.get((int) sequence - 1);
   }
 
-  /** Whether this is the header of the bundle that was transmitted under its number. */
+  /** Returns whether a header equals that of the finalized bundle with the same sequence number. */
   public boolean isTrue(BundleHeader header) {
     BuiltBundle bundle = bundle(header.sequence());
     return bundle != null && bundle.header().equals(header);
   }
 
-  /** Entries up to and including a bundle. */
+  /**
+   * Returns the number of entries up to and including a bundle, or 0 if there is no such bundle.
+   */
   public long entriesUpTo(long sequence) {
     BuiltBundle bundle = bundle(sequence);
     return bundle == null ? 0 : bundle.header().lastIndex();

@@ -39,8 +39,8 @@ import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Makes false statements, signed where a Byzantine replica's own key, or one of its league, can
- * sign them.
+ * Forges messages and deliveries for a Byzantine replica. It signs them with that replica's key, or
+ * with the keys of colluding or former validators.
  */
 final class Forgery {
   private final Pair pair;
@@ -59,7 +59,7 @@ final class Forgery {
     this.acks = new AckDigest(outgoing.destination());
   }
 
-  /** An ack for any number, signed. */
+  /** Returns a validly signed ack for an arbitrary cumulative number. */
   PeerMessage ack(StreamId stream, long cumulative, PhiList phi) {
     Epoch epoch = self.values().topology().localTable().epoch();
     Signature signature = self.key().sign(acks.of(stream, epoch, cumulative));
@@ -67,7 +67,7 @@ final class Forgery {
         new SignedAck(stream, epoch, cumulative, signature), phi, anyCrossing(cumulative));
   }
 
-  /** A quack for more than was acknowledged, under the same signatures. */
+  /** Returns the quack with its number raised by {@code more}, but with the original signatures. */
   static PeerMessage raised(PeerMessage.QuackMessage message, int more) {
     QuackCertificate proof = message.proof();
     long quacked = proof.quacked() + more;
@@ -77,12 +77,15 @@ final class Forgery {
         message.epoch(), new QuackCertificate(proof.stream(), quacked, acks));
   }
 
-  /** The same bundle number with another accumulator, signed. */
+  /** Returns a validly signed attestation for the same bundle with a random accumulator. */
   PeerMessage otherAttestation(Attestation honest) {
     return new PeerMessage.AttestationMessage(signed(Altered.of(honest, "acc", anyHash())));
   }
 
-  /** A true statement with too little stake behind it. */
+  /**
+   * Returns a message with a genuine certificate from which the last signer is removed, to leave it
+   * short of stake.
+   */
   static PeerMessage withoutASigner(Certificate whole) {
     BitSet signers = (BitSet) whole.signers().clone();
     signers.clear(signers.length() - 1);
@@ -91,7 +94,10 @@ final class Forgery {
             whole.attestation(), signers, whole.signatures().subList(0, signers.cardinality())));
   }
 
-  /** Of a bundle that may come one day: whoever keeps such statements keeps very many. */
+  /**
+   * Returns a signed attestation for a random future bundle. A replica that kept all such
+   * attestations would exceed its memory bounds.
+   */
   PeerMessage attestationFarAhead() {
     long sequence = 1L + random.nextInt(1 << 20);
     Epoch epoch = self.values().topology().localTable().epoch();
@@ -111,7 +117,7 @@ final class Forgery {
     return Hash32.of(bytes);
   }
 
-  /** A bundle that was heard, with something in it changed. */
+  /** Returns a corrupted copy of the first bundle message in {@code heard}, if there is one. */
   Optional<PeerMessage> falseCopy(List<PeerMessage> heard) {
     return heard.stream()
         .filter(m -> m instanceof PeerMessage.BundleMessage)
@@ -119,14 +125,20 @@ final class Forgery {
         .map(this::mutated);
   }
 
-  /** Says of whomever that a bundle came from it just now: slow pairs are waited for ([LOSS-1]). */
+  /**
+   * Returns a false claim that a bundle has just arrived from a random source replica. Senders wait
+   * longer for pairs that such claims mark as slow ([LOSS-1]).
+   */
   private LastCrossing anyCrossing(long cumulative) {
     StakeTable sources = self.values().topology().remoteTable();
     BridgeAddress sender = sources.keyOf(random.nextInt(sources.size()));
     return new LastCrossing(sender, Math.max(0, cumulative - random.nextInt(4)));
   }
 
-  /** The message with one thing changed that its signature or certificate should protect. */
+  /**
+   * Returns the message with a change that its signature, its certificate or the receiver's
+   * validation should expose. Unsupported message types are returned unchanged.
+   */
   PeerMessage mutated(PeerMessage message) {
     return switch (message) {
       case PeerMessage.BundleMessage m -> Altered.of(m, "bundle", mutated(m.bundle()));
@@ -173,14 +185,18 @@ final class Forgery {
   }
 
   /**
-   * A false bundle whose hash chain is whole, certified by all Byzantine replicas of this side
-   * together: they have at most r stake, which is not enough.
+   * Returns a forged first-epoch bundle with a consistent accumulator, certified by all Byzantine
+   * replicas of this side. Their stake is at most {@code r}, which is too little for a certificate.
+   * The result is empty if the randomly chosen genuine bundle belongs to the first epoch.
    */
   Optional<PeerMessage> shortCertificate() {
     return falseBundle(Epoch.FIRST, this::ofTheLeague);
   }
 
-  /** A false bundle whose hash chain is whole, certified by all validators of another epoch. */
+  /**
+   * Returns a forged bundle with a consistent accumulator, certified by all validators of another
+   * epoch.
+   */
   Optional<PeerMessage> ofAnotherEpoch() {
     FormerValidators former = former(self.side());
     return falseBundle(
@@ -188,8 +204,8 @@ final class Forgery {
   }
 
   /**
-   * Who has nothing to lose any more: third parties, or those of an epoch that everybody knows to
-   * be over ([EPOCH-5]).
+   * Returns validators that cannot be slashed: either third parties, or the validators of an epoch
+   * that all nodes know to have ended ([EPOCH-5]).
    */
   private FormerValidators former(int side) {
     int over = pair.epochsOver(side);
@@ -206,7 +222,7 @@ final class Forgery {
     }
     BuiltBundle real = pair.bundles(self.side()).bundle(1 + random.nextLong(count));
     if (real == null || real.header().epoch().equals(epoch)) {
-      return Optional.empty(); // what lies before an epoch's end all have
+      return Optional.empty(); // All replicas already have the bundles of an ended epoch.
     }
     List<OutboxEntry> entries = richer(real.entries());
     Hash32 acc = accAfter(real.header().stream(), real.header().accBefore(), entries);
@@ -218,7 +234,7 @@ final class Forgery {
             0));
   }
 
-  /** The first entry gets more gas. */
+  /** Returns a copy of the entries in which the first entry's gas limit is raised by one. */
   private static List<OutboxEntry> richer(List<OutboxEntry> sent) {
     List<OutboxEntry> entries = new ArrayList<>(sent);
     entries.set(0, Altered.of(sent.getFirst(), "gasLimit", sent.getFirst().gasLimit() + 1));
@@ -245,12 +261,13 @@ final class Forgery {
   }
 
   /**
-   * The delivery with richer entries, certified by all validators of another epoch of its source.
+   * Returns the delivery with an altered entry, certified by all validators of another epoch of its
+   * source.
    */
   Delivery ofAnotherEpoch(Delivery delivery) {
     InboxState inbox = pair.contracts(self.side()).inboxLatest();
     if (inbox.count() != delivery.firstIndex() - 1) {
-      return delivery; // overtaken: there is nothing to continue
+      return delivery; // The delivery does not continue the Inbox's current accumulator.
     }
     List<OutboxEntry> entries = richer(delivery.entries());
     Hash32 acc = accAfter(delivery.stream(), inbox.acc(), entries);
@@ -275,7 +292,7 @@ final class Forgery {
         Map.of("entries", entries, "epoch", epoch, "signers", signers, "signatures", signatures));
   }
 
-  /** The delivery with a certificate that does not fit it. */
+  /** Returns the delivery with a sequence number that its certificate does not cover. */
   Delivery wronglyCertified(Delivery delivery) {
     return Altered.of(delivery, "sequence", delivery.sequence() + 1);
   }

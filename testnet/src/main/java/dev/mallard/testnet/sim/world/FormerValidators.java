@@ -14,16 +14,19 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Those who validated an RSM in another epoch. They have nothing to lose any more: Byzantine
- * replicas got hold of all their keys ([DLV-3]).
+ * The validators of an RSM in another epoch, with their keys. They can no longer be slashed, and
+ * Byzantine replicas have obtained all of their keys ([DLV-3]).
  */
 public record FormerValidators(StakeTable table, List<BridgeKey> keys) {
-  /** Of those who never validated in a run; none has so many epochs. */
+  /** The epoch of validators that never take part in a run. No run has this many epochs. */
   static final Epoch EPOCH = new Epoch(1_000);
 
   private static final int KEYS_FROM = 1_000;
 
-  /** Others than those of any table of a run, with keys of their own and as much stake. */
+  /**
+   * Returns validators with the same stakes as {@code inForce}, but with keys that no validator set
+   * of a run contains.
+   */
   public static FormerValidators of(StakeTable inForce) {
     List<BridgeKey> keys = keys(inForce, KEYS_FROM);
     List<Validator> validators =
@@ -34,7 +37,7 @@ public record FormerValidators(StakeTable table, List<BridgeKey> keys) {
         new StakeTable(inForce.rsm(), EPOCH, validators, inForce.faultModel()), keys);
   }
 
-  /** Those of an epoch of the run that is over. */
+  /** Returns the validators of an epoch of the run that has ended. */
   static FormerValidators ended(StakeTable table) {
     return new FormerValidators(table, keys(table, 0));
   }
@@ -47,7 +50,7 @@ public record FormerValidators(StakeTable table, List<BridgeKey> keys) {
         .toList();
   }
 
-  /** All of them certify. */
+  /** Returns a certificate signed by all of these validators. */
   Certificate certify(Attestation attestation, AttestationDigest digests) {
     Hash32 digest = digests.of(attestation);
     BitSet signers = new BitSet();

@@ -9,19 +9,20 @@ import dev.mallard.testnet.sim.plan.SimPlan;
 import java.util.List;
 
 /**
- * Within what time after healing everything is owed ([G-2]): the sum of the longest waits on the
- * path of a message, there and for its receipt back, each taken from the parameters.
+ * Computes the time after healing within which all messages must be delivered ([G-2]). It is the
+ * sum of the longest waits that the plan's parameters allow on the path of a message and of its
+ * receipt.
  */
 final class LivenessBound {
-  /** The certifier's longest pause between two tellings. */
+  /** The certifier's longest interval between retransmissions of an attestation. */
   private static final long RETELL_MILLIS = 8_000;
 
-  /** A delivery that failed again and again waits for so many blocks. */
+  /** The longest back-off of a repeatedly failing delivery, in blocks. */
   private static final long DELIVERY_BACKOFF_BLOCKS = 32;
 
   private LivenessBound() {}
 
-  /** Of the pair that needs longest. */
+  /** Returns the bound for the slowest pair of chains. */
   static long millis(List<Pair> pairs) {
     long oneWay =
         pairs.stream()
@@ -43,9 +44,9 @@ final class LivenessBound {
   }
 
   /**
-   * Each round costs its time-out twice over (two acks apart in time, the later one perhaps a
-   * heartbeat late). Rounds go on from where the faults left them, so the walk may have to go round
-   * twice.
+   * Returns the longest time that resends can take. Each round costs twice the loss timeout,
+   * because it needs two acks some time apart, and the later ack may wait for a heartbeat. Rounds
+   * continue from where the faults left them, so the sequence of pairs may be traversed twice.
    */
   private static long resends(C3bParameters c3b, StakeTable source, int pairs) {
     long heartbeats = (long) c3b.heartbeatMillis() * Math.max(source.size(), 4);

@@ -10,44 +10,44 @@ import dev.mallard.wire.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to hand to replicas instead of what a node gets: other values, ports or machines. The sound
- * one changes nothing; the others are mutants that a run must find.
+ * A deliberate bug that the simulator must detect. A mutant replaces the values, ports, state
+ * machines or other components that honest nodes get. The default methods change nothing.
  */
 public interface Mutant {
   /** The unmutated code. */
   Mutant NONE = new Mutant() {};
 
-  /** Other values. */
+  /** Returns the configuration values that a replica gets instead of {@code sound}. */
   default ReplicaValues values(SimReplica replica, ReplicaValues sound) {
     return sound;
   }
 
-  /** Other ports. */
+  /** Returns the ports that a replica gets instead of {@code sound}. */
   default ReplicaPorts ports(SimReplica replica, ReplicaPorts sound) {
     return sound;
   }
 
-  /** Other state machines. */
+  /** Returns the state machines that a replica gets instead of {@code sound}. */
   default StateMachines machines(SimReplica replica, StateMachines sound) {
     return sound;
   }
 
-  /** What arrives, changed; null for nothing. */
+  /** Returns the message that a replica gets instead of an arriving message, or null to drop it. */
   default @Nullable PeerMessage arrival(SimReplica to, int from, PeerMessage message) {
     return message;
   }
 
-  /** Other contracts. */
+  /** Returns the contract logic that the chains run instead of {@code sound}. */
   default ContractLogic contracts(ContractLogic sound) {
     return sound;
   }
 
-  /** Another way to the chain. */
+  /** Returns the chain connector that a node gets instead of {@code sound}. */
   default ChainConnector chain(SimNode node, ChainConnector sound) {
     return sound;
   }
 
-  /** Whom a node takes for the one who says something. */
+  /** Returns the replica to which a node attributes a message that {@code from} sent. */
   default ReplicaId speaker(SimNode node, ReplicaId from, PeerMessage message) {
     return from;
   }

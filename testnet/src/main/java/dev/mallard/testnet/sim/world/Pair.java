@@ -27,10 +27,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Two chains of a {@link World} and the streams between them: who takes part, what is true, and
- * whoever checks it. Sides are 0 and 1 here, and nodes are numbered through, those of side 0 first.
- * With its own plan it is judged as if there were no other chains: what goes wrong elsewhere must
- * not show.
+ * Two chains of a {@link World} and the two streams between them, with their replicas, ground truth
+ * and checkers. Within a pair, the sides are 0 and 1, and nodes are numbered consecutively,
+ * starting with side 0.
+ *
+ * <p>A pair has its own plan and is checked as if no other chain existed, so faults on other chains
+ * must not affect it.
  */
 public final class Pair {
   private final World world;
@@ -45,15 +47,17 @@ public final class Pair {
   private final List<Checker> checkers;
   private final Supply supply;
 
-  /** A council that waits for another epoch looks this often. */
+  /** The interval at which a council polls for a new epoch of the other chain. */
   private static final long COUNCIL_MILLIS = 500;
 
   private final int[] over = new int[2];
   private final long[] overSince = new long[2];
 
   /**
-   * @param one side of the world that is side 0 here
-   * @param other side of the world that is side 1 here, a later one
+   * Connects two of the world's sides.
+   *
+   * @param one the world's side that becomes side 0 of this pair
+   * @param other the world's side that becomes side 1; it must be greater than {@code one}
    */
   Pair(World world, int one, int other, boolean isTraced, Function<Pair, List<Checker>> checkers) {
     this.world = world;
@@ -86,61 +90,61 @@ public final class Pair {
     this.checkers = checkers.apply(this);
   }
 
-  // --- what is there ---
+  // --- accessors ---
 
-  /** The world that it is part of. */
   public World world() {
     return world;
   }
 
-  /** What was decided beforehand, for these two chains alone. */
+  /** Returns the world's plan, restricted to these two chains. */
   public SimPlan plan() {
     return plan;
   }
 
-  /** Virtual time. */
   public Timeline time() {
     return world.time;
   }
 
-  /** What happened between these two. */
+  /** Returns the trace of this pair's events. */
   public Trace trace() {
     return trace;
   }
 
-  /** What was checked, of all pairs together. */
+  /** Returns the clause coverage, which all pairs of the world share. */
   public Coverage coverage() {
     return world.coverage;
   }
 
-  /** Tells all checkers of an event. */
+  /** Passes an event to all checkers. */
   void observe(Consumer<Checker> event) {
     world.guard(() -> checkers.forEach(event));
   }
 
-  /** A side's chain. */
   public VirtualChain chain(int side) {
     return world.chain(sides[side]);
   }
 
-  /** What a side's chain has for the other one. */
+  /** Returns the contracts on a side's chain that serve the other side. */
   public VirtualContracts contracts(int side) {
     return contracts.get(side);
   }
 
-  /** The Inbox of one of the world's sides trusts no validator set from a moment on. */
+  /**
+   * Makes the Inbox's trusted validator sets expire at the chain time {@code seconds}. {@code
+   * council} is the Inbox's side in the world's numbering.
+   */
   void endTables(int council, long seconds) {
     contracts(sideOf(council)).endTables(seconds);
   }
 
   /**
-   * The council of one of the world's sides names who validates the other one now, as soon as these
-   * are others than those who were trusted before.
+   * Makes a council install the other chain's current validator set, as soon as that set is newer
+   * than the one that the Inbox has. {@code council} is a side in the world's numbering.
    */
   void renewTable(int council) {
     VirtualContracts here = contracts(sideOf(council));
     if (here.believesUntil(here.inboxLatest().epoch()).isEmpty()) {
-      return; // the stream was faster
+      return; // The Inbox already has a validator set that does not expire.
     }
     contracts(1 - sideOf(council))
         .outbox()
@@ -158,17 +162,20 @@ public final class Pair {
     return World.inboxOf(sides[side]);
   }
 
-  /** What a side has transmitted. */
+  /** Returns the finalized bundles of the stream from a side. */
   public FinalizedBundles bundles(int side) {
     return bundles.get(side);
   }
 
-  /** Judges certificates of what arrives at a side. */
+  /** Returns the reference verifier for the certificates that arrive at a side. */
   public CertificateVerifier judge(int side) {
     return judges.get(side);
   }
 
-  /** Of the stream from a side, as every replica should compute it ([SCHED-5]). */
+  /**
+   * Returns the schedule of the stream from a side, as every replica should compute it in the first
+   * epoch ([SCHED-5]).
+   */
   public TransmissionSchedule schedule(int side) {
     return schedules.get(side);
   }
@@ -177,35 +184,39 @@ public final class Pair {
     return supply;
   }
 
-  /** All replicas, by node. */
+  /** Returns all replicas, indexed by their node number within this pair. */
   List<SimReplica> replicas() {
     return replicas;
   }
 
-  /** A replica by node. */
+  /** Returns the replica with the given node number within this pair. */
   public SimReplica replica(int node) {
     return replicas.get(node);
   }
 
-  /** A replica's node number within this pair. */
+  /** Returns a replica's node number within this pair. */
   public int nodeOf(ReplicaId id) {
     return nodeOf(world.nodeOf(id));
   }
 
-  /** A node's number among those of all chains. */
+  /** Converts a node number within this pair to the world's node number. */
   int numberOf(int node) {
     return world.plan.nodeOf(sides[plan.sideOf(node)], plan.indexOf(node));
   }
 
-  /** The opposite of {@link #numberOf}. */
+  /**
+   * Converts the world's node number to the number within this pair; the inverse of {@link
+   * #numberOf}.
+   */
   int nodeOf(int number) {
     int side = world.plan.sideOf(number) == sides[0] ? 0 : 1;
     return plan.nodeOf(side, world.plan.indexOf(number));
   }
 
   /**
-   * Epochs of a side that are over, as the other chain has it finally and all its nodes know. Who
-   * starts later asks its chain first.
+   * Returns how many of a side's epochs have ended, according to the other chain's finalized Inbox
+   * and all of that chain's running nodes. A node that starts later reads its chain first, so it
+   * also knows.
    */
   int epochsOver(int side) {
     Epoch present = contracts(1 - side).inboxFinalized().epoch();
@@ -226,8 +237,9 @@ public final class Pair {
   }
 
   /**
-   * Those of a side who were ended permanently, and whose last epoch everybody has known to be over
-   * for a while: their keys are free long after that only ([EPOCH-5]).
+   * Returns a side's permanently stopped validators whose last epoch all nodes have known to be
+   * over for two idle ticks. The delay reflects that real stake is unbonded only long after its
+   * epoch ([EPOCH-5]).
    */
   List<SimReplica> leavers(int side) {
     int over = epochsOver(side);
@@ -245,18 +257,18 @@ public final class Pair {
 
   // --- messages ---
 
-  /** Somebody has the keys of a replica that is no more, and connects in its name. */
+  /** Delivers a message in the name of an exited validator, as an attacker with its key could. */
   void speakAs(SimReplica gone, int to, PeerMessage message) {
     trace.onMischief(message);
     replica(to).process().onMessage(gone.process().number(), message);
   }
 
-  /** Whether a side of the world is one of the two. */
+  /** Returns whether a side, in the world's numbering, belongs to this pair. */
   boolean has(int side) {
     return side == sides[0] || side == sides[1];
   }
 
-  /** Whether a message is about one of the two streams. */
+  /** Returns whether a message is about one of this pair's two streams. */
   boolean isAbout(PeerMessage message) {
     return message
         .subject()
@@ -268,24 +280,27 @@ public final class Pair {
     return world.network.connections().isUp(numberOf(one), numberOf(other));
   }
 
-  /** When the two last had no connection; now if they have none. */
+  /**
+   * Returns the last time at which two nodes were disconnected, which is the current time if they
+   * still are.
+   */
   public long lastGone(int one, int other) {
     return world.network.connections().lastGone(numberOf(one), numberOf(other));
   }
 
-  /** A node ends a connection, and takes no new one for a while. */
+  /** Closes a node's connection to a peer, and lets them reconnect after {@code millis}. */
   void hangUp(int node, int peer, int millis) {
     world.network.hangUp(numberOf(node), numberOf(peer), millis);
   }
 
-  // --- what is true ---
+  // --- ground truth for checkers ---
 
-  /** What acks are signed over that go to a side. */
+  /** Returns the function that computes the signed digest of acks sent to a side. */
   public AckDigest ackDigest(int side) {
     return world.ackDigest(sides[side]);
   }
 
-  /** Whether the ack bears that replica's signature. */
+  /** Returns whether the ack bears the given replica's signature. */
   public boolean isSigned(SimReplica by, SignedAck ack) {
     return world.signers.isSignedBy(
         by.key().address(),
@@ -293,7 +308,7 @@ public final class Pair {
         ack.signature());
   }
 
-  /** Whether the attestation bears that node's signature. */
+  /** Returns whether the attestation bears the given node's signature. */
   public boolean isSigned(int by, SignedAttestation attestation) {
     return world.signers.isSignedBy(
         replica(by).key().address(),
@@ -301,7 +316,10 @@ public final class Pair {
         attestation.signature());
   }
 
-  /** Whether nothing that crosses can get lost, so that nothing may be resent ([LOSS-1]). */
+  /**
+   * Returns whether the plan cannot lose a bundle, in which case no bundle may be resent
+   * ([LOSS-1]).
+   */
   public boolean isLossless() {
     return plan.faults().isEmpty()
         && plan.isAllTaken()

@@ -13,8 +13,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets things happen in a world: faults first, then healing, after which everything is owed within
- * {@link LivenessBound} ([G-2]).
+ * Executes a run in a {@link World}: injects the faults, heals them, and then requires all messages
+ * to be delivered within the {@link LivenessBound} ([G-2]).
  */
 public final class Run {
   private static final int DONE_CHECK_MILLIS = 250;
@@ -34,9 +34,9 @@ public final class Run {
   }
 
   /**
-   * Goes on until everything that is owed has happened.
+   * Advances virtual time until the faults are healed and all messages are delivered.
    *
-   * @throws Violation if a guarantee is broken
+   * @throws Violation if a guarantee is violated
    */
   public void toEnd() {
     begin();

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One validator's node process, as {@code RunningNode} wires it: a disk, a router of what peers
- * say, and a follower of its chain, shared by a {@link SimReplica} for each other chain. The disk
- * outlives the processes.
+ * One validator's simulated node process, wired like {@code RunningNode}. It has a disk, a peer
+ * message router and a chain follower, which it shares among one {@link SimReplica} for each remote
+ * chain. The disk survives restarts.
  */
 public final class SimNode {
   private static final int POLL_MILLIS = 500;
@@ -56,12 +56,12 @@ public final class SimNode {
     this.disk = new VirtualDisk(name());
   }
 
-  /** Its part in the traffic with one more chain; before the run. */
+  /** Adds this node's replica for one remote chain. It must be called before the run starts. */
   void add(SimReplica replica) {
     replicas.add(replica);
   }
 
-  // --- life and death ---
+  // --- lifecycle ---
 
   void start() {
     if (isUp || hasLeft) {
@@ -118,7 +118,7 @@ public final class SimNode {
     replicas.forEach(SimReplica::startMisbehaving);
   }
 
-  /** Some that die with this process. */
+  /** Returns a worker pool whose pending tasks are dropped when the current process ends. */
   VirtualWorkers workers(LongSupplier millis) {
     int born = life;
     return new VirtualWorkers(
@@ -137,7 +137,7 @@ public final class SimNode {
     world.onDown(this);
   }
 
-  /** Is ended permanently: it validates no more, and nobody needs it. */
+  /** Stops the node permanently, after it has left the validator set and no peer needs it. */
   void leave() {
     hasLeft = true;
     crash(CrashFate.KEPT);
@@ -152,7 +152,7 @@ public final class SimNode {
     router = null;
   }
 
-  /** A stream of it has halted. */
+  /** Records that one of the node's streams has halted. */
   void onSick() {
     isSick = true;
   }
@@ -184,34 +184,34 @@ public final class SimNode {
     }
   }
 
-  /** A connector that takes every reading for whole. */
+  /** Returns a connector that treats every RPC response as complete, for use in mutants. */
   public ChainConnector trustingConnector() {
     return world.chain(side()).trustingRpc(index());
   }
 
-  // --- views ---
+  // --- accessors ---
 
-  /** {@code a0}, {@code b3}. */
+  /** Returns the node's name, such as {@code a0} or {@code b3}. */
   public String name() {
     return world.plan.nameOf(number);
   }
 
-  /** Its number among all nodes of all chains. */
+  /** Returns the node's number among the nodes of all chains. */
   public int number() {
     return number;
   }
 
-  /** The number of its chain. */
+  /** Returns the node's side in the world's numbering. */
   int side() {
     return world.plan.sideOf(number);
   }
 
-  /** Its index in its stake table. */
+  /** Returns the node's index in its side's first validator set. */
   int index() {
     return world.plan.indexOf(number);
   }
 
-  /** Its parts in the traffic with each other chain. */
+  /** Returns the node's replicas, one for each remote chain. */
   List<SimReplica> replicas() {
     return replicas;
   }
@@ -220,7 +220,10 @@ public final class SimNode {
     return world.plan.table(side());
   }
 
-  /** Another stream than a given one, that it serves in the same direction; itself if none. */
+  /**
+   * Returns another of this node's streams in the same direction as {@code stream}, or {@code
+   * stream} itself if there is none.
+   */
   public StreamId otherThan(StreamId stream) {
     RsmId local = table().rsm();
     return replicas.stream()
@@ -231,7 +234,10 @@ public final class SimNode {
         .orElse(stream);
   }
 
-  /** Who has the same place at the other end of a stream as somebody has on another chain. */
+  /**
+   * Returns the validator at the remote end of {@code stream} that has the same index as {@code
+   * from} has on its own chain. Returns {@code from} if it is local or there is no such validator.
+   */
   public ReplicaId namesake(ReplicaId from, StreamId stream) {
     if (from.rsm().equals(table().rsm())) {
       return from;
@@ -247,42 +253,44 @@ public final class SimNode {
         .orElse(from);
   }
 
-  /** Whether it does what the protocol says. */
   boolean isHonest() {
     return isHonest;
   }
 
-  /** Only honest nodes run the mutant. */
+  /** Returns the mutant that this node runs. Only honest nodes are mutated. */
   Mutant mutant() {
     return isHonest ? world.mutant : Mutant.NONE;
   }
 
-  /** What waits for its disk; null if it never ran. */
+  /**
+   * Returns the journal's queue of pending commits, or null if the node has never started or its
+   * last start failed.
+   */
   public @Nullable CommitQueue commits() {
     return journal == null ? null : journal.queue();
   }
 
-  /** Whether its process runs. */
+  /** Returns whether the node's process is running. */
   boolean isUp() {
     return isUp;
   }
 
-  /** Whether a stream of it has halted. */
+  /** Returns whether one of the node's streams has halted since the last start. */
   boolean isSick() {
     return isSick;
   }
 
-  /** Whether it was ended permanently. */
+  /** Returns whether the node was stopped permanently after leaving the validator set. */
   boolean hasLeft() {
     return hasLeft;
   }
 
-  /** Whether it would run but for a disk that cannot be read. */
+  /** Returns whether the node's last start failed because its disk could not be read. */
   boolean isUnreadable() {
     return isUnreadable;
   }
 
-  /** How often it was started. */
+  /** Returns how many times the node has been started, which identifies its current process. */
   int life() {
     return life;
   }
@@ -291,7 +299,6 @@ public final class SimNode {
     return key;
   }
 
-  /** Its disk. */
   public VirtualDisk disk() {
     return disk;
   }

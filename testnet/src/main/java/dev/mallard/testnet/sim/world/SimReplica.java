@@ -47,8 +47,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link SimNode} does in one {@link Pair}: the real {@link BridgeReplica} on virtual loops,
- * network and chain. Nodes are numbered within the pair here.
+ * A {@link SimNode}'s replica in one {@link Pair}: the real {@link BridgeReplica}, running on
+ * virtual loops, network and chain. Node numbers in this class are those of the pair.
  */
 public final class SimReplica {
   private static final int ENTRIES_OF_A_DELIVERY_MAX = 128;
@@ -62,7 +62,10 @@ public final class SimReplica {
   private final SimNode process;
   private final int node;
 
-  /** Of the present life: what stake tables a process has learnt, only its disk keeps. */
+  /**
+   * The values of the current process. They are recreated at each start, because learned validator
+   * sets survive a restart only on disk.
+   */
   private ReplicaValues values;
 
   private final @Nullable ByzantineReplica byzantine;
@@ -99,9 +102,9 @@ public final class SimReplica {
         plan.wire().allToAllMax());
   }
 
-  // --- life and death ---
+  // --- lifecycle ---
 
-  /** Recovers from the disk. */
+  /** Creates the bridge replica, which recovers its state from the disk. */
   BridgeReplica open(VirtualJournal disk, VirtualWorkers workers, ChainConnector chain)
       throws StoreException {
     values = newValues();
@@ -133,7 +136,7 @@ public final class SimReplica {
     return made;
   }
 
-  /** Begins; returns what is to be read of the chain for it. */
+  /** Starts the bridge replica and returns the follower that reads the chain for it. */
   LinkFollower start(ChainConnector chain) {
     BridgeReplica made = Objects.requireNonNull(replica);
     observe(each -> each.onStart(this, made.recovered(), Objects.requireNonNull(held)));
@@ -148,7 +151,10 @@ public final class SimReplica {
         OutboxRecovery.NONE);
   }
 
-  /** As the node does it now and then. */
+  /**
+   * Periodically passes the finalized local validator set to a source with uncertified bundles, as
+   * a real node does.
+   */
   private void lookAtRegistry(BridgeReplica running) {
     if (running == replica) {
       if (running.source().isUncertified()) {
@@ -170,7 +176,10 @@ public final class SimReplica {
     replica = null;
   }
 
-  /** What a node does with the news of its chain, but for what is for people. */
+  /**
+   * Forwards chain events to the replica as a real node does, but omits those that serve only for
+   * display.
+   */
   private final class Reading implements LinkListener {
     private final BridgeReplica replica;
 
@@ -219,7 +228,9 @@ public final class SimReplica {
     }
   }
 
-  /** Whose account this is on the chain of this replica. */
+  /**
+   * Returns the bridge address of the local validator that submits from the given chain account.
+   */
   private Optional<BridgeAddress> keyOf(BridgeAddress account) {
     return pair.replicas().stream()
         .filter(each -> each.side() == side())
@@ -253,14 +264,17 @@ public final class SimReplica {
     observe(each -> each.onHalt(this, cause));
   }
 
-  /** Checkers watch honest replicas only. */
+  /** Passes an event to the checkers if this replica is honest. */
   private void observe(Consumer<Checker> event) {
     if (isHonest()) {
       pair.observe(event);
     }
   }
 
-  /** Tells the checkers what is durable, before the replica hears of it. */
+  /**
+   * Returns a journal that notifies the checkers of each durable commit before it notifies the
+   * replica.
+   */
   private Journal observed(Journal disk) {
     return new ForwardingJournal(disk) {
       @Override
@@ -271,7 +285,7 @@ public final class SimReplica {
     };
   }
 
-  /** Something that is rare and needs words. */
+  /** Adds a free-text note about this replica to the trace. */
   void tell(String what) {
     pair.trace().tell(node, what);
   }
@@ -298,7 +312,7 @@ public final class SimReplica {
         });
   }
 
-  /** What this node gives to the network. */
+  /** The honest transport, which sends through the virtual network. */
   private final class NodeTransport implements PeerTransport {
     @Override
     public boolean send(ReplicaId to, PeerMessage message) {
@@ -318,17 +332,23 @@ public final class SimReplica {
     }
   }
 
-  /** Sends for this node, whoever thought of it. */
+  /**
+   * Sends a message from this replica, whether the protocol, a mutant or a misbehaviour produced
+   * it. Returns false if the peer is disconnected or its wire version is too old.
+   */
   public boolean send(int to, PeerMessage message) {
     if (message.wireVersion() > pair.plan().wireVersion(node, to)) {
-      return false; // as a real link drops it
+      return false; // A real connection also drops messages of a newer wire version.
     }
     observe(each -> each.onSend(this, to, message));
     pair.trace().onSend(node, to, message);
     return world.network.send(process.number(), pair.numberOf(to), message);
   }
 
-  /** A message reached it; what is handed on to the node, null for nothing. */
+  /**
+   * Reports an arriving message to the checkers, and returns the message to pass on to the node, or
+   * null if the mutant drops it.
+   */
   @Nullable PeerMessage onArrival(int from, PeerMessage message) {
     observe(each -> each.onArrival(from, this, message));
     if (byzantine != null) {
@@ -337,86 +357,86 @@ public final class SimReplica {
     return process.mutant().arrival(this, from, message);
   }
 
-  // --- views ---
+  // --- accessors ---
 
-  /** The pair of chains that it serves. */
+  /** Returns the pair of chains that this replica serves. */
   public Pair pair() {
     return pair;
   }
 
-  /** The process that it belongs to. */
+  /** Returns the node process that runs this replica. */
   public SimNode process() {
     return process;
   }
 
-  /** {@code a0}, {@code b3}. */
+  /** Returns the node's name, such as {@code a0} or {@code b3}. */
   public String name() {
     return process.name();
   }
 
-  /** Its number among all nodes of the pair. */
+  /** Returns this replica's node number within its pair. */
   public int node() {
     return node;
   }
 
-  /** 0 or 1. */
+  /** Returns this replica's side within its pair: 0 or 1. */
   public int side() {
     return pair.plan().sideOf(node);
   }
 
-  /** Its index in its stake table. */
+  /** Returns this replica's index in its side's first validator set. */
   public int index() {
     return pair.plan().indexOf(node);
   }
 
-  /** Whether it does what the protocol says. */
   public boolean isHonest() {
     return process.isHonest();
   }
 
-  /** Whether its process runs. */
+  /** Returns whether the node's process is running. */
   public boolean isUp() {
     return process.isUp();
   }
 
-  /** How often it was started. */
+  /** Returns how many times the node has been started, which identifies its current process. */
   public int life() {
     return process.life();
   }
 
-  /** What a node runs; null while it is down. */
+  /** Returns the running bridge replica, or null while the node is down. */
   public @Nullable BridgeReplica replica() {
     return replica;
   }
 
-  /** Its values. */
   public ReplicaValues values() {
     return values;
   }
 
-  /** Another replica of its pair. */
+  /** Returns the replica of the same pair that has the given identity. */
   public SimReplica peer(ReplicaId other) {
     return pair.replica(pair.nodeOf(other));
   }
 
-  /** Whether a node is of the same RSM. */
+  /** Returns whether a node belongs to the same RSM as this replica. */
   public boolean isLocal(int other) {
     return pair.plan().sideOf(other) == side();
   }
 
-  /** Whether this replica has a node for one of those who validate now. */
+  /**
+   * Returns whether a node is in the newest validator set that this replica knows for the node's
+   * chain.
+   */
   public boolean isInOffice(int other) {
     Topology topology = values.topology();
     StakeTable now = isLocal(other) ? topology.localTable() : topology.remoteTable();
     return now.indexOf(pair.plan().replicaOf(other)).isPresent();
   }
 
-  /** Sends to all others of the same RSM. */
+  /** Sends a message to all other replicas of the same RSM. */
   public void sendToLocalPeers(PeerMessage message) {
     pair.plan().nodesOf(side()).filter(peer -> peer != node).forEach(peer -> send(peer, message));
   }
 
-  /** Its bridge key. */
   public BridgeKey key() {
     return process.key();
   }

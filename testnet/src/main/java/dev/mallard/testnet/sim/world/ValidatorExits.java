@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Operators who have left, and end their node permanently as soon as {@code mallard validator
- * status} says that it may be stopped ([EPOCH-4]).
+ * Simulates operators who have left the validator set, and who stop their node permanently as soon
+ * as {@code mallard validator status} allows it ([EPOCH-4]).
  */
 final class ValidatorExits {
   private static final int LOOK_MILLIS = 500;
@@ -20,7 +20,10 @@ final class ValidatorExits {
     this.world = world;
   }
 
-  /** From now on they look again and again, those of one side. Byzantine replicas stay. */
+  /**
+   * Starts polling a side's honest nodes, and stops each node that may stop. Byzantine nodes keep
+   * running.
+   */
   void watch(int side) {
     for (SimNode node : world.nodes) {
       if (node.side() == side && node.isHonest() && mayStop(node)) {
@@ -32,7 +35,10 @@ final class ValidatorExits {
     world.time.after(LOOK_MILLIS, () -> watch(side));
   }
 
-  /** All connected chains know that it has left, and have executed what it holds. */
+  /**
+   * Returns whether every connected chain has finalized an epoch after the node's last, and all
+   * bundles that the node holds have been executed.
+   */
   private boolean mayStop(SimNode node) {
     int last = lastEpoch(node);
     return node.isUp()
@@ -46,7 +52,7 @@ final class ValidatorExits {
             });
   }
 
-  /** The last epoch that a node validates in. */
+  /** Returns the last epoch in which a node is a validator. */
   private int lastEpoch(SimNode node) {
     List<StakeTable> tables = world.plan.tables(node.side());
     return IntStream.range(0, tables.size())

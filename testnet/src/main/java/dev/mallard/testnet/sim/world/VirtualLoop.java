@@ -10,15 +10,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream's loop in virtual time: one step at a time, at once or after a lag, ticking rarely while
- * idle as a node's does.
+ * A stream's event loop in virtual time. It runs one step at a time, immediately or after a lag,
+ * and ticks less often while idle, as a real node's loop does.
  */
 public final class VirtualLoop implements StreamLoop {
 
   /**
-   * How fast a loop is.
+   * The timing and queue capacity of a loop.
    *
-   * @param lagMillis until work that was handed over is begun
+   * @param lagMillis supplies the delay before queued work starts
    */
   public record Pace(int tickMillis, int idleTickMillis, int offeredMax, LongSupplier lagMillis) {}
 
@@ -38,7 +38,10 @@ public final class VirtualLoop implements StreamLoop {
   private long nextTickAt;
   private int tickPlan;
 
-  /** Checkers hear of every step, and of a halt. */
+  /**
+   * Creates a loop that calls {@code onStep} after every step and {@code onHalt} when it halts, so
+   * that checkers can observe both.
+   */
   public VirtualLoop(Timeline time, Pace pace, Runnable onStep, Consumer<Throwable> onHalt) {
     this.time = time;
     this.pace = pace;
@@ -65,7 +68,7 @@ public final class VirtualLoop implements StreamLoop {
     return wallMillis(time);
   }
 
-  /** The same time as on the chains. */
+  /** Returns the simulated wall-clock time, which agrees with the chains' timestamps. */
   static long wallMillis(Timeline time) {
     return 1_000 * VirtualChain.EPOCH_SECONDS + time.now();
   }
@@ -143,7 +146,7 @@ public final class VirtualLoop implements StreamLoop {
     }
   }
 
-  /** Work made a quiet loop busy: its next tick is due earlier. */
+  /** Moves the next tick earlier if work has made an idle loop busy. */
   private void hasten() {
     long due = Math.max(time.now(), lastTickAt + pace.tickMillis());
     if (driven != null && due < nextTickAt && !driven.isIdle()) {

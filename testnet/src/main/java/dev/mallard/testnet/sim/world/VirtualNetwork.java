@@ -8,7 +8,10 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Links between all nodes: delay, loss, duplicates, disorder, partitions, slow links. */
+/**
+ * The simulated network between all nodes, with delay, loss, duplication, reordering, partitions
+ * and slow links.
+ */
 final class VirtualNetwork {
 
   private final Timeline time;
@@ -33,7 +36,7 @@ final class VirtualNetwork {
     this.slowMillis = new int[nodes];
   }
 
-  /** Faults are over: nothing is lost any more. */
+  /** Ends all network faults. Only the base delay and jitter remain. */
   void heal() {
     plan = plan.healed();
     Arrays.fill(cuts, 0);
@@ -43,13 +46,16 @@ final class VirtualNetwork {
     }
   }
 
-  /** A process has started. */
+  /**
+   * Resets the connections of a node that has just started, and reconnects it to its reachable
+   * peers.
+   */
   void onStart(int node) {
     connections.onStart(node);
     reviewAll(node);
   }
 
-  /** A process was killed. */
+  /** Closes the connections of a killed node, after one network delay. */
   void onKilled(int node) {
     others(node).forEach(other -> connections.onKilled(node, other));
   }
@@ -59,7 +65,7 @@ final class VirtualNetwork {
     world.node(other).onConnected(one);
   }
 
-  /** A node ends a connection, and takes no new one for a while. */
+  /** Closes a node's connection to a peer, and lets them reconnect after {@code millis}. */
   void hangUp(int node, int peer, int millis) {
     connections.onHungUp(node, peer);
     time.after(millis, () -> review(node, peer));
@@ -81,7 +87,10 @@ final class VirtualNetwork {
     }
   }
 
-  /** Cuts (+1) or restores (−1) one direction; cuts add up. */
+  /**
+   * Adds (+1) or removes (−1) a partition in one direction of a link. Overlapping partitions are
+   * counted, so the link recovers when the last ends.
+   */
   void cut(int from, int to, int change) {
     int link = from * nodes + to;
     cuts[link] = Math.max(0, cuts[link] + change);
@@ -92,12 +101,14 @@ final class VirtualNetwork {
     slowMillis[node] = Math.max(0, slowMillis[node] + extraMillis);
   }
 
-  /** Who has a connection with whom. */
   Connections connections() {
     return connections;
   }
 
-  /** Sends; false if the sender can see that it is in vain. */
+  /**
+   * Sends a message. Returns false only if the nodes are disconnected, because a sender cannot
+   * detect other losses.
+   */
   boolean send(int from, int to, PeerMessage message) {
     if (from != to && !connections.isUp(from, to)) {
       onFate(from, to, message, Trace.Fate.DOWN, time.now());
@@ -107,7 +118,7 @@ final class VirtualNetwork {
     if (isCut || isPermille(plan.lossPermille())) {
       Trace.Fate fate = isCut ? Trace.Fate.CUT : Trace.Fate.LOST;
       onFate(from, to, message, fate, time.now());
-      return true; // the sender cannot know
+      return true; // The sender cannot detect the loss.
     }
     deliver(from, to, message, Trace.Fate.ARRIVES);
     if (isPermille(plan.duplicatePermille())) {

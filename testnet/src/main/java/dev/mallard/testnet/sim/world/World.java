@@ -27,11 +27,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two or more chains, the node processes of their validators, and everything that can go wrong, in
- * virtual time. What any two chains have to do with each other is a {@link Pair}'s.
+ * The complete state of a simulation in virtual time: two or more chains, their validators' node
+ * processes and the network. A {@link Pair} holds the state of the streams between two of the
+ * chains.
  */
 public final class World {
-  /** Bundles that readings in flight may add beyond the window when a node is killed. */
+  /**
+   * The number of bundles beyond the window that chain reads in flight may have added when a node
+   * is killed.
+   */
   public static final int READING_BUNDLES_MAX = 256;
 
   public final SimPlan plan;
@@ -80,14 +84,17 @@ public final class World {
     return BridgeKey.of(scheme, SimSignatures.privateKey(rsm, plan.indexOf(node)));
   }
 
-  /** The Inbox of a side's chain. */
+  /** Returns the Inbox address on a side's chain. */
   static BridgeAddress inboxOf(int side) {
     byte[] address = new byte[BridgeAddress.ADDRESS_BYTES];
     address[0] = (byte) (0xA0 + side);
     return BridgeAddress.of(address, 0);
   }
 
-  /** Runs a check and keeps the first violation, which a future or a catch-all may swallow. */
+  /**
+   * Runs a check and remembers the first violation, because a future or a catch-all handler may
+   * swallow the exception.
+   */
   void guard(Runnable check) {
     try {
       check.run();
@@ -99,14 +106,14 @@ public final class World {
     }
   }
 
-  /** Ends the run with the first violation, wherever it was thrown. */
+  /** Throws the first violation that {@code guard} has recorded, if there is one. */
   void throwIfViolated() {
     if (violation != null) {
       throw violation;
     }
   }
 
-  // --- processes and what they say ---
+  // --- processes and messages ---
 
   void onUp(SimNode node) {
     tell(node, Trace.Kind.STARTS);
@@ -122,12 +129,15 @@ public final class World {
     node.replicas().forEach(each -> each.pair().trace().tell(kind, each.node(), 0, ""));
   }
 
-  /** A fault begins or ends. */
+  /** Records the start or end of a fault in the trace of every pair. */
   void tell(String what) {
     pairs.forEach(pair -> pair.trace().tell(Trace.Kind.FAULT, Trace.NOBODY, 0, what));
   }
 
-  /** Whose matter a message is: of the two chains between which it goes, or else of its stream. */
+  /**
+   * Returns the pair that a message belongs to. For a message within one chain, the message's
+   * stream selects among that chain's pairs.
+   */
   Pair pairOf(int from, int to, PeerMessage message) {
     if (pairs.size() == 1) {
       return pairs.getFirst();
@@ -141,14 +151,17 @@ public final class World {
         .orElseGet(theirs::getFirst);
   }
 
-  /** Draws how long a step takes, each time it is asked. */
+  /** Returns a supplier of random delays from 0 to {@code millisMax}, inclusive. */
   LongSupplier delay(int millisMax) {
     return () -> millisMax == 0 ? 0 : random.nextInt(millisMax + 1);
   }
 
-  // --- what is there ---
+  // --- accessors ---
 
-  /** State machines as a node makes them, but that what one has hashed another need not. */
+  /**
+   * Returns a real node's state machines, except that all replicas share their hash caches, which
+   * saves CPU time.
+   */
   StateMachines machines() {
     return new StateMachines() {
       @Override
@@ -169,12 +182,12 @@ public final class World {
     };
   }
 
-  /** What acks are signed over that go to a side. */
+  /** Returns the function that computes the signed digest of acks sent to a side. */
   AckDigest ackDigest(int side) {
     return ackDigests.get(side);
   }
 
-  /** What attestations are signed over for a side's Inbox. */
+  /** Returns the function that computes the signed digest of attestations for a side's Inbox. */
   AttestationDigest attestationDigest(int side) {
     return attestationDigests.get(side);
   }

@@ -22,7 +22,7 @@ import dev.mallard.testnet.sim.plan.SimSignatures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Wrong contracts do harm, and the books show it. */
+/** Tests that mutant contracts cause damage, and that the supply invariant detects it. */
 final class ContractMutantsTest {
   private static final ChainProfile CALM = ChainProfile.calm(TwoChains.BLOCK_MILLIS, 2);
 

@@ -7,7 +7,7 @@ import dev.mallard.chain.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes down what a chain tells. */
+/** Records a chain's events for assertions. */
 final class Recorder implements ChainObserver {
   final List<String> refused = new ArrayList<>();
   final List<String> receipts = new ArrayList<>();

@@ -24,8 +24,8 @@ import java.util.Random;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Two chains of four validators each, and what all those validators together would sign. A bundle
- * here is one entry, so that bundle and entry have the same number.
+ * A fixture of two chains with four validators each, which can sign deliveries on the validators'
+ * behalf. Each bundle is one entry, so bundle numbers equal entry indices.
  */
 final class TwoChains {
   static final int VALIDATORS = 4;
@@ -102,7 +102,10 @@ final class TwoChains {
     }
   }
 
-  /** Entries of a chain, certified by the first {@code signers} validators. */
+  /**
+   * Returns a delivery of the source's entries {@code first} to {@code last}, certified by its
+   * first {@code signers} validators.
+   */
   Delivery delivery(VirtualContracts source, long first, long last, int signers) {
     return delivery(source, first, last, last, Epoch.FIRST, signers);
   }

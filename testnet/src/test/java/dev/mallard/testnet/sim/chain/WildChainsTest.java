@@ -13,7 +13,10 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Chains with every whim, a messenger that is not careful, and the books checked at each event. */
+/**
+ * Tests chains with reorgs and all pool faults, served by a careless relayer. The supply invariant
+ * is checked after every event.
+ */
 final class WildChainsTest {
   private static final ChainProfile WILD =
       ChainProfile.calm(TwoChains.BLOCK_MILLIS, 4).withReorgs(300, 4).withPool(100, 100, 200, 5);
@@ -50,8 +53,8 @@ final class WildChainsTest {
   }
 
   /**
-   * Any of four replicas, which restart now and then; what comes before what is final is asked for
-   * again and again.
+   * A relayer that submits through a random one of four replicas, which restart occasionally. It
+   * repeatedly submits finalized entries, including some that were already delivered.
    */
   private static final class Messenger {
     private final TwoChains world;
@@ -88,7 +91,10 @@ final class WildChainsTest {
     }
   }
 
-  /** Until the receipts of all transfers have arrived, which ask for none themselves. */
+  /**
+   * Relays until every transfer is minted or refunded. This ends because receipts request no
+   * receipts themselves.
+   */
   private static void settle(TwoChains world, Messenger right, Messenger left)
       throws ChainUnavailableException {
     for (int round = 0; round < ROUNDS && world.supply.inFlight() > 0; round++) {

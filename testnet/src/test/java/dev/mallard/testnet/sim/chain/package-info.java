@@ -1,4 +1,7 @@
-/** Tests of the virtual chains, with two of them and a messenger in place of the nodes. */
+/**
+ * Tests of the virtual chains. They use two chains, and a simple relayer in place of the bridge
+ * nodes.
+ */
 @NullMarked
 package dev.mallard.testnet.sim.chain;
 

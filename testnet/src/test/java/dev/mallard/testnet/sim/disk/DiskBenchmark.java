@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.LongFunction;
 
-/** What a commit costs in the simulator. Run by hand. */
+/** Measures the cost of a commit in the simulator. It is run manually. */
 final class DiskBenchmark {
   private static final int BUNDLES = 200;
   private static final int ROUNDS = 1_000;
@@ -40,7 +40,7 @@ final class DiskBenchmark {
       for (List<StoreWrite> commit : commits) {
         var _ = journal.commit(commit);
         while (timeline.advance(timeline.now() + 2)) {
-          // until the fsync is over
+          // The loop advances time until the fsync completes.
         }
       }
       nanos[round] = System.nanoTime() - begun;

@@ -24,7 +24,9 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
 
-/** What a replica journals, each value following from a bundle's number. */
+/**
+ * Builds test records for a replica's journal, with every value derived from the bundle's number.
+ */
 final class Records {
   static final StreamId OUT = StreamId.parse("1-2");
   static final StreamId IN = OUT.reverse();
@@ -100,7 +102,7 @@ final class Records {
     return new StoreWrite.QuackFrontier(OUT, quacked, Map.of(replica(1), ack, replica(2), ack));
   }
 
-  /** What a source replica commits when it has built a bundle. */
+  /** Returns the writes that a source replica commits when it has built a bundle. */
   static List<StoreWrite> built(long sequence) {
     return List.of(
         new StoreWrite.Cursor(OUT, cursor(sequence), sequence),

@@ -35,12 +35,17 @@ final class VirtualDiskTest {
   private static final List<Family> FAMILIES =
       List.of(JournalColumns.INBOUND, JournalColumns.CURSOR, JournalColumns.ATTESTED);
 
-  /** Few bytes, so that keys meet; both sides of the sign bit. */
+  /**
+   * The bytes that keys consist of: few, so that keys collide, and on both sides of the sign bit.
+   */
   private static final byte[] KEY_BYTES = {0, 1, 0x7f, (byte) 0x80, (byte) 0xff};
 
   private final VirtualDisk disk = new VirtualDisk("virtual");
 
-  /** Random changes on both, then the same questions to both. */
+  /**
+   * Applies the same random changes to RocksDB and the virtual disk, then compares the results of
+   * the same random reads.
+   */
   @Test
   void itAnswersAsRocksDbDoes(@TempDir Path folder) throws Exception {
     long seed = System.nanoTime();
@@ -126,7 +131,7 @@ final class VirtualDiskTest {
     return store.newBuffer(VALUE_BYTES_MAX).put(value).flip();
   }
 
-  /** A record, or rows of a scan that ends early or late. */
+  /** Performs a random point read or a scan of random length, and returns the rows as text. */
   private static List<String> ask(RecordStore store, Random random) throws StoreException {
     Family family = FAMILIES.get(random.nextInt(FAMILIES.size()));
     HexFormat hex = HexFormat.of();
@@ -209,7 +214,7 @@ final class VirtualDiskTest {
     assertEquals(List.of(1, 4), keys());
   }
 
-  /** The error may have come after the bytes had reached the disk. */
+  /** A write can report an error after its bytes have reached the disk. */
   @Test
   @Tag("G-3")
   void aFailedWriteMayBeThereInTheNextLife() throws Exception {

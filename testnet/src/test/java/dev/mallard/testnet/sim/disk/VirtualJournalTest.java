@@ -51,7 +51,7 @@ final class VirtualJournalTest {
         disk, Records.identity(), StoreLimits.defaults(), timeline, () -> SYNC_MILLIS);
   }
 
-  /** A commit and what it was told. */
+  /** The result of a commit: its failure, if it was refused. */
   private static final class Told {
     private Optional<Throwable> failure = Optional.empty();
   }
@@ -71,7 +71,7 @@ final class VirtualJournalTest {
 
   private void runUntil(long millis) {
     while (timeline.advance(millis)) {
-      // the events tell the story
+      // The scheduled events record their own results.
     }
   }
 
@@ -232,8 +232,8 @@ final class VirtualJournalTest {
   }
 
   /**
-   * Random commits and crashes: each life finds what was acknowledged, whole steps only, and a
-   * prefix of what was committed.
+   * Checks, over random commits and crashes, that each restart recovers a prefix of the commits
+   * that includes every acknowledged commit and no partial one.
    */
   @Test
   @Tag("G-3")

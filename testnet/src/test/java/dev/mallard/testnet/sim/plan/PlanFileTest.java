@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Plans that are kept in files. */
+/** Tests the JSON format of plans, and loads saved plans for other tests. */
 public class PlanFileTest {
   private static final int SEEDS = 400;
 
-  /** A file of this test's resources. */
+  /** Returns the text of a test resource in {@code /sim}. */
   public static String text(String name) {
     try (InputStream file =
         Objects.requireNonNull(PlanFileTest.class.getResourceAsStream("/sim/" + name))) {
@@ -28,12 +28,14 @@ public class PlanFileTest {
     }
   }
 
-  /** The plan in such a file. */
+  /** Returns the plan in a test resource in {@code /sim}. */
   public static SimPlan plan(String name) {
     return plan(name, "", "");
   }
 
-  /** The same with a part of its text replaced. */
+  /**
+   * Returns the plan in a test resource, after replacing {@code part} of its text with {@code by}.
+   */
   public static SimPlan plan(String name, String part, String by) {
     String text = text(name);
     assertTrue(text.contains(part), part);

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
-/** Each mutant is caught by one saved plan, which the unchanged code passes. */
+/**
+ * Checks that each mutant is detected by its saved plan, and that the unmutated code passes the
+ * same plan.
+ */
 @Tag("compute")
 final class SavedMutantPlansTest {
   private static final Path PLANS = Path.of("src/test/resources/sim/mutants");

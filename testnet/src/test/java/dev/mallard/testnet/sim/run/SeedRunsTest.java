@@ -17,13 +17,18 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A fixed part of what {@code ./mallard sim} does for long. */
+/**
+ * Runs a fixed sample of the seeds and mutant searches that {@code ./mallard sim} runs at length.
+ */
 @Tag("compute")
 class SeedRunsTest {
   private static final int SEEDS = 400;
   private static final int JOBS = 2;
 
-  /** Complaints of r stake alone matter in one run of some thousands. */
+  /**
+   * Enough seeds for the hardest mutant: complaints by exactly r stake matter in only one run of
+   * several thousand.
+   */
   private static final int SEEDS_OF_THE_HARDEST = 8_000;
 
   private final RunLog log = new RunLog(new PrintWriter(Writer.nullWriter()));

@@ -16,11 +16,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * CPU time of runs of four replicas a side with about 200 bundles under drawn mixes of faults,
- * after a warm-up. Run its {@code main} with the test class path.
+ * Measures the CPU time of simulator runs with four replicas per side, about 200 bundles and random
+ * faults, after a warm-up. Run {@code main} with the test class path.
  *
- * <p>Seen on two quiet cores: median 27 ms, mean 28, worst 48; 480,000 events a CPU second. The aim
- * is at most 50 for each run.
+ * <p>On two otherwise idle cores, the median was 27 ms, the mean 28 ms and the maximum 48 ms, at
+ * 480,000 events per CPU second. The target is at most 50 ms per run.
  */
 public final class SpeedBench {
   private static final int WARM_UP = 300;
@@ -30,7 +30,7 @@ public final class SpeedBench {
 
   private SpeedBench() {}
 
-  /** Prints the median, the mean and the worst. */
+  /** Prints the median, mean and maximum CPU time per run. */
   public static void main(String[] args) {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     List<Double> millis = new ArrayList<>();
@@ -64,7 +64,7 @@ public final class SpeedBench {
             1000.0 * events / sum));
   }
 
-  /** The drawn plan, with traffic that fills about a hundred blocks on each chain. */
+  /** Returns the seed's plan, with traffic that fills about a hundred blocks on each chain. */
   private static SimPlan plan(long seed) {
     SimPlan drawn =
         PlanGenerator.draw(seed, Optional.of(SideSpec.parse("40,30,20,10/25,25,25,25", "bft/bft")));

@@ -38,7 +38,7 @@ final class TimelineTest {
       schedule(random.nextInt(3_000));
     }
     while (time.advance(Long.MAX_VALUE - 1)) {
-      // on to the next
+      // Each call runs one event.
     }
     assertEquals(scheduled, happened.size());
     assertEquals(

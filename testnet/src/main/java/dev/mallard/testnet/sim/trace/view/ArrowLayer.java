@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Bundles on their way, across and to local peers. */
+/** Draws bundle transmissions, between the chains and to local peers, as arrows. */
 final class ArrowLayer extends Layer {
   private static final double CROSS_AT = 0.82;
   private static final double HEAD = 5;
@@ -67,7 +67,7 @@ final class ArrowLayer extends Layer {
     }
   }
 
-  /** Draws the way of a message; that of a lost one ends short. */
+  /** Draws a message's path. The path of a lost message stops short of the receiver. */
   private Segment line(Trace.Event event, String look) {
     double part = isLost(event) ? CROSS_AT : 1;
     double x1 = scale.x(event.at());
@@ -130,7 +130,10 @@ final class ArrowLayer extends Layer {
     svg.path("M" + Svg.point(x, y) + "L" + left + "L" + right + "Z", "fill=\"" + colour + "\"");
   }
 
-  /** The bundle's number where it starts, if there is room. */
+  /**
+   * Draws the bundle's number at the start of its arrow, unless it would overlap the previous
+   * number.
+   */
   private void number(Trace.Event event, int side, int round) {
     double x = scale.x(event.at());
     Double taken = numberedTo.get(event.node());

@@ -11,7 +11,10 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 
-/** Bundles that cross, each as a line: whose, to whom, in which round, and what became of it. */
+/**
+ * Formats bundle transmissions between the chains as timeline lines, with sender, receiver, round
+ * and outcome.
+ */
 final class CrossingLines {
   private record Sending(long at, int from, int to, long sequence) {}
 
@@ -38,7 +41,7 @@ final class CrossingLines {
     this.names = names;
   }
 
-  /** A crossing as the protocol has it; tampered ones are counted elsewhere. */
+  /** Adds an untampered transmission. {@code MessageCounts} counts the tampered transmissions. */
   void on(Trace.Event event) {
     if (event.fate() == Trace.Fate.ENDED) {
       ended.add(event);

@@ -4,7 +4,7 @@ import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.trace.Trace;
 import java.util.List;
 
-/** One event in words. */
+/** Formats a single trace event as text. */
 final class EventText {
   private EventText() {}
 

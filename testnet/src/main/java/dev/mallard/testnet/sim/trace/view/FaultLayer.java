@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** What is wrong on which lane, and for how long, as shades under the arrows. */
+/** Draws each fault as a shaded area on the affected lane, beneath the arrows. */
 final class FaultLayer extends Layer {
   private static final long BEGINNING_MILLIS = 100;
   private static final double NAMED_WIDTH_MIN = 34;
@@ -73,7 +73,7 @@ final class FaultLayer extends Layer {
     };
   }
 
-  /** Whoever is fewer is drawn as cut off. */
+  /** Returns the smaller side of a partition, which is drawn as cut off. */
   private List<Integer> smallerPart(Set<Integer> group) {
     List<Integer> inside = group.stream().sorted().toList();
     List<Integer> outside =
@@ -101,7 +101,7 @@ final class FaultLayer extends Layer {
     svg.close();
   }
 
-  // --- processes: from what happened, since a full disk takes them down too ---
+  // Downtime is read from the trace, not from the plan, because disk faults also stop processes.
 
   private void drawDown() {
     Map<Integer, Long> since = new HashMap<>();

@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The events of a run as lines that a person reads: each bundle's steps, and control messages as
- * counts.
+ * Condenses a run's events into a readable timeline, with a line for each stage of a bundle and
+ * only counts of control messages.
  */
 final class FoldedTimeline {
   private final SimPlan plan;

@@ -6,7 +6,10 @@ import dev.mallard.testnet.sim.plan.Misbehaviour;
 import java.util.Locale;
 import java.util.Set;
 
-/** Everything of a picture that does not move: title, lanes, axis, legend. */
+/**
+ * Draws the background of a diagram: title, lanes and time axis, with the healing time and any
+ * violation.
+ */
 final class Frame extends Layer {
   private static final long[] AXIS_STEPS_MILLIS = {100, 200, 500, 1_000, 2_000, 5_000, 10_000};
   private static final double AXIS_STEP_PIXELS_MIN = 70;
@@ -136,7 +139,7 @@ final class Frame extends Layer {
     svg.text(x + shift, scale.bottom() + 12, look, what);
   }
 
-  /** What was broken, under the lanes. */
+  /** Draws the violation's message, if there is one, below the lanes. */
   void footer() {
     result
         .violation()

@@ -3,7 +3,7 @@ package dev.mallard.testnet.sim.trace.view;
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.plan.SimPlan;
 
-/** One layer of the picture of a run's first two chains. */
+/** One layer of the diagram of a run's first two chains. */
 abstract class Layer {
   final Simulation.Result result;
   final SimPlan plan;

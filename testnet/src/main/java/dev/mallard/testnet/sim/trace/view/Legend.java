@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.trace.view;
 
-/** What the marks and shades of a picture mean, in two rows. */
+/** Draws the two-row legend of a diagram's arrows, marks and shades. */
 final class Legend {
   private static final double FIRST_ROW = 80;
   private static final double SECOND_ROW = 104;

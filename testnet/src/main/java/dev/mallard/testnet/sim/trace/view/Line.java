@@ -1,4 +1,4 @@
 package dev.mallard.testnet.sim.trace.view;
 
-/** One line of a timeline; lines of the same time keep the order in which they were added. */
+/** One line of a timeline. Lines with the same time keep the order in which they were added. */
 record Line(long at, String who, String what) {}

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What replicas and chains reach: certified, held, quacked, executed; and the chains' blocks. */
+/**
+ * Draws the marks for each stage of a bundle (certified, held, quacked, executed), and the chains'
+ * blocks.
+ */
 final class MarkLayer extends Layer {
   private static final double BLOCK_WIDTH = 7;
   private static final double EMPTY_BLOCK_WIDTH = 1.2;
@@ -58,7 +61,8 @@ final class MarkLayer extends Layer {
   }
 
   /**
-   * What a Byzantine replica does not send, or says otherwise, but for bundles: those are arrows.
+   * Marks a message that a Byzantine replica withheld or altered. Altered bundles are skipped,
+   * because they are drawn as arrows.
    */
   private void kept(Trace.Event event) {
     boolean isBundle = event.kind() == Trace.Kind.CROSSING || event.kind() == Trace.Kind.LOCAL_COPY;

@@ -10,8 +10,8 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
- * Frequent messages as counts per span of time: all together, and what each Byzantine replica made
- * of them.
+ * Summarizes frequent messages as counts per time interval: one line for untampered messages, and
+ * one for each Byzantine replica's tampering.
  */
 final class MessageCounts {
   private static final long SPANS_MAX = 24;

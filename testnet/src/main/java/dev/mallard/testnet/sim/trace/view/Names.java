@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** How replicas, streams and numbers are called in a trace. */
+/** Formats the replicas, streams, numbers and times in a trace. */
 final class Names {
   private static final long SEQUENCE_SHOWN_MAX = 1_000_000;
 
@@ -19,7 +19,7 @@ final class Names {
     this.plan = plan;
   }
 
-  /** {@code a0}, {@code b3!} for a Byzantine replica, {@code chain a}. */
+  /** Returns a name such as {@code a0}, {@code b3!} for a Byzantine replica, or {@code chain a}. */
   String of(int node) {
     if (node >= 0) {
       return plan.nameOf(node) + (plan.byzantine().containsKey(node) ? "!" : "");
@@ -27,17 +27,17 @@ final class Names {
     return node == Trace.NOBODY ? "" : "chain " + (node == Trace.chain(0) ? "a" : "b");
   }
 
-  /** Names in order of nodes. */
+  /** Returns the nodes' names in node order, separated by spaces. */
   String of(Collection<Integer> nodes) {
     return nodes.stream().sorted().map(this::of).collect(Collectors.joining(" "));
   }
 
-  /** The stream whose source is a side. */
+  /** Returns the name of the stream whose source is the given side. */
   static String stream(int side) {
     return side == 0 ? "a-b" : "b-a";
   }
 
-  /** The stream that a message of a kind is about, by its sender. */
+  /** Returns the name of the stream that an event of this kind at node {@code from} refers to. */
   String streamOf(Trace.Kind kind, int from) {
     int side = plan.sideOf(from);
     return switch (kind) {
@@ -46,7 +46,7 @@ final class Names {
     };
   }
 
-  /** {@code 3-5 8}. */
+  /** Formats a non-empty collection of numbers as ranges, such as {@code 3-5 8}. */
   static String ranges(Collection<Long> numbers) {
     SortedSet<Long> sorted = new TreeSet<>(numbers);
     StringBuilder text = new StringBuilder();
@@ -69,12 +69,15 @@ final class Names {
     return last == first ? text : text.append('-').append(number(last));
   }
 
-  /** A number as Byzantine replicas may make it up: cut when it says nothing. */
+  /**
+   * Formats a sequence number, with a placeholder for the implausible values that Byzantine
+   * replicas invent.
+   */
   static String number(long sequence) {
     return sequence < 0 || sequence > SEQUENCE_SHOWN_MAX ? "(absurd)" : Long.toString(sequence);
   }
 
-  /** Virtual time: seconds with thousandths. */
+  /** Formats a virtual time as seconds with three decimals. */
   static String time(long millis) {
     return String.format(Locale.ROOT, "%d.%03d", millis / 1_000, millis % 1_000);
   }

@@ -4,7 +4,10 @@ import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.trace.Trace;
 import java.util.List;
 
-/** Where things are in a picture: time to the right, lanes from top to bottom. */
+/**
+ * Maps times and lanes to the coordinates of a diagram. Time runs from left to right, and lanes
+ * from top to bottom.
+ */
 record Scale(SimPlan plan, Window window, double pixelsPerMilli) {
   static final double LEFT = 148;
   static final double TOP = 150;
@@ -18,12 +21,12 @@ record Scale(SimPlan plan, Window window, double pixelsPerMilli) {
   private static final double PLOT_WIDTH_MIN = 1_200;
   private static final double PLOT_WIDTH_MAX = 5_600;
 
-  /** So wide that bundles which cross one after the other can be told apart. */
+  /** The width for each transmission that keeps consecutive arrows distinguishable. */
   private static final double PIXELS_PER_CROSSING = 22;
 
   private static final double PIXELS_PER_MILLI_MAX = 0.4;
 
-  /** A scale that fits what happens in a window. */
+  /** Returns a scale whose width suits the number of transmissions in the window. */
   static Scale of(SimPlan plan, Window window, List<Trace.Event> events) {
     long crossings =
         events.stream()
@@ -56,7 +59,7 @@ record Scale(SimPlan plan, Window window, double pixelsPerMilli) {
     return CHAIN_LANE;
   }
 
-  /** The middle of a replica's lane. */
+  /** Returns the y coordinate of the middle of a replica's lane. */
   double y(int node) {
     double index = plan.indexOf(node) + 0.5;
     return plan.sideOf(node) == 0
@@ -64,7 +67,7 @@ record Scale(SimPlan plan, Window window, double pixelsPerMilli) {
         : chainY(1) + CHAIN_LANE / 2 + index * laneHeight();
   }
 
-  /** The middle of a chain's lane. */
+  /** Returns the y coordinate of the middle of a chain's lane. */
   double chainY(int side) {
     double first = TOP + size(0) * laneHeight() + CHAIN_LANE / 2;
     return side == 0 ? first : first + CHAIN_LANE + GAP;

@@ -11,8 +11,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Several replicas reach the same a little apart, and one replica several bundles at once: one line
- * says both. Takes {@code HELD}, {@code CERTIFIED}, {@code QUACKED}, {@code STARTS}.
+ * Merges {@code HELD}, {@code CERTIFIED}, {@code QUACKED} and {@code STARTS} events into timeline
+ * lines. One line covers the bundles that reach a stage at the same time, and the replicas that
+ * reach it within a second.
  */
 final class StageLines {
   private static final long TOGETHER_MILLIS = 1_000;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.trace.view;
 
-/** Colours, marks and strokes of a picture. */
+/** The colours, symbols and strokes of a diagram. */
 final class Style {
   static final String STYLE =
       """
@@ -46,7 +46,9 @@ final class Style {
 
   private Style() {}
 
-  /** The class of a stream: {@code ab} from the first side to the second. */
+  /**
+   * Returns the CSS class of the stream from a side: {@code ab} for side 0, otherwise {@code ba}.
+   */
   static String stream(int source) {
     return source == 0 ? "ab" : "ba";
   }

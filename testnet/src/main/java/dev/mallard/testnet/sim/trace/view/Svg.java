@@ -2,12 +2,12 @@ package dev.mallard.testnet.sim.trace.view;
 
 import java.util.Locale;
 
-/** Writes SVG elements as text; numbers with one decimal at most. */
+/** Builds an SVG document as text. Coordinates are rounded to one decimal. */
 public final class Svg {
   private final StringBuilder out = new StringBuilder();
   private final StringBuilder top = new StringBuilder();
 
-  /** Begins the picture; one without a fixed size fills the width of its page. */
+  /** Writes the opening tag. An image without a fixed size fills the width of its page. */
   public Svg begin(double width, double height, boolean isFixedSize, String label) {
     String tag =
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %1$.0f %2$.0f\""
@@ -16,13 +16,12 @@ public final class Svg {
     return raw(String.format(Locale.ROOT, tag, width, height, escape(label)));
   }
 
-  /** Adds markup as it is. */
+  /** Appends markup without escaping it. */
   public Svg raw(String markup) {
     out.append(markup).append('\n');
     return this;
   }
 
-  /** A rectangle. */
   public void rect(double x, double y, double width, double height, String attributes) {
     out.append("<rect x=\"").append(number(x)).append("\" y=\"").append(number(y));
     out.append("\" width=\"").append(number(Math.max(0, width)));
@@ -30,22 +29,21 @@ public final class Svg {
     out.append(attributes).append("/>\n");
   }
 
-  /** A straight line. */
   public void line(double x1, double y1, double x2, double y2, String attributes) {
     path("M" + point(x1, y1) + "L" + point(x2, y2), attributes);
   }
 
-  /** Any line, as SVG describes it. */
+  /** Appends a path element with the given SVG path data. */
   public void path(String data, String attributes) {
     out.append("<path d=\"").append(data).append("\" ").append(attributes).append("/>\n");
   }
 
-  /** A text whose base line begins there. */
+  /** Appends a text element whose baseline is anchored at the given point. */
   public void text(double x, double y, String attributes, String text) {
     text(out, x, y, attributes, text);
   }
 
-  /** A text above everything else, such as a number that lines would strike through. */
+  /** Adds a text element on top of all other elements, so that lines do not strike through it. */
   void topText(double x, double y, String attributes, String text) {
     text(top, x, y, attributes, text);
   }
@@ -55,7 +53,7 @@ public final class Svg {
     to.append(attributes).append('>').append(escape(text)).append("</text>\n");
   }
 
-  /** Ends the picture. */
+  /** Closes the document and returns its markup. */
   public String end() {
     return out.append(top).append("</svg>\n").toString();
   }
@@ -65,7 +63,7 @@ public final class Svg {
     out.append("\" y=\"").append(number(y)).append("\" ").append(attributes).append("/>\n");
   }
 
-  /** Opens a group with a tool tip. */
+  /** Opens a group, with a tooltip unless {@code title} is empty. */
   void open(String title) {
     out.append("<g >");
     if (!title.isEmpty()) {
@@ -87,7 +85,7 @@ public final class Svg {
     return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
   }
 
-  /** Text as it may stand in markup. */
+  /** Escapes text for use in XML content or in a double-quoted attribute. */
   public static String escape(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")

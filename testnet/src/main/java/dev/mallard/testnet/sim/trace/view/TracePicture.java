@@ -5,13 +5,17 @@ import dev.mallard.testnet.sim.trace.Trace;
 import java.util.List;
 
 /**
- * The trace of a traced run as a picture (SVG): replicas and chains as lanes, time to the right,
- * bundles as arrows, faults as shades. Acks and attestations are not drawn; what they lead to is.
+ * Renders a traced run as an SVG sequence diagram. Replicas and chains are lanes, time runs to the
+ * right, bundles are arrows and faults are shaded. Acks and attestations are not drawn, but the
+ * resulting quacks and certificates are.
  */
 public final class TracePicture {
   private TracePicture() {}
 
-  /** Draws a part of a run; what lies past its end is cut off. */
+  /**
+   * Returns the diagram of a time window, clipped to the end of the run. If the window starts after
+   * the end, the whole run is drawn.
+   */
   public static String of(Simulation.Result result, Window wanted) {
     Window window = within(result, wanted);
     List<Trace.Event> events = result.trace().events();

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** The trace of a traced run as a timeline to read. */
+/** Renders a traced run as a text timeline. */
 public final class TraceText {
   private static final String LEGEND =
       """
@@ -22,15 +22,15 @@ public final class TraceText {
 
   private TraceText() {}
 
-  /** How much is told. */
+  /** The level of detail of a timeline. */
   public enum Detail {
-    /** Each bundle's way, faults, and counts of the rest. */
+    /** Lists faults and the stages of each bundle, and only counts other messages. */
     FOLDED,
-    /** Every event. */
+    /** Lists every event. */
     ALL
   }
 
-  /** Tells a run. */
+  /** Returns the run's timeline, followed by its plan and verdict. */
   public static String of(Simulation.Result result, Detail detail) {
     StringBuilder text = new StringBuilder(head(result)).append(LEGEND).append('\n');
     for (Line line : lines(result, detail)) {
@@ -80,7 +80,9 @@ public final class TraceText {
     return lines;
   }
 
-  /** A line if all held; else what was broken, and what that clause says. */
+  /**
+   * Returns a line that reports success, or the violation with a summary of the violated clause.
+   */
   private static String verdict(Simulation.Result result) {
     return result
         .violation()

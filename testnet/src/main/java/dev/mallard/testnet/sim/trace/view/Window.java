@@ -1,10 +1,11 @@
 package dev.mallard.testnet.sim.trace.view;
 
 /**
- * The part of a run that is drawn.
+ * The time window of a run that a diagram shows.
  *
- * @param fromMillis when it begins
- * @param toMillis when it ends; past the run's end for all of it
+ * @param fromMillis the start, in virtual time
+ * @param toMillis the end, in virtual time; a value beyond the end of the run selects the rest of
+ *     the run
  */
 public record Window(long fromMillis, long toMillis) {
   /** The whole run. */

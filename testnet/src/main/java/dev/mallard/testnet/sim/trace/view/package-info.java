@@ -1,4 +1,4 @@
-/** A trace as text and as a sequence diagram. */
+/** Renders a trace as text or as an SVG sequence diagram. */
 @NullMarked
 package dev.mallard.testnet.sim.trace.view;
 

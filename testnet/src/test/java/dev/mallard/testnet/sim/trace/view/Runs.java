@@ -5,16 +5,22 @@ import dev.mallard.testnet.sim.plan.PlanFileTest;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.world.Mutant;
 
-/** Runs that are told and drawn in tests. */
+/** Plans and traced runs for the tests of the text and diagram views. */
 final class Runs {
   private Runs() {}
 
-  /** The plan of docs/simulation.svg: a crash, a partition, a Byzantine replica, and some loss. */
+  /**
+   * Returns the plan of docs/simulation.svg, which has a crash, a partition, a Byzantine replica
+   * and some message loss.
+   */
   static SimPlan plan() {
     return plan("", "");
   }
 
-  /** The same with a part of its text replaced. */
+  /**
+   * Returns the plan of docs/simulation.svg, after replacing {@code part} of its JSON with {@code
+   * by}.
+   */
   static SimPlan plan(String part, String by) {
     return PlanFileTest.plan("picture.json", part, by);
   }
