@@ -20,7 +20,10 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** A jar with only the signatures that japicmp compares, small enough to commit. */
+/**
+ * Writes a jar that contains only the signatures that japicmp compares, so that it is small enough
+ * to commit.
+ */
 final class ApiJar {
   private static final LocalDateTime FIXED_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
   private static final ClassTransform SIGNATURES_ONLY =
@@ -54,7 +57,10 @@ final class ApiJar {
     }
   }
 
-  /** Members of a package-private interface are marked public, but no user can name them. */
+  /**
+   * Returns whether a class is nested in a type that is not part of the API. Member types of a
+   * package-private interface are marked public, but no user can name them.
+   */
   private static boolean isNestedInInternalType(String name, Map<String, ClassModel> byName) {
     for (int end = name.indexOf('$'); end > 0; end = name.indexOf('$', end + 1)) {
       if (!isVisible(byName.get(name.substring(0, end)).flags())) {

@@ -19,8 +19,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Writes the interfaces that Java code defines, one fact a line. Arguments: a built checkout, whose
- * classes are on the class path, and the output folder. Reflection lets it read released builds.
+ * Writes snapshots of the interfaces that Java code defines (commands, exit codes, configuration
+ * keys, metrics and the Java API); the text files have one fact per line. The arguments are a built
+ * checkout, whose classes must be on the class path, and the output folder. It uses reflection so
+ * that it can also read released builds.
  */
 final class JavaSnapshot {
   public static void main(String[] args) throws IOException, ReflectiveOperationException {
@@ -104,7 +106,7 @@ final class JavaSnapshot {
     Class<?> node = type("app.cli.ExitCode");
     Class<?> testnet;
     try {
-      testnet = type("testnet.app.Exit"); // a released build
+      testnet = type("testnet.app.Exit"); // Only released builds have this class.
     } catch (ClassNotFoundException shared) {
       testnet = node;
     }
@@ -123,7 +125,7 @@ final class JavaSnapshot {
   private static List<String> configurationKeys() throws ReflectiveOperationException {
     List<String> facts = new ArrayList<>();
     Class<?> keys = type("config.ConfigKey");
-    if (keys.isEnum()) { // a released build
+    if (keys.isEnum()) { // In released builds, ConfigKey is an enum.
       for (Object key : keys.getEnumConstants()) {
         facts.add("node.toml " + open(keys.getDeclaredMethod("key")).invoke(key));
         if (!(boolean) open(keys.getDeclaredMethod("isOfRemote")).invoke(key)) {
@@ -139,7 +141,7 @@ final class JavaSnapshot {
     return facts;
   }
 
-  /** Those of every node, and those of the built-in chain families. */
+  /** Adds the configuration keys that all nodes share and those of the built-in chain families. */
   private static void addProvidedKeys(Class<?> keys, List<String> facts)
       throws ReflectiveOperationException {
     List<Object> providers = new ArrayList<>();

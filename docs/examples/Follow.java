@@ -3,7 +3,10 @@ import dev.mallard.rest.ApiException;
 import dev.mallard.rest.MessagesApi;
 import dev.mallard.rest.model.Message;
 
-/** Follows a message to its end, as follow.mjs does. Takes a node and an ID; needs mallard-client and what that needs. */
+/**
+ * Prints a message's states until it is final, as follow.mjs does. The arguments are a node's URL
+ * and a message ID. It needs mallard-client and its dependencies on the class path.
+ */
 public final class Follow {
   public static void main(String[] args) throws ApiException {
     ApiClient node = new ApiClient();
@@ -12,7 +15,7 @@ public final class Follow {
     Message message = messages.message(args[1], "unknown");
     while (!message.getIsFinal()) {
       System.out.println(message.getState());
-      // Answers as soon as it is in another state.
+      // The node responds as soon as the message leaves the given state.
       message = messages.message(args[1], message.getState().getValue());
     }
     System.out.println(message.getOutcome());

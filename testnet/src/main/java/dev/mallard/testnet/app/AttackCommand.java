@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard testnet attack}. */
+/** Implements {@code mallard testnet attack}. */
 @Command(
     name = "attack",
     description = {
@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 final class AttackCommand extends DevCommand {
   private static final int SECONDS_MAX = 3600;
 
-  /** "Everything is as before ten seconds after the end." */
+  /** The time after an attack ends within which the network must have fully recovered. */
   private static final Duration RECOVERY = Duration.ofSeconds(10);
 
   @Mixin private FolderOption folder = new FolderOption();

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard bench}. */
+/** Implements {@code mallard bench}, which groups the benchmark subcommands. */
 @Command(
     name = "bench",
     description =
@@ -39,7 +39,10 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 final class BenchCommand {
 
-  /** A benchmark, and where its figures go besides the screen. */
+  /**
+   * Base class of the subcommands that run a benchmark, with the options that also write the
+   * results to files.
+   */
   abstract static class Run extends DevCommand {
     @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")
     private @Nullable Path json;
@@ -53,7 +56,10 @@ final class BenchCommand {
       return new Bench(out(), this::write, rounds, isTerminal());
     }
 
-    /** Writes what there is, and once more with the real path, which takes real chains. */
+    /**
+     * Writes the report so far. Then runs the end-to-end benchmark, which needs real chains, and
+     * writes the report again with those results.
+     */
     int finish(BenchReport report) throws IOException {
       write(report);
       write(report.with(RealPath.measure(out(), err())));
@@ -70,7 +76,7 @@ final class BenchCommand {
     }
   }
 
-  /** {@code mallard bench quick}. */
+  /** Implements {@code mallard bench quick}. */
   @Command(
       name = "quick",
       description =
@@ -97,7 +103,10 @@ final class BenchCommand {
 
     @ArgGroup private Between between = new Between();
 
-    /** What is between the replicas, if not loopback. */
+    /**
+     * The mutually exclusive options that emulate a network between the replicas. The default is
+     * loopback.
+     */
     static final class Between {
       @Option(
           names = "--nic",
@@ -128,7 +137,7 @@ final class BenchCommand {
     }
   }
 
-  /** {@code mallard bench full}. */
+  /** Implements {@code mallard bench full}. */
   @Command(
       name = "full",
       description = {
@@ -146,7 +155,7 @@ final class BenchCommand {
     }
   }
 
-  /** {@code mallard bench show}. */
+  /** Implements {@code mallard bench show}. */
   @Command(
       name = "show",
       description = "Render a run saved with --json as tables, a page, or one file per chart.")
@@ -181,7 +190,7 @@ final class BenchCommand {
     }
   }
 
-  /** {@code mallard bench parts}. */
+  /** Implements {@code mallard bench parts}. */
   @Command(
       name = "parts",
       description =
@@ -201,7 +210,7 @@ final class BenchCommand {
     }
   }
 
-  /** {@code mallard bench compare}. */
+  /** Implements {@code mallard bench compare}. */
   @Command(name = "compare", description = "Compare two runs saved with --json.")
   static final class Compare extends DevCommand {
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard testnet burst}. */
+/** Implements {@code mallard testnet burst}. */
 @Command(
     name = "burst",
     description =
@@ -31,7 +31,9 @@ final class BurstCommand extends DevCommand {
   @ArgGroup private Kind kind = new Kind();
   @Mixin private JsonOption json = new JsonOption();
 
-  /** How they go, if not simply one after the other. */
+  /**
+   * The mutually exclusive options that select the traffic pattern. The default is a one-way burst.
+   */
   private static final class Kind {
     @Option(
         names = "--pent-up",

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard campaign}. */
+/** Implements {@code mallard campaign}. */
 @Command(
     name = "campaign",
     description = {

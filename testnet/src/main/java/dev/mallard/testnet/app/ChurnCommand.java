@@ -6,7 +6,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code mallard testnet churn}. */
+/** Implements {@code mallard testnet churn}. */
 @Command(
     name = "churn",
     description = {

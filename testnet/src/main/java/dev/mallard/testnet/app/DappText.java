@@ -8,7 +8,10 @@ import java.util.List;
 import org.web3j.crypto.Credentials;
 import org.web3j.utils.Numeric;
 
-/** What somebody needs who wants to try a dapp on a local network. */
+/**
+ * Formats the URLs, contract addresses and test account that a developer needs to try a dapp on a
+ * local network.
+ */
 final class DappText {
   private DappText() {}
 

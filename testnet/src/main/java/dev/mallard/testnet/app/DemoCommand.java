@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard demo}. */
+/** Implements {@code mallard demo}. */
 @Command(
     name = "demo",
     description = {

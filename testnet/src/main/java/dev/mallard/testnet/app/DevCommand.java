@@ -9,11 +9,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** A command of the repository that operators don't have, with the checks of its arguments. */
+/**
+ * Base class of the development commands, which are not in the operator's package. Provides
+ * argument validation.
+ */
 @Command(mixinStandardHelpOptions = true)
 abstract class DevCommand extends BaseCommand {
 
-  /** Returns an option's value, or refuses it unless it is in {@code min..max}. */
+  /** Returns an option's value, or throws a usage error if it is outside {@code min..max}. */
   final int within(String option, int value, int min, int max) {
     require(
         value >= min && value <= max,
@@ -21,7 +24,10 @@ abstract class DevCommand extends BaseCommand {
     return value;
   }
 
-  /** What is made of the arguments; an IllegalArgumentException says what is wrong with them. */
+  /**
+   * Runs an argument parser, and converts an {@code IllegalArgumentException} from it into a usage
+   * error.
+   */
   final <T> T parsed(Supplier<T> parser) {
     try {
       return parser.get();
@@ -30,7 +36,10 @@ abstract class DevCommand extends BaseCommand {
     }
   }
 
-  /** Refuses, before the long work, a file that could not be written at its end. */
+  /**
+   * Throws a usage error if an output file is not writable, so that a long run does not fail only
+   * at its end.
+   */
   final void checkWritable(String option, @Nullable Path file) {
     if (file == null) {
       return;
@@ -48,7 +57,8 @@ abstract class DevCommand extends BaseCommand {
     return isOk ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  @SuppressWarnings("SystemConsoleNull") // Error Prone and NullAway disagree about it.
+  // Error Prone and NullAway disagree on whether System.console() can return null.
+  @SuppressWarnings("SystemConsoleNull")
   static boolean isTerminal() {
     Console console = System.console();
     return console != null && console.isTerminal();

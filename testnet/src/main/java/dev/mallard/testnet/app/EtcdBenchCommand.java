@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code mallard bench etcd}. */
+/** Implements {@code mallard bench etcd}. */
 @Command(
     name = "etcd",
     description = {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** {@code --dir}, for commands that work on a running network. */
+/** The {@code --dir} option of commands that operate on a running network. */
 final class FolderOption {
   @Option(
       names = "--dir",
@@ -19,12 +19,15 @@ final class FolderOption {
     return new NetworkFolder(dir == null ? Path.of(NetworkFolder.DEFAULT) : dir);
   }
 
-  /** The network in that folder. */
+  /** Opens the network in the selected folder. */
   LocalNetwork network() throws IOException {
     return LocalNetwork.view(folder());
   }
 
-  /** How a user repeats the choice in another command. */
+  /**
+   * Returns the option as text to append to a suggested command, or an empty string if the user did
+   * not give it.
+   */
   String flag() {
     return dir == null ? "" : " --dir " + dir;
   }

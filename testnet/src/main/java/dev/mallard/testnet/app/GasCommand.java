@@ -7,8 +7,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Unmatched;
 
 /**
- * {@code mallard gas}: run by the launcher itself, since it needs the contracts' own tools; here
- * for the help alone.
+ * A placeholder that lists {@code mallard gas} in the help. The launcher script runs the real
+ * command, because it needs the Solidity toolchain.
  */
 @Command(
     name = "gas",

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard testnet heal}. */
+/** Implements {@code mallard testnet heal}. */
 @Command(name = "heal", description = "Undo `testnet partition`, and wait until the node is ready.")
 final class HealCommand extends DevCommand {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

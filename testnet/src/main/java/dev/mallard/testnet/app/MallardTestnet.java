@@ -2,7 +2,10 @@ package dev.mallard.testnet.app;
 
 import picocli.CommandLine;
 
-/** The {@code mallard} command of the repository: the operators' one, and local networks. */
+/**
+ * The repository's {@code mallard} command: the operator's command, extended with local networks,
+ * benchmarks and simulators.
+ */
 public final class MallardTestnet {
   private MallardTestnet() {}
 
@@ -11,12 +14,12 @@ public final class MallardTestnet {
     System.exit(commandLineFor(args).execute(args));
   }
 
-  /** The command with all its subcommands. */
+  /** Builds the command line with all subcommands. */
   static CommandLine commandLine() {
     return commandLineFor();
   }
 
-  /** The command with the subcommand that these arguments need. */
+  /** Builds the command line with only the subcommand that the given arguments need. */
   static CommandLine commandLineFor(String... arguments) {
     return dev.mallard.app.Mallard.commandLineFor(
         arguments,

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Ends a network when this program is ended (Ctrl-C, SIGTERM), and leaves nothing of it behind.
- * {@link #release} once the network may outlive the program, or has been ended.
+ * A shutdown hook that stops a network and deletes its files when the JVM is terminated (Ctrl-C,
+ * SIGTERM). Call {@link #release} once the network has been stopped, or may outlive this process.
  */
 final class NetworkHook {
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(2);
@@ -22,7 +22,9 @@ final class NetworkHook {
 
   private final PrintWriter err;
 
-  /** A hook that guards nothing yet, and says on {@code err} what it does. */
+  /**
+   * Registers the hook, which guards no network yet. The hook reports its actions to {@code err}.
+   */
   NetworkHook(PrintWriter err) {
     this.err = err;
     Runtime.getRuntime().addShutdownHook(new Thread(this::end, "end-of-network"));
@@ -44,7 +46,8 @@ final class NetworkHook {
     err.println("stopping the network in " + network.folder().root());
     network.close();
     NetworkFolder folder = network.folder();
-    // What was being written when the signal came may appear once more.
+    // The removal is retried, because a file that was being written when the signal arrived may
+    // reappear.
     Await.failure(REMOVAL_TIMEOUT, Await.POLL, () -> isRemoved(folder))
         .filter(error -> !error.isEmpty())
         .ifPresent(error -> err.println("cannot remove " + folder.root() + error));

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A network at a glance, for programs. */
+/** The status of a local network, as {@code mallard testnet status --json} prints it. */
 record NetworkJson(
     boolean ok, String folder, List<Chain> chains, List<ChainNode> chainNodes, List<Node> nodes) {
 

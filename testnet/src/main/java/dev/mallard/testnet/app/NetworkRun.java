@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Plays scenarios on networks of their own. A network's folder stays if something has failed. */
+/**
+ * Runs each scenario on a new local network. If a scenario fails, its network's folder is kept for
+ * the logs.
+ */
 final class NetworkRun {
   private final PrintWriter out;
   private final NetworkHook hook;
@@ -20,7 +23,7 @@ final class NetworkRun {
   private final boolean isKept;
   private String epilogue = "";
 
-  /** A demo or a benchmark, on a network that is ready. */
+  /** A demo or benchmark that runs on a network whose nodes are ready. */
   interface Scenario {
     Report play(LocalNetwork network, ProgressView view) throws IOException;
   }
@@ -63,7 +66,7 @@ final class NetworkRun {
     }
   }
 
-  /** Prints and saves the report; the exit code. */
+  /** Prints the report, saves it as JSON if requested, and returns the exit code. */
   int finish(Report report) throws IOException {
     out.println();
     report.lines().forEach(out::println);

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One poll of all processes of a network.
+ * A snapshot of the status of all processes of a network.
  *
- * @param cpuPercent by a node's name, if it was measured; 100 % is one core
+ * @param cpuPercent the CPU usage by node name, if it was measured; 100 % is one core
  */
 record NetworkStatus(
     LocalNetwork network,
@@ -25,7 +25,9 @@ record NetworkStatus(
     Map<String, Double> cpuPercent) {
 
   /**
-   * @param sample for how long processor time is measured first; zero for not at all
+   * Polls the network's processes.
+   *
+   * @param sample how long to measure CPU usage first; zero skips the measurement
    */
   static NetworkStatus of(LocalNetwork network, Duration sample) {
     Map<String, Double> cpu = sample.isZero() ? Map.of() : measure(network.state().nodes(), sample);

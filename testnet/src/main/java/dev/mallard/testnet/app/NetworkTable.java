@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/** A network at a glance. */
+/** Formats the status of a local network as text tables. */
 record NetworkTable(NetworkStatus status) {
 
   List<String> lines() {
@@ -104,7 +104,10 @@ record NetworkTable(NetworkStatus status) {
     return table.lines();
   }
 
-  /** Over all streams of one direction. */
+  /**
+   * Sums a figure over a node's streams in one direction, or returns "-" if the node reported no
+   * figures.
+   */
   private static <T> String sum(Optional<List<T>> streams, ToLongFunction<T> figure) {
     return streams.map(all -> Long.toString(all.stream().mapToLong(figure).sum())).orElse("-");
   }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard testnet partition}. */
+/** Implements {@code mallard testnet partition}. */
 @Command(
     name = "partition",
     description = {

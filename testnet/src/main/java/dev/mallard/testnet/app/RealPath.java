@@ -11,15 +11,15 @@ import java.io.IOException;
 import java.io.PrintWriter;
 
 /**
- * What the product itself does, with all that it is made of: two chains with their contracts, a
- * node process for each validator, and transfers that people could have sent.
+ * Benchmarks the whole product end to end: two chains with their contracts, one node process per
+ * validator, and realistic token transfers.
  */
 final class RealPath {
   private static final int TRANSFERS = 5_000;
 
   private RealPath() {}
 
-  /** Starts a network of its own, measures it, and leaves nothing behind. */
+  /** Starts a temporary network, measures it, and removes it. */
   static BenchReport.RealPath measure(PrintWriter out, PrintWriter err) throws IOException {
     out.println(
         "\nThe real path: two chains, eight nodes, " + TRANSFERS + " transfers each way at once");
@@ -28,7 +28,8 @@ final class RealPath {
         NetworkStarter.start(
             new StartOptions().plan(NetworkFolder.temporary()), step -> {}, hook::guard);
     try {
-      Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {}); // until all are warm
+      // The first burst warms up all processes.
+      Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});
       ChainsAlone alone = ChainsAlone.before(network);
       Burst.Result burst = Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});
       Promptness prompt = Promptness.of(network);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code mallard bench scale}. */
+/** Implements {@code mallard bench scale}. */
 @Command(
     name = "scale",
     description = {

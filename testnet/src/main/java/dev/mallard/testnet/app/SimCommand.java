@@ -36,7 +36,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard sim}. */
+/** Implements {@code mallard sim}. */
 @Command(
     name = "sim",
     description = {
@@ -55,7 +55,7 @@ final class SimCommand extends DevCommand {
 
   @Mixin private SimOptions options = new SimOptions();
 
-  /** What to do: one of them. */
+  /** The mutually exclusive modes of the command. */
   static final class What {
     @Option(names = "--seeds", paramLabel = "N", description = "Runs so many seeds.")
     private long seeds;
@@ -85,7 +85,7 @@ final class SimCommand extends DevCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    // The parser has made sure of exactly one.
+    // The argument parser has ensured that exactly one mode is given.
     options.check(MODES.stream().filter(this::isGiven).findFirst().orElseThrow());
     checkWritable("--json", options.json);
     checkWritable("--svg", options.svg);

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How {@code mallard sim} does what it was asked to. */
+/** The options of {@code mallard sim} that modify the selected mode. */
 final class SimOptions extends CommandSupport {
   private static final int JOBS_MAX = 256;
   private static final int RUNS_MAX = 1_000_000;
@@ -109,7 +109,11 @@ final class SimOptions extends CommandSupport {
       description = "Transfers on each chain for --scale (default: 200, fewer in large sets).")
   private @Nullable Integer transfers;
 
-  /** What --scale goes through; IllegalArgumentException says what is wrong. */
+  /**
+   * Returns the settings for {@code --scale}.
+   *
+   * @throws IllegalArgumentException if a replica or transfer count is invalid
+   */
   ScaleOptions scale() {
     ScaleOptions all = ScaleOptions.defaults();
     ScaleOptions sized = replicas == null ? all : all.withSizes(replicas);
@@ -117,9 +121,10 @@ final class SimOptions extends CommandSupport {
   }
 
   /**
-   * Refuses options that the chosen mode would not look at: silence would be taken for consent.
+   * Validates the options, and rejects those that the selected mode would ignore, so that the user
+   * does not assume that they took effect.
    *
-   * @param mode as it was written, such as {@code --seeds}
+   * @param mode the mode's option name, such as {@code --seeds}
    */
   void check(String mode) {
     onlyWith("--from", mode, "--seeds");
@@ -154,12 +159,12 @@ final class SimOptions extends CommandSupport {
         option + " does nothing with " + mode + "; it goes with " + String.join(", ", modes));
   }
 
-  /** Whether the trace is printed. */
+  /** Returns whether the trace is to be printed. */
   boolean isTold() {
     return trace || traceAll;
   }
 
-  /** Whether it has every message. */
+  /** Returns whether the trace is to include every message. */
   boolean isAll() {
     return traceAll;
   }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard testnet stake}. */
+/** Implements {@code mallard testnet stake}. */
 @Command(
     name = "stake",
     description = {

@@ -8,7 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** {@code --chains}, {@code --stakes} and {@code --members}, for commands that start a network. */
+/**
+ * The {@code --chains}, {@code --stakes} and {@code --members} options of commands that start a
+ * network.
+ */
 final class StartOptions {
   @Option(
       names = "--chains",
@@ -40,7 +43,11 @@ final class StartOptions {
       description = "Of each etcd cluster: 3 (default) or 5; testnet up also takes 1.")
   private @Nullable Integer members;
 
-  /** The network that was asked for; IllegalArgumentException says what is wrong. */
+  /**
+   * Returns the plan of the network that the options describe.
+   *
+   * @throws IllegalArgumentException if the options are malformed or do not fit together
+   */
   NetworkPlan plan(NetworkFolder folder) {
     List<ChainFamily> families = ChainFamily.parse(chains);
     if (families.contains(ChainFamily.ETCD)) {

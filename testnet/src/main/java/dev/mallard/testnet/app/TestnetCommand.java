@@ -19,7 +19,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard testnet}: networks that live until they are stopped. */
+/**
+ * Implements {@code mallard testnet}, which manages local networks that keep running until they are
+ * explicitly stopped.
+ */
 @Command(
     name = "testnet",
     description = "Manage a local network of chains and bridge nodes, and inject faults.",
@@ -53,7 +56,7 @@ final class TestnetCommand extends DevCommand {
     try {
       network = NetworkStarter.start(plan, out()::println, hook::guard);
     } finally {
-      // What failed is stopped already; its logs stay.
+      // A network that failed to start is already stopped, and its logs must be kept.
       hook.release();
     }
     new NetworkTable(NetworkStatus.of(network, Duration.ZERO)).lines().forEach(out()::println);
@@ -165,7 +168,10 @@ final class TestnetCommand extends DevCommand {
     return done("chain " + chain + " goes on");
   }
 
-  /** All are looked up before anything is done to the first. */
+  /**
+   * Resolves all names first, so that an unknown name fails the command before any process is
+   * affected.
+   */
   private List<NetworkParts.Part> parts(FolderOption folder, List<String> names)
       throws IOException {
     NetworkParts parts = new NetworkParts(folder.network());

@@ -18,8 +18,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
- * {@code mallard warm-up}: the launcher runs it once after a build, so that the JVM sees which
- * classes a node needs and prepares them. Starts a node whose chain is not there, and ends.
+ * Implements {@code mallard warm-up}, which starts a node without a chain and then exits. The
+ * launcher runs it once after a build, so that the JVM can record and cache the classes that a node
+ * loads.
  */
 @Command(name = "warm-up", hidden = true, description = "Runs what the JVM learns from.")
 final class WarmUpCommand implements Callable<Integer> {

@@ -22,16 +22,20 @@ import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * Attacks by whoever has an account on a chain. Everybody waits for what was sent before, so it has
- * its price, and what was paid is shown.
+ * Attacks that need only a funded account on a chain. A stream is delivered in order, so a flood of
+ * messages delays all later ones. The attacker pays for each message, and the flooding attacks
+ * report the cost.
  */
 final class AccountAttacks {
-  /** Of the test accounts; the first ones belong to the administrator and to honest users. */
+  /**
+   * The index of the spammer's test account. The first accounts belong to the administrator and to
+   * honest users.
+   */
   private static final int SPAMMER = 7;
 
   private static final int COPIER = 8;
 
-  /** Room for a block whose logs are larger than any answer an RPC gives. */
+  /** A block gas limit that lets the logs of one block exceed the largest RPC response. */
   private static final long LARGE_BLOCK_GAS = 120_000_000;
 
   private static final long USUAL_BLOCK_GAS = 30_000_000;
@@ -61,7 +65,7 @@ final class AccountAttacks {
             AccountAttacks::copy));
   }
 
-  /** Messages of one transaction. */
+  /** The number and the payload size of the messages that one transaction sends. */
   private record Burst(int messages, int payloadBytes) {}
 
   private static void fillBlocks(Scene scene, int transactions, Burst burst) throws IOException {
@@ -127,7 +131,7 @@ final class AccountAttacks {
     return chain.send(wallet, "", value, code, TRANSACTION_GAS);
   }
 
-  /** Pending deliveries, in the hope to be first. */
+  /** Resubmits each pending delivery from the attacker's account, in an attempt to front-run it. */
   private static void copy(Scene scene) throws IOException {
     for (NetworkState.Side side : scene.network().state().sides()) {
       ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl());

@@ -5,20 +5,22 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One way to harm a node.
+ * A named attack on the nodes of a local network.
  *
- * @param what it does, as the rest of a sentence that begins with who does it
+ * @param what a description of the attack, worded to follow the attacker in a sentence
  */
 public record Attack(String name, Attacker attacker, String what, Deed deed) {
-  /** Who can do it. */
+  /** The kind of actor that can mount an attack. */
   public enum Attacker {
-    /** Reaches the peer port, and has no key that anybody knows. */
+    /** A third party that can reach the peer port but holds no validator key. */
     STRANGER("a third party"),
-    /** Reaches the REST port, without a token. */
+    /** A client that can reach the REST port but has no token. */
     CLIENT("a REST client"),
-    /** One validator of each side, with its real keys: its own node is stopped meanwhile. */
+    /**
+     * One validator of each chain, with its real keys. Its own node is stopped during the attack.
+     */
     VALIDATOR("a validator"),
-    /** Has an account and a balance. */
+    /** The holder of a funded account on a chain. */
     ACCOUNT("an account");
 
     private final String words;
@@ -27,20 +29,20 @@ public record Attack(String name, Attacker attacker, String what, Deed deed) {
       this.words = words;
     }
 
-    /** For sentences. */
+    /** Returns the actor as the subject of a sentence, such as "a REST client". */
     public String words() {
       return words;
     }
   }
 
-  /** The harm itself. */
+  /** The code that carries out an attack. */
   @FunctionalInterface
   interface Deed {
-    /** Goes on until the scene is over, or ends by itself. */
+    /** Runs or starts the attack, which lasts until it completes or its context is closed. */
     void run(Scene scene) throws IOException;
   }
 
-  /** Every attack there is, by who does it. */
+  /** Returns all attacks, grouped by attacker. */
   public static List<Attack> all() {
     return Stream.of(
             StrangerAttacks.all(),
@@ -51,7 +53,7 @@ public record Attack(String name, Attacker attacker, String what, Deed deed) {
         .toList();
   }
 
-  /** The sentence that says what it is. */
+  /** Returns a one-sentence description of the attacker and the attack. */
   public String sentence() {
     return attacker.words() + " " + what;
   }

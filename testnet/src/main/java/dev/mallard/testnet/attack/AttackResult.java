@@ -6,16 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What attacks came to.
+ * The measured outcome of one attack, or of several simultaneous attacks.
  *
- * @param name of the attack, or of all together
- * @param nodes the honest ones
- * @param usual how long transfers took before
- * @param during how long those took that were sent meanwhile
- * @param recoveredMillis from the end until nodes were ready and nothing was left of what users had
- *     sent; −1 if that was waited for in vain
- * @param paid whether attackers sent messages: who comes later waits for them, and they paid for it
- * @param attackersCpuPercent of one core, honest transfers included
+ * @param name the name of the attack, or of the combination
+ * @param nodes the impact on each honest node
+ * @param usual the latencies of transfers before any attack
+ * @param during the latencies of transfers sent during the attack
+ * @param recoveredMillis the time from the end of the attack until all honest nodes were ready and
+ *     all earlier transfers had settled; −1 if that wait timed out
+ * @param paid whether the attackers sent paid messages, which legitimately delay later ones
+ * @param attackersCpuPercent the CPU usage of the attacking process in percent of one core,
+ *     including the honest transfers that it sends
  */
 public record AttackResult(
     String name,
@@ -25,13 +26,16 @@ public record AttackResult(
     long recoveredMillis,
     boolean paid,
     double attackersCpuPercent) {
-  /** What an operator is promised. */
+  /** The bound on a node's resident memory that operators are promised, in MiB. */
   public static final long RSS_MIB_MAX = 300;
 
-  /** A line for each peer and fault now and then. */
+  /** The maximum log growth. It allows an occasional line for each peer and kind of fault. */
   public static final long LOG_BYTES_MAX = 1 << 20;
 
-  /** Several of the store's files, in each state between being written and being merged. */
+  /**
+   * The maximum growth of the data folder. It allows several store files in each state between
+   * write and compaction.
+   */
   public static final long DISK_BYTES_MAX = 256 << 20;
 
   private static final int SLOWER_MAX = 2;
@@ -40,7 +44,10 @@ public record AttackResult(
     nodes = List.copyOf(nodes);
   }
 
-  /** What harmed nodes; empty if they withstood. */
+  /**
+   * Returns a description of each crash, exceeded resource limit and failure to recover; empty if
+   * the nodes withstood the attack.
+   */
   public List<String> harms() {
     List<String> harms = new ArrayList<>();
     for (Harm node : nodes) {
@@ -60,21 +67,24 @@ public record AttackResult(
     return harms;
   }
 
-  /** What users noticed; empty if not much. */
+  /**
+   * Returns a description of the slowdown if the median transfer latency more than doubled, unless
+   * the attackers paid for it; otherwise an empty list.
+   */
   public List<String> delays() {
     return paid || during.p50() <= SLOWER_MAX * usual.p50()
         ? List.of()
         : List.of("transfers took " + during.p50() + " ms, usual are " + usual.p50() + " ms");
   }
 
-  /** Both. */
+  /** Returns the findings of both {@link #harms} and {@link #delays}. */
   public List<String> complaints() {
     List<String> all = new ArrayList<>(harms());
     all.addAll(delays());
     return all;
   }
 
-  /** Whether there is nothing to complain of. */
+  /** Returns whether the network withstood the attack without any finding. */
   public boolean isHeld() {
     return complaints().isEmpty();
   }

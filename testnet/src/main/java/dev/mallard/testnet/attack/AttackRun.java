@@ -24,14 +24,15 @@ import java.util.OptionalInt;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * Attacks on one network, while honest transfers go on. One validator of each side is Byzantine if
- * an attack needs it: its node is stopped until the end.
+ * Runs attacks against one network while honest transfers continue. If an attack needs a Byzantine
+ * validator, the run takes over one validator of each chain, whose node stays stopped until {@link
+ * #restore}.
  */
 public final class AttackRun implements AutoCloseable {
   private static final Duration USUAL = Duration.ofSeconds(20);
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
-  /** In which the largest backlog that attackers pay for is delivered. */
+  /** The time allowed for delivering the largest backlog that attackers pay for. */
   private static final Duration BACKLOG = Duration.ofMinutes(5);
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
@@ -45,9 +46,9 @@ public final class AttackRun implements AutoCloseable {
   private Latencies usual = new Latencies(0, 0, 0, 0);
 
   /**
-   * Begins with honest transfers.
+   * Creates a run and starts sending honest transfers.
    *
-   * @param timeout until all must be as before, from an attack's end on
+   * @param timeout the time that the network has to recover after an attack ends
    */
   public AttackRun(LocalNetwork network, Progress progress, Duration timeout) throws IOException {
     this.network = network;
@@ -57,7 +58,7 @@ public final class AttackRun implements AutoCloseable {
     this.traffic = HonestTraffic.start(network.state());
   }
 
-  /** Measures what is usual. */
+  /** Measures the baseline latency of transfers, before any attack. */
   public void prepare() {
     long begin = System.currentTimeMillis();
     progress.onStep("sending honest transfers, to know how long they take");
@@ -69,7 +70,7 @@ public final class AttackRun implements AutoCloseable {
     usual = traffic.times(begin, begin + USUAL.toMillis() / 2);
   }
 
-  /** Takes the places of the validators that will be Byzantine; the others have time to notice. */
+  /** Replaces one validator of each chain with a Byzantine one, if the chain can tolerate that. */
   private void replaceValidators() throws IOException {
     List<NetworkState.Side> sides = network.state().sides();
     for (int side = 0; side < sides.size(); side++) {
@@ -88,7 +89,7 @@ public final class AttackRun implements AutoCloseable {
     }
   }
 
-  /** Runs attacks at once and for so long, and waits until all is as before. */
+  /** Runs the attacks concurrently for the given time, then waits for the network to recover. */
   public AttackResult run(String name, List<Attack> attacks, Duration time) throws IOException {
     boolean withByzantine = attacks.stream().anyMatch(a -> a.attacker() == Attacker.VALIDATOR);
     if (withByzantine && attackers.isEmpty()) {
@@ -153,7 +154,7 @@ public final class AttackRun implements AutoCloseable {
         .toList();
   }
 
-  /** With the process that runs now. */
+  /** Returns the node's current state, whose process may differ after a restart. */
   private NetworkState.Node current(NodeWatch.Watched watched) {
     return network.state().side(watched.chainId()).nodes().get(watched.node().index());
   }
@@ -181,9 +182,10 @@ public final class AttackRun implements AutoCloseable {
   }
 
   /**
-   * Starts all nodes again that have ended or don't recover, so that the next attack finds them.
+   * Restarts every honest node that is down or not ready, so that the next attack finds a working
+   * network.
    *
-   * @return whether all is well then
+   * @return whether all honest nodes are ready afterwards and transfers arrive
    */
   private boolean repair() throws IOException {
     watch.refresh();
@@ -209,10 +211,10 @@ public final class AttackRun implements AutoCloseable {
   }
 
   /**
-   * Gives the Byzantine validators' places back to their own nodes, while unauthenticated clients
-   * stand in the way: a validator that starts again must reach its peers all the same.
+   * Restarts the nodes of the Byzantine validators while unauthenticated clients flood the peer
+   * ports. A restarted validator must reach its peers despite the flood.
    *
-   * @return whether all nodes but the slashed ones are ready then, and transfers arrive
+   * @return whether all nodes except slashed ones are ready afterwards and transfers arrive
    */
   public boolean restore() throws IOException {
     if (attackers.isEmpty()) {
@@ -232,14 +234,18 @@ public final class AttackRun implements AutoCloseable {
       boolean isWell = repair();
       for (NodeWatch.Watched watched : watch.nodes()) {
         if (!honest().contains(watched)) {
-          restart(watched); // commands need every process of the network
+          // Commands need every process of the network, even a slashed validator's.
+          restart(watched);
         }
       }
       return isWell;
     }
   }
 
-  /** Its node would not be ready again: it is no validator from the next epoch on. */
+  /**
+   * Returns whether the validator was slashed. If so, it leaves the validator set in the next
+   * epoch, and its node would never be ready again.
+   */
   private boolean isSlashed(ByzantineValidator attacker) throws IOException {
     NetworkState.Side side = network.state().side(attacker.id().rsm().value());
     String registry = side.contracts().orElseThrow().registry();

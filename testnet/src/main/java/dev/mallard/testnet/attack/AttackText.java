@@ -8,7 +8,7 @@ import java.util.Locale;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Attacks and their results, for people and for programs. */
+/** Formats attacks and their results as text tables or JSON. */
 public final class AttackText {
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -17,14 +17,17 @@ public final class AttackText {
 
   private AttackText() {}
 
-  /** What there is. */
+  /** Returns a table of the attacks' names and descriptions. */
   public static List<String> list(List<Attack> attacks) {
     TextTable table = new TextTable(List.of("attack", "what happens"));
     attacks.forEach(attack -> table.row(List.of(attack.name(), attack.sentence())));
     return table.lines();
   }
 
-  /** A row for each attack; a single one has a row for each node. */
+  /**
+   * Returns a table with a row for each attack, or for each node if there is only one result. The
+   * findings follow the table.
+   */
   public static List<String> of(List<AttackResult> results) {
     List<String> lines =
         new ArrayList<>(results.size() == 1 ? nodes(results.getFirst()) : attacks(results));
@@ -83,7 +86,7 @@ public final class AttackText {
             seconds(node.silentMillis())));
   }
 
-  /** The worst of each. */
+  /** Returns the worst value of each measurement across the nodes. */
   private static Harm worst(List<Harm> nodes) {
     return new Harm(
         "",
@@ -107,7 +110,7 @@ public final class AttackText {
     return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
   }
 
-  /** All figures. */
+  /** Returns the complete results as indented JSON. */
   public static String json(List<AttackResult> results) {
     return JSON.writeValueAsString(results) + "\n";
   }

@@ -43,8 +43,8 @@ import javax.net.ssl.SSLContext;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * A Byzantine validator: it has the real key, and nothing runs any more that is honest with it. It
- * misbehaves on the streams with the next chain.
+ * A Byzantine validator. It holds the real bridge key of a validator whose honest node is stopped,
+ * and misbehaves on the streams between its chain and the first of the other chains.
  */
 final class ByzantineValidator {
   private static final SignatureScheme SCHEME = SignatureSchemes.fastest();
@@ -59,7 +59,7 @@ final class ByzantineValidator {
   private final AttestationDigest attestations;
   private final AckDigest acks;
 
-  /** Takes the key from the folder of a node. */
+  /** Creates a Byzantine validator with the bridge key from the given node's folder. */
   ByzantineValidator(NetworkState.Side side, List<NetworkState.Side> others, NetworkState.Node node)
       throws IOException {
     Path config = Path.of(node.config());
@@ -82,7 +82,10 @@ final class ByzantineValidator {
     this.acks = new AckDigest(there.chain());
   }
 
-  /** The own Outbox, if attestations for that chain name it ([CERT-1]). */
+  /**
+   * Returns the local Outbox's address if attestations for the destination are bound to it
+   * ([CERT-1]).
+   */
   private static Optional<BridgeAddress> namedOutbox(NetworkState.Side side, RsmId destination)
       throws IOException {
     String address = side.contracts().orElseThrow().outbox();
@@ -111,7 +114,7 @@ final class ByzantineValidator {
     return node;
   }
 
-  /** Whether it has taken the place of this node. */
+  /** Returns whether this validator has replaced the given node. */
   boolean isAt(NetworkState.Node place) {
     return node.key().equals(place.key());
   }
@@ -120,12 +123,12 @@ final class ByzantineValidator {
     return tls.context();
   }
 
-  /** The stream that its chain sends. */
+  /** Returns the stream that this validator's chain sends. */
   StreamId outgoing() {
     return outgoing;
   }
 
-  /** The stream that its chain receives. */
+  /** Returns the stream that this validator's chain receives. */
   StreamId incoming() {
     return incoming;
   }
@@ -135,13 +138,16 @@ final class ByzantineValidator {
     return new PeerMessage.Hello(said, key.sign(IntroductionDigest.of(said, tls.publicKeyHash())));
   }
 
-  /** What it says of another one, who never said so. */
+  /**
+   * Returns a forged contact for another validator. It is dated a day ahead, so it appears newer
+   * than the genuine contact.
+   */
   SignedContact contact(ReplicaId whom, Endpoint endpoint, Signature signature) {
     long later = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
     return new SignedContact(new Contact(whom, endpoint, later), signature);
   }
 
-  /** Whose bridge key signed a Hello. */
+  /** Recovers the address of the bridge key that signed a Hello. */
   static BridgeAddress signer(PeerMessage.Hello hello, Hash32 spokenWith) throws IOException {
     return SCHEME
         .recover(IntroductionDigest.of(hello.said(), spokenWith), hello.signature())

@@ -13,7 +13,10 @@ final class ClientAttacks {
   private static final int PIPELINES = 250;
   private static final int REQUESTS_AT_ONCE = 256;
 
-  /** Of one connection: enough to fill a node's heap ten times over with all of them. */
+  /**
+   * The number of requests for each connection. Across all connections, that is enough to fill a
+   * node's heap ten times over.
+   */
   private static final int REQUESTS_MAX = 20_000;
 
   private static final int SLOW_CLIENTS = 300;
@@ -81,7 +84,10 @@ final class ClientAttacks {
     }
   }
 
-  /** All from one address: others should still be served. */
+  /**
+   * Holds incomplete requests open from a single address. The node should still serve other
+   * addresses.
+   */
   private static void trickle(Scene scene) {
     hold(scene, SLOW_CLIENTS, "GET /v1/status" + HOST + "X-Slow: ");
   }
@@ -90,7 +96,7 @@ final class ClientAttacks {
     hold(scene, LISTENERS, "GET /v1/events" + HOST + "\r\n");
   }
 
-  /** Never reads, and sends a byte now and then. */
+  /** Opens connections that send the given prefix and then an occasional byte, and never read. */
   private static void hold(Scene scene, int connections, String start) {
     for (NetworkState.Node node : scene.marks()) {
       scene.repeat(

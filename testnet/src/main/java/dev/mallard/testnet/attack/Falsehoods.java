@@ -19,7 +19,10 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Statements that are well-formed and untrue. One thread. */
+/**
+ * Generates well-formed but forged signatures, attestations, certificates and bundles. Not
+ * thread-safe.
+ */
 final class Falsehoods {
   private static final int ACCOUNT_BYTES = 20;
   private static final int HASH_BYTES = 32;
@@ -40,14 +43,15 @@ final class Falsehoods {
     return Hash32.of(bytes(HASH_BYTES).toArrayUnsafe());
   }
 
-  /** Nobody made it. */
+  /** Returns a random signature that belongs to no validator. */
   Signature signature() {
     byte[] bytes = bytes(Signature.BYTES).toArrayUnsafe();
-    bytes[HASH_BYTES] &= (byte) 0xbf; // s stays in the lower half, so that somebody has to compute
+    // A low s passes the malleability check, so the node must attempt key recovery.
+    bytes[HASH_BYTES] &= (byte) 0xbf;
     return new Signature(Bytes.wrap(bytes));
   }
 
-  /** Of a bundle that nobody sent. */
+  /** Returns a first-epoch attestation for a bundle that was never sent. */
   Attestation attestation(StreamId stream, long sequence) {
     return attestation(stream, Epoch.FIRST, sequence);
   }
@@ -56,7 +60,10 @@ final class Falsehoods {
     return new Attestation(stream, epoch, sequence, sequence, hash(), hash());
   }
 
-  /** By the first replicas of a table, as many as one likes. */
+  /**
+   * Returns a certificate with random signatures that names the first {@code signers} validators of
+   * a set.
+   */
   Certificate certificate(Attestation attestation, int signers) {
     BitSet all = new BitSet();
     all.set(0, signers);
@@ -64,7 +71,10 @@ final class Falsehoods {
         attestation, all, Stream.generate(this::signature).limit(signers).toList());
   }
 
-  /** All fits but the signatures, so they have to be checked. */
+  /**
+   * Returns a first-epoch bundle that is consistent except for its signatures, so the receiver must
+   * verify them to reject it.
+   */
   OfferedBundle bundle(StreamId stream, long sequence, int signers) {
     return bundle(stream, Epoch.FIRST, sequence, signers);
   }

@@ -13,13 +13,16 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one Byzantine validator tells one node. There is one connection between two validators, so
- * attacks take turns at it.
+ * The channel from one Byzantine validator to one honest node. Two validators share a single
+ * connection, so concurrent attacks take turns using it.
  */
 final class Lane {
   private static final long TURN_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** A turn that waits so long for the node to read has said enough. */
+  /**
+   * The longest time that a turn may block on a node that does not read, before the connection is
+   * closed.
+   */
   private static final long TURN_NANOS_MAX = 3 * TURN_NANOS;
 
   private static final int CONNECT_MILLIS_MAX = 2_000;
@@ -42,7 +45,7 @@ final class Lane {
     this.falsehoods = new Falsehoods(31L * attacker.id().hashCode() + victim.hashCode());
   }
 
-  /** A part of an attack, said again and again. */
+  /** One step of an attack, which is repeated throughout a turn. */
   @FunctionalInterface
   interface Step {
     void tell(Lane lane, PeerLine line) throws IOException;
@@ -56,38 +59,40 @@ final class Lane {
     return victim;
   }
 
-  /** Whether both validate the same chain. */
+  /** Returns whether the attacker and the victim validate the same chain. */
   boolean isLocal() {
     return victim.rsm().equals(attacker.id().rsm());
   }
 
-  /** All honest nodes. */
+  /** Returns the ids of all honest nodes. */
   List<ReplicaId> peers() {
     return scene.lanes().all().stream().map(Lane::victim).distinct().toList();
   }
 
-  /** For whoever has the turn. */
+  /** Returns this channel's forger. Only the attack that holds the turn may use it. */
   Falsehoods falsehoods() {
     return falsehoods;
   }
 
-  /** 0, 1, 2 … up to a number, and again. */
+  /** Increments this channel's counter and returns it modulo the given bound. */
   int next(int below) {
     told++;
     return told % below;
   }
 
-  /** Bundles that a stream has so far, as nodes say. */
+  /** Returns the number of bundles built so far on the stream, as the nodes last reported it. */
   long built(StreamId stream) {
     return scene.watch().counts(stream.toString()).count();
   }
 
-  /** The node has called, as it does when its id is the smaller one. */
+  /**
+   * Adopts a connection that the victim dialed. Of two peers, the one with the smaller id dials.
+   */
   void onCall(PeerLine called) {
     line = called;
   }
 
-  /** Repeats a step for a while, as soon as it is its turn. */
+  /** Waits for a turn on the connection, then repeats the step for one second. */
   void take(Step step, Duration pause) throws IOException {
     turns.lock();
     try {
@@ -124,7 +129,7 @@ final class Lane {
     }
   }
 
-  /** Ends a turn whose writing waits for ever. */
+  /** Closes the connection if the current turn has lasted too long, which ends a blocked write. */
   void onSweep() throws IOException {
     PeerLine current = line;
     if (turns.isLocked() && current != null && System.nanoTime() - turnNanos > TURN_NANOS_MAX) {

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The connections of Byzantine validators with all honest nodes; answers at the Byzantine
- * validators' ports.
+ * The channels from each Byzantine validator to each honest node. Also accepts connections on the
+ * Byzantine validators' peer ports.
  */
 final class Lanes {
   private static final int BACKLOG = 64;
@@ -41,7 +41,7 @@ final class Lanes {
     return lanes;
   }
 
-  /** Takes calls from nodes that dial the Byzantine validators. */
+  /** Starts accepting connections from the nodes that dial the Byzantine validators. */
   void open() throws IOException {
     for (ByzantineValidator attacker : scene.attackers()) {
       ServerSocket door =
@@ -57,7 +57,7 @@ final class Lanes {
       try {
         onCall(attacker, PeerLine.answer(scene, attacker, accepted));
       } catch (IOException gone) {
-        // it will call again
+        // The node will dial again.
       }
     });
   }

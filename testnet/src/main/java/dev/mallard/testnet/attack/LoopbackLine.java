@@ -7,9 +7,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A plain connection from one of this machine's many loopback addresses: whatever one writes. */
+/**
+ * A raw TCP connection to a local port from one of this machine's loopback addresses. It carries
+ * arbitrary bytes.
+ */
 final class LoopbackLine implements AutoCloseable {
-  /** Honest programs come from 127.0.0.1; attackers never do. */
+  /**
+   * The number of source addresses, from 127.0.0.2 on. 127.0.0.1 is reserved for honest programs.
+   */
   private static final int ADDRESSES = 250;
 
   private static final int CONNECT_MILLIS_MAX = 2_000;
@@ -22,7 +27,7 @@ final class LoopbackLine implements AutoCloseable {
     this.socket = socket;
   }
 
-  /** From the address with that number, 0 to 249. */
+  /** Connects to a local port from the source address with index {@code from}, modulo 250. */
   static LoopbackLine open(Scene scene, int from, int port) throws IOException {
     Socket socket = scene.keep(new Socket());
     try {
@@ -50,7 +55,7 @@ final class LoopbackLine implements AutoCloseable {
     socket.getOutputStream().write(bytes);
   }
 
-  /** Reads on until the node has closed it. */
+  /** Reads and discards input until the node closes the connection. */
   void awaitEnd() throws IOException {
     socket.getInputStream().transferTo(OutputStream.nullOutputStream());
   }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/** What one node uses while it is attacked. */
+/** Measures one node's resource usage and responsiveness during an attack. */
 final class NodeMeter {
   private final NetworkState.Node node;
   private final long beganNanos = System.nanoTime();
@@ -29,14 +29,14 @@ final class NodeMeter {
   }
 
   /**
-   * What a node came to.
+   * The impact of an attack on one node.
    *
-   * @param alive whether it is the same process as before
-   * @param rssMiB the most memory it had
-   * @param cpuPercent of one core
-   * @param logBytes by which its log has grown
-   * @param diskBytes by which its data folder had grown at the most
-   * @param silentMillis the longest time in which it did not answer an honest client
+   * @param alive whether the process from before the attack still runs
+   * @param rssMiB the peak resident memory
+   * @param cpuPercent the mean CPU usage, in percent of one core
+   * @param logBytes the growth of the node's log
+   * @param diskBytes the peak growth of the node's data folder
+   * @param silentMillis the longest time for which the node did not respond to an honest client
    */
   public record Harm(
       String node,
@@ -51,7 +51,7 @@ final class NodeMeter {
     return ProcessUsage.of(node.process().pid());
   }
 
-  /** To be called about once a second. */
+  /** Records the node's current usage and whether it responds. Call this about once a second. */
   void sample(boolean answers) {
     rssMiB = Math.max(rssMiB, usage().rssMiB());
     diskBytes = Math.max(diskBytes, dataBytes() - diskBefore);
@@ -83,7 +83,8 @@ final class NodeMeter {
     try (Stream<Path> files = Files.walk(Path.of(node.config()).resolveSibling("data"))) {
       return files.mapToLong(NodeMeter::size).sum();
     } catch (IOException | UncheckedIOException changing) {
-      return diskBefore + diskBytes; // a file went away meanwhile; the next look will do
+      // A file was deleted during the walk; the next sample measures again.
+      return diskBefore + diskBytes;
     }
   }
 

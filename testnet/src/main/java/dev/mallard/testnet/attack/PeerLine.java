@@ -21,8 +21,8 @@ import javax.net.ssl.SSLSocket;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A Byzantine validator's connection with a node. It begins as it should, with a Hello of the
- * validator's own key; from there on it carries whatever it is given, frames or not.
+ * A Byzantine validator's connection to a node. It starts with a correct handshake under the
+ * validator's own key, and then carries arbitrary frames or raw bytes.
  */
 final class PeerLine implements Closeable {
   private static final FrameCodec CODEC = new FrameCodec(WireLimits.defaults());
@@ -46,7 +46,7 @@ final class PeerLine implements Closeable {
     this.in = new DataInputStream(tls.getInputStream());
   }
 
-  /** The Byzantine validator calls a node. */
+  /** Performs the client side of the handshake on a socket that is connected to the victim. */
   static PeerLine dial(Scene scene, ByzantineValidator attacker, Lane lane, Socket connected)
       throws IOException {
     PeerLine line = secure(scene, attacker, connected, true);
@@ -55,7 +55,10 @@ final class PeerLine implements Closeable {
     return line.begin();
   }
 
-  /** A node has called the Byzantine validator; its Hello says who. */
+  /**
+   * Performs the server side of the handshake with a node that dialed. The node's Hello identifies
+   * it.
+   */
   static PeerLine answer(Scene scene, ByzantineValidator attacker, Socket accepted)
       throws IOException {
     PeerLine line = secure(scene, attacker, accepted, false);
@@ -70,7 +73,8 @@ final class PeerLine implements Closeable {
       throws IOException {
     socket.setTcpNoDelay(true);
     socket.setSoTimeout(GREETING_MILLIS_MAX);
-    // The plain socket is kept: closing that one ends a write that waits, TLS would wait with it.
+    // Track the plain socket: closing it aborts a blocked write, whereas closing the TLS socket
+    // would block too.
     scene.keep(socket);
     SSLSocket tls =
         (SSLSocket)
@@ -110,7 +114,10 @@ final class PeerLine implements Closeable {
     return this;
   }
 
-  /** What the node says is of no interest, but it should get rid of it. */
+  /**
+   * Reads and discards the node's messages, so that its send queue drains. Pauses while reading is
+   * switched off.
+   */
   private void readOn() {
     byte[] unread = new byte[8192];
     try {
@@ -125,7 +132,7 @@ final class PeerLine implements Closeable {
     }
   }
 
-  /** The bridge key of the node that has called. */
+  /** Returns the bridge key of the node that dialed, or zero if the attacker dialed. */
   BridgeAddress caller() {
     return caller;
   }
@@ -154,7 +161,7 @@ final class PeerLine implements Closeable {
     try {
       close();
     } catch (IOException gone) {
-      // as wanted
+      // The connection is being discarded anyway.
     }
   }
 

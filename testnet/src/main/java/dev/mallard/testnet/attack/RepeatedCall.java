@@ -4,11 +4,14 @@ import java.math.BigInteger;
 import java.util.Locale;
 
 /**
- * A contract that is never there: while it is being created it makes one call many times. So a
- * single transaction sends as many messages as its gas pays for.
+ * Builds contract creation code that makes one call many times and deploys no runtime code. A
+ * single transaction can thus send as many messages as its gas pays for.
  */
 final class RepeatedCall {
-  /** The loop's code, up to the call data that it copies into memory. */
+  /**
+   * The length of the padded loop code, which is also the offset of the call data that it copies
+   * into memory.
+   */
   private static final int CODE_BYTES = 72;
 
   private static final String ZEROS = "(00)*$";
@@ -16,9 +19,10 @@ final class RepeatedCall {
   private RepeatedCall() {}
 
   /**
-   * The creating code.
+   * Returns the creation code, in hex.
    *
-   * @param data of the call, {@code 0x…}; zeros at its end cost nothing, memory begins with them
+   * @param data the call data, as {@code 0x…}; trailing zeros are omitted from the code, because
+   *     memory is zero-initialized
    */
   static String code(String to, BigInteger value, String data, int times) {
     String content = data.substring(2);
@@ -26,10 +30,10 @@ final class RepeatedCall {
     String code =
         String.format(
             Locale.ROOT,
-            "61%04x61%04x5f39" // copy the head to memory
-                + "61%04x" // how often
-                + "5b5f5f62%06x5f6b%024x73%s5af150" // call
-                + "600190038060%02x57" // again, unless that was the last
+            "61%04x61%04x5f39" // Copy the head to memory.
+                + "61%04x" // Push the loop counter.
+                + "5b5f5f62%06x5f6b%024x73%s5af150" // Make the call.
+                + "600190038060%02x57" // Decrement the counter and loop until zero.
                 + "00",
             head.length() / 2,
             CODE_BYTES,

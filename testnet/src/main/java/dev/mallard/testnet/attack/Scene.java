@@ -18,8 +18,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Where attacks take place: the nodes that are attacked, a time that ends, and every connection
- * that was opened, so that none outlives it.
+ * The state that concurrently running attacks share: their targets, threads and open connections.
+ * Closing the context ends the attacks and closes every connection.
  */
 final class Scene implements AutoCloseable {
   private final LocalNetwork network;
@@ -32,9 +32,9 @@ final class Scene implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   /**
-   * Nothing happens yet.
+   * Creates a context without starting any attack.
    *
-   * @param watch asked again every now and then by whoever runs the attacks
+   * @param watch the view of the nodes' status, which the caller refreshes periodically
    */
   Scene(
       LocalNetwork network,
@@ -48,10 +48,13 @@ final class Scene implements AutoCloseable {
     this.lanes = new Lanes(this);
   }
 
-  /** Something that can be tried again and again. */
+  /** An action that an attack repeats until it ends. */
   @FunctionalInterface
   interface Attempt {
-    /** Ends with the connection; an IOException is how a node says no. */
+    /**
+     * Makes one attempt on the thread with the given number, and returns when its connection ends.
+     * An {@code IOException} means that the node refused it.
+     */
     void make(int number) throws IOException;
   }
 
@@ -59,7 +62,7 @@ final class Scene implements AutoCloseable {
     return network;
   }
 
-  /** What nodes said last. */
+  /** Returns the nodes' most recently reported status. */
   NodeWatch watch() {
     return watch;
   }
@@ -68,12 +71,12 @@ final class Scene implements AutoCloseable {
     return attackers;
   }
 
-  /** From each Byzantine validator to each honest node. */
+  /** Returns the channels from each Byzantine validator to each honest node. */
   Lanes lanes() {
     return lanes;
   }
 
-  /** The nodes that are attacked at full strength: on each side the first that is honest. */
+  /** Returns the nodes that are attacked at full strength: the first honest node of each chain. */
   List<NetworkState.Node> marks() {
     List<NetworkState.Node> marks = new ArrayList<>();
     for (NetworkState.Side side : network.state().sides()) {
@@ -86,7 +89,7 @@ final class Scene implements AutoCloseable {
     return attackers.stream().noneMatch(attacker -> attacker.isAt(node));
   }
 
-  /** To whoever looks on. */
+  /** Reports a line of progress to the user. */
   void say(String line) {
     progress.onStep(line);
   }
@@ -95,7 +98,7 @@ final class Scene implements AutoCloseable {
     return over.getCount() == 0;
   }
 
-  /** Waits; less if the scene ends. */
+  /** Sleeps for the given time, or until this context is closed. */
   void pause(Duration time) {
     try {
       if (over.await(time.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -106,7 +109,11 @@ final class Scene implements AutoCloseable {
     }
   }
 
-  /** Closes it at the end, if nobody has before. */
+  /**
+   * Registers a connection to be closed with this context, and returns it.
+   *
+   * @throws IOException if this context is already closed
+   */
   <T extends Closeable> T keep(T connection) throws IOException {
     open.add(connection);
     if (isOver()) {
@@ -116,25 +123,26 @@ final class Scene implements AutoCloseable {
     return connection;
   }
 
-  /** Closes it now. */
+  /** Closes a connection and stops tracking it. */
   void end(Closeable connection) throws IOException {
     open.remove(connection);
     connection.close();
   }
 
-  /** Begins something beside the rest; at the very end nothing begins any more. */
+  /** Runs a task on its own thread, unless this context has shut down. */
   void start(Runnable work) {
     try {
       threads.execute(work);
     } catch (RejectedExecutionException over) {
-      // whoever called is closed with the scene
+      // The context is closing, and closes the caller's connections too.
     }
   }
 
   /**
-   * Keeps so many attempts in flight, each on its own thread, until the scene is over.
+   * Runs an attempt in a loop on each of {@code attempts} threads until this context is closed.
    *
-   * @param pause after each, so that attackers don't win by using up this machine
+   * @param pause the delay after each attempt, so that attackers cannot win just by exhausting this
+   *     machine
    */
   void repeat(int attempts, Duration pause, Attempt attempt) {
     for (int i = 0; i < attempts; i++) {
@@ -148,13 +156,13 @@ final class Scene implements AutoCloseable {
       try {
         attempt.make(number);
       } catch (IOException refused) {
-        // tried again
+        // The loop retries after the pause.
       }
       pause(pause);
     }
   }
 
-  /** Ends everything that goes on here. */
+  /** Ends all attacks, closes their connections and waits for their threads. */
   @Override
   public void close() {
     over.countDown();
@@ -162,7 +170,7 @@ final class Scene implements AutoCloseable {
       try {
         connection.close();
       } catch (IOException gone) {
-        // as wanted
+        // The connection is being discarded anyway.
       }
     }
     threads.close();

@@ -12,14 +12,14 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** Attacks on the peer port by those whom no validator knows. */
+/** Attacks on the peer port by third parties that hold no validator key. */
 final class StrangerAttacks {
   private static final int CONNECTIONS = 256;
   private static final int CALLERS = 4;
   private static final Duration BETWEEN_CALLS = Duration.ofMillis(50);
   private static final Duration BEFORE_RETURN = Duration.ofSeconds(1);
 
-  /** The first bytes of a TLS greeting that never goes on. */
+  /** The first bytes of a TLS ClientHello that is never completed. */
   private static final byte[] HALF_A_GREETING =
       HexFormat.of().parseHex("1603010200010001fc0303" + "5a".repeat(32));
 
@@ -44,12 +44,12 @@ final class StrangerAttacks {
             StrangerAttacks::shakeHands));
   }
 
-  /** Takes every place that nodes have for those who have not said who they are. */
+  /** Occupies all of the nodes' slots for unauthenticated connections. */
   static void crowd(Scene scene, List<NetworkState.Node> nodes) {
     hold(scene, nodes, new byte[0]);
   }
 
-  /** What a node closes is opened again. */
+  /** Holds connections open after sending the given bytes, and reopens those that a node closes. */
   private static void hold(Scene scene, List<NetworkState.Node> nodes, byte[] greeting) {
     for (NetworkState.Node node : nodes) {
       scene.repeat(
@@ -83,7 +83,10 @@ final class StrangerAttacks {
     }
   }
 
-  /** It accepts any certificate: an attacker does not care who answers. */
+  /**
+   * Returns a TLS context without a client key. It trusts any certificate, because an attacker need
+   * not authenticate the node.
+   */
   private static SSLContext tlsWithoutKey() throws IOException {
     try {
       SSLContext context = SSLContext.getInstance("TLSv1.3");

@@ -24,13 +24,17 @@ import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Attacks by one validator of each side, which has its real keys and a connection with everybody.
+ * Attacks by one Byzantine validator of each chain, which has its real keys and a connection to
+ * every honest node.
  */
 final class ValidatorAttacks {
-  /** As many as a table can have. */
+  /** The maximum size of a validator set. */
   private static final int SIGNERS_MAX = 4096;
 
-  /** More than enough stake in any small network, so that signatures are looked at. */
+  /**
+   * Enough signers to pass the stake threshold of a small network, so that the victim verifies the
+   * signatures.
+   */
   private static final int SIGNERS_FEW = 3;
 
   private static final Duration BEFORE_RETURN = Duration.ofMillis(250);
@@ -152,7 +156,10 @@ final class ValidatorAttacks {
     line.send(several(i -> falseBundle(lane, 2 + i, SIGNERS_FEW)));
   }
 
-  /** In the stream that the victim receives: from the source's side, or passed on. */
+  /**
+   * Returns a forged bundle of the victim's incoming stream, as if sent by a source replica or
+   * forwarded by a local peer.
+   */
   private static PeerMessage falseBundle(Lane lane, int distance, int signers) {
     var stream = lane.isLocal() ? lane.attacker().incoming() : lane.attacker().outgoing();
     long sequence = lane.built(stream) + distance;
@@ -232,7 +239,10 @@ final class ValidatorAttacks {
     line.send(messages);
   }
 
-  /** In the name of a chain that trusts others now, and of those whom it would trust. */
+  /**
+   * Requests re-signed attestations as if the attacker's chain trusted a new validator set, and
+   * sends attestations that no node requested.
+   */
   private static void tellOfRenewals(Lane lane, PeerLine line) throws IOException {
     StreamId asked = lane.attacker().incoming();
     StreamId signed = lane.attacker().outgoing();
@@ -244,7 +254,10 @@ final class ValidatorAttacks {
         several(i -> attest(lane, lane.falsehoods().attestation(signed, 1L + lane.next(WINDOW)))));
   }
 
-  /** What people read may not become false by it, nor the node busy. */
+  /**
+   * Sends queries about messages, and unsolicited false facts. They must neither falsify the status
+   * that users see nor overload the node.
+   */
   private static void tellFalseFacts(Lane lane, PeerLine line) throws IOException {
     StreamId in = lane.attacker().incoming();
     StreamId out = lane.attacker().outgoing();
@@ -263,7 +276,10 @@ final class ValidatorAttacks {
                         Optional.empty())))));
   }
 
-  /** Of the victim's own peers: whoever trusts it calls nobody any more. */
+  /**
+   * Sends forged contacts for the honest nodes. A victim that accepted them could no longer dial
+   * any peer.
+   */
   private static void tellFalseContacts(Lane lane, PeerLine line) throws IOException {
     Endpoint nowhere = new Endpoint("127.0.0.1", 1);
     line.send(
@@ -284,7 +300,10 @@ final class ValidatorAttacks {
     }
   }
 
-  /** Who attests again what is settled is sent the certificate. */
+  /**
+   * Stops reading from the connection, and sends fetch requests to a local victim or stale acks to
+   * a remote one.
+   */
   private static void askAndNotListen(Lane lane, PeerLine line) throws IOException {
     line.setReading(false);
     long built = lane.built(lane.attacker().outgoing());

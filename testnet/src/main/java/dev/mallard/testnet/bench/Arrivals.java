@@ -9,9 +9,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/** Stands before a replica's disk: what has become durable the sink takes. */
+/**
+ * Wraps a replica's journal, and passes each inbound bundle to the replica's sink once it is
+ * durable.
+ */
 final class Arrivals extends ForwardingJournal {
-  /** So often the replica hears how far its log is. */
+  /** The number of batches between two progress reports to the replica. */
   private static final int PROGRESS_BATCHES = 32;
 
   private final Sink sink;
@@ -20,10 +23,11 @@ final class Arrivals extends ForwardingJournal {
   private volatile long told;
 
   /**
-   * Of one replica.
+   * Wraps the journal of one replica.
    *
-   * @param takenByAll how far its whole cluster is
-   * @param progress told of that
+   * @param takenByAll supplies the last batch that all live destination replicas have received
+   *     without a gap
+   * @param progress receives that batch number as it advances
    */
   Arrivals(Journal disk, Sink sink, LongSupplier takenByAll, LongConsumer progress) {
     super(disk);

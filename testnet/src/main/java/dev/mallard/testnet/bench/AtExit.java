@@ -1,10 +1,10 @@
 package dev.mallard.testnet.bench;
 
-/** Tidies up when the process ends before its work does; closed when that is done. */
+/** Runs a cleanup task if the JVM shuts down before this object is closed. */
 public final class AtExit implements AutoCloseable {
   private final Thread hook;
 
-  /** From now on. */
+  /** Registers the task as a shutdown hook. */
   public AtExit(Runnable tidyUp) {
     this.hook = new Thread(tidyUp, "bench-exit");
     Runtime.getRuntime().addShutdownHook(hook);
@@ -15,7 +15,7 @@ public final class AtExit implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException ending) {
-      // it runs already
+      // The JVM is shutting down, so the hook is already running.
     }
   }
 }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** One replica's copy of the source's log, read like a chain: each batch is a block. */
+/** One replica's copy of the source's log, presented as a chain in which each batch is a block. */
 public final class BatchLog {
   private final Batches batches;
   private final Goal goal;
@@ -27,7 +27,7 @@ public final class BatchLog {
     this.accumulator = accumulator;
   }
 
-  /** The next blocks; none once the source has ended. */
+  /** Returns up to {@code blocksMax} further blocks, or none once the source has ended. */
   OutboxRead.Progress read(int blocksMax) {
     List<BlockEntries> blocks = new ArrayList<>(blocksMax);
     while (blocks.size() < blocksMax && goal.isWanted(last + 1)) {
@@ -42,12 +42,15 @@ public final class BatchLog {
         blocks, new OutboxCursor(head(last).ref(), batches.entriesUpTo(last), acc));
   }
 
-  /** One for each entry, scattered as hashes are. */
+  /**
+   * Returns a pseudo-random transaction hash derived from the entry's index, so that keys are
+   * scattered as real hashes are.
+   */
   private static Hash32 transaction(OutboxEntry entry) {
     return hash(new SplittableRandom(entry.index()).nextLong() >>> 1);
   }
 
-  /** A block that follows from its number alone. */
+  /** Returns a synthetic block header that depends only on the block number. */
   public static BlockHead head(long number) {
     return new BlockHead(new BlockRef(number, hash(number)), hash(number - 1), number);
   }

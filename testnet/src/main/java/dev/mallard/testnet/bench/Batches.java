@@ -15,17 +15,17 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What the source says: numbered messages of one size, in batches that fill a bundle, as a
- * replicated log has them. Every byte can be checked by whoever knows the size. In place of a batch
- * it may say who validates from there on.
+ * Generates the source's data: numbered messages of one size, in batches that each fill a bundle,
+ * as in a replicated log. The content is deterministic, so a receiver that knows the size can
+ * verify every byte. A validator set update can take the place of a batch.
  */
 class Batches {
   private static final int BATCH_BYTES = 256 << 10;
 
-  /** The smallest message is its number. */
+  /** The size of the number that starts each message, and therefore the minimum message size. */
   static final int NUMBER_BYTES = Long.BYTES;
 
-  /** The largest that fits a frame with what goes with it. */
+  /** The size of the largest message that fits in a frame together with its overhead. */
   static final int MESSAGE_BYTES_MAX = 2_000_000;
 
   private static final Bytes NOBODY = Bytes.wrap(new byte[20]);
@@ -36,22 +36,22 @@ class Batches {
   private final int messageBytes;
   private final int messages;
 
-  /** A batch whose numbers are all 0. */
+  /** The template of a batch, with all message numbers set to 0. */
   private final byte[] pattern;
 
-  /** Stake tables, by the number of the batch whose place they take. */
+  /** The encoded validator set updates, by the number of the batch that each replaces. */
   private final NavigableMap<Long, Bytes> tables = new ConcurrentSkipListMap<>();
 
   /**
-   * Messages of one size.
+   * Creates a generator whose batches hold as many messages as fit in 256 KiB, and at least one.
    *
-   * @param messageBytes at least 8, for its number
+   * @param messageBytes the size of each message; at least 8, to hold its number
    */
   Batches(int messageBytes) {
     this(checked(messageBytes), Math.max(1, BATCH_BYTES / messageBytes));
   }
 
-  /** So many messages in each batch. */
+  /** Creates a generator with the given number of messages in each batch. */
   Batches(int messageBytes, int messages) {
     this.messageBytes = messageBytes;
     this.messages = messages;
@@ -69,42 +69,44 @@ class Batches {
     return messageBytes;
   }
 
-  /** Messages of a batch. */
+  /** Returns the number of messages in a batch. */
   int messages() {
     return messages;
   }
 
-  /** Bytes of a message. */
   int messageBytes() {
     return messageBytes;
   }
 
-  /** Says a stake table in place of a batch that no replica has said yet. */
+  /** Replaces a batch with a validator set update. No replica may have read that batch yet. */
   void replace(long number, StakeTable next) {
     tables.put(number, TableUpdate.write(next, Long.MAX_VALUE));
   }
 
-  /** In force behind a batch. */
+  /** Returns the epoch that is in force after the given batch. */
   Epoch epoch(long number) {
     return new Epoch(1L + tables.headMap(number, true).size());
   }
 
-  /** Messages in all batches up to one. */
+  /** Returns the number of messages in all batches up to and including the given one. */
   long messagesUpTo(long number) {
     return (number - tablesUpTo(number)) * messages;
   }
 
-  /** How many batches up to one were replaced by stake tables. */
+  /**
+   * Returns how many batches up to and including the given one were replaced by validator set
+   * updates.
+   */
   final int tablesUpTo(long number) {
     return tables.headMap(number, true).size();
   }
 
-  /** Entries of the log in all batches up to one. */
+  /** Returns the number of log entries in all batches up to and including the given one. */
   long entriesUpTo(long number) {
     return number;
   }
 
-  /** A batch as entries of the log. */
+  /** Returns the log entries of the given batch. */
   List<OutboxEntry> entries(long number) {
     Bytes table = tables.get(number);
     return List.of(
@@ -113,17 +115,17 @@ class Batches {
             : entry(entriesUpTo(number), OutboxEntry.SYSTEM, table));
   }
 
-  /** Whether a stake table stands in a batch's place. */
+  /** Returns whether a validator set update replaces the given batch. */
   final boolean isTable(long number) {
     return tables.containsKey(number);
   }
 
-  /** An entry that asks for no gas and pays no fee. */
+  /** Returns an entry with no gas limit and no fee. */
   static OutboxEntry entry(long index, int flags, Bytes payload) {
     return new OutboxEntry(index, NOBODY, NOBODY, 0, flags, 0, BigInteger.ZERO, payload);
   }
 
-  /** The batch with a number, from 1 on. */
+  /** Returns the bytes of the given batch. Batches are numbered from 1. */
   Bytes batch(long number) {
     byte[] batch = pattern.clone();
     long first = (number - 1) * messages;
@@ -134,9 +136,9 @@ class Batches {
   }
 
   /**
-   * Whether these are the bytes of the batch with a number.
+   * Returns whether the received bytes match the given batch.
    *
-   * @param said the batch at its end; a bundle has a few bytes before it
+   * @param said bytes that end with the batch; a bundle's encoding puts a few bytes before it
    */
   boolean isTrue(long number, Bytes said) {
     Bytes table = tables.get(number);

@@ -15,11 +15,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Runs experiments and tells what comes out, as a table for each. */
+/** Runs benchmark experiments and prints a table of results for each. */
 public final class Bench {
   private static final int MILLIS = 2_500;
 
-  /** Where the network is slow a second has few messages, and the JVM does not matter. */
+  /**
+   * The measurement time on a slow network, where few messages arrive each second and JVM warm-up
+   * does not matter.
+   */
   private static final int MILLIS_SLOW = 20_000;
 
   private static final int MILLIS_SETTLING = 10_000;
@@ -32,29 +35,30 @@ public final class Bench {
   private final boolean isTerminal;
   private boolean isWarm;
 
-  /** The smallest message is its number. */
+  /** The minimum message size, which holds only the message's number. */
   public static final int MESSAGE_BYTES_MIN = Batches.NUMBER_BYTES;
 
-  /** The largest message that fits a frame. */
+  /** The size of the largest message that fits in a frame. */
   public static final int MESSAGE_BYTES_MAX = Batches.MESSAGE_BYTES_MAX;
 
-  /** Takes what is known so far: a run is long, and may be ended by hand. */
+  /** Saves partial results, because a run is long and the user may interrupt it. */
   @FunctionalInterface
   public interface Keeper {
-    /** All experiments that have ended. */
+    /** Saves a report of all experiments that have finished. */
     void keep(BenchReport report) throws IOException;
   }
 
-  /** One scene with one contender. */
+  /** One combination of an experiment's step and a contender. */
   private record Cell(Experiment.Step step, Contender contender) {}
 
   /**
-   * A bench.
+   * Creates a benchmark runner.
    *
-   * @param out hears how far it is
+   * @param out receives progress and results
    * @param keeper called after each experiment
-   * @param rounds measurements of each kind, in turns. One more of the first kinds comes before and
-   *     does not count, for the JVM is slow when it begins. Where the network is slow one will do
+   * @param rounds how often each combination is measured; the combinations alternate. The first
+   *     experiment has an extra, uncounted round to warm up the JVM. A slow network gets a single
+   *     round
    * @param isTerminal whether {@code out} understands escape codes
    */
   public Bench(PrintWriter out, Keeper keeper, int rounds, boolean isTerminal) {
@@ -64,13 +68,16 @@ public final class Bench {
     this.rounds = rounds;
   }
 
-  /** Two clusters, with messages of these sizes. */
+  /** Runs a single experiment on two clusters, with one step for each message size. */
   public BenchReport quick(List<Integer> messageBytes, int replicas, Network network)
       throws IOException {
     return run(Experiment.quick(messageBytes, replicas, network), false);
   }
 
-  /** All that Picsou's evaluation asks. */
+  /**
+   * Runs all experiments of Picsou's evaluation, and the time series for crashes and stake
+   * turnover.
+   */
   public BenchReport full() throws IOException {
     return run(Experiment.full(), true);
   }
@@ -117,7 +124,7 @@ public final class Bench {
         Optional.empty());
   }
 
-  /** Those that choose compiler, collector and heap. */
+  /** Returns the JVM options that select the compiler, the garbage collector and the heap size. */
   private static String jvmOptions() {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(option -> option.matches("-Xm[sx].*|-XX:(Tiered.*|\\+Use.*GC)"))
@@ -132,7 +139,10 @@ public final class Bench {
         BenchReport.Course::crashLine);
   }
 
-  /** What nobody else measures: validators come and go while messages cross. */
+  /**
+   * Measures throughput while the source's validator set changes every second. Picsou's evaluation
+   * has no such experiment.
+   */
   private List<BenchReport.Course> turnovers() {
     return courses(
         "The stake of four replicas changes hands every second, messages of 100 B",
@@ -141,7 +151,7 @@ public final class Bench {
         BenchReport.Course::turnoverLine);
   }
 
-  /** How a course is measured. */
+  /** A way to measure a time series of throughput, in messages per second. */
   @FunctionalInterface
   private interface Way {
     List<Double> messagesASecond(Measurement measurement) throws IOException;
@@ -198,7 +208,7 @@ public final class Bench {
     return new BenchReport.Answer(experiment.title(), experiment.paper(), rows);
   }
 
-  /** On a terminal each line replaces the one before. */
+  /** Prints a progress line. On a terminal, each line replaces the previous one. */
   void showProgress(String line) {
     if (isTerminal) {
       out.print("\r" + line + "\u001b[K");
@@ -208,7 +218,10 @@ public final class Bench {
     out.flush();
   }
 
-  /** One that fails is told of, and costs nothing but its own figures. */
+  /**
+   * Measures one contender in one step. A failure is printed and gives an empty result, so that the
+   * other measurements continue.
+   */
   private Optional<Figures> measured(
       Experiment experiment, Experiment.Step step, Contender contender) {
     int millis =

@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Two reports side by side: what has become faster or cheaper, and what is noise. */
+/** Compares the throughput and CPU cost of two reports, and marks differences that may be noise. */
 public final class BenchComparison {
-  /** What two reports have in common. */
+  /** Identifies a row across reports. */
   private record Key(String experiment, String step, String contender) {}
 
   private BenchComparison() {}
 
-  /** Prints ratios of what both have; above 1 the second one is faster, or costs more. */
+  /**
+   * Prints after/before ratios for the rows that both reports have. A ratio above 1 means that the
+   * second run is faster, or uses more CPU.
+   */
   public static void print(BenchReport before, BenchReport after, PrintWriter out) {
     Map<Key, BenchReport.Row> known = rows(before);
     out.printf(Locale.ROOT, "%-58s %-24s %10s %12s%n", "after / before", "", "messages/s", "CPU");
@@ -55,7 +58,10 @@ public final class BenchComparison {
     return rows;
   }
 
-  /** It is noise if some rounds of one were as fast as some of the other. */
+  /**
+   * Returns a remark if the difference may be noise: the rows' throughput ranges overlap, or a row
+   * has only one round.
+   */
   private static String noise(BenchReport.Row a, BenchReport.Row b) {
     if (a.slowest() == a.fastest() || b.slowest() == b.fastest()) {
       return "  one round each: perhaps noise";

@@ -10,7 +10,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A report as JSON, with the names of {@link BenchReport}. */
+/** Reads and writes a report as JSON, with the field names of {@link BenchReport}. */
 public final class BenchFile {
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -21,15 +21,16 @@ public final class BenchFile {
 
   private BenchFile() {}
 
-  /** Writes it over whatever is there. */
+  /** Writes the report, replacing any existing file. */
   public static void write(BenchReport report, Path file) throws IOException {
     Files.writeString(file, JSON.writeValueAsString(report) + "\n");
   }
 
   /**
-   * Reads what {@link #write} has written.
+   * Reads a report that {@link #write} has written.
    *
-   * @throws IOException naming the file if it holds anything else
+   * @throws IOException if the file is unreadable or holds anything else; the message names the
+   *     file
    */
   public static BenchReport read(Path file) throws IOException {
     try {

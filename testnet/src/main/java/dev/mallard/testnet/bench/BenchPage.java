@@ -4,7 +4,9 @@ import dev.mallard.testnet.sim.trace.view.Svg;
 import java.util.List;
 import java.util.Locale;
 
-/** A report as one page that needs nothing else: each figure is a bar, and a number beside it. */
+/**
+ * Renders a report as a self-contained HTML page that shows each result as a bar and as numbers.
+ */
 public final class BenchPage {
   private static final String HEAD =
       """
@@ -33,7 +35,7 @@ public final class BenchPage {
 
   private BenchPage() {}
 
-  /** The page. */
+  /** Returns the report as an HTML document. */
   public static String of(BenchReport report) {
     StringBuilder page = new StringBuilder(HEAD);
     page.append("<h1>What crosses in a second</h1>\n<p>")
@@ -72,7 +74,10 @@ public final class BenchPage {
     return page.append("</html>\n").toString();
   }
 
-  /** What is to be seen at the first look: how much arrives when messages are large. */
+  /**
+   * Appends the headline table: the experiment's last step, which normally has the largest
+   * messages.
+   */
   private static void first(StringBuilder page, BenchReport.Answer answer) {
     page.append("<h2>").append(Svg.escape(answer.title())).append("</h2>\n");
     String last = answer.steps().getLast();

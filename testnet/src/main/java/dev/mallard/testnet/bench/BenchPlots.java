@@ -8,16 +8,22 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** The pictures of a report: what changes from step to step, and when replicas die. */
+/**
+ * Draws a report's plots: results across an experiment's steps, and throughput over time during
+ * crashes and stake turnover.
+ */
 public final class BenchPlots {
   private static final int STEPS_MIN = 2;
 
-  /** Longer names do not fit side by side; their figures are in tables alone. */
+  /**
+   * The longest step name that fits on the x-axis. An experiment with longer names appears only in
+   * tables.
+   */
   private static final int STEP_NAME_MAX = 16;
 
   private BenchPlots() {}
 
-  /** Pictures (SVG) by name, as files may be called. */
+  /** Returns the plots as SVG documents, keyed by names that are valid file names. */
   public static Map<String, String> of(BenchReport report) {
     Map<String, String> pictures = new LinkedHashMap<>();
     for (BenchReport.Answer answer : report.answers()) {
@@ -42,7 +48,7 @@ public final class BenchPlots {
     return pictures;
   }
 
-  /** As a file may be called. */
+  /** Converts a title to a valid file name. */
   static String name(String title) {
     return title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
   }

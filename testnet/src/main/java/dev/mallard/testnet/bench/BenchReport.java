@@ -6,13 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What was measured, as it is kept in a file.
+ * The results of a benchmark run, as stored in a file.
  *
- * @param machine where
- * @param measuredAt when, as ISO 8601 writes it
- * @param crashes what crossed when replicas died
- * @param turnovers what crossed while the stake changed hands
- * @param realPath what real nodes did between real chains; empty until that was measured
+ * @param machine a description of the machine and the JVM
+ * @param measuredAt the time of the run, in ISO 8601
+ * @param answers the result of each experiment
+ * @param crashes the throughput over time while replicas crashed
+ * @param turnovers the throughput over time while the validator set changed
+ * @param realPath the results of real nodes between real chains; empty unless measured
  */
 public record BenchReport(
     String machine,
@@ -22,21 +23,25 @@ public record BenchReport(
     List<Course> turnovers,
     Optional<RealPath> realPath) {
 
-  /** Runs are compared by these names, which stored runs of 0.1.0 spell differently. */
+  /**
+   * Maps titles in reports of version 0.1.0 to their current wording, because runs are compared by
+   * title.
+   */
   private static final Map<String, String> RENAMED =
       Map.of(
           "nobody lies", "all honest",
           "a third lies about what it holds", "a third sends false acknowledgements");
 
   /**
-   * A burst of transfers in both directions.
+   * The results of a burst of transfers in both directions between real chains.
    *
-   * @param transfersASecond that the chains executed
-   * @param chainsAlone the same when they get the same transactions without a bridge
-   * @param nodeMillis processor time of all nodes for each
-   * @param gas of the destination for each
-   * @param promptMillis from finality to execution of single transfers, the slowest of some dozens
-   * @param harmedMillis the same while as much stake is dead as may be
+   * @param transfersASecond the rate at which the chains executed transfers
+   * @param chainsAlone that rate when the chains get the same transactions without a bridge
+   * @param nodeMillis the CPU time of all nodes for each transfer
+   * @param gas the destination's gas for each transfer
+   * @param promptMillis the time from finality to execution of isolated transfers; the maximum of
+   *     several dozen
+   * @param harmedMillis that time while as much stake is offline as the chains tolerate
    */
   public record RealPath(
       double transfersASecond,
@@ -45,7 +50,7 @@ public record BenchReport(
       double gas,
       long promptMillis,
       long harmedMillis) {
-    /** For a person's eye. */
+    /** Returns the results as human-readable lines. */
     public List<String> lines() {
       return List.of(
           String.format(
@@ -68,19 +73,22 @@ public record BenchReport(
     }
   }
 
-  /** The same with the real path. */
+  /** Returns a copy of this report with the given results for real chains. */
   public BenchReport with(RealPath measured) {
     return new BenchReport(machine, measuredAt, answers, crashes, turnovers, Optional.of(measured));
   }
 
   /**
-   * What crossed while something happened.
+   * One contender's throughput over time.
    *
-   * @param stepMillis how long each step took
-   * @param messagesASecond in each step
+   * @param stepMillis the length of each interval
+   * @param messagesASecond the throughput in each interval
    */
   public record Course(String contender, int stepMillis, List<Double> messagesASecond) {
-    /** For a person's eye, if a third of each cluster died in the middle. */
+    /**
+     * Returns a one-line summary for a run in which a third of each cluster crashed halfway
+     * through.
+     */
     String crashLine() {
       int half = messagesASecond.size() / 2;
       double before = mean(messagesASecond.subList(half / 2, half));
@@ -94,7 +102,7 @@ public record BenchReport(
           secondsBelow(after / 2, messagesASecond.subList(half, messagesASecond.size())));
     }
 
-    /** For a person's eye, if the stake changed hands again and again. */
+    /** Returns a one-line summary for a run in which the validator set changed repeatedly. */
     String turnoverLine() {
       double mean = mean(messagesASecond);
       return String.format(
@@ -116,35 +124,37 @@ public record BenchReport(
   }
 
   /**
-   * Of one experiment.
+   * The result of one experiment.
    *
-   * @param paper what Picsou's authors measured; empty if they did not ask
+   * @param paper the corresponding result of the Picsou paper; empty if it has none
    */
   public record Answer(String title, String paper, List<Row> rows) {
     public Answer {
       title = RENAMED.getOrDefault(title, title);
     }
 
-    /** Names of its steps. */
+    /** Returns the names of the experiment's steps, in order. */
     List<String> steps() {
       return rows.stream().map(Row::step).distinct().toList();
     }
 
-    /** What was measured in one of them. */
+    /** Returns the rows of the given step. */
     List<Row> rowsOf(String step) {
       return rows.stream().filter(row -> row.step().equals(step)).toList();
     }
   }
 
   /**
-   * One contender in one scene.
+   * The result of one contender in one step of an experiment.
    *
-   * @param bundles its hash and the limits of its bundles; empty in runs of 0.1.0
-   * @param guarantees what whoever uses it can rely on
-   * @param messagesASecond the median of all rounds, between the slowest and the fastest
-   * @param megabytesASecond payload
-   * @param cpuMicros of all replicas together, for each message
-   * @param wireBytes that crossed for each byte of payload
+   * @param bundles the contender's hash function and bundle limits; empty in reports of version
+   *     0.1.0
+   * @param guarantees a summary of the contender's delivery guarantees
+   * @param messagesASecond the median throughput of all rounds, between {@code slowest} and {@code
+   *     fastest}
+   * @param megabytesASecond the payload throughput
+   * @param cpuMicros the CPU time of all replicas together for each message
+   * @param wireBytes the bytes sent between the clusters for each byte of payload
    */
   public record Row(
       String step,

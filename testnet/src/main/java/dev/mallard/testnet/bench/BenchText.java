@@ -3,11 +3,11 @@ package dev.mallard.testnet.bench;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/** Answers as tables for people. */
+/** Prints benchmark results as text tables. */
 public final class BenchText {
   private BenchText() {}
 
-  /** Everything. */
+  /** Prints the whole report. */
   public static void print(BenchReport report, PrintWriter out) {
     report.answers().forEach(answer -> print(answer, out));
     out.println();
@@ -50,12 +50,15 @@ public final class BenchText {
     out.flush();
   }
 
-  /** Kafka has sockets of its own, which nobody counts. */
+  /**
+   * Formats the wire bytes for each payload byte, or "?" for Kafka, whose own sockets are not
+   * metered.
+   */
   private static String wireBytes(BenchReport.Row row) {
     return row.wireBytes() < 0.5 ? "?" : String.format(Locale.ROOT, "%.2f", row.wireBytes());
   }
 
-  /** Few need a decimal. */
+  /** Formats a message rate, with one decimal place if it is below 100. */
   static String rate(double messagesASecond) {
     return String.format(Locale.ROOT, messagesASecond < 100 ? "%.1f" : "%,.0f", messagesASecond);
   }

@@ -29,11 +29,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Two clusters of replicas that are all connected with each other, in this process, over loopback.
- * The first one is the source.
+ * A source and a destination cluster of replicas in this process, fully connected over sockets on
+ * this machine.
  */
 final class Clusters implements AutoCloseable {
-  /** What crosses. */
+  /** The stream from the source cluster to the destination cluster. */
   static final StreamId STREAM = new StreamId(new RsmId(1), new RsmId(2));
 
   private static final int SECONDS_MAX = 60;
@@ -46,9 +46,9 @@ final class Clusters implements AutoCloseable {
   private final List<Replica> destinations;
 
   /**
-   * Not connected yet.
+   * Creates the replicas without connecting them.
    *
-   * @param hosts closed with the clusters
+   * @param hosts the hosts of the replicas, which are closed with the clusters
    */
   private Clusters(Hosts hosts, List<Long> stakes, Protection protection, Batches batches) {
     this.hosts = hosts;
@@ -91,9 +91,10 @@ final class Clusters implements AutoCloseable {
   }
 
   /**
-   * Starts all replicas and waits until each is connected with all others.
+   * Starts all replicas, waits until each is connected to all others, and then crashes those that
+   * the scenario wants offline.
    *
-   * @param folder for what they write down
+   * @param folder the folder for the replicas' files
    */
   static Clusters connected(Scene scene, Contender contender, Batches batches, Path folder)
       throws IOException {
@@ -140,7 +141,7 @@ final class Clusters implements AutoCloseable {
                   protection),
               replica,
               socket -> {
-                if (table.equals(source)) { // whose replicas call those of the destination
+                if (table.equals(source)) { // Source replicas dial those of the destination.
                   traffic.watch(socket);
                 }
               });
@@ -154,22 +155,25 @@ final class Clusters implements AutoCloseable {
     }
   }
 
-  /** Where they are, and what helps a contender. */
+  /** Returns the hosts of the replicas and of the contender's helper processes. */
   Hosts hosts() {
     return hosts;
   }
 
-  /** Does something on the host of a replica. */
+  /** Runs a task on the given replica's host. */
   void run(Replica replica, Hosts.Work work) throws IOException {
     hosts.run(number(replica), work);
   }
 
-  /** Of its host. */
+  /** Returns the number of the replica's host. */
   private int number(Replica replica) {
     return replica.index() + (sources.contains(replica) ? 0 : sources.size());
   }
 
-  /** As in the field, but nobody is suspected of flooding. */
+  /**
+   * Returns the production limits, with the inbound rate limits lifted so that no peer is treated
+   * as flooding.
+   */
   private static NetLimits limits() {
     NetLimits usual = NetLimits.defaults();
     return new NetLimits(
@@ -227,7 +231,7 @@ final class Clusters implements AutoCloseable {
     return destinations;
   }
 
-  /** Those that have not crashed. */
+  /** Returns the replicas that have not crashed. */
   static Stream<Replica> alive(List<Replica> replicas) {
     return replicas.stream().filter(Replica::isAlive);
   }
@@ -238,7 +242,7 @@ final class Clusters implements AutoCloseable {
     return all;
   }
 
-  /** The last batch that every replica of the destination has, with all before it. */
+  /** Returns the last batch that every live destination replica has received without a gap. */
   long takenByAll() {
     return alive(destinations).mapToLong(replica -> replica.sink().last()).min().orElseThrow();
   }

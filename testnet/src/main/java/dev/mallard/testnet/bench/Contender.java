@@ -4,48 +4,59 @@ import dev.mallard.certify.Protection;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A way to bring what one cluster says to another one. */
+/**
+ * A protocol under test, which transfers the source cluster's messages to the destination cluster.
+ */
 interface Contender {
-  /** How tables call it. */
+  /** Returns the contender's name in result tables. */
   String title();
 
-  /** What whoever uses it can rely on, in a few words. */
+  /** Returns a short summary of the contender's delivery guarantees. */
   String guarantees();
 
-  /** How it hashes messages, and how many travel together. */
+  /** Returns a short description of the contender's hash function and bundle limits. */
   default String bundles() {
     return "no hash, 256 KiB";
   }
 
-  /** What its source says, in messages of one size. */
+  /** Returns a generator of source data with messages of the given size. */
   default Batches batches(int messageBytes) {
     return new Batches(messageBytes);
   }
 
-  /** Whether all that the source says arrives although replicas have crashed. */
+  /** Returns whether every message arrives even if replicas have crashed. */
   default boolean isLossless() {
     return true;
   }
 
-  /** How its connections are guarded. */
+  /** Returns the protection level of the replicas' connections. */
   Protection protection();
 
-  /** Hosts that it needs beside those of the replicas; they come after them. */
+  /**
+   * Returns the number of extra hosts that the contender needs. They are numbered after the
+   * replicas' hosts.
+   */
   default int helpers() {
     return 0;
   }
 
-  /** How long it runs before anything is counted. */
+  /** Returns the warm-up time before measurement starts. */
   default int warmMillis() {
     return 1_500;
   }
 
-  /** Whether its window holds seconds of work, so that only a long, whole run can be timed. */
+  /**
+   * Returns whether the send window holds seconds of work, so that only a long, complete run gives
+   * a valid timing.
+   */
   default boolean isSlowToSettle() {
     return false;
   }
 
-  /** Messages that have been delivered: what the median replica has without a gap. */
+  /**
+   * Returns the number of delivered messages: by default, those that the median live replica has
+   * without a gap.
+   */
   default long delivered(Clusters clusters) {
     long[] messages =
         Clusters.alive(clusters.destinations())
@@ -55,34 +66,36 @@ interface Contender {
     return messages[(messages.length - 1) / 2];
   }
 
-  /** Transmits as fast as it can. */
+  /** A started contender, which transmits as fast as it can. */
   interface Running extends AutoCloseable {
     /**
-     * Whether all goes as it should.
+     * Verifies that the contender is still working.
      *
-     * @throws IllegalStateException if something has stopped, which would make figures worthless
+     * @throws IllegalStateException if a component has stopped, which would invalidate the results
      */
     void check();
 
-    /** A replica loses power; it is one that may. */
+    /**
+     * Crashes a replica as a power loss would. The replica must be one whose failure is tolerated.
+     */
     default void crash(Replica replica) {
       throw new UnsupportedOperationException("its replicas do not die in the middle");
     }
 
-    /** Processor time of processes beside this one. */
+    /** Returns the CPU time of the helper processes, in nanoseconds. */
     default long helperNanos() {
       return 0;
     }
 
-    /** Ends it; waits until nothing runs any more. */
+    /** Stops transmitting, and waits until all work has ended. */
     @Override
     void close();
   }
 
   /**
-   * Begins to transmit.
+   * Starts transmitting.
    *
-   * @param folder for what it writes; empty
+   * @param folder a temporary folder for the contender's files
    */
   Running start(Clusters clusters, Scene scene, Batches batches, Goal goal, Path folder)
       throws IOException;

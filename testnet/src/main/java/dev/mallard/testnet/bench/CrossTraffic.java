@@ -10,26 +10,32 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Bytes that cross between the clusters, as the sockets see them: with headers and encryption. */
+/**
+ * Counts the bytes exchanged between the clusters at socket level, including headers and
+ * encryption.
+ */
 final class CrossTraffic {
   private final LongAdder bytes = new LongAdder();
 
-  /** Where replicas of the destination listen: whoever of the source calls there crosses. */
+  /**
+   * The listening addresses of the destination replicas. A source connection to one of them is
+   * cross-cluster.
+   */
   private final Set<InetSocketAddress> doors = ConcurrentHashMap.newKeySet();
 
-  /** A replica of the destination listens there; before anybody calls it. */
+  /** Registers a destination replica's listening address. Call this before any replica dials it. */
   void onListening(String address, int port) {
     doors.add(new InetSocketAddress(address, port));
   }
 
-  /** A socket of a replica of the source; it counts if it leads to the destination. */
+  /** Starts counting a source replica's channel if it is connected to a destination replica. */
   void watch(Channel channel) {
     if (channel.remoteAddress() instanceof InetSocketAddress there && doors.contains(there)) {
       channel.pipeline().addFirst(new Counter());
     }
   }
 
-  /** So far, in both directions. */
+  /** Returns the bytes counted so far, in both directions. */
   long bytes() {
     return bytes.sum();
   }

@@ -23,17 +23,20 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What others do (Picsou, section 6): replicas send straight on, without acknowledgements of their
- * own. Nobody signs anything, and the network is trusted, so that only the routes differ.
+ * The baseline protocols of the Picsou paper (section 6), in which replicas send directly and
+ * without acknowledgements. Nothing is signed and the network is trusted, so only the routing
+ * differs.
  */
 enum DirectContender implements Contender {
-  /** Each message crosses once and stays where it arrives. */
+  /** Each message is sent once, to one destination replica, which does not forward it. */
   ONE_SHOT("one shot", "nothing: the bound of what can cross"),
-  /** Every replica sends everything to every other one. */
+  /** Every source replica sends every message to every destination replica. */
   ALL_TO_ALL("all to all", "nothing lost while one on each side lives"),
-  /** The leaders talk, and the receiving one tells its cluster. */
+  /** The source's leader sends to the destination's leader, which broadcasts to its cluster. */
   LEADERS("leader to leader", "nothing lost while both leaders live and are honest"),
-  /** As GeoBFT does: the leader tells more replicas than may fail, and they tell their cluster. */
+  /**
+   * As in GeoBFT, the source's leader sends to u + 1 replicas, which broadcast to their cluster.
+   */
   ONE_TO_U_AND_ONE("one to u + 1", "nothing lost while the leader lives");
 
   private static final long PARK_NANOS = 100_000;
@@ -73,7 +76,10 @@ enum DirectContender implements Contender {
         : Contender.super.delivered(clusters);
   }
 
-  /** Whom a replica of the source sends a batch. */
+  /**
+   * Returns the indexes of the destination replicas to which a source replica sends the given
+   * batch.
+   */
   private int[] receivers(Clusters clusters, int sender, long batch) {
     int replicas = clusters.destinations().size();
     int next = (int) (batch % replicas);
@@ -87,7 +93,7 @@ enum DirectContender implements Contender {
     };
   }
 
-  /** So many replicas that one of them lives. */
+  /** Returns u + 1, the smallest number of destination replicas that must include a live one. */
   private static int enough(Clusters clusters) {
     return new Quorum(clusters.destination()).quack().units().intValueExact();
   }
@@ -105,7 +111,10 @@ enum DirectContender implements Contender {
     return running;
   }
 
-  /** Whether one replica of the source sends for all, and those that hear it tell the others. */
+  /**
+   * Returns whether one source replica sends for its whole cluster, and the receivers broadcast to
+   * theirs.
+   */
   private boolean isLed() {
     return this == LEADERS || this == ONE_TO_U_AND_ONE;
   }
@@ -143,7 +152,10 @@ enum DirectContender implements Contender {
       }
     }
 
-    /** Waits for room: nothing that goes to the living is dropped. */
+    /**
+     * Sends a message, waiting while the peer's queue is full, so that no message to a live peer is
+     * dropped.
+     */
     private void send(Replica from, ReplicaId to, PeerMessage message) {
       while (!isClosed && from.network().isConnected(to) && !from.network().send(to, message)) {
         LockSupport.parkNanos(PARK_NANOS);

@@ -7,20 +7,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One question, as Picsou's evaluation asks it (OSDI'25, section 6): a scene that changes step by
- * step.
+ * An experiment modelled on Picsou's evaluation (OSDI'25, section 6): a series of scenarios, each
+ * run with every contender.
  *
- * @param paper what was measured there; empty if that was not asked
+ * @param paper the corresponding result of the paper; empty if it has none
  */
 record Experiment(String title, String paper, List<Step> steps, List<Contender> contenders) {
-  /** A scene, and what is different in it from the others. */
+  /** One scenario of an experiment, with a title that names how it differs from the others. */
   record Step(String title, Scene scene) {}
 
   static final int SMALL = 100;
   private static final int LARGE = 1_000_000;
   private static final String NIC = "50mbit";
 
-  /** All ways to bring something across. */
+  /** Returns all contenders. */
   static List<Contender> all() {
     return Stream.concat(Stream.of(MallardContender.values()), others()).toList();
   }
@@ -29,7 +29,9 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
     return Stream.concat(Stream.of(DirectContender.values()), Stream.of(KafkaContender.KAFKA));
   }
 
-  /** What the paper compares: nothing is signed or written down. */
+  /**
+   * Returns the contenders that the paper compares: unsigned, in-memory Mallard and the baselines.
+   */
   private static List<Contender> routes() {
     return Stream.concat(Stream.of(MallardContender.PLAIN), others()).toList();
   }
@@ -38,7 +40,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
     return contenders.stream().filter(contender -> contender.helpers() == 0).toList();
   }
 
-  /** The answer that most people want, in a few minutes. */
+  /** Returns a single experiment over message sizes, which takes a few minutes. */
   static List<Experiment> quick(List<Integer> messageBytes, int replicas, Network network) {
     return List.of(
         bySize(
@@ -48,7 +50,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
             startingAtOnce(all())));
   }
 
-  /** Everything. */
+  /** Returns all experiments of the full benchmark. */
   static List<Experiment> full() {
     return List.of(
         bySize(

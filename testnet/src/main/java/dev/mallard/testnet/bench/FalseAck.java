@@ -8,13 +8,15 @@ import dev.mallard.net.PeerTransport;
 import dev.mallard.testnet.sim.forward.ForwardingTransport;
 import dev.mallard.wire.PeerMessage;
 
-/** What a replica of the destination says it holds, whatever it holds. */
+/** The ways in which a Byzantine destination replica falsifies its cumulative acks. */
 enum FalseAck {
-  /** Nothing at all: what is there is to be sent again. */
+  /** Acknowledges nothing, to make the source resend bundles that have arrived. */
   NOTHING,
-  /** More than there is: the source is to forget what others miss. */
+  /**
+   * Acknowledges more than it holds, to make the source discard bundles that other replicas lack.
+   */
   TOO_MUCH,
-  /** Less: the source is to wait, and to send again. */
+  /** Acknowledges less than it holds, to make the source wait and resend. */
   TOO_LITTLE;
 
   private static final int BATCHES = 100;
@@ -27,7 +29,10 @@ enum FalseAck {
     };
   }
 
-  /** What a Byzantine replica sends over its connections, signed with its own key. */
+  /**
+   * Wraps a transport so that it falsifies each outgoing ack and re-signs it with the replica's own
+   * key.
+   */
   PeerTransport told(PeerTransport honest, BridgeSigner signer) {
     AckDigest digest = new AckDigest(Clusters.STREAM.source());
     return new ForwardingTransport(

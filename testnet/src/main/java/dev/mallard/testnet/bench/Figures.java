@@ -1,11 +1,11 @@
 package dev.mallard.testnet.bench;
 
 /**
- * What one measurement gave.
+ * The result of one measurement.
  *
- * @param messagesASecond delivered
- * @param cpuMicros for each message: all replicas, brokers if there are any, and the source and the
- *     sink, which make and check every byte
- * @param wireBytes between the clusters, for each byte of a message
+ * @param messagesASecond the rate of delivered messages
+ * @param cpuMicros the CPU time for each message. It covers all replicas, any brokers, and the
+ *     source and sink, which generate and verify every byte
+ * @param wireBytes the bytes sent between the clusters for each byte of payload
  */
 record Figures(double messagesASecond, double cpuMicros, double wireBytes) {}

@@ -3,14 +3,17 @@ package dev.mallard.testnet.bench;
 import java.util.function.LongConsumer;
 
 /**
- * How far the source goes: on and on, until it is told to end. All its replicas end with the same
- * batch. Any thread.
+ * Decides where the source's log ends. The log is unbounded until {@link #end} is called, and all
+ * source replicas then stop at the same batch. Thread-safe.
  */
 final class Goal {
   private long furthest;
   private boolean isEnding;
 
-  /** Whether a replica of the source may say this batch; each asks for one after the other. */
+  /**
+   * Returns whether a source replica may emit the given batch. Each replica asks for consecutive
+   * batches.
+   */
   synchronized boolean isWanted(long batch) {
     if (isEnding && batch > furthest) {
       return false;
@@ -19,12 +22,15 @@ final class Goal {
     return true;
   }
 
-  /** Does something about the next batch, before any replica says it. */
+  /** Passes the next batch number to the action before any replica can emit that batch. */
   synchronized void beforeNext(LongConsumer act) {
     act.accept(furthest + 1);
   }
 
-  /** No further than the furthest replica is; that batch is returned. */
+  /**
+   * Ends the log at the highest batch that any replica has reached, and returns that batch's
+   * number.
+   */
   synchronized long end() {
     isEnding = true;
     return furthest;

@@ -7,15 +7,18 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Where replicas are: each has an address, and event loops whose sockets are there. */
+/**
+ * The network hosts on which replicas run. Each has an address, and event loops that open their
+ * sockets on it.
+ */
 interface Hosts extends AutoCloseable {
-  /** The address of a replica; they are numbered through both clusters. */
+  /** Returns a host's IP address. Hosts are numbered consecutively across both clusters. */
   String address(int number);
 
-  /** The event loops of a replica. */
+  /** Returns a host's event loops. */
   Vertx vertx(int number);
 
-  /** Does something on the host of a replica, so that sockets that it opens are there. */
+  /** Runs a task on a host, so that the sockets it opens belong to that host. */
   void run(int number, Work work) throws IOException;
 
   /** Waits for work on the event loops; {@code failure} begins the error message. */
@@ -30,9 +33,8 @@ interface Hosts extends AutoCloseable {
     }
   }
 
-  /** What may open sockets. */
+  /** A task that may open sockets. */
   interface Work {
-    /** Does it. */
     void run() throws IOException;
   }
 

@@ -12,17 +12,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Real brokers of Kafka, each a process on a host of its own, that all keep everything. */
+/** A cluster of real Kafka brokers. Each is a process on its own host, and each stores all data. */
 final class KafkaBrokers implements AutoCloseable {
-  /** As many as it takes to lose one. */
+  /** The number of brokers: the smallest that tolerates one failure. */
   static final int COUNT = 3;
 
   private static final String PROJECT = "testnet/src/main/kafka/pom.xml";
 
-  /** Any will do. */
+  /** An arbitrary cluster id. */
   private static final String CLUSTER_ID = "bWFsbGFyZC1iZW5jaC0wMA";
 
-  /** A broker's disk is made ready by a program of its own. */
+  /**
+   * The shell script that formats a broker's storage with Kafka's separate tool, and then starts
+   * the broker.
+   */
   private static final String START =
       "\"$0\" -cp \"$1\" kafka.tools.StorageTool format -t \"$2\" -c \"$3\""
           + " && exec \"$0\" -Xmx512m -cp \"$1\" kafka.Kafka \"$3\"";
@@ -34,10 +37,10 @@ final class KafkaBrokers implements AutoCloseable {
   private boolean isKilled;
 
   /**
-   * Starts them; they may not answer yet.
+   * Starts the brokers without waiting for them to be ready.
    *
-   * @param host number of the first one's host; the others follow
-   * @param folder for all that they write
+   * @param host the number of the first broker's host; the other brokers use the following hosts
+   * @param folder the folder for the brokers' configuration, data and logs
    */
   KafkaBrokers(Hosts hosts, int host, Path folder) throws IOException {
     String classPath = classPath();
@@ -77,7 +80,10 @@ final class KafkaBrokers implements AutoCloseable {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
-  /** Maven fetches the jars on first use: no other command of Mallard needs them. */
+  /**
+   * Returns Kafka's class path. Maven fetches the jars on first use, because no other Mallard
+   * command needs them.
+   */
   private static String classPath() throws IOException {
     Path project =
         Checkout.find(PROJECT).orElseThrow(() -> new IOException("there is no " + PROJECT));
@@ -122,15 +128,15 @@ final class KafkaBrokers implements AutoCloseable {
         "");
   }
 
-  /** Where clients find them. */
+  /** Returns the bootstrap addresses for clients, separated by commas. */
   String addresses() {
     return String.join(",", brokers);
   }
 
   /**
-   * That all run.
+   * Verifies that all brokers are running.
    *
-   * @throws IllegalStateException if one has ended
+   * @throws IllegalStateException if a broker has exited
    */
   void check() {
     for (ChildProcess process : processes) {
@@ -140,7 +146,7 @@ final class KafkaBrokers implements AutoCloseable {
     }
   }
 
-  /** Processor time of all. */
+  /** Returns the total CPU time of the brokers. */
   long cpuNanos() {
     return processes.stream()
         .flatMap(process -> ProcessHandle.of(process.pid()).stream())
@@ -151,7 +157,7 @@ final class KafkaBrokers implements AutoCloseable {
 
   private synchronized void kill() {
     isKilled = true;
-    processes.forEach(ChildProcess::killNow); // nobody needs their logs any more
+    processes.forEach(ChildProcess::killNow); // Their data is no longer needed.
   }
 
   @Override

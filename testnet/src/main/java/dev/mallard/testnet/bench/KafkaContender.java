@@ -26,8 +26,8 @@ import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What many would build: a log between the clusters, kept by brokers. Each replica of the source
- * writes its share, and each of the destination reads everything.
+ * The common alternative to a direct protocol: a Kafka topic between the clusters. Each source
+ * replica writes its share of the batches, and each destination replica reads all of them.
  */
 final class KafkaContender implements Contender {
   static final Contender KAFKA = new KafkaContender();
@@ -35,7 +35,7 @@ final class KafkaContender implements Contender {
   private static final String TOPIC = "log";
   private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
-  /** Over an ocean what is in the buffers needs a minute. */
+  /** The producer's timeout. On the simulated WAN, the buffered data takes a minute to drain. */
   private static final Duration ARRIVAL_TIMEOUT = Duration.ofMinutes(3);
 
   private static final Duration POLL = Duration.ofMillis(100);
@@ -63,7 +63,7 @@ final class KafkaContender implements Contender {
     return KafkaBrokers.COUNT;
   }
 
-  /** Brokers are fresh processes. */
+  /** Returns a longer warm-up, because the brokers are newly started JVMs. */
   @Override
   public int warmMillis() {
     return WARM_MILLIS;
@@ -98,8 +98,8 @@ final class KafkaContender implements Contender {
     private final int writers;
 
     /**
-     * Each has one writer, and so an order: a batch is known by its place. Enough that each writer
-     * talks with all brokers.
+     * The number of partitions. Each has a single writer, so partition and offset identify a batch.
+     * There are enough for each writer to use every broker.
      */
     private final int partitions;
 
@@ -146,7 +146,7 @@ final class KafkaContender implements Contender {
       }
     }
 
-    /** On the host of a replica. */
+    /** Runs a task on a new thread on the given replica's host. */
     void begin(Clusters clusters, Replica replica, Runnable work) throws IOException {
       clusters.run(
           replica,
@@ -233,7 +233,7 @@ final class KafkaContender implements Contender {
     @Override
     public void close() {
       isClosed = true;
-      producers.forEach(producer -> producer.close(Duration.ZERO)); // not waiting for brokers
+      producers.forEach(producer -> producer.close(Duration.ZERO)); // Do not wait for the brokers.
       for (Thread thread : threads) {
         try {
           thread.join();

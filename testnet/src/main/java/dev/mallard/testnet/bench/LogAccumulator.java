@@ -11,12 +11,12 @@ import java.util.zip.CRC32C;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The hash chain of a replicated log that no contract has to follow ([OUT-1]): over whole batches,
- * with what processors have instructions for. SHA-256 where replicas may be Byzantine, a checksum
- * where none is.
+ * Accumulators ([OUT-1]) for a replicated log whose hash chain no contract has to verify. They
+ * cover whole batches, with hardware-accelerated functions: SHA-256 if replicas may be Byzantine,
+ * otherwise a checksum.
  */
 enum LogAccumulator implements Accumulator {
-  /** SHA-256. */
+  /** SHA-256, for clusters with Byzantine replicas. */
   HASH {
     @Override
     Hash32 over(Hash32 acc, long index, Bytes payload) {
@@ -31,7 +31,7 @@ enum LogAccumulator implements Accumulator {
       }
     }
   },
-  /** CRC-32C. */
+  /** CRC-32C, for clusters with crash faults only. */
   CHECKSUM {
     @Override
     Hash32 over(Hash32 acc, long index, Bytes payload) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Connects two bridges of this machine as if they were far from each other. The kernel's own delays
- * are missing on many machines, so that programs of Debian's package vde2 do it.
+ * Links two Linux network bridges with an artificial delay. It uses the programs of Debian's vde2
+ * package, because many kernels lack support for delaying packets.
  */
 final class LongWire implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
@@ -20,10 +20,10 @@ final class LongWire implements AutoCloseable {
   private final List<Process> processes = new ArrayList<>();
 
   /**
-   * Both bridges are there already.
+   * Links two existing bridges.
    *
-   * @param roundTripMillis half of it in each direction
-   * @param folder for sockets of the programs
+   * @param roundTripMillis the added round-trip time, half of which applies in each direction
+   * @param folder the folder for the programs' control sockets
    */
   LongWire(String near, String far, int roundTripMillis, Path folder) throws IOException {
     try {
@@ -48,14 +48,14 @@ final class LongWire implements AutoCloseable {
     }
   }
 
-  /** Why this machine can have none; empty if it can. */
+  /** Returns why this machine cannot provide a delayed link, or empty if it can. */
   static Optional<String> obstacle() {
     return CommandResult.run(List.of("sh", "-c", "command -v vde_switch wirefilter")).isDone()
         ? Optional.empty()
         : Optional.of("long distances need vde_switch and wirefilter (Debian's package vde2)");
   }
 
-  /** Each runs as long as its input is open. */
+  /** Starts a program, which runs for as long as its standard input stays open. */
   private void start(String... command) throws IOException {
     processes.add(
         new ProcessBuilder(command)

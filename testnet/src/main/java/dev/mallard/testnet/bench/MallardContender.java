@@ -53,20 +53,20 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Mallard itself: the streams of a node, with more or less of what protects them. */
+/** Mallard's production streams as a contender, at several protection levels. */
 enum MallardContender implements Contender {
   /**
-   * What a validator of an EVM chain runs: TLS, signatures, journal and message index, keccak, and
-   * the bundle limits of protocol version 1.
+   * The configuration of an EVM chain's validator: TLS, signatures, journal and message index,
+   * keccak, and the bundle limits of protocol version 1.
    */
   VALIDATOR("mallard, validator", "nothing lost with a third Byzantine, though all lose power"),
-  /** Neither signed, encrypted nor written down. */
+  /** No signatures, encryption or persistence. */
   PLAIN("mallard, plain", "nothing lost while enough members live; members and network trusted"),
-  /** Encrypted. */
+  /** TLS encryption only. */
   TLS("mallard +tls", "as above; the network need not be trusted"),
-  /** Signed as well. */
+  /** TLS and signatures. */
   SIGNED("mallard +signatures", "as above; up to a third may be Byzantine"),
-  /** Written down as well. */
+  /** TLS, signatures and a journal on disk. */
   DURABLE("mallard +disk", "as above; nothing lost though all lose power");
 
   private static final int WORKERS = 2;
@@ -74,7 +74,10 @@ enum MallardContender implements Contender {
   private static final int READ_BATCHES = 4;
   private static final int WAIT_MILLIS = 10;
 
-  /** Whatever is taken is with all replicas. */
+  /**
+   * The number of executed batches that a replica retains. Few are needed, because a batch counts
+   * as executed only once all replicas have it.
+   */
   private static final int RETENTION_BATCHES = 8;
 
   private final String title;
@@ -126,7 +129,7 @@ enum MallardContender implements Contender {
     return this == VALIDATOR ? new OutboxBatches(messageBytes) : new Batches(messageBytes);
   }
 
-  /** Its window holds seconds of work. */
+  /** Returns true for the validator configuration, whose send window holds seconds of work. */
   @Override
   public boolean isSlowToSettle() {
     return this == VALIDATOR;
@@ -167,7 +170,7 @@ enum MallardContender implements Contender {
     }
   }
 
-  /** One replica's streams, as a node runs them. */
+  /** One replica's streams, wired as in a real node. */
   private final class Node implements AutoCloseable {
     private final Replica replica;
     private final BridgeReplica streams;
@@ -264,7 +267,9 @@ enum MallardContender implements Contender {
       }
     }
 
-    /** As a chain's follower does, with a chain that is always further. */
+    /**
+     * Feeds the log to the source stream, as the follower does for a chain that is always ahead.
+     */
     private void read(BatchLog log) {
       SourceStream source = streams.source();
       try {
@@ -284,7 +289,7 @@ enum MallardContender implements Contender {
       }
     }
 
-    /** The local log has taken everything up to here. */
+    /** Reports all batches up to the given one to the destination stream as finally executed. */
     private void onProgress(long batch, Batches batches) {
       InboxState taken =
           new InboxState(
@@ -315,7 +320,10 @@ enum MallardContender implements Contender {
     }
   }
 
-  /** Those of a log: nobody submits, since each replica takes what arrives itself. */
+  /**
+   * The state machines for a replicated log. No replica submits deliveries, because each applies
+   * the arriving bundles itself.
+   */
   private record LogMachines(Accumulator accumulator) implements StateMachines {
     @Override
     public DeliveryPlan plan(ReplicaValues values, long held, long highest) {

@@ -19,21 +19,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ObjIntConsumer;
 
 /**
- * One contender on two fresh clusters.
+ * Measures one contender on a fresh pair of clusters.
  *
- * @param millis that count; more, if nothing arrives in them
+ * @param millis the measurement time, which is extended if no message arrives within it
  */
 record Measurement(Contender contender, Scene scene, int millis) {
 
-  /** For what is in flight when the source ends. */
+  /** The longest wait for messages to arrive, such as those in flight when the source ends. */
   private static final Duration ARRIVAL = Duration.ofMinutes(3);
 
   private static final Duration TIDY_UP = Duration.ofSeconds(2);
 
-  /** Counters at one moment. */
+  /** A snapshot of elapsed time, CPU time and delivered messages. */
   private record Sample(long nanos, long cpuNanos, long messages) {}
 
-  /** What runs. */
+  /** The components of a measurement in progress. */
   private record Run(
       Contender contender,
       Clusters clusters,
@@ -50,7 +50,10 @@ record Measurement(Contender contender, Scene scene, int millis) {
           System.nanoTime(), system.getProcessCpuTime() + running.helperNanos(), delivered());
     }
 
-    /** On a busy machine some contenders take long to begin, or deliver in large heaps. */
+    /**
+     * Waits until more than the given number of messages are delivered. On a busy machine, some
+     * contenders start slowly or deliver in large bursts.
+     */
     void awaitMoreThan(long messages) throws IOException {
       if (!awaitDelivered(messages + 1)) {
         throw new IOException(
@@ -79,7 +82,7 @@ record Measurement(Contender contender, Scene scene, int millis) {
     }
   }
 
-  /** What happens while it runs. */
+  /** The action that is performed while the contender transmits. */
   @FunctionalInterface
   private interface Course {
     void take(Run run) throws IOException, InterruptedException;
@@ -90,8 +93,8 @@ record Measurement(Contender contender, Scene scene, int millis) {
   }
 
   /**
-   * From the first message until the last has arrived. Where the window holds seconds of work, a
-   * part of the run would show one side's work only.
+   * Measures from the start until the last message has arrived. If the send window holds seconds of
+   * work, a partial run would show only one side's work.
    */
   private Figures runWhole() throws IOException {
     Sample[] samples = new Sample[2];
@@ -120,10 +123,11 @@ record Measurement(Contender contender, Scene scene, int millis) {
   }
 
   /**
-   * The same with as many replicas of each cluster dying in the middle as may be.
+   * Measures throughput over time. Halfway through, as many replicas of each cluster crash as it
+   * tolerates.
    *
-   * @param steps into which the time is divided
-   * @return messages a second in each step
+   * @param steps the number of intervals into which the time is divided
+   * @return the messages per second in each interval
    */
   List<Double> runWithCrash(int steps) throws IOException {
     return run(
@@ -138,12 +142,12 @@ record Measurement(Contender contender, Scene scene, int millis) {
   }
 
   /**
-   * The same with another stake table of the source again and again: each time all its replicas
-   * have the stake that the one before them had.
+   * Measures throughput over time while the source's validator set changes repeatedly. Each change
+   * rotates the stakes by one replica.
    *
-   * @param steps into which the time is divided
-   * @param changeSteps between two tables
-   * @return messages a second in each step
+   * @param steps the number of intervals into which the time is divided
+   * @param changeSteps the number of intervals between two changes
+   * @return the messages per second in each interval
    */
   List<Double> runWithTurnover(int steps, int changeSteps) throws IOException {
     return run(
@@ -156,7 +160,10 @@ record Measurement(Contender contender, Scene scene, int millis) {
         });
   }
 
-  /** The table of an epoch. */
+  /**
+   * Returns the validator set of the given epoch: the first set with its stakes rotated once for
+   * each later epoch.
+   */
   private static StakeTable turned(StakeTable first, int epoch) {
     List<Validator> validators = new ArrayList<>();
     for (int i = 0; i < first.size(); i++) {
@@ -183,7 +190,7 @@ record Measurement(Contender contender, Scene scene, int millis) {
     return course;
   }
 
-  /** As {@link #fromStart}, after a warm-up. */
+  /** Runs the action as {@link #fromStart} does, but after a warm-up. */
   private double during(Course course) throws IOException {
     return fromStart(run -> {
       int settleMillis = contender.isSlowToSettle() ? millis : 0;
@@ -195,9 +202,10 @@ record Measurement(Contender contender, Scene scene, int millis) {
   }
 
   /**
-   * Starts all, and lets all arrive in the end.
+   * Starts the clusters and the contender, runs the action, and then waits for all messages if the
+   * contender is lossless.
    *
-   * @return bytes that crossed for each byte of payload
+   * @return the bytes sent between the clusters for each byte of payload
    */
   private double fromStart(Course course) throws IOException {
     Path folder = Files.createTempDirectory(Checkout.home().resolve("target"), "bench");
@@ -220,7 +228,10 @@ record Measurement(Contender contender, Scene scene, int millis) {
     }
   }
 
-  /** Others may still write while they are being ended. */
+  /**
+   * Tries to delete the folder, and returns whether that succeeded. It may fail while stopping
+   * processes still write to the folder.
+   */
   private static boolean isDeleted(Path folder) {
     try {
       NetworkFolder.deleteTree(folder);

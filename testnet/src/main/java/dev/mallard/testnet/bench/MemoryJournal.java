@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Keeps what peers may ask for in memory, for as long as the process lives. */
+/**
+ * A journal without persistence. It keeps only inbound bundles, which peers may fetch, in memory.
+ */
 final class MemoryJournal implements Journal {
   private final ConcurrentSkipListMap<Long, CertifiedBundle> inbound =
       new ConcurrentSkipListMap<>();
@@ -26,7 +28,7 @@ final class MemoryJournal implements Journal {
       switch (write) {
         case StoreWrite.Inbound(CertifiedBundle bundle) -> inbound.put(bundle.sequence(), bundle);
         case StoreWrite.InboundDropped dropped -> inbound.headMap(dropped.sequence(), true).clear();
-        default -> {} // nobody asks for it
+        default -> {} // No other record is read back.
       }
     }
     return CompletableFuture.completedFuture(null);

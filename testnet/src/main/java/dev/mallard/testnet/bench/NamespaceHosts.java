@@ -19,16 +19,16 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host for each replica: a network namespace of Linux, which takes root and the tools {@code ip}
- * and {@code tc}. Sockets belong to the host on which a thread is when it opens them, so that all
- * replicas can stay in this process.
+ * Gives each replica its own Linux network namespace, which requires root and the tools {@code ip}
+ * and {@code tc}. A socket belongs to the namespace of the thread that opens it, so all replicas
+ * can stay in this process.
  */
 final class NamespaceHosts implements Hosts {
   private static final String SUBNET = "10.203.0.";
   private static final int SECONDS_MAX = 20;
   private static final int OPEN_READ_ONLY = 0;
 
-  /** That of the process's first thread, which never leaves it. */
+  /** The original network namespace: that of the process's main thread, which never leaves it. */
   private static final String OWN_NAMESPACE = "/proc/self/ns/net";
 
   private static final MethodHandle OPEN =
@@ -48,11 +48,11 @@ final class NamespaceHosts implements Hosts {
   private boolean isRemoved;
 
   /**
-   * Makes them, below 250.
+   * Creates the hosts, of which there must be fewer than 250.
    *
-   * @param near hosts on the source's side; they come first
-   * @param far hosts on the destination's side
-   * @param folder for a while
+   * @param near the number of hosts on the source's side, which are numbered first
+   * @param far the number of hosts on the destination's side
+   * @param folder a folder for temporary files
    */
   NamespaceHosts(Network network, int near, int far, Path folder) throws IOException {
     this.network = network;
@@ -84,7 +84,7 @@ final class NamespaceHosts implements Hosts {
     }
   }
 
-  /** Why there can be none on this machine; empty if there can. */
+  /** Returns why this machine cannot provide network namespaces, or empty if it can. */
   static Optional<String> obstacle() {
     CommandResult probe =
         CommandResult.run(
@@ -131,7 +131,7 @@ final class NamespaceHosts implements Hosts {
     }
   }
 
-  /** What goes to a host on the other side has a queue of its own. */
+  /** Gives the host a separate rate-limited queue for each host on the other side. */
   private void limitEachPair(int number, String rate) throws IOException {
     String host = "-n " + name(number);
     tc(host + " qdisc add dev eth0 root handle 1: htb");
@@ -149,7 +149,7 @@ final class NamespaceHosts implements Hosts {
     CommandResult.must(("tc " + arguments).split(" "));
   }
 
-  /** From now on sockets of this thread are opened there. */
+  /** Moves the calling thread into the namespace, to which its new sockets then belong. */
   private static void enter(String namespace) {
     try (Arena arena = Arena.ofConfined()) {
       int file = (int) OPEN.invokeExact(arena.allocateFrom(namespace), OPEN_READ_ONLY);
@@ -165,7 +165,10 @@ final class NamespaceHosts implements Hosts {
     }
   }
 
-  /** A function of the C library that returns an int; the launcher allows such calls. */
+  /**
+   * Returns a handle to a C library function that returns an int. The launcher enables native
+   * access.
+   */
   @SuppressWarnings("restricted")
   private static MethodHandle function(String name, MemoryLayout... arguments) {
     Linker linker = Linker.nativeLinker();
@@ -203,14 +206,15 @@ final class NamespaceHosts implements Hosts {
     exit.close();
   }
 
-  /** What was never made is not missed. */
+  /** Deletes all namespaces, interfaces and bridges, ignoring those that were never created. */
   private synchronized void remove() {
     isRemoved = true;
     if (wire != null) {
       wire.close();
     }
     for (int i = 0; i < hosts; i++) {
-      // A namespace stays as long as a socket in it, its interface with it.
+      // A namespace and its interface persist while a socket is open, so delete the interface
+      // explicitly.
       CommandResult _ = CommandResult.run(List.of("ip", "link", "del", name(i)));
       CommandResult _ = CommandResult.run(List.of("ip", "netns", "del", name(i)));
     }

@@ -4,29 +4,29 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What is between replicas. */
+/** The network conditions between the benchmark's replicas. */
 public sealed interface Network {
-  /** Loopback: processors are the limit. */
+  /** The unrestricted loopback interface, on which the CPU is the bottleneck. */
   record Loopback() implements Network {}
 
   /**
-   * Each replica has an interface of limited speed.
+   * A network in which each replica's interface has limited bandwidth.
    *
-   * @param rate as {@code tc} reads it: {@code 50mbit}
+   * @param rate the bandwidth in {@code tc} syntax, such as {@code 50mbit}
    */
   record Interfaces(String rate) implements Network {}
 
   /**
-   * The clusters are far from each other. Within a cluster nothing is limited.
+   * A wide-area network between the clusters. Traffic within a cluster is unrestricted.
    *
-   * @param rate of each pair of replicas and direction, as {@code tc} reads it
+   * @param rate the bandwidth for each pair of replicas and each direction, in {@code tc} syntax
    */
   record Ocean(String rate, int roundTripMillis) implements Network {
-    /** A hundredth of what Picsou's authors had, 170 Mbit/s; light is as slow as there. */
+    /** A hundredth of the Picsou paper's bandwidth of 170 Mbit/s, with the same round-trip time. */
     public static final Network SMALL = new Ocean("1.7mbit", 133);
   }
 
-  /** For people. */
+  /** Returns a human-readable description. */
   default String title() {
     return switch (this) {
       case Loopback here -> "over loopback";
@@ -36,20 +36,20 @@ public sealed interface Network {
     };
   }
 
-  /** Whether a second has few messages. */
+  /** Returns whether bandwidth is limited, so that few messages arrive each second. */
   default boolean isSlow() {
     return !(this instanceof Loopback);
   }
 
   /**
-   * Until messages arrive as fast as they leave: among 19 replicas the first one of 1 MB takes six
-   * seconds to all.
+   * Returns the time until messages arrive as fast as they are sent. On a slow network of 19
+   * replicas, the first 1 MB message takes six seconds to reach them all.
    */
   default int fillMillis() {
     return isSlow() ? 10_000 : 0;
   }
 
-  /** Why this machine cannot have it; empty if it can. */
+  /** Returns why this machine cannot provide this network, or empty if it can. */
   default Optional<String> obstacle() {
     return switch (this) {
       case Loopback here -> Optional.empty();
@@ -59,11 +59,11 @@ public sealed interface Network {
   }
 
   /**
-   * Hosts for two clusters.
+   * Creates the hosts for two clusters.
    *
-   * @param replicas of each
-   * @param helpers beside them, near the destination
-   * @param folder for what they need while they are there
+   * @param replicas the number of replicas in each cluster
+   * @param helpers the number of extra hosts, which are placed on the destination's side
+   * @param folder a folder for the hosts' temporary files
    */
   default Hosts hosts(int replicas, int helpers, Path folder) throws IOException {
     return isSlow()

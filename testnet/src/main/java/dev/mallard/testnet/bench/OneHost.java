@@ -4,7 +4,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
 
-/** All replicas on this machine, over loopback: processors are the limit. */
+/** Runs all replicas on the loopback interface, where the CPU is the bottleneck. */
 final class OneHost implements Hosts {
   private final Vertx vertx =
       Vertx.vertx(

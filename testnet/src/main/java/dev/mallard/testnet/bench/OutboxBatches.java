@@ -10,11 +10,11 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Messages as an Outbox sends them: one entry each, or several if they are longer than it allows. A
- * batch is a full bundle within {@link BundleLimits#V1}.
+ * Generates messages as an Outbox sends them: one entry for each message, or several if it exceeds
+ * the payload limit. A batch is a full bundle within {@link BundleLimits#V1}.
  */
 final class OutboxBatches extends Batches {
-  /** The Outbox's constant of the same name. */
+  /** The maximum payload of an entry, equal to the Outbox contract's constant of the same name. */
   private static final int PAYLOAD_BYTES_MAX = 8_192;
 
   private final int entriesOfMessage;

@@ -9,18 +9,18 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Lines over a few steps, as a picture (SVG) that needs nothing else.
+ * A line chart over a few steps, rendered as a self-contained SVG.
  *
- * @param unit of the values
- * @param steps names along the bottom, some of which may be empty
- * @param isByMagnitude whether the same factor is the same distance everywhere
+ * @param unit the unit of the values
+ * @param steps the labels of the x-axis, some of which may be empty
+ * @param isByMagnitude whether the y-axis is logarithmic
  */
 record Plot(
     String title, String unit, List<String> steps, List<Line> lines, boolean isByMagnitude) {
   /**
-   * One of them, from left to right.
+   * One line of the chart.
    *
-   * @param values not a number where there is none
+   * @param values the value at each step; NaN where there is none
    */
   record Line(String name, List<Double> values) {}
 
@@ -45,7 +45,7 @@ record Plot(
       </style>\
       """;
 
-  /** The picture. */
+  /** Returns the chart as an SVG document. */
   String svg() {
     Svg svg = new Svg().begin(WIDTH, HEIGHT, /* isFixedSize= */ false, title).raw(STYLE);
     svg.rect(0, 0, WIDTH, HEIGHT, "rx=\"8\" fill=\"#fff\"");
@@ -149,7 +149,7 @@ record Plot(
     svg.path(path.toString(), "class=\"line\" stroke=\"" + colour + "\"");
   }
 
-  /** Beside the ends of the lines, moved apart where they would touch. */
+  /** Draws each line's name beside its right end, and shifts names apart that would overlap. */
   private void labels(Svg svg, List<String> colours) {
     List<Integer> fromTop =
         IntStream.range(0, lines.size())
@@ -166,7 +166,7 @@ record Plot(
     }
   }
 
-  /** Its last value; 0 if it has none. */
+  /** Returns the line's last finite value, or 0 if it has none. */
   private static double end(Line line) {
     return line.values().stream().filter(Double::isFinite).reduce(0.0, (before, last) -> last);
   }

@@ -10,9 +10,12 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** One replica of a cluster: its key, its sockets, and whoever hears what arrives there. */
+/**
+ * One replica of a benchmark cluster: its key, its peer network, and the listener for incoming
+ * messages.
+ */
 final class Replica implements PeerListener {
-  /** A listener that ignores connections. */
+  /** A listener that ignores connection events. */
   interface Receiver extends PeerListener {
     @Override
     default void onConnected(ReplicaId peer) {}
@@ -41,7 +44,7 @@ final class Replica implements PeerListener {
     return id;
   }
 
-  /** Its place in its cluster's table. */
+  /** Returns this replica's index in its cluster's validator set. */
   int index() {
     return index;
   }
@@ -50,7 +53,7 @@ final class Replica implements PeerListener {
     return key;
   }
 
-  /** What it has got, if it is one of the destination. */
+  /** Returns the sink for received batches, which only destination replicas use. */
   Sink sink() {
     return sink;
   }
@@ -63,7 +66,7 @@ final class Replica implements PeerListener {
     return network.get() != null;
   }
 
-  /** Ends all its connections, permanently. */
+  /** Closes all of this replica's connections permanently. */
   void crash() {
     PeerNetwork ended = network.getAndSet(null);
     if (ended != null) {
@@ -75,7 +78,7 @@ final class Replica implements PeerListener {
     network.set(made);
   }
 
-  /** From now on this one hears what arrives. */
+  /** Replaces the listener for incoming messages and connection events. */
   void listen(PeerListener now) {
     listener.set(now);
   }

@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Between what something is brought across.
+ * The conditions of a measurement: clusters, message size, network and faults.
  *
- * @param stakes of the replicas of either cluster
- * @param messageBytes of a message
- * @param network between the replicas
- * @param faulty replicas of each cluster, the last ones, that have crashed before it begins, or are
- *     Byzantine
- * @param falseAck what those of the destination say; empty if they have crashed
- * @param phiBits bundles that a phi-list speaks of ([ACK-1])
+ * @param stakes the stake of each replica, the same in both clusters
+ * @param messageBytes the size of each message
+ * @param network the network between the replicas
+ * @param faulty the number of faulty replicas, which are the last ones of each cluster; they crash
+ *     before the start, or are Byzantine
+ * @param falseAck how the faulty destination replicas falsify their acks; empty if the faulty
+ *     replicas crash
+ * @param phiBits the number of bundles that a phi-list covers ([ACK-1])
  */
 record Scene(
     List<Long> stakes,
@@ -23,12 +24,12 @@ record Scene(
     int faulty,
     Optional<FalseAck> falseAck,
     int phiBits) {
-  /** Equal replicas over loopback, all well. */
+  /** Returns a fault-free scenario over loopback, with equal stakes. */
   static Scene of(int replicas, int messageBytes) {
     return of(Collections.nCopies(replicas, 1L), messageBytes);
   }
 
-  /** With such stakes. */
+  /** Returns a fault-free scenario over loopback, with the given stakes. */
   static Scene of(List<Long> stakes, int messageBytes) {
     return new Scene(
         stakes,
@@ -39,22 +40,25 @@ record Scene(
         C3bParameters.defaults().phiBits());
   }
 
-  /** The same with other messages. */
+  /** Returns a copy with the given message size. */
   Scene of(int bytes) {
     return new Scene(stakes, bytes, network, faulty, falseAck, phiBits);
   }
 
-  /** The same elsewhere. */
+  /** Returns a copy with the given network. */
   Scene over(Network other) {
     return new Scene(stakes, messageBytes, other, faulty, falseAck, phiBits);
   }
 
-  /** The same with as many dead as there may be. */
+  /** Returns a copy in which as many replicas have crashed as each cluster tolerates. */
   Scene withThirdDead() {
     return new Scene(stakes, messageBytes, network, third(), Optional.empty(), phiBits);
   }
 
-  /** The same with as many Byzantine replicas as there may be. */
+  /**
+   * Returns a copy with as many Byzantine replicas as the destination tolerates, and the given
+   * phi-list length.
+   */
   Scene withThirdByzantine(FalseAck told, int bits) {
     return new Scene(stakes, messageBytes, network, third(), Optional.of(told), bits);
   }
@@ -63,12 +67,12 @@ record Scene(
     return (stakes.size() - 1) / 3;
   }
 
-  /** Replicas of a cluster. */
+  /** Returns the number of replicas in each cluster. */
   int replicas() {
     return stakes.size();
   }
 
-  /** Whether the replica in a place is one of the faulty ones. */
+  /** Returns whether the replica with the given index is faulty. */
   boolean isFaulty(int index) {
     return index >= stakes.size() - faulty;
   }

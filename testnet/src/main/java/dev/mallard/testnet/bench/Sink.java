@@ -5,8 +5,8 @@ import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What one replica of the destination has got: contiguous, in order, every byte checked. Any
- * thread.
+ * Tracks the batches that one destination replica has received, and verifies every byte.
+ * Thread-safe.
  */
 final class Sink {
   private final Batches batches;
@@ -18,9 +18,9 @@ final class Sink {
   }
 
   /**
-   * A batch arrived, in whatever order and however often.
+   * Records a batch. Batches may arrive in any order, and duplicates are ignored.
    *
-   * @throws IllegalStateException if it is not what the source said
+   * @throws IllegalStateException if the bytes differ from those that the source generated
    */
   synchronized void take(long number, Bytes batch) {
     if (number > last && !beyond.contains(number)) {
@@ -34,17 +34,17 @@ final class Sink {
     }
   }
 
-  /** The last batch up to which there is no gap. */
+  /** Returns the last batch up to which there is no gap. */
   synchronized long last() {
     return last;
   }
 
-  /** Messages, whatever is missing between them. */
+  /** Returns the number of received messages, including those beyond a gap. */
   synchronized long receivedMessages() {
     return messages() + (long) beyond.size() * batches.messages();
   }
 
-  /** Messages without a gap. */
+  /** Returns the number of messages received without a gap. */
   synchronized long messages() {
     return batches.messagesUpTo(last);
   }

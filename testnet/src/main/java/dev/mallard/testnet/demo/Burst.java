@@ -10,11 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Many transfers at once, and how the bridge keeps up with them. */
+/** A load test that sends many transfers at once and measures how fast the bridge executes them. */
 public final class Burst {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  /** Looking takes from the chains what transfers need. */
+  /**
+   * The poll interval. It is long because polls compete with the transfers for the chains'
+   * capacity.
+   */
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
   private static final Duration SHOWN_EVERY = Duration.ofSeconds(2);
@@ -37,13 +40,13 @@ public final class Burst {
     this.directions = new BurstProgress(bridge, routes);
   }
 
-  /** From where to where. */
+  /** The traffic pattern of a burst. */
   public enum Shape {
-    /** From the first chain to the second. */
+    /** Transfers go from the first chain to the second. */
     ONE_WAY,
-    /** The same, and the second chain stands still until all are sent. */
+    /** Transfers go from the first chain to the second, which is halted until all are sent. */
     PENT_UP,
-    /** As many back at the same time. */
+    /** Equally many transfers go in each direction at the same time. */
     BOTH_WAYS;
 
     List<Route> routes() {
@@ -52,15 +55,15 @@ public final class Burst {
   }
 
   /**
-   * What came of it.
+   * The measurements of a burst.
    *
-   * @param transfers in all directions together
-   * @param sendSeconds from the first transfer until all were in blocks
-   * @param executeSeconds from the first transfer, or from the moment when a chain that stood still
-   *     went on, until all were executed
-   * @param behindMax transfers that were in blocks and not executed, at the worst moment
-   * @param nodeMillisEach processor time of all bridge nodes for a transfer
-   * @param executions what the chains executed
+   * @param transfers the number of transfers in all directions
+   * @param sendSeconds the time from the first transfer until all were included in blocks
+   * @param executeSeconds the time until all were executed, from the first transfer or, if a chain
+   *     was halted, from its resumption
+   * @param behindMax the peak number of transfers that were included in blocks but not yet executed
+   * @param nodeMillisEach the CPU time of all bridge nodes per transfer
+   * @param executions the statistics of the delivery transactions
    */
   public record Result(
       int transfers,
@@ -69,7 +72,7 @@ public final class Burst {
       long behindMax,
       double nodeMillisEach,
       Executions executions) {
-    /** For a person's eye. */
+    /** Returns the measurements as human-readable lines. */
     public List<String> lines() {
       return List.of(
           String.format(
@@ -95,10 +98,10 @@ public final class Burst {
   }
 
   /**
-   * Sends them and waits until all are executed.
+   * Sends a burst of transfers and waits until all are executed.
    *
-   * @param transfers in each direction
-   * @throws IOException if they are not executed in ten minutes
+   * @param transfers the number of transfers in each direction
+   * @throws IOException if the transfers are not executed within ten minutes
    */
   public static Result run(LocalNetwork network, int transfers, Shape shape, Progress progress)
       throws IOException {
@@ -144,7 +147,10 @@ public final class Burst {
         directions.executions());
   }
 
-  /** In all directions at once; returns when all are in blocks. */
+  /**
+   * Sends the transfers in all directions concurrently, and returns when all are included in
+   * blocks.
+   */
   private void send(int each, boolean isHalted) throws IOException {
     Parallel.forEach(
         routes, route -> send(route, each, isHalted || !route.equals(routes.getFirst())));
@@ -160,14 +166,17 @@ public final class Burst {
     return Duration.ofNanos(System.nanoTime() - sinceNanos).toMillis() / MILLIS;
   }
 
-  /** Now and then, since asking costs the chain something too. */
+  /** Shows progress at most every two seconds, because the queries add load to the chains. */
   private void show(boolean isQuiet) {
     if (!isQuiet && System.nanoTime() - shownNanos > SHOWN_EVERY.toNanos()) {
       long _ = executed();
     }
   }
 
-  /** How many are executed; 0 while a chain doesn't answer. */
+  /**
+   * Returns the number of executed transfers, or 0 if a chain is unreachable. Also records the peak
+   * backlog and shows progress.
+   */
   private long executed() {
     try {
       long sent = directions.sent();

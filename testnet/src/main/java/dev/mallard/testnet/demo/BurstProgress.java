@@ -9,17 +9,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the chains have of a burst so far, over all its directions. */
+/**
+ * Counts the transfers of a burst that the chains have included and executed, over all directions.
+ */
 final class BurstProgress {
   private final TokenBridgeClient bridge;
 
-  /** Of each stream, the last entry that was executed before the burst. */
+  /** For each stream, the index of the last entry that was executed before the burst. */
   private final Map<StreamId, Long> lastBefore = new LinkedHashMap<>();
 
   private long sentBefore;
   private long executedBefore;
 
-  /** From now on. */
+  /**
+   * Records the chains' current counts as the baseline, so that only later transfers are counted.
+   */
   BurstProgress(TokenBridgeClient bridge, List<Route> routes) throws IOException {
     this.bridge = bridge;
     for (Route route : routes) {
@@ -31,12 +35,12 @@ final class BurstProgress {
     }
   }
 
-  /** Transfers in blocks. */
+  /** Returns the number of the burst's transfers that the source chains have included in blocks. */
   long sent() throws IOException {
     return count(bridge::sent) - sentBefore;
   }
 
-  /** Transfers that are executed. */
+  /** Returns the number of the burst's transfers that the destination chains have executed. */
   long executed() throws IOException {
     return count(bridge::executions) - executedBefore;
   }
@@ -49,7 +53,7 @@ final class BurstProgress {
     return count;
   }
 
-  /** What it took the chains. */
+  /** Returns the statistics of the burst's delivery transactions. */
   Executions executions() throws IOException {
     List<List<DeliveryTransaction>> deliveries = new ArrayList<>();
     for (Map.Entry<StreamId, Long> last : lastBefore.entrySet()) {

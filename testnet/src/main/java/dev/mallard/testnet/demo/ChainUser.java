@@ -22,9 +22,12 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.tx.Contract;
 import org.web3j.utils.Numeric;
 
-/** The test user's account on one EVM chain of a network, and the bridge's contracts there. */
+/**
+ * The test user's account on one EVM chain of a local network, with access to the bridge's
+ * contracts on that chain.
+ */
 public final class ChainUser implements AutoCloseable {
-  /** What a message may pay the Outbox; the rest comes back. */
+  /** The maximum fee that a message may pay the Outbox, in wei. The Outbox refunds the excess. */
   public static final BigInteger FEE_MAX = BigInteger.TEN.pow(17);
 
   private static final long MESSAGE_GAS = 500_000;
@@ -34,7 +37,7 @@ public final class ChainUser implements AutoCloseable {
   private final Wallet wallet;
   private final List<String> sent = new ArrayList<>();
 
-  /** Connects through the chain node that no demo kills. */
+  /** Connects through a chain node that no demo kills. */
   public ChainUser(Side side) throws IOException {
     this.side = side;
     this.chain =
@@ -42,17 +45,14 @@ public final class ChainUser implements AutoCloseable {
     this.wallet = Wallet.open(chain, NetworkPlan.USER);
   }
 
-  /** Its chain in the network. */
   public Side side() {
     return side;
   }
 
-  /** The connection. */
   public ChainClient chain() {
     return chain;
   }
 
-  /** The account. */
   public Wallet wallet() {
     return wallet;
   }
@@ -69,19 +69,25 @@ public final class ChainUser implements AutoCloseable {
     return chain.load(TestToken::load, address);
   }
 
-  /** Hands a transaction to the chain and does not wait; its hash. */
+  /** Submits a transaction without waiting for its receipt, and returns its hash. */
   String send(String to, BigInteger wei, String data, long gas) throws IOException {
     String transaction = chain.send(wallet, to, wei, data, gas);
     sent.add(transaction);
     return transaction;
   }
 
-  /** The same for a call that sends a message, with {@link #FEE_MAX}. */
+  /**
+   * Submits a contract call that sends a message, with {@link #FEE_MAX} as its value, and returns
+   * the transaction hash without waiting.
+   */
   public String sendWithFee(Contract to, RemoteFunctionCall<?> call) throws IOException {
     return send(to.getContractAddress(), FEE_MAX, call.encodeFunctionCall(), MESSAGE_GAS);
   }
 
-  /** The same for a message straight to the Outbox, which asks for a receipt. */
+  /**
+   * Sends a message that requests a receipt directly through the Outbox, and returns the
+   * transaction hash without waiting.
+   */
   public String sendMessage(long destination, String recipient, long gasLimit, byte[] payload)
       throws IOException {
     Outbox outbox = outbox();
@@ -92,24 +98,24 @@ public final class ChainUser implements AutoCloseable {
         outbox, outbox.send(to, recipient, gas, flags, BigInteger.ZERO, payload, FEE_MAX));
   }
 
-  /** Whether receipts have released the fees of all messages to a chain. */
+  /** Returns whether receipts have released the fees of all messages to the given chain. */
   public boolean hasAllReceipts(long destination) throws IOException {
     return ask(outbox().feesHeld(BigInteger.valueOf(destination))).signum() == 0;
   }
 
-  /** All that the Inbox has logged of one kind. */
+  /** Returns all logs of the given event that the Inbox has emitted. */
   public List<Log> inboxLogs(Event event) throws IOException {
     return chain.logs(side.deployed().inbox(), event, 0);
   }
 
-  /** The epoch whose validator set the Inbox has adopted last. */
+  /** Returns the epoch of the validator set that the Inbox adopted most recently. */
   public long trustedEpoch() throws IOException {
     return Inbox.getTableTakenUpEventFromLog(inboxLogs(Inbox.TABLETAKENUP_EVENT).getLast())
         .epoch
         .longValue();
   }
 
-  /** Waits for a transaction's receipt, also for that of a reverted one. */
+  /** Waits for a transaction's receipt and returns it, even if the transaction reverted. */
   TransactionReceipt mined(String transaction) throws IOException {
     try {
       return chain.awaitReceipt(transaction);
@@ -118,7 +124,7 @@ public final class ChainUser implements AutoCloseable {
     }
   }
 
-  /** Wei for all that {@link #send} has sent. */
+  /** Returns the gas fees, in wei, of all transactions submitted with {@link #send}. */
   BigInteger gasPaid() throws IOException {
     BigInteger sum = BigInteger.ZERO;
     for (String transaction : sent) {

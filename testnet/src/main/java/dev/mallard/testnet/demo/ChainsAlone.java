@@ -20,17 +20,21 @@ import java.util.function.BinaryOperator;
 import org.web3j.protocol.core.methods.response.EthBlock;
 
 /**
- * What development chains can take: the transactions of a burst once more, sent to them while no
- * bridge node runs.
+ * Measures the capacity of the development chains alone, by replaying the transactions of a burst
+ * while no bridge node runs.
  */
 public final class ChainsAlone {
-  /** 10,000 gwei for a unit of gas: full blocks make it ever more expensive. */
+  /**
+   * A maximum fee of 10,000 gwei per gas. It is high because full blocks keep raising the base fee.
+   */
   private static final String FEE = "0x9184e72a000";
 
-  /** 1 gwei. */
+  /** A priority fee of 1 gwei. */
   private static final String TIP = "0x3b9aca00";
 
-  /** A million coins, so that nobody runs out at such a price. */
+  /**
+   * A balance of one million native tokens, so that no sender runs out of funds at the maximum fee.
+   */
   private static final String COINS = "0xd3c21bcecceda1000000";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -38,7 +42,7 @@ public final class ChainsAlone {
   private final LocalNetwork network;
   private final List<Chain> chains;
 
-  /** One chain, as it was before the burst. */
+  /** One chain, with the snapshot and the block number from before the burst. */
   private record Chain(EvmNode node, ChainClient client, String snapshot, long block) {
     static Chain of(NetworkState.Side side) throws IOException {
       EvmNode node = new EvmNode(URI.create(side.rpcUrl()));
@@ -54,10 +58,14 @@ public final class ChainsAlone {
 
     void takeBack() throws IOException {
       node.order("evm_revert", snapshot);
-      node.order("anvil_dropAllTransactions"); // what no block had taken yet
+      // This drops the transactions that were still pending.
+      node.order("anvil_dropAllTransactions");
     }
 
-    /** All since then, in the order of the chain. */
+    /**
+     * Returns the transactions since the snapshot, in chain order, as {@code eth_sendTransaction}
+     * parameters.
+     */
     List<Map<String, String>> transactions() throws IOException {
       List<EthBlock.TransactionObject> all = new ArrayList<>();
       long newest = client.latestBlock();
@@ -78,9 +86,10 @@ public final class ChainsAlone {
     }
 
     /**
-     * So that they stay in order although they are sent at once, all that call one contract come
-     * from one account, with the same gas and price. A chain that drops what does not fit a block
-     * would drop what follows too.
+     * Returns the parameters that replay a transaction. All calls to one contract get the same
+     * sender, gas limit and price, so that they stay in order although they are sent at once. A
+     * chain that drops a transaction that does not fit a block would also drop the transactions
+     * after it.
      */
     private static Map<String, String> again(
         EthBlock.TransactionObject transaction, Map<String, EthBlock.TransactionObject> largest) {
@@ -95,7 +104,7 @@ public final class ChainsAlone {
           "maxPriorityFeePerGas", TIP);
     }
 
-    /** Hands them all to the chain. */
+    /** Funds and impersonates the senders, and submits the transactions to the chain. */
     void repeat(List<Map<String, String>> transactions) throws IOException {
       node.order("anvil_autoImpersonateAccount", true);
       for (String sender :
@@ -116,7 +125,7 @@ public final class ChainsAlone {
     this.chains = chains;
   }
 
-  /** Takes note of what the chains are now, before a burst. */
+  /** Takes a snapshot of each chain. Call this before the burst. */
   public static ChainsAlone before(LocalNetwork network) throws IOException {
     List<Chain> chains = new ArrayList<>();
     for (NetworkState.Side side : network.state().sides()) {
@@ -126,10 +135,10 @@ public final class ChainsAlone {
   }
 
   /**
-   * Ends the bridge nodes, takes the chains back to what they were, and repeats all transactions
-   * that came since. The network is of no use afterwards.
+   * Kills the bridge nodes, reverts the chains to their snapshots, and replays all transactions
+   * since then. The network is unusable afterwards.
    *
-   * @param transfers that the burst had, in all directions
+   * @param transfers the number of transfers in the burst, in all directions
    */
   public Executions repeat(int transfers) throws IOException {
     List<NetworkState.Side> sides = network.state().sides();

@@ -3,13 +3,13 @@ package dev.mallard.testnet.demo;
 import java.util.Locale;
 
 /**
- * One statement about the run that must hold.
+ * The result of checking one property of a run.
  *
- * @param name what is claimed
- * @param detail figures if it holds, the violations if it doesn't
+ * @param name the property that must hold
+ * @param detail supporting figures if the property held, otherwise the violations
  */
 public record Check(String name, boolean held, String detail) {
-  /** In a report. */
+  /** Formats this check as one line of a text report. */
   public String line() {
     return String.format(Locale.ROOT, "  %-8s  %s: %s", held ? "held" : "NOT HELD", name, detail);
   }

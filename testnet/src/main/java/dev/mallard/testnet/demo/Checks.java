@@ -21,7 +21,7 @@ public final class Checks {
     this.evidence = evidence;
   }
 
-  /** Every check, in the order in which the report shows them. */
+  /** Runs all checks and returns their results in report order. */
   public static List<Check> of(Evidence evidence) {
     Checks checks = new Checks(evidence);
     return List.of(
@@ -38,7 +38,10 @@ public final class Checks {
         checks.allReady());
   }
 
-  /** Entries that were sent and not accepted. */
+  /**
+   * Returns the ids of the entries that were sent but that the destination's Inbox has not
+   * accepted.
+   */
   public static List<String> lost(Evidence evidence) {
     List<String> lost = new ArrayList<>();
     for (StreamEvidence stream : evidence.streams()) {
@@ -51,7 +54,7 @@ public final class Checks {
     return lost;
   }
 
-  /** Entries that were accepted more than once. */
+  /** Returns the ids of the entries that an Inbox accepted more than once, each with its count. */
   public static List<String> duplicated(Evidence evidence) {
     List<String> twice = new ArrayList<>();
     for (StreamEvidence stream : evidence.streams()) {
@@ -98,7 +101,9 @@ public final class Checks {
         refunds + " refunded by receipt");
   }
 
-  /** By the clock of the chain that took it up. */
+  /**
+   * Returns whether the transfer was delivered after its deadline, by the destination's block time.
+   */
   private boolean isLate(DemoTransfer transfer) {
     return transfer.deadlineSeconds() != 0
         && evidence.streams().stream()
@@ -203,8 +208,9 @@ public final class Checks {
   }
 
   /**
-   * Whoever takes over from a replica that was killed may carry once more what that one had sent
-   * already: the Inbox passes over it.
+   * Returns whether a delivery continues directly after the accepted entries. During faults it may
+   * also overlap them: a replica that takes over from a killed submitter may resubmit entries,
+   * which the Inbox skips.
    */
   private boolean isNextRange(DeliveryTransaction delivery, long accepted) {
     return delivery.lastIndex() >= delivery.firstIndex()
@@ -213,7 +219,10 @@ public final class Checks {
             || (delivery.firstIndex() <= accepted && isDuringFaults(delivery)));
   }
 
-  /** Each node may lose one race a stream, on average, and only during faults ([DLV-2]). */
+  /**
+   * Checks that no delivery failed, except by losing a race during faults. Each stream may have as
+   * many lost races as the network has nodes ([DLV-2]).
+   */
   private Check noFailedDeliveries() {
     List<String> violations = new ArrayList<>();
     int lostInAll = 0;

@@ -19,14 +19,18 @@ import org.apache.tuweni.bytes.Bytes;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Messages and receipts both ways between CometBFT without contracts and an EVM chain. */
+/**
+ * A demo that exchanges messages and receipts in both directions between a CometBFT chain without
+ * contracts and an EVM chain.
+ */
 public final class CometDemo {
   private static final int MESSAGES = 10;
   private static final long GAS_LIMIT = 50_000;
 
   /**
-   * A recipient that logs the payload of {@code onMessageDelivered} under topic 0. Its code is
-   * {@code calldatacopy(0, 164, n); log1(0, n, 0)}, where {@code n = calldataload(132)}.
+   * The deployment code of a recipient contract that logs the payload of {@code onMessageDelivered}
+   * under topic 0. Its runtime code is {@code calldatacopy(0, 164, n); log1(0, n, 0)}, where {@code
+   * n = calldataload(132)}.
    */
   private static final String RECORDER = "6c5f6084358060a45f375fa100005f52600d6013f3";
 
@@ -50,7 +54,7 @@ public final class CometDemo {
     this.client = comet.chainNodeOf(Victims.spared(comet.stakes()));
   }
 
-  /** Plays it on a network of the two, in either order. */
+  /** Runs the demo on a network of one CometBFT chain and one EVM chain, in either order. */
   public static Report play(LocalNetwork network, ProgressView view) throws IOException {
     Side evm = network.state().others(network.state().ledgers().getFirst()).getFirst();
     try (ChainUser user = new ChainUser(evm)) {
@@ -140,7 +144,10 @@ public final class CometDemo {
     report.check("a change of power is an epoch", epoch == 2, "the Inbox trusts epoch " + epoch);
   }
 
-  /** Receipts also cover the system entries between messages. */
+  /**
+   * Checks that the receipts report all messages as executed, and exactly the expected number of
+   * failures. Receipts also cover system entries, so they may report more executions than messages.
+   */
   private void checkReceipts(String where, List<Bytes> receipts, int failures) {
     Bytes codes = Bytes.concatenate(receipts);
     long executed =
@@ -157,7 +164,7 @@ public final class CometDemo {
     return get("link", "").required(field).longValue();
   }
 
-  /** A value that the application keeps about the EVM chain. */
+  /** Queries the CometBFT application for a value that it stores about the EVM chain. */
   private JsonNode get(String kind, String suffix) throws IOException {
     return JsonMapper.shared()
         .readTree(CometChain.run(client, "get", kind + "/" + evm.chainId() + suffix));

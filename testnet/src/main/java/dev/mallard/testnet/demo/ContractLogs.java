@@ -22,7 +22,7 @@ import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
-/** What Outbox and Inbox of one chain have recorded, read from its logs and blocks. */
+/** Reads the activity of one chain's Outbox and Inbox from the chain's logs and blocks. */
 final class ContractLogs {
 
   private final ChainClient chain;
@@ -38,7 +38,7 @@ final class ContractLogs {
     this.contracts = contracts;
   }
 
-  /** Entries that left for a chain. */
+  /** Returns the indexes of the entries sent to the given chain. */
   List<Long> sent(long destination) throws IOException {
     return chain.logs(contracts.outbox(), Outbox.SENT_EVENT, firstBlock).stream()
         .map(Outbox::getSentEventFromLog)
@@ -47,7 +47,7 @@ final class ContractLogs {
         .toList();
   }
 
-  /** The entry that a transaction sent. */
+  /** Returns the index of the entry that a transaction sent. */
   long sentIndex(TransactionReceipt receipt) throws IOException {
     List<Log> sent =
         EventLogs.of(
@@ -58,7 +58,7 @@ final class ContractLogs {
     return Outbox.getSentEventFromLog(sent.getFirst()).index.longValueExact();
   }
 
-  /** Entries that came from a chain. */
+  /** Returns the entries that the Inbox accepted from the given chain, with their outcomes. */
   List<Execution> executions(long source) throws IOException {
     List<Execution> executions = new ArrayList<>();
     for (Log log : chain.logs(contracts.inbox(), Inbox.DELIVERED_EVENT, firstBlock)) {
@@ -73,7 +73,10 @@ final class ContractLogs {
     return executions;
   }
 
-  /** Entries sent to a chain that were not executed there and whose sender took note of it. */
+  /**
+   * Returns the indexes of the entries to the given chain whose answer has been received and
+   * handled by the sender. For a transfer that failed or expired, this means that it was refunded.
+   */
   Set<Long> refunded(long destination) throws IOException {
     return chain.logs(contracts.inbox(), Inbox.ANSWERRECEIVED_EVENT, firstBlock).stream()
         .map(Inbox::getAnswerReceivedEventFromLog)
@@ -82,12 +85,17 @@ final class ContractLogs {
         .collect(Collectors.toSet());
   }
 
-  /** Every transaction that called the Inbox with entries from a chain. */
+  /**
+   * Returns every transaction that called {@code Inbox.deliver} with entries from the given chain.
+   */
   List<DeliveryTransaction> deliveries(long source) throws IOException {
     return deliveries(firstBlock, chain.latestBlock(), from -> from == source);
   }
 
-  /** Finds why new deliveries failed, before a pruning chain node drops the state that tells. */
+  /**
+   * Caches the revert reasons of newly failed deliveries, before the chain node prunes the state
+   * that is needed to determine them.
+   */
   void noteRevertReasons() throws IOException {
     long newest = chain.latestBlock();
     var _ = deliveries(unreadBlock, newest, from -> true);

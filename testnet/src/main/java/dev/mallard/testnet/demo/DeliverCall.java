@@ -13,11 +13,11 @@ import org.web3j.abi.datatypes.DynamicArray;
 import org.web3j.abi.datatypes.Function;
 import org.web3j.abi.datatypes.generated.Uint64;
 
-/** The entries that a call of {@code Inbox.deliver} carries. */
+/** The source chain and the range of entries in a call of {@code Inbox.deliver}. */
 record DeliverCall(long source, long firstIndex, long lastIndex) {
   private static final String SELECTOR = selector();
 
-  /** Empty for the input of any other call. */
+  /** Decodes a transaction's input, or returns empty if it calls another function. */
   static Optional<DeliverCall> decode(String input) {
     if (!input.startsWith(SELECTOR)) {
       return Optional.empty();

@@ -12,17 +12,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Everything that the demo tells at its end.
+ * The demo's final report: its evidence, check results and timings.
  *
- * @param killed names of the nodes that were killed
- * @param phaseMillis how long each part of the script took, in order
+ * @param killed the names of the nodes that were killed
+ * @param phaseMillis the duration of each phase of the script, in order
  */
 public record DemoReport(
     Evidence evidence, List<Check> checks, List<String> killed, Map<String, Long> phaseMillis)
     implements Report {
   private static final Set<Phase> UNHARMED = EnumSet.of(Phase.FAULT_FREE, Phase.RECOVERED);
 
-  /** How long the JVM of a node that was just started still translates its program. */
+  /**
+   * The warm-up period after the first transfer, in which the nodes' JIT compilers are still busy.
+   */
   private static final long COLD_MILLIS = 10_000;
 
   public DemoReport {
@@ -31,7 +33,7 @@ public record DemoReport(
     phaseMillis = Collections.unmodifiableMap(new LinkedHashMap<>(phaseMillis));
   }
 
-  /** Runs the checks over what was seen. */
+  /** Runs the checks on the evidence and returns the report. */
   public static DemoReport of(
       Evidence evidence, List<String> killed, Map<String, Long> phaseMillis) {
     return new DemoReport(evidence, Checks.of(evidence), killed, phaseMillis);
@@ -52,12 +54,12 @@ public record DemoReport(
     return checks.stream().allMatch(Check::held);
   }
 
-  /** Transfers that ended in a state. */
+  /** Returns the number of transfers that ended in the given state. */
   public long count(TransferState state) {
     return evidence.transfers().stream().filter(settled -> settled.state() == state).count();
   }
 
-  /** Transactions to the Inboxes that succeeded or failed. */
+  /** Returns the number of successful or of failed delivery transactions, over all streams. */
   public long deliveries(boolean successful) {
     return evidence.streams().stream()
         .flatMap(stream -> stream.deliveries().stream())
@@ -66,14 +68,17 @@ public record DemoReport(
   }
 
   /**
-   * From finality at the source to execution at the destination, while nothing was broken and the
-   * programs were warm.
+   * Returns the latency from finality at the source to execution at the destination, for transfers
+   * sent after the warm-up and without faults.
    */
   public Latencies finalizedToExecuted() {
     return Latencies.between(Stage.FINALIZED, Stage.EXECUTED, unharmed());
   }
 
-  /** From sending to execution, while nothing was broken and the programs were warm. */
+  /**
+   * Returns the latency from sending to execution, for transfers sent after the warm-up and without
+   * faults.
+   */
   public Latencies sentToExecuted() {
     return Latencies.between(Stage.SENT, Stage.EXECUTED, unharmed());
   }
@@ -88,7 +93,7 @@ public record DemoReport(
     return settled.transfer().sentMillis() < startMillis() + COLD_MILLIS;
   }
 
-  /** When the first transfer was sent, milliseconds since 1970. */
+  /** Returns the time at which the first transfer was sent, in Unix milliseconds. */
   long startMillis() {
     return evidence.transfers().stream()
         .mapToLong(settled -> settled.transfer().sentMillis())
@@ -96,12 +101,12 @@ public record DemoReport(
         .orElse(0);
   }
 
-  /** The longest way from sending to execution while programs were cold, milliseconds. */
+  /** Returns the highest latency from sending to execution during the warm-up, in milliseconds. */
   public long slowestCold() {
     return slowest(this::isCold);
   }
 
-  /** The longest way from sending to execution in a part of the script, milliseconds. */
+  /** Returns the highest latency from sending to execution in the given phase, in milliseconds. */
   public long slowest(Phase phase) {
     return slowest(settled -> settled.transfer().phase() == phase);
   }

@@ -15,21 +15,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 
-/** The demo on a running network, from the first transfer to the report. */
+/** Runs the demo on a running network, from the first transfer to the report. */
 public final class DemoScript {
   /**
-   * For one part of the script to settle; it goes on to the report then, which says what is
-   * missing.
+   * The maximum wait for a phase to settle. After it the script continues, and the report shows
+   * what is missing.
    */
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** Transfers sent between the begin of a part and the kill, so that something is on its way. */
+  /**
+   * The number of transfers sent just before nodes are killed, so that some are in flight at the
+   * kill.
+   */
   private static final int BEFORE_KILL = 2;
 
-  /** Transfers are sent all the while that validators come and go. */
+  /** The period over which transfers are spread while the validator sets change. */
   private static final Duration CHANGE = Duration.ofSeconds(30);
 
-  /** Between two looks at everything: they take from chains and nodes what transfers need. */
+  /**
+   * The poll interval. It is long because polls compete with the transfers for the capacity of
+   * chains and nodes.
+   */
   private static final Duration LOOK_PAUSE = Duration.ofMillis(300);
 
   private final LocalNetwork network;
@@ -46,9 +52,9 @@ public final class DemoScript {
   private ValidatorChange change = ValidatorChange.NONE;
 
   /**
-   * A script that has done nothing yet.
+   * Creates the script without starting it.
    *
-   * @param halt how long one chain stands still; zero for not at all
+   * @param halt how long one chain is halted; zero to skip the halt
    * @param startMillis how long the network took to start, for the report
    */
   public DemoScript(
@@ -69,7 +75,7 @@ public final class DemoScript {
     phaseMillis.put("start", startMillis);
   }
 
-  /** Sends the orders and plays the faults; what was seen. */
+  /** Sends the transfers, injects the faults of each phase, and returns the report. */
   public DemoReport run(List<Order> orders) throws IOException {
     timed("fault-free", () -> playFaultFree(of(orders, Phase.FAULT_FREE)));
     timed("nodes down", () -> playKill(of(orders, Phase.NODES_DOWN)));
@@ -115,7 +121,7 @@ public final class DemoScript {
     outages.end();
   }
 
-  /** One chain stands still, and at the other one a node is cut off from its peers. */
+  /** Halts the last chain, and meanwhile partitions a node of the first chain from its peers. */
   private void playHalt(List<Order> orders) throws IOException {
     if (halt.isZero()) {
       dispatch.send(orders, this::show);
@@ -152,7 +158,7 @@ public final class DemoScript {
     outages.end();
   }
 
-  /** Validators come and go on two chains. */
+  /** Sends transfers while the validator sets of two chains change. */
   private void playChange(List<Order> orders) throws IOException {
     view.onStep("sending " + orders.size() + " transfers while validators come and go");
     var rotation = new FutureTask<>(() -> ValidatorRotation.play(network, view));
@@ -162,7 +168,8 @@ public final class DemoScript {
         "all chains know the new validators, and all has arrived",
         () -> rotation.isDone() && isSettled());
     change = Parallel.result(rotation);
-    outages.end(); // who delivers changes with the validators, too
+    // A validator set change also changes the submitter, so it belongs to the fault window.
+    outages.end();
   }
 
   private void playRecovered(List<Order> orders) throws IOException {
@@ -180,7 +187,8 @@ public final class DemoScript {
   }
 
   /**
-   * Nothing on its way by the nodes' word and by the chains': a receipt may be just about to leave.
+   * Returns whether both the nodes and the chains show nothing in flight. The chains are checked
+   * too, because the nodes may not yet have seen a new receipt.
    */
   private boolean isQuiet() throws IOException {
     if (!watch.isQuiet()) {
@@ -227,7 +235,7 @@ public final class DemoScript {
     showNodes();
   }
 
-  /** What can be shown while a chain doesn't answer. */
+  /** Refreshes the display from the nodes alone, which also works while a chain is unreachable. */
   private void showNodes() {
     watch.refresh();
     view.onFigures(figures.lines(), figures.summary());
@@ -265,8 +273,8 @@ public final class DemoScript {
   private NodeEvidence nodeEvidence(NodeWatch.Watched watched) throws IOException {
     String name = watched.node().name();
     boolean killed = outages.killed().contains(name);
-    ProcessUsage usage =
-        ProcessUsage.of(network.state().node(name).process().pid()); // of its last start
+    // The usage covers only the node's latest process.
+    ProcessUsage usage = ProcessUsage.of(network.state().node(name).process().pid());
     String unready = network.api(watched.node()).unready();
     return new NodeEvidence(
         name,

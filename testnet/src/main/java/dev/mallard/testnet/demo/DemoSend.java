@@ -4,13 +4,13 @@ import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 
 /**
- * What the TokenBridge of one chain is asked to carry.
+ * The arguments of one transfer through a chain's TokenBridge.
  *
- * @param token {@link #NATIVE} or an ERC-20's address
- * @param amount in the token's smallest unit
- * @param recipient on the other chain
- * @param deadlineSeconds by the other chain's clock, seconds since 1970; 0 for none
- * @param data for the recipient's hook, {@code 0x…}; {@code 0x} calls none
+ * @param token {@link #NATIVE} or the address of an ERC-20 token
+ * @param amount the amount in the token's smallest unit
+ * @param recipient the recipient's address on the destination chain
+ * @param deadlineSeconds the deadline by the destination's clock, in Unix seconds; 0 for none
+ * @param data the data for the recipient's hook, as {@code 0x…}; with {@code 0x} no hook is called
  */
 public record DemoSend(
     Route route,
@@ -19,6 +19,6 @@ public record DemoSend(
     String recipient,
     long deadlineSeconds,
     String data) {
-  /** The chain's native token. */
+  /** The token address that stands for the chain's native token. */
   public static final String NATIVE = BridgeAddress.ZERO.toHex();
 }

@@ -12,34 +12,39 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Which transfers the demo sends, in order. Most before anything breaks, among them the one that
- * reverts and the one that comes too late; most of the rest while nodes are down, a chain stands
- * still or validators change. What was carried over first is carried home later, so amounts going
- * home are smaller than any that came.
+ * Generates the ordered list of transfers that the demo sends.
+ *
+ * <p>The largest share is sent before any fault, and includes one transfer that reverts and one
+ * that expires. Most of the rest is sent while nodes are down, a chain is halted or validators
+ * change. Later transfers return wrapped tokens to their origin chain, so their amounts are smaller
+ * than any amount that was bridged before.
  */
 public final class DemoTraffic {
-  /** One of each kind in each phase. */
+  /** The fewest transfers that cover every phase and every purpose. */
   public static final int TRANSFERS_MIN = 8;
 
-  /** A chain that always goes on; the last one stands still for a while. */
+  /** The index of a chain that is never halted. The demo halts the last chain. */
   static final int GOING_ON = 0;
 
-  /** What a demo can show. */
+  /** The most transfers that the demo accepts. */
   public static final int TRANSFERS_MAX = 2000;
 
-  /** Smallest amount carried away from home; units of 10^-18. */
+  /** The smallest amount that is sent from a token's origin chain, in units of 10^-18. */
   private static final BigInteger AWAY_MIN = BigInteger.TEN.pow(15);
 
   private static final int AWAY_SPREAD = 1000;
 
   private DemoTraffic() {}
 
-  /** The one that stands still: nothing can be sent from there. */
+  /**
+   * Returns the index of the chain that the demo halts. No transfer can be sent from it during the
+   * halt.
+   */
   static int halted(int chains) {
     return chains - 1;
   }
 
-  /** The orders; the same for the same seed. */
+  /** Returns the transfers to send. The same seed always gives the same list. */
   public static List<Order> of(int transfers, int chains, long seed) {
     if (transfers < TRANSFERS_MIN || transfers > TRANSFERS_MAX) {
       throw new IllegalArgumentException(
@@ -76,7 +81,7 @@ public final class DemoTraffic {
     return orders;
   }
 
-  /** How many transfers come before the end of each part. */
+  /** The cumulative number of transfers at the end of each phase. */
   private record Parts(int faultFree, int down, int halted, int changed) {
     static Parts of(int transfers) {
       int changed = transfers - Math.max(1, transfers / 8);
@@ -106,7 +111,10 @@ public final class DemoTraffic {
     };
   }
 
-  /** Routes change with each transfer, assets when all have had their turn twice. */
+  /**
+   * Returns the unwrapped asset of transfer {@code i}. The route changes with every transfer, and
+   * the asset after two rounds over all routes.
+   */
   private static Asset away(int i, int routes) {
     return i / (2 * routes) % 2 == 0 ? Asset.NATIVE : Asset.TOKEN;
   }
@@ -124,7 +132,7 @@ public final class DemoTraffic {
     if (!home) {
       return away;
     }
-    // All amounts going home together stay below the least that came.
+    // All returning amounts together must not exceed the smallest amount that was bridged.
     return away.divide(BigInteger.valueOf((long) AWAY_SPREAD * transfers));
   }
 }

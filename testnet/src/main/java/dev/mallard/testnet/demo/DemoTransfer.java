@@ -4,13 +4,13 @@ import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 
 /**
- * One transfer as the demo sent it.
+ * A transfer that the demo has sent.
  *
- * @param stream from which chain to which
- * @param index of the entry in its stream
- * @param transaction the sending transaction, {@code 0x…}
- * @param sentMillis wall clock when it was handed to the chain
- * @param deadlineSeconds latest block time of arrival, seconds since 1970; 0 for none
+ * @param stream the stream that carries the transfer
+ * @param index the index of the transfer's entry in the stream
+ * @param transaction the hash of the sending transaction, as {@code 0x…}
+ * @param sentMillis the wall-clock time of submission to the source chain
+ * @param deadlineSeconds the latest block time of delivery, in Unix seconds; 0 for none
  */
 public record DemoTransfer(
     StreamId stream,
@@ -23,15 +23,15 @@ public record DemoTransfer(
     long sentMillis,
     long deadlineSeconds) {
 
-  /** What is carried, by where it is at home. */
+  /** The asset that a transfer carries, classified by its origin chain. */
   public enum Asset {
-    /** The source chain's own coin; arrives wrapped. */
+    /** The source chain's native token, which arrives wrapped. */
     NATIVE("coin"),
-    /** The source chain's token; arrives wrapped. */
+    /** The source chain's ERC-20 token, which arrives wrapped. */
     TOKEN("token"),
-    /** The destination's coin on its way home. */
+    /** The destination's wrapped native token, returning to its origin chain. */
     WRAPPED_NATIVE("coin home"),
-    /** The destination's token on its way home. */
+    /** The destination's wrapped ERC-20 token, returning to its origin chain. */
     WRAPPED_TOKEN("token home");
 
     private final String label;
@@ -40,25 +40,25 @@ public record DemoTransfer(
       this.label = label;
     }
 
-    /** For tables. */
+    /** Returns the asset's name in reports. */
     public String label() {
       return label;
     }
   }
 
-  /** Why it was sent, and so what should become of it. */
+  /** The case that a transfer demonstrates, which determines its expected outcome. */
   public enum Purpose {
-    /** Should be executed. */
+    /** The transfer should be executed. */
     SUCCEED,
-    /** Goes to a recipient that reverts; should be refunded. */
+    /** The transfer goes to a recipient that reverts, and should be refunded. */
     REVERT,
-    /** Its deadline is short; should be refunded unless it is met. */
+    /** The transfer has a short deadline, and should be refunded unless it arrives in time. */
     EXPIRE;
 
     /**
-     * The state it should end in.
+     * Returns the state in which the transfer should end.
      *
-     * @param isLate whether it arrived after its deadline
+     * @param isLate whether the transfer arrived after its deadline
      */
     public TransferState expected(boolean isLate) {
       return this == REVERT || (this == EXPIRE && isLate)
@@ -67,21 +67,21 @@ public record DemoTransfer(
     }
   }
 
-  /** In which part of the script it was sent. */
+  /** The phase of the demo script in which a transfer is sent. */
   public enum Phase {
-    /** Before anything was killed. */
+    /** No fault has been injected yet. */
     FAULT_FREE,
-    /** While a node on each side was down or catching up. */
+    /** A node of each chain is down or catching up. */
     NODES_DOWN,
-    /** While one chain stood still, and a node of the other was cut off from its peers. */
+    /** One chain is halted, and a node of another chain is partitioned from its peers. */
     CHAIN_HALTED,
-    /** While validators of two chains came and went. */
+    /** The validator sets of two chains are changing. */
     VALIDATORS_CHANGE,
-    /** After all had caught up. */
+    /** All nodes have recovered and caught up. */
     RECOVERED
   }
 
-  /** How people name it, as the REST interface does. */
+  /** Returns the transfer's message id, in the format of the REST API. */
   public String id() {
     return stream + "-" + index;
   }

@@ -15,16 +15,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-/** Sends transfers at an even pace, and writes each into the book as soon as a block has it. */
+/** Sends transfers at a steady rate, and records each in the tracker once a block includes it. */
 final class Dispatch {
-  /** Between two transfers: several blocks carry some. */
+  /** The interval between two transfers, which spreads them over several blocks. */
   private static final Duration PACE = Duration.ofMillis(250);
 
-  /** Transfers between two looks: looking takes from chains and nodes what transfers need. */
+  /**
+   * The number of transfers between two polls. Polls compete with the transfers for the capacity of
+   * chains and nodes.
+   */
   private static final int LOOK_EVERY = 4;
 
   /**
-   * Of a transfer that should come too late: where finality takes two blocks of a second, it does.
+   * The initial time limit of a transfer that is meant to expire. It expires if finality takes two
+   * one-second blocks.
    */
   private static final long DEADLINE_SECONDS = 2;
 
@@ -40,15 +44,19 @@ final class Dispatch {
     this.streams = streams;
   }
 
-  /** Returns when all are in blocks; runs {@code between} about once a second. */
+  /**
+   * Sends the transfers and returns when all are included in blocks. Runs {@code between} about
+   * once a second.
+   */
   void send(List<Order> orders, Action between) throws IOException {
     send(orders, PACE, between);
   }
 
   /**
-   * As above, over a longer time.
+   * Sends the transfers evenly over a period, and returns when all are included in blocks.
    *
-   * @param whole from the first to the last, unless there are many
+   * @param whole the period, which is exceeded if the transfers do not fit into it at the normal
+   *     rate
    */
   void spread(List<Order> orders, Duration whole, Action between) throws IOException {
     Duration pace = whole.dividedBy(Math.max(1, orders.size()));
@@ -76,8 +84,8 @@ final class Dispatch {
   }
 
   /**
-   * Sends a transfer; the result waits for its block. One that misses its deadline on the source
-   * chain makes no entry, and is sent again with twice the time.
+   * Submits a transfer, and returns a task that waits for its block. A transfer that misses its
+   * deadline on the source chain creates no entry, so it is resubmitted with twice the time limit.
    */
   private Callable<DemoTransfer> submit(Order order) throws IOException {
     for (long seconds = DEADLINE_SECONDS; ; seconds *= 2) {

@@ -3,9 +3,10 @@ package dev.mallard.testnet.demo;
 import java.util.List;
 
 /**
- * All that the checks look at.
+ * The observations of a demo run, on which the checks operate.
  *
- * @param killWindow when nodes were down or catching up; lost races are excused only then
+ * @param killWindow the period in which nodes were down or catching up; lost delivery races are
+ *     tolerated only within it
  */
 public record Evidence(
     List<Settled> transfers,
@@ -24,17 +25,22 @@ public record Evidence(
   }
 
   /**
-   * Seconds since 1970, both included; {@link #NONE} if nothing was killed.
+   * The period in which faults were active, with both bounds included, in Unix seconds; {@link
+   * #NONE} if no fault was injected.
    *
-   * @param fromSeconds time of the first kill
-   * @param toSeconds when all had recovered, and validators had stopped changing: until then two
-   *     nodes may deliver the same, which costs one of them a fee ([DLV-2])
+   * @param fromSeconds the time of the first fault
+   * @param toSeconds the time at which all nodes had recovered and the validator sets had stopped
+   *     changing. Until then two nodes may submit the same entries, which costs one of them a fee
+   *     ([DLV-2])
    */
   public record KillWindow(long fromSeconds, long toSeconds) {
-    /** Excuses nothing. */
+    /** The empty window, which contains no time. */
     public static final KillWindow NONE = new KillWindow(Long.MAX_VALUE, Long.MIN_VALUE);
 
-    /** Whether a block of that time is excused; blocks may be stamped a second late. */
+    /**
+     * Returns whether a block with the given timestamp falls into the window. A timestamp may be
+     * one second late.
+     */
     public boolean contains(long seconds) {
       return seconds >= fromSeconds && seconds - 1 <= toSeconds;
     }

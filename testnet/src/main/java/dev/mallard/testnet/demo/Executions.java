@@ -4,15 +4,16 @@ import dev.mallard.testnet.demo.StreamEvidence.DeliveryTransaction;
 import java.util.List;
 
 /**
- * What chains did with the transfers of a burst.
+ * Statistics of the delivery transactions that executed a burst's transfers.
  *
- * @param deliveries transactions
- * @param failed of them
- * @param gasEach of a transfer: what deliveries used, certificates and all
- * @param aSecond transfers, from the first block that has some to the last one, all chains together
+ * @param deliveries the number of delivery transactions
+ * @param failed the number of delivery transactions that failed
+ * @param gasEach the gas of all deliveries per transfer, including certificate verification
+ * @param aSecond the transfers executed per second between the first and the last block with a
+ *     delivery, summed over all directions
  */
 public record Executions(long deliveries, long failed, double gasEach, double aSecond) {
-  /** Of the deliveries in each direction. */
+  /** Computes the statistics from one list of deliveries per direction. */
   static Executions of(List<List<DeliveryTransaction>> directions) {
     List<DeliveryTransaction> all = directions.stream().flatMap(List::stream).toList();
     return new Executions(
@@ -27,7 +28,10 @@ public record Executions(long deliveries, long failed, double gasEach, double aS
     return delivery.successful() ? delivery.lastIndex() - delivery.firstIndex() + 1 : 0;
   }
 
-  /** What the first block has was executed before the clock began. */
+  /**
+   * Returns the transfers per second in one direction. The first block starts the clock, so its
+   * transfers are not counted.
+   */
   private static double aSecond(List<DeliveryTransaction> deliveries) {
     long first = deliveries.getFirst().blockSeconds();
     double after =

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The figures of the running demo, for the progress view. */
+/** Formats the live counters of the running demo for the progress view. */
 record FiguresText(TransferBook book, NodeWatch watch) {
 
-  /** A line on the transfers, one for each stream. */
+  /** Returns the summary line, followed by one line for each stream. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(summary());
@@ -28,7 +28,7 @@ record FiguresText(TransferBook book, NodeWatch watch) {
     return lines;
   }
 
-  /** The most important of it in one line. */
+  /** Returns one line with the transfer counts and the number of reachable nodes. */
   String summary() {
     return String.format(
         Locale.ROOT,

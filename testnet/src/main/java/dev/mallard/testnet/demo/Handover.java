@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Who changes its bridge key on a chain, and whose stake goes to others.
+ * A plan for a validator set change in which one validator replaces its bridge key and half of the
+ * stake moves to other validators.
  *
- * @param newKey index of who changes its key
- * @param leaving indexes of the largest others with half of the stake together; nobody if fewer
- *     than two would stay
+ * @param newKey the index of the validator that replaces its key
+ * @param leaving the indexes of the largest other validators, which together hold at least half of
+ *     the stake; empty if fewer than two validators would remain
  */
 record Handover(int newKey, List<Integer> leaving) {
   private static final int STAYING_MIN = 2;
@@ -33,7 +34,7 @@ record Handover(int newKey, List<Integer> leaving) {
     }
     return isHalf(sum(stakes, leaving), stakes) && stakes.size() - leaving.size() >= STAYING_MIN
         ? new Handover(smallest, leaving)
-        // A new key for little stake is no reason to end an epoch.
+        // The largest validator replaces its key, since a small change would not end the epoch.
         : new Handover(largestFirst.getFirst(), List.of());
   }
 
@@ -47,8 +48,9 @@ record Handover(int newKey, List<Integer> leaving) {
   }
 
   /**
-   * What each of who stay gets more: together twice what leaves. With less, the epoch could not end
-   * once it has begun with both, because more than a third would leave.
+   * Returns the stake that each remaining validator adds, which sums to twice the leaving stake.
+   * With less, an epoch that contains both the added and the leaving stake could not end, because
+   * more than 1/3 would leave.
    */
   BigInteger more(List<BigInteger> stakes) {
     BigInteger staying = BigInteger.valueOf(stakes.size() - leaving.size());

@@ -13,8 +13,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A user who sends small transfers from each chain to the next, one after the other, and looks when
- * they arrive.
+ * Simulates an honest user who keeps sending small transfers from each chain to the next, and
+ * records when they arrive.
  */
 public final class HonestTraffic implements AutoCloseable {
   private static final BigInteger AMOUNT = BigInteger.valueOf(1_000_000);
@@ -34,14 +34,14 @@ public final class HonestTraffic implements AutoCloseable {
     this.bridge = TokenBridgeClient.open(state);
     int chains = state.sides().size();
     this.routes = Route.all(chains).subList(0, chains);
-    // Virtual threads would queue behind the thousands of an attack, and measure that queue.
+    // Virtual threads would queue behind an attack's thousands and distort the latencies.
     threads =
         List.of(
             Thread.ofPlatform().daemon().start(() -> repeat(this::sendFromEach, BETWEEN_TRANSFERS)),
             Thread.ofPlatform().daemon().start(() -> repeat(this::look, BETWEEN_LOOKS)));
   }
 
-  /** Begins at once. */
+  /** Starts sending transfers in the background immediately. */
   public static HonestTraffic start(NetworkState state) throws IOException {
     return new HonestTraffic(state);
   }
@@ -52,7 +52,7 @@ public final class HonestTraffic implements AutoCloseable {
         try {
           step.run();
         } catch (IOException busy) {
-          // The chain is asked again; what is late shows in the times.
+          // The next round tries again, and any delay shows in the measured latencies.
         }
       } while (!over.await(pause.toNanos(), TimeUnit.NANOSECONDS));
     } catch (InterruptedException e) {
@@ -76,7 +76,10 @@ public final class HonestTraffic implements AutoCloseable {
     sent.add(transfer);
   }
 
-  /** Inboxes execute in order: one number says it all. */
+  /**
+   * Polls each route for arrivals. An Inbox executes entries in order, so the last executed index
+   * is sufficient.
+   */
   private void look() throws IOException {
     for (Route route : routes) {
       onExecuted(route, bridge.lastExecuted(route), System.currentTimeMillis());
@@ -90,8 +93,8 @@ public final class HonestTraffic implements AutoCloseable {
   }
 
   /**
-   * How long transfers took that were sent in a time; one that has not arrived counts with what it
-   * has waited so far.
+   * Returns the latencies of the transfers sent in the given interval. A transfer that is still in
+   * flight counts with the time that it has waited so far.
    */
   public synchronized Latencies times(long fromMillis, long toMillis) {
     long now = System.currentTimeMillis();
@@ -102,7 +105,7 @@ public final class HonestTraffic implements AutoCloseable {
                 transfer -> arrivedMillis.getOrDefault(transfer, now) - transfer.atMillis()));
   }
 
-  /** Whether nothing that was sent before then is still on its way. */
+  /** Returns whether every transfer sent before the given time has arrived. */
   public synchronized boolean isSettledBefore(long millis) {
     return sent.stream()
         .filter(transfer -> transfer.atMillis() < millis)
@@ -110,8 +113,8 @@ public final class HonestTraffic implements AutoCloseable {
   }
 
   /**
-   * Whether a transfer that was sent since then has arrived, from each chain; so all before it
-   * have.
+   * Returns whether, from each chain, a transfer sent at or after the given time has arrived. If
+   * so, all earlier transfers have arrived too.
    */
   public synchronized boolean hasCrossedSince(long millis) {
     return arrivedMillis.keySet().stream()

@@ -6,9 +6,9 @@ import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * Percentiles of a time between two stages, milliseconds.
+ * Percentiles of a set of latencies, in milliseconds.
  *
- * @param samples how many transfers had both stages
+ * @param samples the number of latencies measured
  */
 public record Latencies(long samples, long p50, long p99, long max) {
   private static final long MILLIS_MAX = 3_600_000;
@@ -16,7 +16,10 @@ public record Latencies(long samples, long p50, long p99, long max) {
   private static final double HALF = 50.0;
   private static final double NEARLY_ALL = 99.0;
 
-  /** Over the transfers that were executed; those that came back waited on purpose. */
+  /**
+   * Returns the latencies between two stages of the executed transfers. Refunded transfers are
+   * excluded, because they were delayed on purpose.
+   */
   public static Latencies between(Stage from, Stage to, List<Settled> transfers) {
     LongStream.Builder times = LongStream.builder();
     for (Settled settled : transfers) {
@@ -29,7 +32,7 @@ public record Latencies(long samples, long p50, long p99, long max) {
     return of(times.build());
   }
 
-  /** Of any times in milliseconds. */
+  /** Computes the percentiles of the given durations, which are in milliseconds. */
   public static Latencies of(LongStream times) {
     Histogram histogram = new Histogram(MILLIS_MAX, DIGITS);
     times.forEach(millis -> histogram.recordValue(Math.clamp(millis, 0, MILLIS_MAX)));

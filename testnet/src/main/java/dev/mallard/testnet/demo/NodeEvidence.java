@@ -1,15 +1,17 @@
 package dev.mallard.testnet.demo;
 
 /**
- * One node at the end.
+ * The state of one bridge node at the end of the demo.
  *
- * @param validates whether it is in its chain's present epoch; who has left only serves on
- * @param ready whether {@code /health/ready} said 200
- * @param unready what it complained of; empty if ready
- * @param killed whether the script killed it
- * @param caughtUp whether it holds and has seen executed what the others have
- * @param rssMiB resident memory; −1 where the system does not tell
- * @param cpuSeconds used since its (last) start; −1 where the system does not tell
+ * @param validates whether the node is in its chain's current validator set; the node of an exited
+ *     validator only keeps serving
+ * @param ready whether {@code /health/ready} returned 200
+ * @param unready the reason why the node is not ready; empty if it is ready
+ * @param killed whether the script killed the node
+ * @param caughtUp whether the node was killed and then caught up with the other nodes
+ * @param rssMiB the resident memory; −1 if the operating system does not report it
+ * @param cpuSeconds the CPU time since the node's latest start; −1 if the operating system does not
+ *     report it
  */
 public record NodeEvidence(
     String name,

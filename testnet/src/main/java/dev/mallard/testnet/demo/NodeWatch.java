@@ -17,20 +17,20 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * The figures of nodes. Counters of a node start again with its process: what its earlier runs had
- * counted when last seen is added.
+ * Polls the status counters of a network's bridge nodes. A restart resets a node's counters, so the
+ * last values seen from its earlier processes are added.
  */
 public final class NodeWatch {
   private final LocalNetwork network;
   private final Predicate<NetworkState.Node> isWatched;
   private final List<Watched> nodes = new ArrayList<>();
 
-  /** A watch over every node of a network. */
+  /** Monitors every node of the network. */
   public NodeWatch(LocalNetwork network) {
     this(network, every -> true);
   }
 
-  /** A watch over those nodes of a network that count. */
+  /** Monitors the nodes of the network that match the predicate. */
   NodeWatch(LocalNetwork network, Predicate<NetworkState.Node> isWatched) {
     this.network = network;
     this.isWatched = isWatched;
@@ -49,7 +49,7 @@ public final class NodeWatch {
     }
   }
 
-  /** A node with what it said last. */
+  /** A monitored node and its latest status. */
   public static final class Watched {
     private final long chainId;
     private final NetworkState.Node node;
@@ -62,22 +62,21 @@ public final class NodeWatch {
       this.node = node;
     }
 
-    /** The chain it runs beside. */
+    /** Returns the id of the node's local chain. */
     public long chainId() {
       return chainId;
     }
 
-    /** The node. */
     public NetworkState.Node node() {
       return node;
     }
 
-    /** Whether it answered the last time it was asked. */
+    /** Returns whether the node responded to the latest poll. */
     public boolean answers() {
       return answers;
     }
 
-    /** What it said last. */
+    /** Returns the counters from the node's latest response, or empty if it has never responded. */
     public Optional<NodeFigures> figures() {
       return figures;
     }
@@ -95,12 +94,15 @@ public final class NodeWatch {
     }
   }
 
-  /** Every node that is watched, those of the first chain first, and who came later last. */
+  /** Returns the monitored nodes in chain order, followed by the nodes that were added later. */
   public List<Watched> nodes() {
     return nodes;
   }
 
-  /** Asks all nodes side by side, on platform threads: attacks crowd the virtual ones. */
+  /**
+   * Polls all nodes in parallel. It uses platform threads, because attack scenarios saturate the
+   * virtual thread scheduler.
+   */
   public synchronized void refresh() {
     findNewcomers();
     try (ExecutorService workers = Executors.newThreadPerTaskExecutor(Thread::new)) {
@@ -115,12 +117,12 @@ public final class NodeWatch {
     }
   }
 
-  /** Bundles of all streams so far. */
+  /** Returns the bundle counters summed over all streams. */
   public synchronized BundleCounts counts() {
     return streams().stream().map(this::counts).reduce(BundleCounts.NONE, BundleCounts::plus);
   }
 
-  /** Bundles of one stream so far. */
+  /** Returns the bundle counters of one stream, including those of the nodes' earlier processes. */
   public synchronized BundleCounts counts(String stream) {
     List<NodeFigures.Source> runs =
         nodes.stream()
@@ -133,7 +135,7 @@ public final class NodeWatch {
         runs.stream().mapToLong(NodeFigures.Source::resends).sum());
   }
 
-  /** The highest that any node of a stream's source reports of a figure. */
+  /** Returns the highest value of a counter among the stream's source nodes. */
   long furthest(String stream, ToLongFunction<NodeFigures.Source> figure) {
     return nodes.stream()
         .flatMap(node -> source(node, stream).stream())
@@ -142,7 +144,9 @@ public final class NodeWatch {
         .orElse(0);
   }
 
-  /** The most bundles of a stream that any node has seen executed. */
+  /**
+   * Returns the highest number of executed bundles that any destination node of the stream reports.
+   */
   long executed(String stream) {
     return nodes.stream()
         .flatMap(node -> destination(node, stream).stream())
@@ -151,7 +155,7 @@ public final class NodeWatch {
         .orElse(0);
   }
 
-  /** The names of all streams. */
+  /** Returns the names of all streams. */
   public List<String> streams() {
     NetworkState state = network.state();
     return Route.all(state.sides().size()).stream()
@@ -160,8 +164,8 @@ public final class NodeWatch {
   }
 
   /**
-   * Whether nothing is on its way: every bundle built is known to all to be held and executed, and
-   * every node that answers says so.
+   * Returns whether no bundle is in flight: every validator's node responds, and reports all built
+   * bundles as quacked (at the source) or as held and executed (at the destination).
    */
   public synchronized boolean isQuiet() {
     return streams().stream().allMatch(this::isQuiet);
@@ -181,12 +185,18 @@ public final class NodeWatch {
                     .orElse(true));
   }
 
-  /** Nobody acknowledges to a node that has left what it doesn't send. */
+  /**
+   * Returns false if the node reports a stake of zero. The node of an exited validator gets no acks
+   * for bundles that it does not send, so its counters fall behind.
+   */
   static boolean isValidator(Watched node) {
     return node.figures().map(NodeFigures::stake).filter("0"::equals).isEmpty();
   }
 
-  /** Whether a node holds and has seen executed what the best of its side has. */
+  /**
+   * Returns whether the node is ready, has built all bundles of its outgoing streams, and holds
+   * every incoming bundle that any node reports as executed.
+   */
   public synchronized boolean isCaughtUp(Watched node) {
     return node.answers()
         && node.figures().map(NodeFigures::ready).orElse(false)

@@ -5,5 +5,5 @@ import dev.mallard.testnet.demo.DemoTransfer.Phase;
 import dev.mallard.testnet.demo.DemoTransfer.Purpose;
 import java.math.BigInteger;
 
-/** A transfer to be sent. */
+/** A transfer that the demo plans to send. */
 public record Order(Route route, Asset asset, BigInteger amount, Purpose purpose, Phase phase) {}

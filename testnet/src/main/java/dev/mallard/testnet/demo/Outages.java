@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** What the demo breaks, and repairs again. */
+/** Injects the demo's node kills and partitions, reverses them, and tracks the fault window. */
 final class Outages {
   private final LocalNetwork network;
   private final NodeWatch watch;
@@ -35,7 +35,8 @@ final class Outages {
   }
 
   /**
-   * Kills a validator of each side: its bridge node, and the chain node beside it if it has one.
+   * Kills one validator of each chain that can spare one: its bridge node, and its chain node if it
+   * has its own.
    */
   void killValidators() throws IOException {
     for (int side = 0; side < network.state().sides().size(); side++) {
@@ -59,7 +60,7 @@ final class Outages {
     return network.state().sides().get(victim.side()).hasOwnChainNode(victim.index());
   }
 
-  /** Starts again what was killed. */
+  /** Restarts the processes that were killed. */
   void restartValidators() throws IOException {
     for (Victim victim : killed) {
       view.onStep("starting " + victim.name() + " again");
@@ -70,7 +71,10 @@ final class Outages {
     }
   }
 
-  /** Cuts one node off from its peers, on the side whose chain goes on. */
+  /**
+   * Partitions one node of the given chain from its peers. The demo passes the chain that is not
+   * halted.
+   */
   void cutOff(int side) throws IOException {
     begin();
     cutOff = choose(side);
@@ -85,7 +89,7 @@ final class Outages {
     return cutOff.isPresent();
   }
 
-  /** Lets it back. */
+  /** Ends the partition, if there is one. */
   void heal() throws IOException {
     if (cutOff.isPresent()) {
       view.onStep("letting " + cutOff.get().name() + " back");
@@ -93,12 +97,15 @@ final class Outages {
     }
   }
 
-  /** Whether all nodes are ready again, and whoever was harmed has all that the others have. */
+  /** Returns whether all nodes are ready and have caught up. */
   boolean hasRecovered() {
     return watch.nodes().stream().allMatch(watch::isCaughtUp);
   }
 
-  /** From now on nothing excuses failed deliveries. */
+  /**
+   * Records which killed nodes have caught up, and moves the end of the fault window to now.
+   * Deliveries that fail later are not tolerated.
+   */
   void end() {
     killed.stream()
         .filter(victim -> watch.isCaughtUp(victim.node()))
@@ -114,17 +121,17 @@ final class Outages {
     }
   }
 
-  /** When something was broken. */
+  /** Returns the period in which faults were active. */
   KillWindow window() {
     return window;
   }
 
-  /** Whether a node that was killed had all that the others had when the trouble was over. */
+  /** Returns whether the named node was killed and had caught up by the end of a fault phase. */
   boolean isCaughtUp(String name) {
     return caughtUp.contains(name);
   }
 
-  /** Names of the nodes that were killed. */
+  /** Returns the names of the nodes that were killed. */
   List<String> killed() {
     return killed.stream().map(Victim::name).toList();
   }

@@ -8,17 +8,17 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a process uses. Memory is known on Linux only ({@code /proc}); other systems tell the
- * processor time alone.
+ * The resource usage of a process. Memory is available only on Linux, from {@code /proc}; other
+ * systems report only the CPU time.
  *
- * @param rssMiB resident memory, −1 if the system does not tell
- * @param cpuSeconds processor time since its start, −1 if the system does not tell
+ * @param rssMiB the resident memory; −1 if unavailable
+ * @param cpuSeconds the CPU time since the process started; −1 if unavailable
  */
 public record ProcessUsage(long rssMiB, double cpuSeconds) {
   private static final long KIB_PER_MIB = 1024;
   private static final double MILLIS = 1000.0;
 
-  /** Of a process that runs now. */
+  /** Reads the current usage of a running process. */
   public static ProcessUsage of(long pid) {
     Optional<Duration> cpu =
         ProcessHandle.of(pid).flatMap(handle -> handle.info().totalCpuDuration());
@@ -27,7 +27,10 @@ public record ProcessUsage(long rssMiB, double cpuSeconds) {
         cpu.map(used -> used.toMillis() / MILLIS).orElse(-1.0));
   }
 
-  /** Resident memory of a process and its children, such as avalanchego's plugin; −1 if unknown. */
+  /**
+   * Returns the resident memory of a process and its descendants, such as avalanchego's plugin, in
+   * MiB; −1 if unknown.
+   */
   public static long treeRssMiB(long pid) {
     return of(pid).rssMiB()
         + ProcessHandle.of(pid).stream()

@@ -7,8 +7,9 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 
 /**
- * What happens, while it happens: on a terminal a few lines that are redrawn below the log, in a
- * plain log the same figures as one line whenever they changed, at most every few seconds.
+ * Shows the progress of a run. On a terminal, it redraws a few lines of live figures below the log.
+ * In a plain log, it prints a one-line summary when the figures change, at most every three
+ * seconds.
  */
 public final class ProgressView implements Progress {
   private static final long PLAIN_GAP_MILLIS = 3_000;
@@ -26,9 +27,9 @@ public final class ProgressView implements Progress {
   private String plainLine = "";
 
   /**
-   * A view that has shown nothing yet.
+   * Creates a view whose elapsed time starts now.
    *
-   * @param terminal whether escape sequences are understood
+   * @param terminal whether the output supports ANSI escape sequences
    */
   public ProgressView(PrintWriter out, boolean terminal, LongSupplier clockMillis) {
     this.out = out;
@@ -38,7 +39,7 @@ public final class ProgressView implements Progress {
     this.plainMillis = startMillis - PLAIN_GAP_MILLIS;
   }
 
-  /** A line that stays. */
+  /** Prints a permanent log line, prefixed with the elapsed seconds. */
   @Override
   public synchronized void onStep(String line) {
     erase();
@@ -47,22 +48,22 @@ public final class ProgressView implements Progress {
     out.flush();
   }
 
-  /** A command of {@code mallard}, and what it has printed. */
+  /** Logs a {@code mallard} command and its output. */
   public void onCommand(String command, String output) {
     onStep("$ mallard " + command);
     output.lines().forEach(line -> onStep("  " + line));
   }
 
   /**
-   * The figures of now.
+   * Shows the current figures.
    *
-   * @param lines for a terminal
-   * @param summary the same in one line
+   * @param lines the figures for a terminal
+   * @param summary the figures in one line, for a plain log
    */
   public synchronized void onFigures(List<String> lines, String summary) {
     if (terminal) {
       erase();
-      out.print(CUT_LINES); // one that went on in the next row would not be taken away
+      out.print(CUT_LINES); // A wrapped line would not be erased completely.
       lines.forEach(line -> out.println("       " + line));
       out.print(WRAP_LINES);
       drawn = lines.size();
@@ -77,7 +78,7 @@ public final class ProgressView implements Progress {
     }
   }
 
-  /** Takes the redrawn lines away. */
+  /** Erases the live figures from the terminal. */
   public synchronized void erase() {
     for (; drawn > 0; drawn--) {
       out.print(LINE_UP + ERASE_LINE);

@@ -9,20 +9,23 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * How long single transfers take from finality to execution.
+ * The latency of single transfers from finality to execution, without and with failed nodes.
  *
- * @param calm while all nodes run
- * @param harmed while the largest stake that may fail is dead on each side
+ * @param calm the latencies while all nodes run
+ * @param harmed the latencies while, on each chain, the largest validator that may fail is down
  */
 public record Promptness(Latencies calm, Latencies harmed) {
   private static final Duration MEASURED = Duration.ofSeconds(20);
 
-  /** What it takes to know that a node is dead. */
+  /** The time that nodes are given to detect that a peer is down. */
   private static final Duration NOTICED = Duration.ofSeconds(5);
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** Kills a node of each side in the middle. */
+  /**
+   * Measures the latencies, kills one node of each chain, and measures again. The nodes are not
+   * restarted.
+   */
   public static Promptness of(LocalNetwork network) throws IOException {
     Latencies calm = measured(network);
     List<NetworkState.Side> sides = network.state().sides();
@@ -36,7 +39,10 @@ public record Promptness(Latencies calm, Latencies harmed) {
     return new Promptness(calm, measured(network));
   }
 
-  /** One transfer a second from each chain. */
+  /**
+   * Sends about one transfer per second from each chain for the measurement period, and returns the
+   * latencies.
+   */
   private static Latencies measured(LocalNetwork network) throws IOException {
     long begin = System.currentTimeMillis();
     try (HonestTraffic traffic = HonestTraffic.start(network.state())) {

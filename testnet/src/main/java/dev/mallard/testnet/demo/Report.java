@@ -2,14 +2,14 @@ package dev.mallard.testnet.demo;
 
 import java.util.List;
 
-/** What a demo or a benchmark on a local network has measured and checked. */
+/** The measurements and check results of a demo or a benchmark on a local network. */
 public interface Report {
-  /** Whether every check held. */
+  /** Returns whether every check passed. */
   boolean isHeld();
 
-  /** For people. */
+  /** Returns the report as human-readable lines. */
   List<String> lines();
 
-  /** For programs. */
+  /** Returns the report as a JSON document. */
   String toJson();
 }

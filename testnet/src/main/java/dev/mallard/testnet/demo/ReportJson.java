@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The report as programs read it; its field names are a promise. */
+/** The JSON form of the demo's report. Its field names are a stable interface. */
 record ReportJson(
     Transfers transfers,
     Bundles bundles,

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The report as people read it. */
+/** Formats the demo's report as human-readable text. */
 record ReportText(DemoReport report) {
   private static final double MILLIS = 1000.0;
 
-  /** Those that fit a terminal of 80 columns; the JSON has them all. */
+  /** The stages shown in the table, limited to fit 80 columns. The JSON report has all stages. */
   private static final List<Stage> STAGES =
       List.of(Stage.FINALIZED, Stage.QUACKED, Stage.EXECUTED, Stage.RECEIPT);
 
-  /** The lines. */
+  /** Returns the lines of the text report. */
   static List<String> of(DemoReport report) {
     ReportText text = new ReportText(report);
     List<String> lines = new ArrayList<>();

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * From which chain to which: by their places in the network.
+ * A direction between two chains, which are identified by their indexes in the network.
  *
- * @param from 0 for the first chain, 1 for the second …
+ * @param from the index of the source chain, counted from 0
  */
 public record Route(int from, int to) {
   /**
-   * All ways between so many chains: first round them, then back, so that neighbours in the list
-   * begin elsewhere.
+   * Returns all routes between the given number of chains. The routes from each chain to the next
+   * come first, and consecutive routes start at different chains.
    */
   public static List<Route> all(int chains) {
     List<Route> routes = new ArrayList<>();
@@ -25,7 +25,7 @@ public record Route(int from, int to) {
     return routes;
   }
 
-  /** Its stream in a network. */
+  /** Returns the id of this route's stream in the given network. */
   StreamId stream(NetworkState state) {
     return new StreamId(state.sides().get(from).id(), state.sides().get(to).id());
   }

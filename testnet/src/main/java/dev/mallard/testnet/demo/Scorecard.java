@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A report of named figures and checks, which a scenario fills as it goes. */
+/** A report of named figures and checks, which a scenario adds while it runs. */
 public final class Scorecard implements Report {
   private final List<Figure> figures = new ArrayList<>();
   private final List<Check> checks = new ArrayList<>();
@@ -20,23 +20,26 @@ public final class Scorecard implements Report {
     section = heading;
   }
 
-  /** Adds a figure. */
+  /** Adds a figure to the current section. */
   public void figure(String name, double value, String unit) {
     figures.add(new Figure(name, value, unit, section));
   }
 
-  /** Adds two percentiles. */
+  /** Adds the p50 and p99 of a lag as two figures. */
   public void lag(String when, Latencies lag) {
     figure("lag " + when + ", p50", (double) lag.p50(), "ms");
     figure("lag " + when + ", p99", (double) lag.p99(), "ms");
   }
 
-  /** Adds a check. */
+  /** Adds the result of a check. */
   public void check(String name, boolean isHeld, String detail) {
     checks.add(new Check(name, isHeld, detail));
   }
 
-  /** That the same changes were made on both sides, and that there were some. */
+  /**
+   * Adds a check that the changes that arrived equal the changes that were made, in order, and that
+   * at least one was made.
+   */
   public <T> void checkSame(String which, List<T> made, List<T> arrived) {
     int differs = Arrays.mismatch(made.toArray(), arrived.toArray());
     check(

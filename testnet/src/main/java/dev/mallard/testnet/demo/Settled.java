@@ -3,16 +3,16 @@ package dev.mallard.testnet.demo;
 import java.util.Map;
 
 /**
- * A transfer and what became of it.
+ * A transfer, its state at the end of the demo, and the times at which it reached each stage.
  *
- * @param stages wall clock of each stage in milliseconds since 1970, the earliest over all nodes
+ * @param stages the earliest time that any node reports for each stage, in Unix milliseconds
  */
 public record Settled(DemoTransfer transfer, TransferState state, Map<Stage, Long> stages) {
   public Settled {
     stages = Map.copyOf(stages);
   }
 
-  /** Stages that the table shows, in order. */
+  /** The stages of a transfer that reports show, in order. */
   public enum Stage {
     SENT,
     FINALIZED,

@@ -8,11 +8,13 @@ import java.util.Locale;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** When each message reached each stage: the earliest that any node says. */
+/**
+ * The time at which each message reached each stage, taken as the earliest that any node reports.
+ */
 public final class StageTimes {
   private final Map<String, Map<Stage, Long>> times = new HashMap<>();
 
-  /** Asks every node for every message it keeps. */
+  /** Reads the stage times of all stored messages from every monitored node. */
   public static StageTimes read(LocalNetwork network, NodeWatch watch) {
     StageTimes result = new StageTimes();
     for (NodeWatch.Watched node : watch.nodes()) {
@@ -36,7 +38,10 @@ public final class StageTimes {
     }
   }
 
-  /** Of messages that were final since then and are executed. */
+  /**
+   * Returns the latencies from finality to execution of the executed messages that were finalized
+   * at or after the given time.
+   */
   Latencies finalizedToExecuted(long sinceMillis) {
     return Latencies.of(
         times.values().stream()
@@ -47,7 +52,7 @@ public final class StageTimes {
                     - stages.getOrDefault(Stage.FINALIZED, 0L)));
   }
 
-  /** Of one transfer; that of sending is this program's own. */
+  /** Returns the stage times of one transfer. The sending time is the demo's own measurement. */
   public Map<Stage, Long> of(DemoTransfer transfer) {
     Map<Stage, Long> stages = new EnumMap<>(Stage.class);
     stages.putAll(times.getOrDefault(transfer.id(), Map.of()));

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the two chains say of one stream, read from their blocks and not from any node.
+ * The history of one stream, read from the blocks of its two chains and not from any bridge node.
  *
- * @param sent indexes in the order in which the source's blocks have them
- * @param deliveries every transaction to the destination's Inbox, in the order of its blocks
- * @param executions entries in the order in which the destination's blocks have them
+ * @param sent the indexes of the sent entries, in the source's block order
+ * @param deliveries every delivery transaction to the destination's Inbox, in block order
+ * @param executions the accepted entries, in the destination's block order
  */
 public record StreamEvidence(
     StreamId stream,
@@ -24,7 +24,10 @@ public record StreamEvidence(
     executions = List.copyOf(executions);
   }
 
-  /** Deliveries that reverted only because earlier ones had carried all their entries. */
+  /**
+   * Returns the deliveries that reverted only because earlier deliveries had already carried all
+   * their entries.
+   */
   public List<DeliveryTransaction> lostRaces() {
     List<DeliveryTransaction> lost = new ArrayList<>();
     long accepted = 0;
@@ -40,13 +43,14 @@ public record StreamEvidence(
   }
 
   /**
-   * A transaction to the Inbox.
+   * A delivery transaction to the Inbox.
    *
-   * @param blockSeconds time of its block
-   * @param revertReason the name of the error, if it reverted
-   * @param firstIndex first entry it carried, whether that was new or not
-   * @param lastIndex last entry it carried
-   * @param gas that it used
+   * @param blockSeconds the timestamp of its block
+   * @param revertReason the name of the error, if the transaction reverted
+   * @param firstIndex the index of the first entry that it carried, even if that was already
+   *     delivered
+   * @param lastIndex the index of the last entry that it carried
+   * @param gas the gas used
    */
   public record DeliveryTransaction(
       String hash,
@@ -57,7 +61,7 @@ public record StreamEvidence(
       long firstIndex,
       long lastIndex,
       long gas) {
-    /** False if it reverted. */
+    /** Returns whether the transaction did not revert. */
     public boolean successful() {
       return revertReason.isEmpty();
     }

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Counts every token over all chains. A native token has no total supply to ask for, so the count
- * follows the one account that sends: what it had is what it has, what it paid for gas and to the
- * Outbox, and the wrapped form on the other chains.
+ * Tracks the supply of every token over all chains. A native token has no total supply to query, so
+ * its count follows the only sending account: the initial balance must equal the current balance,
+ * plus the gas and Outbox fees paid, plus the wrapped supply on the other chains.
  */
 final class SupplyAccounting {
   private final List<ChainUser> users;
   private final List<BigInteger> nativeBefore = new ArrayList<>();
   private final List<BigInteger> tokensBefore = new ArrayList<>();
 
-  /** Counts what there is now. */
+  /** Records the current supplies as the baseline. */
   SupplyAccounting(List<ChainUser> users) throws IOException {
     this.users = List.copyOf(users);
     for (ChainUser home : users) {
@@ -57,7 +57,10 @@ final class SupplyAccounting {
     return held.add(fees).add(home.gasPaid()).add(wrapped(home, Wrapped::coin));
   }
 
-  /** What users can spend of a side's token: all but what is locked, and its wrapped forms. */
+  /**
+   * Returns the circulating supply of a chain's ERC-20 token: the total supply, minus the locked
+   * amount, plus the wrapped supply on the other chains.
+   */
   private BigInteger circulatingTokens(ChainUser home) throws IOException {
     BigInteger supply = ask(home.token(home.side().deployed().token()).totalSupply());
     return supply.subtract(lockedTokens(home)).add(wrapped(home, Wrapped::token));
@@ -68,7 +71,10 @@ final class SupplyAccounting {
     return ask(home.token(contracts.token()).balanceOf(contracts.bridge()));
   }
 
-  /** The supply on all other chains of one of a chain's wrapped tokens. */
+  /**
+   * Returns the total supply, on all other chains, of the wrapped form of one of the origin chain's
+   * tokens.
+   */
   private BigInteger wrapped(ChainUser home, Function<Wrapped, String> which) throws IOException {
     BigInteger sum = BigInteger.ZERO;
     for (ChainUser abroad : users) {

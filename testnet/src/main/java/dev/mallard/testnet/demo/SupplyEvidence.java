@@ -3,12 +3,12 @@ package dev.mallard.testnet.demo;
 import java.math.BigInteger;
 
 /**
- * One token over both chains.
+ * The supply of one token over all chains.
  *
- * @param before what there was of it when the script began
- * @param circulating what users can spend at the end, on both chains together
- * @param locked what the bridge holds at its home at the end
- * @param wrapped what there is of its wrapped form at the end
+ * @param before the circulating supply when the script began
+ * @param circulating the amount that users can spend at the end, on all chains together
+ * @param locked the amount that the bridge holds in escrow on the origin chain at the end
+ * @param wrapped the supply of the wrapped token at the end
  */
 public record SupplyEvidence(
     String token,
@@ -17,7 +17,10 @@ public record SupplyEvidence(
     BigInteger locked,
     BigInteger wrapped) {
 
-  /** Whether nothing of it came into being or vanished: the wrapped form is covered exactly. */
+  /**
+   * Returns whether the circulating supply is unchanged and the locked amount exactly backs the
+   * wrapped supply.
+   */
   public boolean isConserved() {
     return before.equals(circulating) && locked.equals(wrapped);
   }

@@ -21,15 +21,16 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.utils.Numeric;
 
 /**
- * Sends through the TokenBridge contracts of all chains as a test account, and reads what came of
- * it from the chains, not through any node.
+ * Sends transfers from a test account through the TokenBridge contracts of all chains, and reads
+ * their results directly from the chains, not from a bridge node.
  */
 public final class TokenBridgeClient implements TransferSender, AutoCloseable {
-  /** Refunds go to the sender, unless another account is named. */
+  /** The refund address that directs refunds to the sender. */
   private static final String SENDER = BridgeAddress.ZERO.toHex();
 
   /**
-   * Fees paid, in quotes: the price may rise until a block takes it, and what is over comes back.
+   * The multiple of the quoted fee that is paid. The price may rise before a block includes the
+   * transfer, and the excess is refunded.
    */
   private static final BigInteger FEES = BigInteger.TWO;
 
@@ -43,7 +44,12 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
   private final List<ContractLogs> logs = new ArrayList<>();
   private final SupplyAccounting supplies;
 
-  /** Without the past it reads no blocks before the newest: an old network has many. */
+  /**
+   * Connects to all chains of a network.
+   *
+   * @param knowsPast whether to read history from the deployment on; if false, reading starts at
+   *     the newest block, because an old network has many blocks
+   */
   TokenBridgeClient(NetworkState state, boolean knowsPast) throws IOException {
     this.state = state;
     for (NetworkState.Side side : state.sides()) {
@@ -55,12 +61,12 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
     this.supplies = new SupplyAccounting(users);
   }
 
-  /** A client for a running network. */
+  /** Opens a client for a running network that reads history from the deployment on. */
   public static TokenBridgeClient open(NetworkState state) throws IOException {
     return new TokenBridgeClient(state, /* knowsPast= */ true);
   }
 
-  /** The account that sends, the same on all chains. */
+  /** Returns the address of the sending account, which is the same on all chains. */
   public String user() {
     return users.getFirst().wallet().address();
   }
@@ -79,14 +85,14 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
             revert ? HOOK_DATA : "0x"));
   }
 
-  /** Hands a transfer to its chain; its transaction. Does not wait. */
+  /** Submits a transfer to its source chain without waiting, and returns the transaction hash. */
   public String send(DemoSend request) throws IOException {
     return sendMany(request, 1, () -> {});
   }
 
   /**
-   * Hands the same transfer to its chain many times, as fast as it takes them; the last
-   * transaction. The fee is asked once.
+   * Submits the same transfer {@code count} times, as fast as the chain accepts them, and returns
+   * the last transaction hash. The fee is quoted only once.
    */
   String sendMany(DemoSend request, int count, Runnable afterEach) throws IOException {
     ChainUser user = users.get(request.route().from());
@@ -144,7 +150,10 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
     return logs.get(side).sentIndex(users.get(side).chain().awaitReceipt(transaction));
   }
 
-  /** Lets the bridge take tokens; before the first transfer, and when wrapped ones have arrived. */
+  /**
+   * Grants the bridge an ERC-20 approval for the given assets on every chain. Call this before the
+   * first transfer, and again for wrapped tokens once they have arrived.
+   */
   public void approve(List<Asset> assets) throws IOException {
     Parallel.forEach(
         users,
@@ -167,7 +176,7 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
         });
   }
 
-  /** All streams, the one from the first chain to the second first. */
+  /** Returns all streams, starting with the stream from the first chain to the second. */
   public List<StreamId> streams() {
     return Route.all(users.size()).stream().map(this::stream).toList();
   }
@@ -180,17 +189,20 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
     return logs.get(state.sides().indexOf(state.side(chain.value())));
   }
 
-  /** Entries that the source's Outbox has, in order. */
+  /** Returns the indexes of the stream's entries in the source's Outbox, in order. */
   public List<Long> sent(StreamId stream) throws IOException {
     return logs(stream.source()).sent(stream.destination().value());
   }
 
-  /** Entries that the destination's Inbox has accepted, in order. */
+  /** Returns the stream's entries that the destination's Inbox has accepted, in order. */
   public List<StreamEvidence.Execution> executions(StreamId stream) throws IOException {
     return logs(stream.destination()).executions(stream.source().value());
   }
 
-  /** The index of the last of them, by one cheap call. */
+  /**
+   * Returns the index of the last entry that the route's Inbox has accepted, using one inexpensive
+   * call.
+   */
   long lastExecuted(Route route) throws IOException {
     ChainUser there = users.get(route.to());
     Inbox inbox = there.chain().load(Inbox::load, there.side().deployed().inbox());
@@ -199,24 +211,33 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
         .longValueExact();
   }
 
-  /** Every transaction to the destination's Inbox about a stream, in order; reads all blocks. */
+  /**
+   * Returns every delivery transaction of the stream, in order. This reads all blocks of the
+   * destination.
+   */
   public List<StreamEvidence.DeliveryTransaction> deliveries(StreamId stream) throws IOException {
     return logs(stream.destination()).deliveries(stream.source().value());
   }
 
-  /** Finds why new deliveries failed. Call it often: chain nodes prune the state that tells. */
+  /**
+   * Caches the revert reasons of newly failed deliveries. Call this often, because chain nodes
+   * prune the state that is needed to determine them.
+   */
   void noteRevertReasons() throws IOException {
     for (ContractLogs chain : logs) {
       chain.noteRevertReasons();
     }
   }
 
-  /** Entries of the stream whose sender got back what it had sent. */
+  /**
+   * Returns the indexes of the stream's entries whose answer the sender has handled. A transfer
+   * among them that was not executed has been refunded.
+   */
   Set<Long> refunded(StreamId stream) throws IOException {
     return logs(stream.source()).refunded(stream.destination().value());
   }
 
-  /** Every token over all chains. */
+  /** Returns the supply of every token over all chains. */
   public List<SupplyEvidence> supplies() throws IOException {
     return supplies.read();
   }

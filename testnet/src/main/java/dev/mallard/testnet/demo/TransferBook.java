@@ -9,28 +9,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The transfers sent so far and their states by the chains' word. */
+/** Tracks the transfers sent so far and their states, as read from the chains. */
 public final class TransferBook {
   private final TokenBridgeClient chains;
   private final List<DemoTransfer> transfers = new ArrayList<>();
   private Map<String, TransferState> states = Map.of();
 
-  /** An empty book. */
   public TransferBook(TokenBridgeClient chains) {
     this.chains = chains;
   }
 
-  /** A transfer is in a block. */
+  /** Records a transfer that a block has included. */
   public void onSent(DemoTransfer transfer) {
     transfers.add(transfer);
   }
 
-  /** All so far, in the order sent. */
+  /** Returns all transfers so far, in the order in which they were sent. */
   public List<DemoTransfer> transfers() {
     return List.copyOf(transfers);
   }
 
-  /** Reads the states again. */
+  /** Reads the current states of the transfers from the chains. */
   public void refresh() throws IOException {
     Map<String, TransferState> now = new HashMap<>();
     for (StreamId stream : chains.streams()) {
@@ -49,17 +48,17 @@ public final class TransferBook {
     return refunded.contains(execution.index()) ? TransferState.REFUNDED : TransferState.REFUND_DUE;
   }
 
-  /** The state of one, as last read. */
+  /** Returns a transfer's state as of the last refresh. */
   public TransferState state(DemoTransfer transfer) {
     return states.getOrDefault(transfer.id(), TransferState.SENT);
   }
 
-  /** Whether nothing more will happen to any of them. */
+  /** Returns whether every transfer had reached a final state at the last refresh. */
   public boolean isSettled() {
     return transfers.stream().allMatch(transfer -> state(transfer).isSettled());
   }
 
-  /** How many are in a state, as last read. */
+  /** Returns the number of transfers in the given state as of the last refresh. */
   public long count(TransferState state) {
     return transfers.stream().filter(transfer -> state(transfer) == state).count();
   }

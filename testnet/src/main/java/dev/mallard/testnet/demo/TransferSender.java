@@ -5,15 +5,21 @@ import java.io.IOException;
 /** Sends the demo's transfers. */
 public interface TransferSender {
   /**
-   * Hands a transfer to its chain; its transaction. Does not wait.
+   * Submits a transfer to its source chain without waiting, and returns the transaction hash.
    *
-   * @param deadlineSeconds latest arrival, seconds since 1970; 0 for none
+   * @param deadlineSeconds the latest time of delivery, in Unix seconds; 0 for none
    */
   String send(Order order, long deadlineSeconds) throws IOException;
 
-  /** Waits for its block; true if that came after the deadline, so that the Outbox refused it. */
+  /**
+   * Waits until the transaction is mined, and returns whether the Outbox rejected it because its
+   * block came after the deadline.
+   */
   boolean isMinedTooLate(Order order, String transaction, long deadlineSeconds) throws IOException;
 
-  /** The entry that a transaction on a side made, once it is in a block. */
+  /**
+   * Waits until a transaction on the given chain is mined, and returns the index of the entry that
+   * it created.
+   */
   long awaitIndex(int side, String transaction) throws IOException;
 }

@@ -1,17 +1,17 @@
 package dev.mallard.testnet.demo;
 
-/** Where a transfer stands, by what the chains say. */
+/** The state of a transfer, as read from the chains. */
 public enum TransferState {
-  /** In the source's Outbox, not yet in the destination's Inbox. */
+  /** The transfer is in the source's Outbox, but not yet in the destination's Inbox. */
   SENT,
-  /** Failed or expired at the destination; the refund has not come back yet. */
+  /** The transfer failed or expired at the destination, and the refund is pending. */
   REFUND_DUE,
-  /** The recipient has it. */
+  /** The recipient has received the tokens. */
   EXECUTED,
-  /** The sender has it back. */
+  /** The sender has been refunded. */
   REFUNDED;
 
-  /** Whether nothing more will happen to it. */
+  /** Returns whether this is a final state. */
   public boolean isSettled() {
     return this == EXECUTED || this == REFUNDED;
   }

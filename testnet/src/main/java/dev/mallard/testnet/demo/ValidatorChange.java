@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How validators came and went during the demo.
+ * The result of the demo's validator set changes.
  *
- * @param epochs that began, in order of the chains
- * @param impossible what the stakes don't allow, in words
- * @param failed what should have happened and did not, in words
+ * @param epochs the epochs that began, in chain order
+ * @param impossible descriptions of the changes that were skipped because the stakes do not allow
+ *     them
+ * @param failed descriptions of the changes that were attempted and failed
  */
 public record ValidatorChange(
     List<EpochChange> epochs, List<String> impossible, List<String> failed) {
-  /** Before anybody has come or gone. */
+  /** The result before any validator set has changed. */
   static final ValidatorChange NONE = new ValidatorChange(List.of(), List.of(), List.of());
 
   public ValidatorChange {
@@ -22,7 +23,7 @@ public record ValidatorChange(
     failed = List.copyOf(failed);
   }
 
-  /** Both together. */
+  /** Returns the concatenation of this result and another. */
   ValidatorChange plus(ValidatorChange other) {
     return new ValidatorChange(
         both(epochs, other.epochs), both(impossible, other.impossible), both(failed, other.failed));

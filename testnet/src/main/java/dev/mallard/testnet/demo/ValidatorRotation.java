@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Changes who validates one chain of a running network. Each new key gets a node of its own; nodes
- * of who has left run on.
+ * Changes the validator set of one chain in a running network. Each new key gets its own bridge
+ * node, and the nodes of exited validators keep running.
  */
 final class ValidatorRotation {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** Between two polls of all validators, which take many requests. */
+  /** The interval between two polls of all validators. Each poll takes many requests. */
   private static final Duration POLL = Duration.ofSeconds(1);
 
   private final LocalNetwork network;
@@ -40,7 +40,10 @@ final class ValidatorRotation {
     this.validators = new ValidatorClient(network.folder(), side());
   }
 
-  /** Changes the validators of the first two chains at once, each in another way. */
+  /**
+   * Changes the validator sets of the first two chains concurrently. On the first, one validator
+   * joins and another leaves. On the second, a key is replaced and half of the stake moves.
+   */
   static ValidatorChange play(LocalNetwork network, Progress progress) throws IOException {
     List<ValidatorChange> both =
         Parallel.map(List.of(0, 1), side -> new ValidatorRotation(network, side, progress).run());
@@ -69,7 +72,10 @@ final class ValidatorRotation {
     progress.onStep("chain " + side().chainId() + ": " + what);
   }
 
-  /** One validator joins with a node of its own, another leaves and is paid back. */
+  /**
+   * Adds a validator with its own node, removes another if the stakes allow it, and withdraws the
+   * exited validator's bond.
+   */
   private void joinAndLeave() throws IOException {
     Side before = side();
     List<BigInteger> stakes = before.stakes();
@@ -98,7 +104,7 @@ final class ValidatorRotation {
     }
   }
 
-  /** One validator changes its key, and half of the stake goes to others. */
+  /** Replaces one validator's key, and moves half of the stake to the remaining validators. */
   private void rekeyAndHandOver() throws IOException {
     Side before = side();
     List<BigInteger> stakes = before.stakes();
@@ -135,7 +141,10 @@ final class ValidatorRotation {
     return node;
   }
 
-  /** Until an epoch has begun with all that was changed. */
+  /**
+   * Waits until an epoch has begun that reflects all changes. Ends the current epoch once all
+   * changes count.
+   */
   private void awaitEpoch() throws IOException {
     await(
         "an epoch begins with the new validators",
@@ -155,7 +164,10 @@ final class ValidatorRotation {
     return member.stake().equals(member.isListed() ? member.bonded() : BigInteger.ZERO);
   }
 
-  /** Whether the next epoch has it with all its stake. */
+  /**
+   * Returns whether the next epoch would reflect the member's change: it is leaving, or it has a
+   * recent heartbeat and all its stake counts.
+   */
   private static boolean counts(EpochOutlook.Member member, EpochOutlook outlook) {
     return !member.isListed() || (member.isAwake() && !member.countsFrom().isAfter(outlook.now()));
   }
@@ -165,7 +177,10 @@ final class ValidatorRotation {
     tell(what);
   }
 
-  /** Every epoch but the first, once all other chains have taken it up. */
+  /**
+   * Waits until all other chains have adopted the newest epoch, and returns the records of every
+   * epoch but the first.
+   */
   private List<EpochChange> epochs() throws IOException {
     List<EpochChange> epochs = new ArrayList<>();
     try (EpochRecords records = new EpochRecords(side(), network.state().others(side()))) {

@@ -6,18 +6,22 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Which nodes the demo kills. */
+/** Selects the nodes that the demo kills. */
 public final class Victims {
   private Victims() {}
 
-  /** A validator whose chain node can be asked all the time: the first that is not killed. */
+  /**
+   * Returns the index of the first validator that is never killed, so that its chain node is always
+   * reachable.
+   */
   public static int spared(List<BigInteger> stakes) {
     return stakes.size() > 1 && choose(stakes).orElse(-1) == 0 ? 1 : 0;
   }
 
   /**
-   * The node of a side with the most stake that may fail, u at the most: the more stake, the more
-   * it sends and submits, so the more is missed. Empty if every node holds more than u.
+   * Returns the index of the validator with the largest stake of at most {@code u}, or empty if
+   * every stake exceeds {@code u}. The largest is chosen because it sends and submits the most, so
+   * its failure has the greatest effect.
    */
   public static OptionalInt choose(List<BigInteger> stakes) {
     BigInteger total = stakes.stream().reduce(BigInteger.ZERO, BigInteger::add);

@@ -12,15 +12,21 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Lets one validator of a chain after the other leave, and come back with another stake; where
- * nobody can leave, one gets more. What has to be done next is read from the chain, so whoever was
- * interrupted goes on.
+ * Keeps changing one chain's validator set. Validators leave in turn and rejoin with a different
+ * stake; if none can leave, one adds stake. The next step is derived from the chain's state, so an
+ * interrupted run can resume.
  */
 final class ChainChurn implements AutoCloseable {
-  /** With less, the epoch doesn't end early. */
+  /**
+   * A leaving validator needs at least 1/20 of the total stake; a smaller change does not end the
+   * epoch early.
+   */
   private static final BigInteger PARTS_MAX = BigInteger.valueOf(20);
 
-  /** With more, the epoch doesn't end before others come. */
+  /**
+   * A leaving validator needs less than 1/3 of the total stake; otherwise the epoch does not end
+   * until other stake joins.
+   */
   private static final BigInteger PARTS_MIN = BigInteger.valueOf(3);
 
   private final Side side;
@@ -39,7 +45,10 @@ final class ChainChurn implements AutoCloseable {
     this.told = records.newest();
   }
 
-  /** Changes something; does nothing while a bond is still held. */
+  /**
+   * Makes the next change to the validator set. Changes nothing while an exited validator's bond is
+   * still unbonding.
+   */
   void change() throws IOException {
     if (told < records.newest() && !records.behind(told + 1).isEmpty()) {
       String epoch = "chain " + side.chainId() + ", epoch " + (told + 1);
@@ -69,7 +78,10 @@ final class ChainChurn implements AutoCloseable {
     desk.add(node, third(node).max(BigInteger.ONE));
   }
 
-  /** A third more than in the beginning, or a third less. */
+  /**
+   * Returns the stake with which a validator rejoins: 1/3 below its initial stake if it had more
+   * than that before, otherwise 1/3 above.
+   */
   private static BigInteger other(Node node, BigInteger before) {
     BigInteger usual = new BigInteger(node.stake());
     return before.compareTo(usual) > 0 ? usual.subtract(third(node)) : usual.add(third(node));
@@ -79,7 +91,10 @@ final class ChainChurn implements AutoCloseable {
     return new BigInteger(node.stake()).divide(BigInteger.valueOf(3));
   }
 
-  /** Ends the epoch if it may end, and tells of those that all chains have taken up. */
+  /**
+   * Ends the epoch if the registry allows it, and reports each new epoch that all other chains have
+   * adopted.
+   */
   void look() throws IOException {
     desk.endEpoch();
     while (told < records.newest() && records.behind(told + 1).isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Gives every chain of a running network another epoch twice a minute. */
+/** Changes the validator set of every chain in a running network every 30 seconds. */
 public final class Churn implements AutoCloseable {
   private static final Duration EPOCH = Duration.ofSeconds(30);
   private static final Duration LOOK = Duration.ofSeconds(1);
@@ -19,9 +19,9 @@ public final class Churn implements AutoCloseable {
   private final Consumer<String> tell;
 
   /**
-   * Looks at who validates.
+   * Connects to the network's chains and reads their current epochs.
    *
-   * @param tell hears of each epoch
+   * @param tell receives a line for each new epoch and each error
    */
   public Churn(LocalNetwork network, Consumer<String> tell) throws IOException {
     this.tell = tell;
@@ -31,7 +31,7 @@ public final class Churn implements AutoCloseable {
     }
   }
 
-  /** Goes on until the thread is interrupted. */
+  /** Keeps changing the validator sets until the thread is interrupted. */
   public void run() throws InterruptedException {
     while (true) {
       long end = System.nanoTime() + EPOCH.toNanos();
@@ -43,7 +43,10 @@ public final class Churn implements AutoCloseable {
     }
   }
 
-  /** A chain that is unreachable for a while doesn't end the others' epochs. */
+  /**
+   * Runs a job for each chain. Errors are only reported, so that an unreachable chain does not stop
+   * the epochs of the others.
+   */
   private void each(Parallel.Job<ChainChurn> job) {
     for (ChainChurn chain : chains) {
       try {

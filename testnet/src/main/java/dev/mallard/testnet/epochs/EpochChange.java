@@ -3,11 +3,11 @@ package dev.mallard.testnet.epochs;
 import java.util.List;
 
 /**
- * An epoch of one chain, as all chains have it on record.
+ * The start of an epoch on one chain, and its adoption by the other chains.
  *
- * @param gas of the transaction that began it
- * @param changes who came, who left, and whose stake is another, in words
- * @param takenUp by every other chain
+ * @param gas the gas used by the transaction that began the epoch
+ * @param changes descriptions of the validators that joined, left or changed their stake
+ * @param takenUp the adoption by each other chain
  */
 public record EpochChange(
     long chain, long epoch, long gas, List<String> changes, List<TakenUp> takenUp) {
@@ -17,24 +17,24 @@ public record EpochChange(
   }
 
   /**
-   * Another chain trusts the new validators.
+   * The adoption of the new validator set by another chain.
    *
-   * @param seconds after the epoch began, by the clocks of both chains
-   * @param gas of the transaction by which it learned of them
+   * @param seconds the time since the epoch began, by the block timestamps of the two chains
+   * @param gas the gas used by the transaction that delivered the new set
    */
   public record TakenUp(long chain, long seconds, long gas) {}
 
-  /** How long until every other chain had taken it up. */
+  /** Returns the seconds until every other chain had adopted the epoch. */
   public long secondsToAll() {
     return takenUp.stream().mapToLong(TakenUp::seconds).max().orElse(0);
   }
 
-  /** Of all chains together. */
+  /** Returns the gas that the epoch change used on all chains together. */
   public long gasOfAll() {
     return gas + takenUp.stream().mapToLong(TakenUp::gas).sum();
   }
 
-  /** All of it in a line. */
+  /** Returns a one-line description of the change and its adoptions. */
   String line() {
     StringBuilder line = new StringBuilder("chain " + chain + ", epoch " + epoch + ": ");
     line.append(String.join(", ", changes) + "; ended with " + gas + " gas");

@@ -23,7 +23,10 @@ import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
-/** What the chains of a network have on record of one chain's epochs. */
+/**
+ * Reads the history of one chain's epochs from its StakeRegistry and from the other chains'
+ * Inboxes.
+ */
 public final class EpochRecords implements AutoCloseable {
   private final Side side;
   private final ChainClient chain;
@@ -31,10 +34,10 @@ public final class EpochRecords implements AutoCloseable {
   private final List<Other> others = new ArrayList<>();
   private final Map<BridgeAddress, String> names = new HashMap<>();
 
-  /** Wei in a unit of {@code --stakes}. */
+  /** The number of wei in one unit of {@code --stakes}. */
   private final BigInteger unit;
 
-  /** Another chain, which has to take up each new stake table. */
+  /** A connected chain, which must adopt each new validator set. */
   private record Other(long id, ChainClient chain, Contracts contracts) {
     Inbox inbox() {
       return chain.load(Inbox::load, contracts.inbox());
@@ -42,8 +45,10 @@ public final class EpochRecords implements AutoCloseable {
   }
 
   /**
-   * @param side whose epochs
-   * @param others the chains that it is connected to
+   * Opens connections to the given chains.
+   *
+   * @param side the chain whose epochs are read
+   * @param others the chains that are connected to it
    */
   public EpochRecords(Side side, List<Side> others) {
     this.side = side;
@@ -58,12 +63,12 @@ public final class EpochRecords implements AutoCloseable {
     }
   }
 
-  /** The present epoch. */
+  /** Returns the chain's current epoch. */
   public long newest() throws IOException {
     return ask(registry.epoch()).longValueExact();
   }
 
-  /** The chains that have not taken up an epoch. */
+  /** Returns the ids of the chains that have not yet adopted the given epoch. */
   public List<Long> behind(long epoch) throws IOException {
     List<Long> behind = new ArrayList<>();
     for (Other other : others) {
@@ -75,7 +80,7 @@ public final class EpochRecords implements AutoCloseable {
     return behind;
   }
 
-  /** An epoch that all others have taken up. */
+  /** Reads the record of an epoch, which all other chains must already have adopted. */
   public EpochChange read(long epoch) throws IOException {
     Log begun =
         find(
@@ -132,7 +137,7 @@ public final class EpochRecords implements AutoCloseable {
     return changes.isEmpty() ? List.of("nobody came or went") : changes;
   }
 
-  /** The key that was given the bond of another one. */
+  /** Returns the key that replaced the given key and took over its bond, if any. */
   private Optional<BridgeAddress> successor(BridgeAddress key) throws IOException {
     return chain
         .events(

@@ -23,18 +23,21 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Changes who validates on one chain of a running network. All bonds there belong to the test
- * account that has set the chain up; where the chain has a staking module, validators' operators
- * delegate there instead.
+ * Changes the validators of one chain in a running network. All bonds belong to the test account
+ * that set up the chain. On a chain with a staking module, the validators' operators delegate in
+ * the module instead.
  */
 public final class ValidatorClient implements AutoCloseable {
-  /** For an epoch to end, all chains to hear of it, and the bond to be free. */
+  /**
+   * The time allowed for an epoch to end, for all chains to adopt the next one, and for unbonding
+   * to complete.
+   */
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static final Duration POLL = Duration.ofMillis(500);
   private static final int OWNER = 0;
 
-  /** What the account of a new key gets for its transactions, wei. */
+  /** The gas funds that the account of a new key receives, in wei. */
   private static final BigInteger GAS_FUNDS = BigInteger.TEN.pow(20);
 
   private final NetworkFolder folder;
@@ -42,10 +45,12 @@ public final class ValidatorClient implements AutoCloseable {
   private final BridgeAddress address;
   private final StakeRegistry registry;
 
-  /** Where the chain nodes' folders are, if the chain has a staking module. */
+  /**
+   * The parent of the chain nodes' home folders; present only if the chain has a staking module.
+   */
   private final Optional<Path> homes;
 
-  /** Opens the chain of a side. */
+  /** Connects to the given side's chain. */
   public ValidatorClient(NetworkFolder folder, Side side) {
     this.folder = folder;
     this.chain = side.client();
@@ -54,27 +59,27 @@ public final class ValidatorClient implements AutoCloseable {
     this.homes = side.chainNodes().getFirst().home().map(Path::getParent);
   }
 
-  /** Stake in the units of {@code --stakes}. */
+  /** Converts a stake from wei to the units of {@code --stakes}. */
   BigInteger units(BigInteger wei) {
     return homes.isPresent() ? wei.divide(StakingModule.VOTE) : wei;
   }
 
-  /** Who validates, and who will. */
+  /** Returns the current validator set and the prospects for the next epoch. */
   public EpochOutlook outlook() throws IOException {
     return EpochOutlook.read(address, chain, Optional.empty());
   }
 
-  /** What is known of a validator; empty if nothing is bonded for it. */
+  /** Returns the registry's record of a node's validator, or empty if it has no bond. */
   static Optional<EpochOutlook.Member> member(EpochOutlook outlook, Node node) {
     return outlook.member(BridgeAddress.fromHex(node.key()));
   }
 
   /**
-   * Gives a validator another stake, and waits where the chain makes it wait: a bond is paid back
-   * whole or not at all, so whoever is to have less leaves and comes back.
+   * Sets a validator's stake, waiting for unbonding if necessary. A bond can only be withdrawn in
+   * full, so a validator lowers its bond by leaving and rejoining.
    *
-   * @param stake in units; 0 to let it leave
-   * @throws IOException if the chain doesn't let it leave in time; done again, this goes on there
+   * @param stake the new stake in the units of {@code --stakes}; 0 to leave
+   * @throws IOException if the bond cannot be withdrawn in time; calling again resumes the change
    */
   public void change(Node node, BigInteger stake) throws IOException {
     BigInteger bonded = units(registration(node).bonded());
@@ -101,7 +106,7 @@ public final class ValidatorClient implements AutoCloseable {
     return payBack(node);
   }
 
-  /** Fills the account that pays for what a node does. */
+  /** Funds the account that pays for a node's transactions. */
   public void fund(Node node) throws IOException {
     fund(BridgeAddress.fromHex(node.key()), GAS_FUNDS);
   }
@@ -110,7 +115,10 @@ public final class ValidatorClient implements AutoCloseable {
     carryOut(new Registration(address, Wallet.open(chain, OWNER), account).funding(wei));
   }
 
-  /** Bonds so many units for a validator, in all, and tells where its node is. */
+  /**
+   * Raises a validator's bond to the given total, in the units of {@code --stakes}, and registers
+   * its node's endpoint. With a staking module, it sets the operator's delegation to that total.
+   */
   public void join(Node node, BigInteger stake) throws IOException {
     if (homes.isPresent()) {
       StakingModule operator = operator(node, homes.get());
@@ -131,30 +139,35 @@ public final class ValidatorClient implements AutoCloseable {
     carryOut(registration(node).joining(keys.bridge(), node.endpoint(), bond));
   }
 
-  /** More stake is noted only some time after the last that was. */
+  /**
+   * Registers the validator, and returns whether the registry has recorded the given stake. The
+   * registry records an increase only some time after the previous one.
+   */
   private boolean isNoted(Node node, BigInteger wei) throws IOException {
     register(node, BigInteger.ZERO);
     return registration(node).bonded().equals(wei);
   }
 
-  /** Bonds so many units more for a validator. */
+  /** Adds the given stake, in the units of {@code --stakes}, to a validator's bond. */
   public void add(Node node, BigInteger stake) throws IOException {
     join(node, units(registration(node).bonded()).add(stake));
   }
 
-  /** Gives the bond of a validator to the key of another node, which has coins. */
+  /** Moves a validator's bond to the key of another node, whose account must already be funded. */
   public void replaceKey(Node old, Node next) throws IOException {
     ValidatorKeys keys = ValidatorKeys.load(folder.node(next.name()));
     carryOut(registration(old).replacement(keys.bridge()));
     join(next, units(registration(next).bonded()));
   }
 
-  /** It is not in the next epoch. */
+  /** Removes a validator from the set as of the next epoch. */
   public void leave(Node node) throws IOException {
     carryOut(registration(node).leaving());
   }
 
-  /** Pays the bond of a validator back that has left; false if it is not free yet. */
+  /**
+   * Withdraws the bond of an exited validator. Returns false if its unbonding period has not ended.
+   */
   public boolean payBack(Node node) throws IOException {
     EpochOutlook outlook = outlook();
     Optional<EpochOutlook.Member> member = member(outlook, node);
@@ -166,7 +179,10 @@ public final class ValidatorClient implements AutoCloseable {
     return true;
   }
 
-  /** Ends the epoch if it may end. Nodes do so too, and who comes second finds it ended. */
+  /**
+   * Ends the epoch if the registry allows it. Nodes also end epochs, so losing that race is not an
+   * error.
+   */
   public void endEpoch() throws IOException {
     String end = registry.endEpoch().encodeFunctionCall();
     if (chain.refusal(address.toHex(), end).isEmpty()) {
@@ -180,14 +196,20 @@ public final class ValidatorClient implements AutoCloseable {
     }
   }
 
-  /** Opened each time: others may send from the account too. */
+  /**
+   * Returns the registration of a node's key. The owner's wallet is opened on every call, because
+   * other clients may send from the same account.
+   */
   private Registration registration(Node node) throws IOException {
     Wallet owner =
         homes.isPresent() ? operator(node, homes.get()).wallet() : Wallet.open(chain, OWNER);
     return new Registration(address, owner, BridgeAddress.fromHex(node.key()));
   }
 
-  /** Who has registered a key, or else operates the chain node with the bridge node's number. */
+  /**
+   * Returns the operator that registered a node's key or, for an unregistered key, the operator of
+   * the chain node with the same index.
+   */
   private StakingModule operator(Node node, Path among) throws IOException {
     BridgeAddress owner = BridgeAddress.fromHex(ask(registry.ownerOf(node.key())));
     if (owner.equals(BridgeAddress.ZERO)) {

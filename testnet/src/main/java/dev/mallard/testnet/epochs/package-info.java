@@ -1,4 +1,4 @@
-/** Validators of a running local network come and go. */
+/** Changes the validator sets of a running local network, and reads the resulting epochs. */
 @NullMarked
 package dev.mallard.testnet.epochs;
 

@@ -26,8 +26,8 @@ import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.abi.datatypes.generated.Uint64;
 
 /**
- * An etcd cluster, whose members may crash, and an EVM chain, whose validators may be Byzantine:
- * writes are messages to a contract, and back.
+ * A demo that connects a crash-tolerant etcd cluster to a Byzantine-tolerant EVM chain. Writes to
+ * etcd become messages to a contract, and the contract's messages become writes to etcd.
  */
 public final class ContractDemo {
   private static final int WRITES = 15;
@@ -40,7 +40,7 @@ public final class ContractDemo {
   private final List<History.Write> sentBack = new ArrayList<>();
   private final Scorecard report = new Scorecard();
 
-  /** Deploys the contract. */
+  /** Deploys the {@code SharedKeys} contract. */
   private ContractDemo(LocalNetwork network, ProgressView view, EtcdCluster cluster, ChainUser user)
       throws IOException {
     this.network = network;
@@ -54,7 +54,7 @@ public final class ContractDemo {
     this.keys = user.chain().load(SharedKeys::load, contract);
   }
 
-  /** Plays it on a network of a cluster and a chain, in either order. */
+  /** Runs the demo on a network of one etcd cluster and one EVM chain, in either order. */
   public static Report play(LocalNetwork network, ProgressView view) throws IOException {
     List<NetworkState.Side> sides = network.state().sides();
     int side = sides.indexOf(network.state().ledgers().getFirst());

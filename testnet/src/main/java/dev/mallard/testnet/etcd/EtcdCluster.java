@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An etcd cluster of a local network, as a scenario uses it. A member and its bridge node are a
- * machine. Scenarios talk to the first machine, and spare it; the leader's is the last.
+ * A scenario's handle on an etcd cluster of a local network. A "machine" is an etcd member together
+ * with its bridge node. Scenarios send their requests to the first machine and keep it running. The
+ * machine of the initial sync leader is listed last.
  */
 final class EtcdCluster implements AutoCloseable {
   private final LocalNetwork network;
@@ -49,7 +50,10 @@ final class EtcdCluster implements AutoCloseable {
         .toList();
   }
 
-  /** The machine that leads now, unless that is the first; then another. */
+  /**
+   * Returns the machine to kill: that of the current sync leader, or another if the leader is on
+   * the first machine.
+   */
   int victim() throws IOException {
     return leaderLast(machines.stream().skip(1), client()).getLast();
   }
@@ -66,7 +70,7 @@ final class EtcdCluster implements AutoCloseable {
     return state().chainId();
   }
 
-  /** Their indexes. */
+  /** Returns the indexes of the machines, with that of the initial sync leader last. */
   List<Integer> machines() {
     return machines;
   }
@@ -75,12 +79,12 @@ final class EtcdCluster implements AutoCloseable {
     return id() + "-" + machine;
   }
 
-  /** As in {@code chain.ledger}. */
+  /** Returns the first machine's ledger URL, in the format of {@code chain.ledger}. */
   String ledger() {
     return state().chainNodeOf(machines.getFirst()).rpcUrl();
   }
 
-  /** The first member's client port. */
+  /** Returns the host and client port of the first machine's etcd member. */
   String address() {
     return "127.0.0.1:" + URI.create(ledger()).getPort();
   }
@@ -97,7 +101,7 @@ final class EtcdCluster implements AutoCloseable {
     return EtcdChain.ctl(state().chainNodeOf(machines.getFirst()), words);
   }
 
-  /** With kill -9, the member first. */
+  /** Kills a machine with {@code kill -9}: first the etcd member, then its bridge node. */
   void kill(int machine) throws IOException {
     network.killChainNode(side, machine);
     network.killNode(side, machine);
@@ -107,7 +111,7 @@ final class EtcdCluster implements AutoCloseable {
     machines.forEach(machine -> network.killNode(side, machine));
   }
 
-  /** Starts its nodes with the JVM options of an operator's. */
+  /** Starts the cluster's bridge nodes with the JVM options of an operator's installation. */
   void startInstalledNodes() throws IOException {
     for (int machine : machines) {
       network.restartNode(side, machine, JavaCommand.INSTALLED);
@@ -118,12 +122,14 @@ final class EtcdCluster implements AutoCloseable {
     return state().nodes().stream().map(node -> ProcessUsage.of(node.process().pid()));
   }
 
-  /** For a heading. */
+  /** Describes the cluster's size for a report heading. */
   String size() {
     return machines.size() + (machines.size() == 1 ? " member" : " members") + " a side";
   }
 
-  /** What the first member has written to its write-ahead log so far. */
+  /**
+   * Returns the number of bytes that the first machine's member has written to its write-ahead log.
+   */
   double walBytes() throws IOException {
     String metric = "etcd_disk_wal_write_bytes_total ";
     try (InputStream page = URI.create("http://" + address() + "/metrics").toURL().openStream()) {
@@ -136,7 +142,10 @@ final class EtcdCluster implements AutoCloseable {
     }
   }
 
-  /** Starts a mirror of a prefix to a cluster without authentication. */
+  /**
+   * Starts mirroring a prefix to a cluster that has no authentication and therefore cannot be
+   * fenced.
+   */
   void mirror(String prefix, EtcdCluster copy) throws IOException {
     CommandResult.mallard(
             "mirror",
@@ -165,7 +174,7 @@ final class EtcdCluster implements AutoCloseable {
     }
   }
 
-  /** Whether it holds a consistent and recent revision of another cluster. */
+  /** Returns whether this cluster holds a consistent and recent revision of the other cluster. */
   boolean isCopyOf(EtcdCluster other) throws IOException {
     Sharing sharing = new Sharing((EtcdLedger) desk.ledger(), desk, other.state().id());
     return SharingStatus.of(sharing, 1).trouble().isEmpty();
@@ -179,12 +188,15 @@ final class EtcdCluster implements AutoCloseable {
     client().commit(new Transaction().put(Key.of(key), value));
   }
 
-  /** Empty if there is no such key. */
+  /** Returns the value of a key, or an empty string if the key does not exist. */
   String get(String key) throws IOException {
     return client().get(Key.of(key)).map(KeyValue::text).orElse("");
   }
 
-  /** Returns when all that was written here below a prefix has reached another cluster's. */
+  /**
+   * Writes a marker key under {@code prefix} and waits until it appears under the given prefix of
+   * the other cluster, which shows that all earlier writes have arrived.
+   */
   void flush(String prefix, EtcdCluster other, String there) throws IOException {
     String mark = Long.toString(System.nanoTime());
     network.await(

@@ -14,14 +14,20 @@ import java.util.zip.CRC32C;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What has happened below a prefix, by etcd's own records.
+ * The writes under a key prefix, read from etcd's revision history.
  *
- * @param ends after how many writes each revision ends
+ * @param ends the number of writes at the end of each revision, which marks the transaction
+ *     boundaries
  */
 record History(List<Write> writes, Set<Integer> ends) {
   private static final int PAGE_KEYS = 1_000;
 
-  /** A change of a key without its prefix: a checksum of its value, or -1 for a deletion. */
+  /**
+   * One change to a key.
+   *
+   * @param key the key without its prefix
+   * @param checksum the CRC32C of the value, or -1 for a deletion
+   */
   record Write(Key key, long checksum) {
     static Write of(Key key, Bytes value, boolean isDeleted) {
       CRC32C checksum = new CRC32C();
@@ -34,7 +40,10 @@ record History(List<Write> writes, Set<Integer> ends) {
     }
   }
 
-  /** Behind a revision, and until now. */
+  /**
+   * Reads the writes under a prefix from the revision that follows {@code after} up to the current
+   * revision.
+   */
   static History of(EtcdCluster cluster, String below, long after) throws IOException {
     Key prefix = Key.of(below);
     History history = new History(new ArrayList<>(), new HashSet<>(Set.of(0)));
@@ -54,7 +63,7 @@ record History(List<Write> writes, Set<Integer> ends) {
     return history;
   }
 
-  /** What has come of it: the keys that are there now. */
+  /** Returns the keys that currently exist under a prefix, with the checksums of their values. */
   static List<Write> keys(EtcdCluster cluster, String below) throws IOException {
     Key prefix = Key.of(below);
     List<Write> keys = new ArrayList<>();

@@ -16,19 +16,24 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The mirror's throughput beside that of etcd's own {@code make-mirror}, and beside what a cluster
- * takes from clients, with values of 1 KB. Clients, members and nodes share this machine; the nodes
- * run only while Mallard is measured.
+ * Benchmarks the mirror's throughput against etcd's own {@code make-mirror} and against a cluster
+ * without a mirror, with values of 1 KB. Clients, members and bridge nodes share this machine, so
+ * the bridge nodes run only while Mallard is measured.
  */
 public final class MirrorBench extends TwoClusterScenario {
   private static final int VALUE_BYTES = 1_000;
   private static final int TOGETHER = 100;
   private static final int CLIENTS = 32;
 
-  /** Until then the JIT compiler takes half of the nodes' CPU time. */
+  /**
+   * The number of warm-up rounds. Until they end, the JIT compiler takes half of the nodes' CPU
+   * time.
+   */
   private static final int WARM_UP_ROUNDS = 4;
 
-  /** Records in flight at the most: enough to fill either contender's pipeline. */
+  /**
+   * The maximum number of records in flight, which is enough to fill the pipeline of either mirror.
+   */
   private static final int SINGLE_WINDOW = 6_000;
 
   private static final int BULK_WINDOW = 24_000;
@@ -38,9 +43,9 @@ public final class MirrorBench extends TwoClusterScenario {
   private final Duration each;
 
   /**
-   * Adds its figures to a report.
+   * Creates a benchmark that adds its figures to the given report.
    *
-   * @param each how long one rate is measured, after a warm-up of half as long
+   * @param each how long each rate is measured, after a warm-up of half that time
    */
   public MirrorBench(LocalNetwork network, ProgressView view, Scorecard report, Duration each)
       throws IOException {
@@ -48,10 +53,10 @@ public final class MirrorBench extends TwoClusterScenario {
     this.each = each;
   }
 
-  /** Records a second, and the primary's WAL bytes for each. */
+  /** A measured throughput in records per second, and the primary's WAL bytes per record. */
   private record Load(double rate, double walBytes) {}
 
-  /** Where clients write one record at a time, and many together. */
+  /** The measurements for single-record writes and for multi-record transactions. */
   private record Loads(Load single, Load bulk) {}
 
   @Override
@@ -103,7 +108,10 @@ public final class MirrorBench extends TwoClusterScenario {
     primary.flush("ours/", copy, "ours/");
   }
 
-  /** etcd is slower with more keys, so no contender inherits earlier ones, or their history. */
+  /**
+   * Deletes the given prefixes on both clusters and compacts their history. etcd slows down with
+   * more keys, so no measurement may inherit those of an earlier one.
+   */
   private void erase(String... prefixes) throws IOException {
     for (EtcdClient etcd : List.of(primary.client(), copy.client())) {
       for (String prefix : prefixes) {

@@ -23,11 +23,14 @@ import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A mirror while machines die, then a disaster, the switch to the copy, and the old primary's
- * return.
+ * A disaster recovery demo. It mirrors a cluster while machines fail, kills the whole primary,
+ * promotes the copy, and brings the old primary back as the new copy.
  */
 public final class MirrorDemo extends TwoClusterScenario {
-  /** Its network has authentication, so that the copy can be fenced. */
+  /**
+   * The ledger options for this demo's network. They enable authentication, so that the copy can be
+   * fenced.
+   */
   public static final NetworkPlan.LedgerOptions LEDGERS =
       new NetworkPlan.LedgerOptions(Protection.ENCRYPTED, /* hasLogin= */ true);
 
@@ -37,7 +40,7 @@ public final class MirrorDemo extends TwoClusterScenario {
   private static final int MANY_KEYS = 3_000;
   private static final long LEASE_SECONDS = 3_600;
 
-  /** On a network that was started with {@link #LEDGERS}. */
+  /** Creates the demo for a network that was started with {@link #LEDGERS}. */
   public MirrorDemo(LocalNetwork network, ProgressView view) throws IOException {
     super(network, view, new Scorecard());
   }
@@ -81,7 +84,7 @@ public final class MirrorDemo extends TwoClusterScenario {
     failBack();
   }
 
-  /** User {@code app} may read and write below a prefix. */
+  /** Creates the etcd user {@code app}, with read and write permission under the given prefix. */
   private static void addUser(EtcdCluster cluster, String prefix) throws IOException {
     for (String words :
         List.of(
@@ -103,7 +106,10 @@ public final class MirrorDemo extends TwoClusterScenario {
     return writes;
   }
 
-  /** Returns a lease that lasts. */
+  /**
+   * Writes edge cases to the primary: a large value, a large transaction, deletions and leases.
+   * Returns the id of a lease that outlasts the demo.
+   */
   private long writeUnusual() throws IOException {
     view.onStep(
         "also: a value of 1.5 MB, " + MANY_KEYS + " keys in one transaction, deletions, leases");
@@ -123,7 +129,8 @@ public final class MirrorDemo extends TwoClusterScenario {
   }
 
   /**
-   * With three members, in the end nothing crosses without the newcomer, which has never seen the
+   * Kills members and nodes of both clusters, and replaces one of the primary's. With three
+   * members, the final kill makes all traffic depend on the new member, which has never seen the
    * first blocks.
    */
   private void killMachines(Traffic traffic) throws IOException {
@@ -187,7 +194,10 @@ public final class MirrorDemo extends TwoClusterScenario {
         "with their ids and times");
   }
 
-  /** The last two writes of the copy are its own: the lease's, and the first of a client. */
+  /**
+   * Compares the histories of both clusters up to the recovery point. The copy's last two writes
+   * are excluded because they are its own: one for the lease, and a client's first write.
+   */
   private void checkHistories(long primaryFrom, long copyFrom) throws IOException {
     view.onStep("the primary's disks are found: comparing both histories");
     network.resumeChain(primary.side());

@@ -13,23 +13,23 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Two organisations share keys: some have an owner, and some both write. Neither has access to the
- * other's cluster.
+ * A demo in which two organisations share keys between their etcd clusters. Some keys have one
+ * owner, and both may write the others. Neither organisation has access to the other's cluster.
  */
 public final class ReconcileDemo extends TwoClusterScenario {
-  /** As in Picsou's evaluation. */
+  /** The record sizes of the Picsou paper's evaluation. */
   private static final List<Integer> RECORD_BYTES = List.of(245, 1_000, 4_000, 14_000);
 
   private static final Duration EACH = Duration.ofSeconds(2);
   private static final int IN_FLIGHT_MAX = 6_000;
   private static final int IN_FLIGHT_BYTES_MAX = 6 << 20;
 
-  /** Neither cluster is a copy here. */
+  /** The first cluster under a neutral name, since this demo has no primary and no copy. */
   private final EtcdCluster one = primary;
 
   private final EtcdCluster two = copy;
 
-  /** On a network of two clusters. */
+  /** Creates the demo for a network of two etcd clusters. */
   public ReconcileDemo(LocalNetwork network, ProgressView view) throws IOException {
     super(network, view, new Scorecard());
   }
@@ -127,7 +127,10 @@ public final class ReconcileDemo extends TwoClusterScenario {
         keys.size() + " keys");
   }
 
-  /** Twice: the first mark may come in the middle of a snapshot. */
+  /**
+   * Waits until each cluster has received the other's writes. It flushes twice, because the first
+   * marker may arrive in the middle of a snapshot.
+   */
   private void flush() throws IOException {
     for (int i = 0; i < 2; i++) {
       one.flush("1/", two, "1/");

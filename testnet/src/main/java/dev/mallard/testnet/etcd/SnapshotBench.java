@@ -19,12 +19,16 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAccumulator;
 import org.apache.tuweni.bytes.Bytes;
 
-/** How a mirror's first snapshot scales with the number of keys, in time and in memory. */
+/**
+ * Benchmarks how the time and memory of a mirror's first snapshot scale with the number of keys.
+ */
 public final class SnapshotBench extends TwoClusterScenario {
   private static final int VALUE_BYTES = 32;
   private static final int TOGETHER = 1_000;
 
-  /** Snapshots of the first size that are not measured: the nodes compile their code. */
+  /**
+   * The number of unmeasured snapshots of the first size, which warm up the nodes' JIT compilers.
+   */
   private static final int WARM_UPS = 2;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
@@ -32,9 +36,9 @@ public final class SnapshotBench extends TwoClusterScenario {
   private final List<Integer> sizes;
 
   /**
-   * Adds its figures to a report.
+   * Creates a benchmark that adds its figures to the given report.
    *
-   * @param sizes numbers of keys; the later ones are compared with the first
+   * @param sizes the numbers of keys to measure; each later size is compared with the first
    */
   public SnapshotBench(
       LocalNetwork network, ProgressView view, Scorecard report, List<Integer> sizes)
@@ -43,7 +47,10 @@ public final class SnapshotBench extends TwoClusterScenario {
     this.sizes = List.copyOf(sizes);
   }
 
-  /** From {@code mirror start} until the copy is whole, with each side's largest resident node. */
+  /**
+   * The time from {@code mirror start} until the copy is complete, and the peak resident memory of
+   * any node in each cluster.
+   */
   private record Snapshot(double seconds, long primaryMiB, long copyMiB) {}
 
   @Override
@@ -93,7 +100,9 @@ public final class SnapshotBench extends TwoClusterScenario {
     }
   }
 
-  /** Ends the mirror afterwards, so that the next snapshot is a first one too. */
+  /**
+   * Measures one snapshot. It then stops the mirror, so that the next snapshot is also a first one.
+   */
   private Snapshot snapshot(int round, int keys) throws IOException {
     LongAccumulator primaryMiB = new LongAccumulator(Math::max, 0);
     LongAccumulator copyMiB = new LongAccumulator(Math::max, 0);

@@ -23,17 +23,19 @@ import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Clients that write records below a prefix of one cluster, and one that watches them arrive in
- * another. Each record has a key of its own. Only the last one of each transaction is watched,
- * which keeps the watch cheap: it says when the transaction was written, and how many records it
- * has.
+ * A load generator that writes records under a prefix of one cluster, and watches them arrive in
+ * another. Each record has a unique key. To keep the watch cheap, only the last record of each
+ * transaction is watched; its value holds the transaction's write time and record count.
  */
 final class Traffic implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(5);
 
   private static final long WINDOW_WAIT_MILLIS = 100;
 
-  /** Sorts behind the other records' keys, which are hexadecimal. */
+  /**
+   * The key prefix of each transaction's last record. It sorts after the other records' keys, which
+   * are hexadecimal.
+   */
   private static final String LAST = "last/";
 
   private final EtcdClient from;
@@ -50,10 +52,10 @@ final class Traffic implements AutoCloseable {
   private long sinceNanos = System.nanoTime();
   private LongStream.Builder lags = LongStream.builder();
 
-  /** What has arrived in a time. */
+  /** The throughput and lag of the records that arrived in a measurement interval. */
   record Measured(double recordsASecond, Latencies lag) {}
 
-  /** Watches from now on; nobody writes yet. */
+  /** Starts watching the target cluster. No writer runs yet. */
   Traffic(EtcdCluster from, String prefix, EtcdCluster to, String there) throws IOException {
     this.from = from.client();
     this.prefix = prefix;
@@ -66,13 +68,19 @@ final class Traffic implements AutoCloseable {
     watcher.start();
   }
 
-  /** Lets so many clients write transactions of so many records, in the place of those before. */
+  /**
+   * Replaces the current writers with {@code clients} new writers, which commit transactions of
+   * {@code records} records at the given total rate.
+   */
   void write(int clients, int records, int valueBytes, int recordsASecond) {
     long pauseNanos = TimeUnit.SECONDS.toNanos(1) * clients * records / recordsASecond;
     start(clients, records, valueBytes, pauseNanos, Integer.MAX_VALUE / 2);
   }
 
-  /** The same as fast as they arrive, with so many records in flight at the most. */
+  /**
+   * Replaces the current writers with new writers that commit as fast as records arrive, with at
+   * most {@code inFlightMax} records in flight.
+   */
   void flatOut(int clients, int records, int valueBytes, int inFlightMax) {
     start(clients, records, valueBytes, 0, inFlightMax);
   }
@@ -102,7 +110,10 @@ final class Traffic implements AutoCloseable {
     }
   }
 
-  /** What fails may be written or not: the cluster's history tells. */
+  /**
+   * Commits one transaction, and returns whether it succeeded. A failed transaction may still have
+   * been applied; only the cluster's history shows that.
+   */
   private boolean tryWrite(int records, int valueBytes) {
     long first = keys.getAndAdd(records);
     SplittableRandom random = new SplittableRandom(first);
@@ -156,7 +167,7 @@ final class Traffic implements AutoCloseable {
     return arrived;
   }
 
-  /** Since the last time. */
+  /** Returns the measurements since the previous call, and starts a new interval. */
   synchronized Measured measured() {
     Measured measured =
         new Measured(
@@ -168,20 +179,23 @@ final class Traffic implements AutoCloseable {
     return measured;
   }
 
-  /** Of the time that begins now. */
+  /** Blocks for the given time, and returns the measurements of that interval. */
   Measured measure(Duration time) {
     measured();
     Await.until(time, () -> isClosed);
     return measured();
   }
 
-  /** Holds when all has arrived that is written by now, and so many records more. */
+  /**
+   * Returns a condition that holds once all records written so far, plus {@code more} further
+   * records, have arrived.
+   */
   Await.Condition caughtUp(int more) {
     long wanted = written() + more;
     return () -> arrived() >= wanted;
   }
 
-  /** Returns when nobody writes any more. */
+  /** Stops the writers and waits for them to finish. */
   void stop() {
     isWriting = false;
     Await.until(Duration.ofMinutes(1), PAUSE, () -> writers.stream().noneMatch(Thread::isAlive));

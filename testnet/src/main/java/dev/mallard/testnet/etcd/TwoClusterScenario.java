@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A demo or a benchmark on a network of two clusters. */
+/** The base class of demos and benchmarks that run on a network of two etcd clusters. */
 public abstract class TwoClusterScenario {
   final LocalNetwork network;
   final ProgressView view;
@@ -27,7 +27,10 @@ public abstract class TwoClusterScenario {
 
   abstract void run() throws IOException;
 
-  /** Plays it, once. */
+  /**
+   * Runs the scenario, closes the cluster connections and returns the report. It can be called only
+   * once.
+   */
   public final Report play() throws IOException {
     try (primary;
         copy) {
@@ -37,7 +40,8 @@ public abstract class TwoClusterScenario {
   }
 
   /**
-   * Runs a command of {@code mallard} and shows it. A cluster stands for its URL, shown as its id.
+   * Runs a {@code mallard} command, and shows it with its output. An argument that is a cluster is
+   * passed as its URL and shown as its id.
    */
   CommandResult mallard(Object... words) {
     List<String> shown = new ArrayList<>();
@@ -51,7 +55,10 @@ public abstract class TwoClusterScenario {
     return result;
   }
 
-  /** Starts the nodes of both with an operator's JVM options, and waits until they are ready. */
+  /**
+   * Starts the bridge nodes of both clusters with an operator's JVM options, and waits until they
+   * are ready.
+   */
   void startInstalledNodes() throws IOException {
     view.onStep("starting the nodes as `mallard run` does, and warming them up");
     primary.startInstalledNodes();

@@ -2,9 +2,9 @@ package dev.mallard.testnet.localnet;
 
 import java.io.IOException;
 
-/** A step of a start or a scenario, which may fail. */
+/** A step of a network's start or of a scenario, which may throw an {@code IOException}. */
 @FunctionalInterface
 public interface Action {
-  /** The message of an exception is for the user. */
+  /** Runs the step. The message of any exception is meant for the user. */
   void run() throws IOException;
 }

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A real EVM chain on this machine: anvil, one-second blocks, finality a few blocks deep. Blocks
- * are mined at once until {@link #startClock}.
+ * A local EVM chain run by anvil, with one-second blocks and finality a few blocks deep.
+ * Transactions are mined instantly until {@link #startClock} is called.
  */
 public final class AnvilChain extends ContractChain implements AutoCloseable {
   /**
-   * How old the first block is. Blocks mined at once are stamped a second apart, so a chain that
-   * began now would have run ahead of the clock when its contracts are there.
+   * How far the genesis block is backdated. Instantly mined blocks are stamped one second apart, so
+   * a chain that started now would be ahead of the wall clock once its contracts are deployed.
    */
   private static final Duration PAST = Duration.ofHours(1);
 
@@ -27,9 +27,12 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
   private final int accounts;
 
   /**
-   * @param port 0 for one that is free at its launch
-   * @param slotsInAnEpoch finality is two epochs behind: twice as many blocks
-   * @param accounts funded accounts, derived from anvil's well-known test mnemonic
+   * Creates the chain without launching it.
+   *
+   * @param port the RPC port, or 0 to pick a free port at launch
+   * @param slotsInAnEpoch the number of blocks per consensus epoch; finality is two epochs behind
+   *     the head
+   * @param accounts the number of funded accounts, derived from anvil's well-known test mnemonic
    */
   AnvilChain(
       RsmId id,
@@ -44,7 +47,7 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
     this.accounts = accounts;
   }
 
-  /** Starts a chain outside a network, with its log below a folder, and waits until it answers. */
+  /** Starts a standalone chain with its log under the given folder, and waits until it responds. */
   public static AnvilChain start(RsmId id, int port, int slotsInAnEpoch, int accounts, Path parent)
       throws IOException {
     NetworkFolder folder = new NetworkFolder(parent.resolve("anvil"));
@@ -60,7 +63,7 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
     }
   }
 
-  /** One process, which keeps its blocks in memory. */
+  /** Starts the single anvil process, which keeps its blocks in memory. */
   @Override
   void launch() throws IOException {
     int rpc = port == 0 ? FreePorts.pick(1).getFirst() : port;
@@ -85,14 +88,14 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
     await("did not come up on port " + rpcUrl().getPort(), node -> node.blockNumber().isPresent());
   }
 
-  /** From now on one block a second, whether there are transactions or not. */
+  /** Switches to mining one block per second, with or without transactions. */
   @Override
   public void startClock() throws IOException {
     order("evm_setTime", Instant.now().getEpochSecond());
     order("evm_setIntervalMining", 1);
   }
 
-  /** Mines so many blocks that all before them are final. */
+  /** Mines enough blocks to finalize all existing blocks. */
   @Override
   public void makeFinal() throws IOException {
     order("anvil_mine", 2 * slotsInAnEpoch + 1);
@@ -119,7 +122,8 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
   }
 
   /**
-   * The binary that npm installed with the contracts; the launcher says where the repository is.
+   * Returns the path of the anvil binary that npm installed for the contracts. The launcher
+   * provides the repository's location.
    */
   static Path binary() throws StartFailedException {
     boolean isMac = System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("mac");

@@ -13,15 +13,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * An Avalanche L1 with subnet-evm's default chain rules, on a private primary network of this
- * machine. It makes a block only for a transaction, and a block is final once accepted. Its
- * validators have equal weights; the bridge's stakes are bonds in the StakeRegistry.
+ * An Avalanche L1 with subnet-evm's default chain rules, on a private local primary network. It
+ * produces blocks only for transactions, and a block is final once accepted. Its validators have
+ * equal weights; the bridge's stakes are bonds in the StakeRegistry.
  */
 final class AvalancheChain extends ContractChain {
-  /** The fewest of which one may fail: a poll needs 3/4 of the weight. */
+  /**
+   * The fewest validators that tolerate one failure, since a consensus poll needs 3/4 of the
+   * weight.
+   */
   static final int VALIDATORS = 4;
 
-  /** As the set-up tool lays them out: HTTP, then peers. */
+  /** The set-up tool assigns each node two consecutive ports: HTTP, then peer-to-peer. */
   private static final int PORTS_PER_NODE = 2;
 
   private static final int ACCOUNTS = 20;
@@ -62,7 +65,7 @@ final class AvalancheChain extends ContractChain {
     }
   }
 
-  /** Returns the L1's blockchain id, which is part of its URLs. */
+  /** Creates the L1 and returns its blockchain id, which is part of its URLs. */
   private String createL1() throws IOException {
     String accounts =
         IntStream.range(0, ACCOUNTS)
@@ -84,16 +87,19 @@ final class AvalancheChain extends ContractChain {
     return Files.readString(result);
   }
 
-  /** A node answers once it has bootstrapped the L1, which then has only its genesis block. */
+  /**
+   * Waits until every node responds. A node responds once it has bootstrapped the L1, which then
+   * has only its genesis block.
+   */
   @Override
   void awaitUp() throws IOException {
     await("does not answer", node -> node.blockNumber().isPresent());
   }
 
   /**
-   * An L1's first block has no designated proposer, so every validator builds one. Four validators
-   * that are all polled never resolve a 2:2 split. One transaction, sent early in a second, makes
-   * them build the same block.
+   * Funds the accounts, the first in a block of its own. An L1's first block has no designated
+   * proposer, so every validator builds one, and four validators that are all polled never resolve
+   * a 2:2 split. A single transaction, sent early in a second, makes them all build the same block.
    */
   @Override
   public void fund(List<String> accounts) throws IOException {
@@ -105,7 +111,10 @@ final class AvalancheChain extends ContractChain {
     super.fund(accounts.subList(1, accounts.size()));
   }
 
-  /** Each bridge node reads its own chain node, which must have the contracts. */
+  /**
+   * Waits until every chain node has the newest block, because each bridge node reads the contracts
+   * from its own chain node.
+   */
   @Override
   public void startClock() throws IOException {
     long newest = nodes.getFirst().blockNumber().orElse(0);

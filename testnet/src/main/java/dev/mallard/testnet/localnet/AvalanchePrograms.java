@@ -7,9 +7,9 @@ import java.nio.file.Path;
  * The programs of an {@link AvalancheChain}. They come from one Go module, so their builds share
  * compiled packages.
  *
- * @param node unmodified avalanchego
- * @param plugin the unmodified subnet-evm VM behind an entry point of ours
- * @param setup ours: writes the nodes' folders and creates the L1
+ * @param node the unmodified avalanchego
+ * @param plugin the unmodified subnet-evm VM behind this project's entry point
+ * @param setup this project's tool that writes the nodes' folders and creates the L1
  */
 record AvalanchePrograms(Path node, Path plugin, Path setup) {
   private static final String MODULE = "avalanche";
@@ -28,7 +28,7 @@ record AvalanchePrograms(Path node, Path plugin, Path setup) {
   static final GoProgram.Recipe SETUP =
       new GoProgram.Recipe(MODULE, "the Avalanche L1 set-up tool", "about a minute");
 
-  /** Builds the programs that are not in the cache, which takes minutes. */
+  /** Returns the programs, after building any that are not cached, which takes minutes. */
   static AvalanchePrograms ready(Progress progress, LocalChain.OnStarted onStarted)
       throws IOException {
     return new AvalanchePrograms(

@@ -7,31 +7,38 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Waits for a condition with a deadline. */
 public final class Await {
-  /** The usual pause between two polls; a slow condition extends it up to 400 ms. */
+  /** The default pause between two polls. A slow condition extends the pause up to 400 ms. */
   public static final Duration POLL = Duration.ofMillis(50);
 
   private static final Duration REST_MAX = Duration.ofMillis(400);
 
   private Await() {}
 
-  /** What is waited for. It does not hold while its request fails. */
+  /** A condition to wait for. A poll that throws an {@code IOException} counts as not holding. */
   @FunctionalInterface
   public interface Condition {
-    /** Polls once. */
+    /** Evaluates the condition once. */
     boolean holds() throws IOException;
   }
 
-  /** Polls until the condition holds or the time is over; says which it was. */
+  /** Polls until the condition holds or the time limit expires, and returns whether it held. */
   public static boolean until(Duration limit, Condition condition) {
     return until(limit, POLL, condition);
   }
 
-  /** The same with a longer pause, for expensive polls. */
+  /**
+   * Polls with the given pause until the condition holds or the time limit expires, and returns
+   * whether it held. Use a long pause for an expensive condition.
+   */
   public static boolean until(Duration limit, Duration poll, Condition condition) {
     return failure(limit, poll, condition).isEmpty();
   }
 
-  /** Empty once the condition holds; at the timeout ": " and the last poll's error, or "". */
+  /**
+   * Polls until the condition holds, and then returns empty. On a timeout or an interrupt, returns
+   * a suffix for an error message: {@code ": "} and the last poll's error, or an empty string if
+   * that poll did not fail.
+   */
   public static Optional<String> failure(Duration limit, Duration poll, Condition condition) {
     long deadline = System.nanoTime() + limit.toNanos();
     while (true) {
@@ -47,7 +54,7 @@ public final class Await {
       if (System.nanoTime() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
         return Optional.of(error);
       }
-      // A costly condition must leave the cores to what it waits for.
+      // An expensive condition pauses longer, to leave CPU time to the work that it waits for.
       long rest = Math.min(4 * (System.nanoTime() - asked), REST_MAX.toNanos());
       LockSupport.parkNanos(Math.max(poll.toNanos(), rest));
     }

@@ -9,28 +9,36 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A real BFT chain on this machine, with stake and an EVM: a chain node for each validator, whose
- * power is its stake. Two thirds of the power make a block, and each block is final at once.
+ * A local BFT chain with staking and an EVM. Each validator has its own chain node, and its voting
+ * power equals its stake. A block needs 2/3 of the power and is final immediately.
  */
 final class BftChain extends ContractChain {
   static final GoProgram.Recipe PROGRAM =
       new GoProgram.Recipe("chain", "the BFT chain", "1 to 8 minutes");
 
-  /** Each is a chain node of 200 MiB, and takes a twentieth of a core when idle. */
+  /**
+   * The maximum number of validators. Each chain node takes 200 MiB of memory, and 5 % of a core
+   * when idle.
+   */
   static final int VALIDATORS_MAX = 10;
 
-  /** CometBFT's own limit of all powers together. */
+  /** CometBFT's limit on the total voting power. */
   private static final BigInteger POWER_MAX = BigInteger.valueOf(Long.MAX_VALUE / 8);
 
-  /** As the program lays them out: JSON-RPC first, WebSocket behind it. */
+  /**
+   * The number of consecutive ports that the chain program reserves for each node. The first is
+   * JSON-RPC, the second WebSocket.
+   */
   static final int PORTS_PER_NODE = 10;
 
   private final Path program;
   private final List<BigInteger> stakes;
 
   /**
-   * @param program built from {@link #PROGRAM}
-   * @param stakes of the validators, in index order
+   * Creates the chain without launching it.
+   *
+   * @param program the executable built from {@link #PROGRAM}
+   * @param stakes the validators' stakes, in index order
    */
   BftChain(
       Path program, RsmId id, List<BigInteger> stakes, NetworkFolder folder, OnStarted onStarted) {
@@ -39,7 +47,11 @@ final class BftChain extends ContractChain {
     this.stakes = List.copyOf(stakes);
   }
 
-  /** IllegalArgumentException says what fits. */
+  /**
+   * Checks that a local BFT chain can have these stakes.
+   *
+   * @throws IllegalArgumentException if it cannot; the message states the limit
+   */
   static void checkStakes(List<BigInteger> stakes) {
     if (stakes.size() > VALIDATORS_MAX) {
       throw new IllegalArgumentException(
@@ -88,7 +100,7 @@ final class BftChain extends ContractChain {
     }
   }
 
-  /** Starts a node whose folder is written, and names its first port. */
+  /** Starts a node whose folder already exists. {@code port} is the first of the node's ports. */
   ChainNode startNode(int index, int port) throws IOException {
     List<String> command =
         List.of(program.toString(), "start", "--home", home().resolve("node" + index).toString());

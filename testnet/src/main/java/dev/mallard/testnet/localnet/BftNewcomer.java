@@ -13,13 +13,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One more node for a BFT chain that runs. It follows the blocks; its operator can make it a
+ * Adds a node to a running BFT chain. The node follows the chain, and its operator can make it a
  * validator.
  */
 final class BftNewcomer {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** The chain's node offers consensus RPC and connections beside JSON-RPC. */
+  /**
+   * The offset of a node's consensus RPC port from its JSON-RPC port. The peer-to-peer port follows
+   * it.
+   */
   private static final int CONSENSUS_RPC = 2;
 
   private static final int CONNECTIONS = 3;
@@ -27,9 +30,9 @@ final class BftNewcomer {
   private BftNewcomer() {}
 
   /**
-   * Starts it and waits until it has all blocks.
+   * Starts the node and waits until it has synced all blocks.
    *
-   * @param onStarted hears of the process before it answers
+   * @param onStarted notified of the process before the node responds
    */
   static ChainNode start(
       NetworkState.Side side, NetworkFolder folder, LocalChain.OnStarted onStarted)
@@ -41,7 +44,7 @@ final class BftNewcomer {
     Path program = Path.of(first.command().getFirst());
     BftChain alone = new BftChain(program, side.id(), List.of(BigInteger.ONE), folder, onStarted);
     int port = FreePorts.range(BftChain.PORTS_PER_NODE);
-    // It takes the keys of a chain of its own, which never begins.
+    // The node takes its keys from a single-validator chain that is generated but never started.
     Path draft = home.resolveSibling(home.getFileName() + "-new");
     alone.writeFolders(draft, port);
     Files.move(draft.resolve("node0"), home);

@@ -13,12 +13,12 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * Starts the node processes of a network: a few at a time until each answers, since starting a
- * program costs the most of its processor time, then all until they are ready, which they are only
- * together.
+ * Starts the bridge node processes of a network. Startup is CPU-intensive, so only a few nodes
+ * start at a time, each until it responds. Readiness is awaited for all nodes together, because a
+ * node is ready only with its peers.
  */
 final class BridgeNodeStarter {
-  /** Programs that start at once. */
+  /** The maximum number of nodes that start concurrently. */
   private static final int STARTING_MAX = 4;
 
   private final LocalNetwork network;
@@ -33,7 +33,9 @@ final class BridgeNodeStarter {
     this.timeout = Duration.ofSeconds(60 + 5L * network.state().nodes().size());
   }
 
-  /** Starts the nodes of some sides, whose folders are written, and returns when all answer. */
+  /**
+   * Starts the nodes of the given chains, whose folders must exist, and returns when all respond.
+   */
   void start(List<Side> sides) throws IOException {
     if (sides.isEmpty()) {
       return;
@@ -63,7 +65,10 @@ final class BridgeNodeStarter {
         });
   }
 
-  /** Waits until few enough of the started nodes lack a state; fails at once if one exits. */
+  /**
+   * Waits until few enough of the started nodes have yet to reach the given state. Fails
+   * immediately if a node exits.
+   */
   private void await(Predicate<NodeApi> state, IntPredicate areFewEnough) throws IOException {
     boolean held =
         Await.until(

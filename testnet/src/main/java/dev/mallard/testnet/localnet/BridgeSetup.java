@@ -30,22 +30,23 @@ import java.util.Set;
 import org.web3j.abi.datatypes.Utf8String;
 
 /**
- * Sets up a network's chains as administrators and validators do it ({@code mallard deploy}, {@code
- * validator join}, {@code connect}), with a test token each.
+ * Sets up a network's chains as administrators and validators would ({@code mallard deploy}, {@code
+ * validator join}, {@code connect}), and deploys a test token on each.
  */
 final class BridgeSetup {
-  /** Test accounts that are given tokens. */
+  /** The number of test accounts that receive test tokens. */
   private static final int RICH_ACCOUNTS = 5;
 
   private static final BigInteger TOKENS_EACH = BigInteger.TEN.pow(24);
   private static final long MINT_GAS = 100_000;
 
-  /** What a message pays for a unit of gas on the other chain. */
+  /** The price, in wei, that a message pays per unit of gas on the destination chain. */
   private static final BigInteger WEI_PER_GAS = BigInteger.valueOf(1_000_000_000);
 
   /**
-   * Stakes of a test network are small numbers, and nobody waits for its epochs. The first block
-   * may be an hour old, which doesn't end the first one.
+   * Returns the registry rules of a test network, which allow small stakes and short epochs. The
+   * maximum epoch age is one day, so that a genesis block backdated by an hour does not end the
+   * first epoch.
    */
   private static RegistryRules rules(RegistryRules.StakePlace stakePlace) {
     return new RegistryRules(
@@ -64,7 +65,9 @@ final class BridgeSetup {
   private final Safeguards safeguards;
 
   /**
-   * @param notice before a validator set is replaced
+   * Creates the set-up.
+   *
+   * @param notice the notice period before a validator set can be replaced
    */
   BridgeSetup(Progress progress, Duration notice) {
     this.safeguards = Safeguards.forTestNetwork(notice);
@@ -72,9 +75,11 @@ final class BridgeSetup {
   }
 
   /**
-   * Deploys and registers everything, and connects all chains; the contracts of each.
+   * Deploys the contracts, registers the validators and connects all chains. Returns each chain's
+   * contract addresses.
    *
-   * @param isHandedOver false if the administrator has further chains to connect
+   * @param isHandedOver whether to hand administration to the council; false if the administrator
+   *     has further chains to connect
    */
   List<NetworkState.Contracts> deploy(List<Deployment> places, boolean isHandedOver)
       throws IOException {
@@ -156,7 +161,7 @@ final class BridgeSetup {
     return ends.stream().filter(end -> !end.equals(here)).toList();
   }
 
-  /** One stage of all connections of a chain. */
+  /** Advances all connections of a chain by one stage. */
   private static void advance(ChainEnd here, List<ChainEnd> others) throws IOException {
     for (ChainEnd there : others) {
       carryOut(new ChainConnection(here, there.file().id()).work(there, WEI_PER_GAS));
@@ -201,7 +206,10 @@ final class BridgeSetup {
     return ask(here.bridge().bridged(there.number(), token));
   }
 
-  /** What an earlier connection of the same chain has done is left out. */
+  /**
+   * Executes the remaining steps of a plan, skipping those that an earlier connection of the same
+   * chain has completed.
+   */
   private static void carryOut(TransactionPlan work) throws IOException {
     work.open().carryOut(step -> {});
   }

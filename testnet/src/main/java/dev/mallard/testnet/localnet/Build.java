@@ -8,14 +8,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Work that fills the user's cache on first use, and takes minutes.
+ * A build or installation that fills the user's cache on first use, and takes minutes.
  *
- * @param work for people: "installing Lodestar"
+ * @param work a description for progress messages, such as "installing Lodestar"
  */
 record Build(String work, Progress progress, LocalChain.OnStarted onStarted) {
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
-  /** Runs an action while no other program holds a lock file. */
+  /**
+   * Runs an action while holding a file lock, after waiting for any other process that holds it.
+   */
   void exclusively(Path lock, Action action) throws IOException {
     try (FileChannel file =
         FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -28,9 +30,9 @@ record Build(String work, Progress progress, LocalChain.OnStarted onStarted) {
   }
 
   /**
-   * Runs a command to its end, with a line of progress now and then; whether it succeeded.
+   * Runs a command to completion with periodic progress lines, and returns whether it succeeded.
    *
-   * @param detail what that line says of the log
+   * @param detail derives the suffix of each progress line from the log file
    */
   boolean run(List<String> command, Path folder, Path log, Parallel.Task<Path, String> detail)
       throws IOException {

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A folder that commands fill on first use. It is kept under the hash of their sources.
+ * A cache folder that commands fill on first use. Its name includes the hash of their source files.
  *
- * @param name the beginning of the folder's name
- * @param work for people: "installing Lodestar"
- * @param sources files that the commands find copies of in the folder
- * @param commands run in the folder, one after the other
- * @param remedy what to do if one fails
+ * @param name the prefix of the folder's name
+ * @param work a description for progress messages, such as "installing Lodestar"
+ * @param sources the files that are copied into the folder for the commands
+ * @param commands the commands to run in the folder, in order
+ * @param remedy the advice to show if a command fails
  */
 record CachedFolder(
     String name, String work, List<Path> sources, List<List<String>> commands, String remedy) {
@@ -22,7 +22,7 @@ record CachedFolder(
     commands = List.copyOf(commands);
   }
 
-  /** The folder. It is filled unless an earlier run did that to the end. */
+  /** Returns the folder, after filling it unless an earlier run has completed that. */
   Path ready(Path cache, Progress progress, LocalChain.OnStarted onStarted) throws IOException {
     Path folder = cache.resolve(name + "-" + GoProgram.hash(sources));
     Path done = folder.resolve("done");

@@ -10,25 +10,34 @@ import java.util.Optional;
 
 /** The kinds of chain that a local network can have. */
 public enum ChainFamily {
-  /** anvil: one process, however many validators; a block a second. */
+  /** An anvil chain: one process for any number of validators, with one block per second. */
   EVM(31_337, "Anvil", "Ether", "ETH"),
 
-  /** BFT consensus with stake, and an EVM: a chain node for each validator. */
+  /** A BFT chain with staking and an EVM, with one chain node per validator. */
   BFT(71_001, "BFT", "BFT Token", "BFT"),
 
-  /** Ethereum's proof of stake, by geth and Lodestar: a block is final after 16 s or more. */
+  /**
+   * An Ethereum proof-of-stake chain run by geth and Lodestar. A block is final after 16 s or more.
+   */
   ETH(81_001, "Ethereum", "Ether", "ETH"),
 
-  /** An Avalanche L1, by avalanchego and subnet-evm: a block only for a transaction. */
+  /**
+   * An Avalanche L1 run by avalanchego and subnet-evm. It produces blocks only for transactions.
+   */
   AVALANCHE(91_001, "Avalanche", "AVAX", "AVAX"),
 
-  /** An etcd cluster: no contracts and no native token; a bridge node beside each member. */
+  /**
+   * An etcd cluster, which has no contracts and no native token. A bridge node runs beside each
+   * member.
+   */
   ETCD(1, "etcd", "", ""),
 
-  /** CometBFT with an application in place of contracts: a chain node for each validator. */
+  /**
+   * A CometBFT chain with an application in place of contracts, and one chain node per validator.
+   */
   COMETBFT(61_001, "CometBFT", "", "");
 
-  /** What a network has unless told otherwise. */
+  /** The default value of {@code --chains}. */
   public static final String DEFAULT = "evm";
 
   private final long firstId;
@@ -43,17 +52,23 @@ public enum ChainFamily {
     this.nativeSymbol = nativeSymbol;
   }
 
-  /** Without them the bridge keeps its records in a ledger or an application. */
+  /**
+   * Returns whether chains of this family run the bridge's contracts. Other chains keep the
+   * bridge's state in a ledger or an application.
+   */
   public boolean hasContracts() {
     return this != ETCD && this != COMETBFT;
   }
 
-  /** That of a chain of a local network, by its id. */
+  /** Returns the family of a local network's chain id, or empty if no family has that id. */
   static Optional<ChainFamily> of(long chainId) {
     return Arrays.stream(values()).filter(family -> family.has(chainId)).findFirst();
   }
 
-  /** The names of a local chain and its native token, which end with its side's letter. */
+  /**
+   * Returns the display names of a local chain and its native token. They end with a letter for the
+   * chain's index: A, B and so on.
+   */
   static ChainListing listing(long chainId) {
     for (ChainFamily family : values()) {
       if (family.has(chainId) && family.hasContracts()) {
@@ -70,8 +85,10 @@ public enum ChainFamily {
   }
 
   /**
-   * Reads {@code bft,evm}, a word for each chain, or one word for two of a kind;
-   * IllegalArgumentException names the words.
+   * Parses a {@code --chains} value such as {@code bft,evm}: one family per chain, or a single
+   * family for two chains.
+   *
+   * @throws IllegalArgumentException if the value is invalid; the message lists the valid families
    */
   public static List<ChainFamily> parse(String text) {
     List<ChainFamily> families = new ArrayList<>();
@@ -102,7 +119,7 @@ public enum ChainFamily {
         + " chains, as in bft,bft,evm; or cometbft,evm";
   }
 
-  /** Whether a chain of a local network is of this kind. */
+  /** Returns whether the id of a local network's chain is in this family's range. */
   boolean has(long chainId) {
     return chainId >= firstId && chainId < firstId + NetworkPlan.CHAINS_MAX;
   }
@@ -112,9 +129,9 @@ public enum ChainFamily {
   }
 
   /**
-   * The id that such a chain has in a local network.
+   * Returns the chain id that a chain of this family has in a local network.
    *
-   * @param side 0 for the first chain, 1 for the second …
+   * @param side the index of the chain, counted from 0
    */
   public RsmId id(int side) {
     return new RsmId(firstId + side);

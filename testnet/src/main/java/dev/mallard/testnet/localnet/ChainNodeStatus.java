@@ -6,14 +6,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A chain's process, looked at.
+ * The observed status of one chain process.
  *
- * @param condition a word for tables
- * @param block the newest that it has; empty if it makes none
+ * @param condition a one-word state for status tables
+ * @param block the node's newest block number; empty if the node is down, halted or unresponsive
  */
 public record ChainNodeStatus(NetworkState.ChainNode node, String condition, OptionalLong block) {
 
-  /** Looks at all of a network at once: a node that hangs takes seconds. */
+  /**
+   * Returns the status of every chain node of a network. The nodes are queried in parallel, because
+   * a hung node takes seconds to time out.
+   */
   public static List<ChainNodeStatus> of(NetworkState state) {
     return state.sides().stream()
         .flatMap(side -> side.chainNodes().stream().map(node -> Map.entry(side, node)))

@@ -10,14 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Starts the chains of a network, side by side, and says what runs as soon as it does. */
+/**
+ * Starts the chains of a network concurrently, and records each chain's processes in the network's
+ * state as soon as they run.
+ */
 record ChainStarter(NetworkPlan plan, LocalNetwork network, Progress progress) {
-  /** Finality of an EVM chain is twice as many blocks deep. */
+  /** The number of blocks per anvil epoch. Finality is twice as many blocks deep. */
   private static final int SLOTS_IN_AN_EPOCH = 1;
 
   private static final int ACCOUNTS = 12;
 
-  /** The chains, when all of them take transactions. */
+  /** Starts the chains, and returns them once all accept transactions. */
   List<LocalChain> run() throws IOException {
     List<LocalChain> chains = new ArrayList<>();
     for (int side = 0; side < plan.chains().size(); side++) {
@@ -36,7 +39,10 @@ record ChainStarter(NetworkPlan plan, LocalNetwork network, Progress progress) {
     return chains;
   }
 
-  /** Builds a chain's programs, which may take minutes: no chain should run meanwhile. */
+  /**
+   * Builds a chain's programs and returns the chain without launching it. A build may take minutes,
+   * so no chain should be running yet.
+   */
   private LocalChain prepare(int side) throws IOException {
     RsmId id = plan.id(side);
     List<BigInteger> stakes = plan.stakes(side);

@@ -4,16 +4,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The repository that this program runs from; the launcher says where it is. */
+/**
+ * Locates the repository from which this program runs. The launcher passes its path in the {@code
+ * mallard.home} property.
+ */
 public final class Checkout {
   private Checkout() {}
 
-  /** Its folder. */
+  /** Returns the repository's folder, or the working directory if the launcher did not set it. */
   public static Path home() {
     return Path.of(System.getProperty("mallard.home", "")).toAbsolutePath();
   }
 
-  /** A file of it, looked for from {@link #home} upwards. */
+  /** Searches for a relative path in {@link #home} and then in its ancestors. */
   public static Optional<Path> find(String path) {
     for (Path root = home(); root != null; root = root.getParent()) {
       Path file = root.resolve(path);

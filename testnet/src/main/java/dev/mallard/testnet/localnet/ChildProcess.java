@@ -13,11 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * One started program of a network: its process, its log, its end. Stopped by process id, never by
- * name.
+ * A process of a local network, with its name and log file. It is always stopped by process id,
+ * never by name.
  */
 public final class ChildProcess implements AutoCloseable {
-  /** Linux works out start times from the wall clock, which is set now and then. */
+  /**
+   * The tolerance for comparing start times. Linux derives them from the wall clock, which may be
+   * adjusted.
+   */
   private static final long CLOCK_SKEW_MILLIS = 5_000;
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(8);
@@ -34,16 +37,19 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /**
-   * Starts a program with its output appended to a log.
+   * Starts a program with its output appended to a log file.
    *
-   * @throws StartFailedException when there is no such program or it may not run
+   * @throws StartFailedException if the program does not exist or cannot be executed
    */
   public static ChildProcess start(String name, List<String> command, Path folder, Path log)
       throws IOException {
     return new ChildProcess(name, log, launch(name, command, folder, log).toHandle());
   }
 
-  /** The same for who needs its exit code. */
+  /**
+   * Starts a program as {@link #start} does, but returns the {@code Process} for callers that need
+   * its exit code.
+   */
   static Process launch(String name, List<String> command, Path folder, Path log)
       throws IOException {
     try {
@@ -62,7 +68,8 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /**
-   * A program that another process started, by its id; its start time guards against a reused id.
+   * Attaches to a process by its id, or returns empty if it has exited. The start time guards
+   * against a reused id.
    */
   public static Optional<ChildProcess> attach(String name, long pid, long startMillis, Path log) {
     return ProcessHandle.of(pid)
@@ -70,32 +77,36 @@ public final class ChildProcess implements AutoCloseable {
         .map(h -> new ChildProcess(name, log, h));
   }
 
-  /** What the program is in this network. */
+  /** Returns the process's name in the network. */
   public String name() {
     return name;
   }
 
-  /** Where its output goes. */
+  /** Returns the log file that receives the process's output. */
   public Path log() {
     return log;
   }
 
-  /** Its process id. */
   public long pid() {
     return handle.pid();
   }
 
-  /** When the system says it started, milliseconds since 1970; 0 where the system does not say. */
+  /**
+   * Returns the process's start time in Unix milliseconds, or 0 if the operating system does not
+   * report it.
+   */
   public long startMillis() {
     return startMillisOf(handle);
   }
 
-  /** Whether it runs. */
   public boolean isAlive() {
     return handle.isAlive();
   }
 
-  /** Whether it was halted by {@link #pause}; never where the system does not say (/proc). */
+  /**
+   * Returns whether the process is suspended by {@link #pause}. Always returns false on systems
+   * without {@code /proc}.
+   */
   public boolean isPaused() {
     try {
       return Files.readString(
@@ -106,12 +117,12 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /** Halts it where it stands (SIGSTOP): it does nothing and keeps all it has. */
+  /** Suspends the process with SIGSTOP, which preserves its memory. */
   void pause() throws IOException {
     signal("STOP");
   }
 
-  /** Lets it go on after {@link #pause}. */
+  /** Resumes the process after {@link #pause}. */
   void resume() throws IOException {
     signal("CONT");
   }
@@ -124,8 +135,8 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /**
-   * Asks it to end (SIGTERM) and does not wait; {@link #close} waits. One that is halted could not
-   * hear it, and is killed.
+   * Sends SIGTERM without waiting for the exit; {@link #close} waits. A suspended process cannot
+   * handle the signal, so it is killed instead.
    */
   public void requestStop() {
     if (isPaused()) {
@@ -135,13 +146,13 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /** Ends it as a crash would (SIGKILL) and waits until it is gone. */
+  /** Kills the process with SIGKILL, as a crash would, and waits for it to exit. */
   public void killNow() {
     handle.destroyForcibly();
     awaitExit();
   }
 
-  /** Asks it to end, and kills it if it does not in time. */
+  /** Requests a graceful shutdown, and kills the process if it does not exit in time. */
   @Override
   public void close() {
     requestStop();
@@ -150,7 +161,7 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /** The last lines of its log, for messages about failures. */
+  /** Returns the last lines of the process's log, for error messages. */
   public String logTail() {
     return tail(log);
   }

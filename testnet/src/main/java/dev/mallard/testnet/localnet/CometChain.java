@@ -11,13 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** CometBFT with the application of docs/COMETBFT.md: a chain node for each validator. */
+/**
+ * A local CometBFT chain that runs the application of docs/COMETBFT.md, with one chain node per
+ * validator.
+ */
 public final class CometChain extends LocalChain {
-  /** The application, which is also its own client. */
+  /** The build recipe of the application, whose executable is also its command-line client. */
   public static final GoProgram.Recipe PROGRAM =
       new GoProgram.Recipe("abci", "the ABCI chain", "up to 4 minutes");
 
-  /** The application takes twice as much, so that a validator's power can still grow. */
+  /**
+   * The maximum initial power of a validator. The application accepts twice as much, so that the
+   * power can still be raised.
+   */
   private static final BigInteger POWER_MAX = BigInteger.TWO.pow(39);
 
   private final Path program;
@@ -30,7 +36,11 @@ public final class CometChain extends LocalChain {
     this.stakes = List.copyOf(stakes);
   }
 
-  /** IllegalArgumentException says what fits. */
+  /**
+   * Checks that a local CometBFT chain can have these stakes.
+   *
+   * @throws IllegalArgumentException if it cannot; the message states the limits
+   */
   static void checkStakes(List<BigInteger> stakes) {
     if (stakes.size() > BftChain.VALIDATORS_MAX
         || stakes.stream().anyMatch(stake -> stake.compareTo(POWER_MAX) > 0)) {
@@ -58,18 +68,21 @@ public final class CometChain extends LocalChain {
     }
   }
 
-  /** A validator's folder, with its keys and its {@code member.json}. */
+  /** Returns a validator's folder, which holds its keys and its {@code member.json}. */
   public static Path home(ChainNode node) {
     return Path.of(node.command().getLast());
   }
 
-  /** Of a validator's bridge node: for peers, as the genesis file names it, and for REST. */
+  /**
+   * Returns the two ports of a validator's bridge node: the peer port, which the genesis file
+   * names, and the REST port.
+   */
   static List<Integer> bridgePorts(ChainNode node) {
     int rpc = URI.create(node.rpcUrl()).getPort();
     return List.of(rpc + 2, rpc + 3);
   }
 
-  /** The client's command line, through a validator's node and with its key. */
+  /** Returns a client command line that uses the given validator's chain node and key. */
   public static List<String> command(ChainNode node, String... words) {
     String key = "--key=" + home(node).resolve("bridge-key.hex");
     List<String> command =
@@ -78,12 +91,19 @@ public final class CometChain extends LocalChain {
     return command;
   }
 
-  /** The output of such a command, which must succeed. */
+  /**
+   * Runs a client command with the given validator's chain node and key, and returns its output.
+   *
+   * @throws IOException if the command fails
+   */
   public static String run(ChainNode node, String... words) throws IOException {
     return CommandResult.run(command(node, words)).orThrow();
   }
 
-  /** Validators vote in turn until more than 2/3 of their first stakes have. */
+  /**
+   * Runs a voting command for one validator after another, until more than 2/3 of the initial stake
+   * has voted.
+   */
   public static void vote(Side side, String... words) throws IOException {
     List<Long> stakes = side.nodes().stream().map(node -> Long.valueOf(node.stake())).toList();
     long total = stakes.stream().mapToLong(Long::longValue).sum();

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A program that ran to its end, soon.
+ * The result of a short-lived command that was run to completion.
  *
- * @param isDone it said that it succeeded
- * @param output all that it printed, or why it did not run
+ * @param isDone whether the command exited with code 0
+ * @param output the command's standard output and error, or the reason why it could not run
  */
 public record CommandResult(boolean isDone, String output) {
-  /** Runs it in the current folder and waits. */
+  /** Runs a command in the working directory and waits for it to exit. */
   public static CommandResult run(List<String> command) {
     try {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -32,9 +32,9 @@ public record CommandResult(boolean isDone, String output) {
   }
 
   /**
-   * Runs one that has to succeed.
+   * Runs a command that must succeed.
    *
-   * @throws IOException with what it said, if it does not
+   * @throws IOException if the command fails; the message includes its output
    */
   public static void must(String... command) throws IOException {
     CommandResult errand = run(List.of(command));
@@ -43,7 +43,7 @@ public record CommandResult(boolean isDone, String output) {
     }
   }
 
-  /** Runs a command of {@code mallard} in this process. */
+  /** Runs a {@code mallard} command in this process. */
   public static CommandResult mallard(Object... arguments) {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said);
@@ -52,7 +52,11 @@ public record CommandResult(boolean isDone, String output) {
     return new CommandResult(code == 0, said.toString());
   }
 
-  /** The output of one that has succeeded; otherwise that is the exception's message. */
+  /**
+   * Returns the output of a successful command.
+   *
+   * @throws IOException if the command failed; the message is its output
+   */
   public String orThrow() throws IOException {
     if (!isDone) {
       throw new IOException(output.strip());

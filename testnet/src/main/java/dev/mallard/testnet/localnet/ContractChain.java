@@ -11,7 +11,7 @@ import java.util.List;
 
 /** A local chain with an EVM, on which the bridge's contracts are deployed. */
 public abstract class ContractChain extends LocalChain {
-  /** A test account that is used for nothing else. */
+  /** The index of the test account that funds other accounts and is used for nothing else. */
   private static final int FUNDER = 19;
 
   private static final BigInteger FUNDS = BigInteger.TEN.pow(21);
@@ -21,7 +21,7 @@ public abstract class ContractChain extends LocalChain {
     super(id, folder, onStarted);
   }
 
-  /** Gives each account a thousand native tokens for gas. */
+  /** Sends each account 1,000 native tokens for gas. */
   public void fund(List<String> accounts) throws IOException {
     try (ChainClient chain = client()) {
       Wallet payer = Wallet.open(chain, FUNDER);
@@ -35,20 +35,24 @@ public abstract class ContractChain extends LocalChain {
     }
   }
 
-  /** Returns when all blocks so far are final; at once on a chain with instant finality. */
+  /**
+   * Returns once all existing blocks are final. The default does nothing, which suits a chain with
+   * instant finality.
+   */
   public void makeFinal() throws IOException {}
 
   /**
-   * The contracts are there: from now on blocks come at the chain's own pace, if it has another.
+   * Called once the contracts are deployed. A chain that mined faster during the set-up switches to
+   * its regular block interval.
    */
   public void startClock() throws IOException {}
 
-  /** The RPC for clients without a node of their own. */
+  /** Returns the RPC URL for clients that have no chain node of their own. */
   public URI rpcUrl() {
     return URI.create(nodes.getFirst().rpcUrl());
   }
 
-  /** A new connection to it, to be closed. */
+  /** Opens a new connection to the chain, which the caller must close. */
   public ChainClient client() {
     return ChainClient.open(id().value(), rpcUrl().toString());
   }

@@ -7,20 +7,23 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A chain that gets the bridge's contracts, with what is to be registered on it.
+ * A chain on which the bridge's contracts are to be deployed, and the validators to register on it.
  *
- * @param client a connection to the chain, which its opener closes
- * @param validators in index order
+ * @param client a connection to the chain, which the caller opens and closes
+ * @param validators the validators, in index order
  */
 record Deployment(ContractChain chain, ChainClient client, List<Member> validators) {
   Deployment {
     validators = List.copyOf(validators);
   }
 
-  /** What a validator registers. */
+  /** The keys, stake and endpoint that a validator registers. */
   record Member(ValidatorKeys keys, BigInteger stake, Endpoint endpoint) {}
 
-  /** The folders of the validators' chain nodes, if a staking module holds their stake. */
+  /**
+   * Returns the folders of the validators' chain nodes if a staking module holds their stake, and
+   * otherwise an empty list.
+   */
   List<Path> operators() {
     return chain.nodes().stream().flatMap(node -> node.home().stream()).toList();
   }

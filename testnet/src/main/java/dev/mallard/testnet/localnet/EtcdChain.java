@@ -11,13 +11,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A real etcd cluster on this machine. Each member is a chain node, whose URL names the ledger. */
+/** A local etcd cluster. Each member is a chain node, whose URL is the ledger's URL. */
 public final class EtcdChain extends LocalChain {
-  /** The server, and with {@code ctl} in front its etcdctl. */
+  /**
+   * The build recipe of the etcd server. With {@code ctl} as its first argument, the executable
+   * acts as etcdctl.
+   */
   public static final GoProgram.Recipe PROGRAM =
       new GoProgram.Recipe("etcd", "etcd", "1 to 3 minutes");
 
-  /** A benchmark writes more than the default of 2 GiB. */
+  /** The backend quota. A benchmark writes more than etcd's default of 2 GiB. */
   private static final long QUOTA_BYTES = 8L << 30;
 
   private final Path program;
@@ -25,7 +28,9 @@ public final class EtcdChain extends LocalChain {
   private final Optional<String> login;
 
   /**
-   * @param login as {@code user:password}, if clients must authenticate
+   * Creates the cluster without launching it.
+   *
+   * @param login the credentials as {@code user:password}, if clients must authenticate
    */
   EtcdChain(
       Path program,
@@ -40,7 +45,7 @@ public final class EtcdChain extends LocalChain {
     this.login = login;
   }
 
-  /** A member's command line, in a list that the caller may extend. */
+  /** Returns a member's command line, in a list that the caller may extend. */
   public static List<String> memberCommand(
       Path program, String name, String clientUrl, String peerUrl, String initialCluster) {
     return new ArrayList<>(
@@ -55,7 +60,10 @@ public final class EtcdChain extends LocalChain {
             "--log-level=error"));
   }
 
-  /** The command line of etcdctl against a member, with its credentials. */
+  /**
+   * Returns an etcdctl command line that addresses the given member, with the credentials from its
+   * URL.
+   */
   public static List<String> ctl(ChainNode member, String words) {
     URI url = URI.create(member.rpcUrl());
     List<String> command =
@@ -83,15 +91,15 @@ public final class EtcdChain extends LocalChain {
   }
 
   /**
-   * Removes a dead member from its cluster, and starts one of the same name with an empty disk and
-   * new ports.
+   * Removes a dead member from its cluster, and starts a replacement with the same name, an empty
+   * disk and new ports.
    *
-   * @param living a member that runs
+   * @param living a running member, through which the membership is changed
    */
   static ChainNode replace(LocalNetwork network, RsmId id, ChainNode dead, ChainNode living)
       throws IOException {
     String name = dead.process().name();
-    // etcd refuses changes of membership for some seconds after any fault.
+    // etcd rejects membership changes for some seconds after any fault, so they are retried.
     network.await(
         "the removal of " + name,
         () -> {
@@ -114,7 +122,10 @@ public final class EtcdChain extends LocalChain {
         .startMember(name, port, all, "existing");
   }
 
-  /** A member has two ports in a row: for clients, and for peers. */
+  /**
+   * Returns the peer URL of the member with the given client port. The peer port directly follows
+   * the client port.
+   */
   private static String peerUrl(int port) {
     return "http://" + LOOPBACK + (port + 1);
   }
@@ -131,7 +142,10 @@ public final class EtcdChain extends LocalChain {
     return new ChainNode(url, "", command, start(name, command, folder.chains()));
   }
 
-  /** Also enables authentication, if the members' URLs have credentials. */
+  /**
+   * Waits until the cluster has elected a leader, and then enables authentication if the members'
+   * URLs have credentials.
+   */
   @Override
   void awaitUp() throws IOException {
     await("elects no leader", node -> node.ledgerHeight().isPresent());

@@ -12,20 +12,27 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Ethereum's proof of stake on this machine: geth, a beacon node of Lodestar, and two processes
- * with half of the validators each. Without one of these, blocks go on and none becomes final.
+ * A local Ethereum proof-of-stake chain: geth, a Lodestar beacon node, and two validator processes
+ * with half of the validators each. If one validator process is down, blocks are still produced but
+ * none is finalized.
  *
- * <p>geth and the beacon node can be halted but not killed. They have no peer that could give them
- * their newest blocks again.
+ * <p>geth and the beacon node can be halted but not killed, because they have no peer from which to
+ * recover their newest blocks.
  */
 final class EthChain extends ContractChain {
-  /** After so long without a new final block, its bridge nodes say so. Usual are 8 to 16 s. */
+  /**
+   * The time without a new finalized block after which this chain's bridge nodes report a problem.
+   * The usual interval is 8 to 16 s.
+   */
   static final int WAIT_SECONDS_MAX = 60;
 
   private static final List<String> HALVES = List.of("0..3", "4..7");
   private static final String HTTP = "http://" + LOOPBACK;
 
-  /** With slots of one second a busy machine finalizes nothing. */
+  /**
+   * The options common to all Lodestar processes. Slots take two seconds, because a busy machine
+   * finalizes nothing with one-second slots.
+   */
   private static final String LODESTAR =
       """
       --network dev --params.SECONDS_PER_SLOT 2 --params.TERMINAL_TOTAL_DIFFICULTY 0
@@ -40,7 +47,10 @@ final class EthChain extends ContractChain {
     this.programs = programs;
   }
 
-  /** Waits only for geth, whose first block the beacon node must know. */
+  /**
+   * Starts all processes. Waits only for geth, because the beacon node needs the hash of its first
+   * block.
+   */
   @Override
   void launch() throws IOException {
     List<Integer> ports = FreePorts.pick(4);
@@ -51,12 +61,13 @@ final class EthChain extends ContractChain {
   private void startGeth(int rpcPort, int enginePort) throws IOException {
     Path home = Files.createDirectories(home());
     Path genesis = Files.writeString(home.resolve("genesis.json"), EthGenesis.json(id()));
-    // No flag keeps geth from listening for peers on all addresses.
+    // geth has no flag that stops it from listening for peers on all addresses.
     Files.writeString(home.resolve("geth.toml"), "[Node.P2P]\nListenAddr = \"\"\n");
     String program = programs.geth().toString();
     CommandResult.must(
         program, "init", "--datadir=" + home, "--state.scheme=hash", genesis.toString());
-    // An archive: bridge nodes read the state of the final block, however old that gets.
+    // geth runs as an archive node, because bridge nodes read the state of the finalized block
+    // however old it is.
     String arguments =
         String.format(
             Locale.ROOT,
@@ -104,7 +115,10 @@ final class EthChain extends ContractChain {
     return command;
   }
 
-  /** geth answers for all of them. */
+  /**
+   * Starts a Lodestar process and records it as a chain node with geth's URLs, since geth serves
+   * RPC for the whole chain.
+   */
   private void add(String part, List<String> command, List<String> restart) throws IOException {
     ChainNode geth = nodes.getFirst();
     Running process = start(name(part), command, home());
@@ -126,13 +140,19 @@ final class EthChain extends ContractChain {
     await("does not finalize, perhaps the machine is too busy", _ -> number("finalized") >= newest);
   }
 
-  /** It has no other pace. But bridge nodes see the contracts only when these are final. */
+  /**
+   * Waits until the contracts are finalized, because bridge nodes see them only then. The block
+   * interval does not change.
+   */
   @Override
   public void startClock() throws IOException {
     makeFinal();
   }
 
-  /** -1 if geth has no such block, or does not answer. */
+  /**
+   * Returns the number of the block with the given tag, or -1 if geth has no such block or is
+   * unreachable.
+   */
   private long number(String tag) {
     try {
       return new EvmNode(rpcUrl()).block(tag).map(block -> block.ref().number()).orElse(-1L);

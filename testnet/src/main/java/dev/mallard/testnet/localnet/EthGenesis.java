@@ -7,7 +7,10 @@ import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The first block of an {@link EthChain}: proof of stake and Shanghai's rules from the start. */
+/**
+ * The genesis of an {@link EthChain}, with proof of stake and the Shanghai rules active from the
+ * start.
+ */
 final class EthGenesis {
   private static final List<String> FORKS =
       List.of(
@@ -27,7 +30,7 @@ final class EthGenesis {
 
   private EthGenesis() {}
 
-  /** As {@code geth init} reads it. The test accounts own coins. */
+  /** Returns the genesis file for {@code geth init}, in which the test accounts are funded. */
   static String json(RsmId id) {
     ObjectNode genesis = JsonMapper.shared().createObjectNode();
     ObjectNode config = genesis.putObject("config").put("chainId", id.value());

@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What an {@link EthChain} is made of. Each part is made on first use, in the user's cache folder.
+ * The programs of an {@link EthChain}. Each is built or installed in the user's cache folder on
+ * first use.
  *
- * @param lodestar the command that starts it, without arguments
+ * @param lodestar the command that starts Lodestar, without arguments
  */
 record EthPrograms(Path geth, List<String> lodestar) {
   static final String LODESTAR = "testnet/src/main/lodestar";
@@ -21,7 +22,10 @@ record EthPrograms(Path geth, List<String> lodestar) {
     lodestar = List.copyOf(lodestar);
   }
 
-  /** Makes what is not there yet, which takes minutes. */
+  /**
+   * Returns the programs, after building or installing any that are not cached, which takes
+   * minutes.
+   */
   static EthPrograms ready(Progress progress, LocalChain.OnStarted onStarted) throws IOException {
     Path geth = GoProgram.ofCheckout(GETH).ready(progress, onStarted);
     Path cache = GoProgram.cacheFolder(System.getenv());
@@ -31,7 +35,10 @@ record EthPrograms(Path geth, List<String> lodestar) {
         geth, List.of("node", sources.resolve("start.mjs").toString(), installed.toString()));
   }
 
-  /** Only two packages may run their install scripts: Lodestar needs their C parts. */
+  /**
+   * Describes the npm installation of Lodestar. Only two packages may run their install scripts,
+   * because Lodestar needs their native code.
+   */
   private static CachedFolder installation(Path sources) {
     return new CachedFolder(
         "lodestar",

@@ -52,7 +52,10 @@ public final class FreePorts {
     return range(count, CURSOR);
   }
 
-  /** The file lock excludes other processes, and the monitor excludes other threads. */
+  /**
+   * Returns the first of {@code count} consecutive free ports, and advances the given cursor file.
+   * The file lock excludes other processes, and the monitor excludes other threads.
+   */
   static synchronized int range(int count, Path cursor) throws IOException {
     FileChannel file;
     try {

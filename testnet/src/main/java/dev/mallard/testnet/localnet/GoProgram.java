@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.web3j.crypto.Hash;
 
 /**
- * A program that chain nodes are. It is built from the repository's Go sources on first use, and
- * then kept in the user's cache folder under the hash of these sources.
+ * A Go program that a local chain runs. It is built from the repository's sources on first use, and
+ * cached in the user's cache folder under the hash of those sources.
  */
 public final class GoProgram {
 
@@ -24,21 +24,24 @@ public final class GoProgram {
   private static final int KEPT_MAX = 3;
 
   /**
-   * What is built.
+   * Describes how to build a Go program.
    *
-   * @param folder of its Go module, in {@code testnet/src/main}
-   * @param title for people: "the BFT chain"
-   * @param takes how long its first build takes: "1 to 8 minutes"
-   * @param main the package that is the program
-   * @param name of the program's file; the programs of one module share a cache folder
+   * @param folder the folder of its Go module, in {@code testnet/src/main}
+   * @param title its name in messages, such as "the BFT chain"
+   * @param takes the expected duration of its first build, such as "1 to 8 minutes"
+   * @param main its main package
+   * @param name the file name of its executable; the programs of one module share a cache folder
    */
   public record Recipe(String folder, String title, String takes, String main, String name) {
-    /** Of a module's only program. */
+    /**
+     * Creates the recipe of a module's only program, whose executable is named after the module's
+     * folder.
+     */
     public Recipe(String folder, String title, String takes, String main) {
       this(folder, title, takes, main, "mallard-" + folder);
     }
 
-    /** Of a module that is the program itself. */
+    /** Creates the recipe of a module whose root package is the program. */
     public Recipe(String folder, String title, String takes) {
       this(folder, title, takes, ".");
     }
@@ -54,9 +57,9 @@ public final class GoProgram {
   private final Function<List<String>, CommandResult> shell;
 
   /**
-   * Nothing is built yet.
+   * Creates the program without building it.
    *
-   * @param shell runs short commands
+   * @param shell runs the short commands that check for the build tools
    */
   GoProgram(Recipe recipe, Path sources, Path cache, Function<List<String>, CommandResult> shell) {
     this.recipe = recipe;
@@ -65,7 +68,9 @@ public final class GoProgram {
     this.shell = shell;
   }
 
-  /** That of this repository, for this user. */
+  /**
+   * Returns the program for a recipe, with this repository's sources and the current user's cache.
+   */
   public static GoProgram ofCheckout(Recipe recipe) throws IOException {
     String absent =
         "the sources of " + recipe.title() + ", " + recipe.sources() + ", are not below ";
@@ -83,12 +88,14 @@ public final class GoProgram {
     return (caches.isEmpty() ? home.resolve(".cache") : Path.of(caches)).resolve("mallard");
   }
 
-  /** Whether nothing needs to be built. */
+  /** Returns whether the cache has an executable for the current sources. */
   boolean isBuilt() throws IOException {
     return Files.isExecutable(program());
   }
 
-  /** The program's file; builds it if it is not there, which takes minutes. */
+  /**
+   * Returns the path of the executable, after building it if it is not cached, which takes minutes.
+   */
   public Path ready(Progress progress, LocalChain.OnStarted onStarted) throws IOException {
     Path program = program();
     if (isBuilt()) {
@@ -142,7 +149,7 @@ public final class GoProgram {
     removeOld();
   }
 
-  /** Those of former sources are 100 MB each. */
+  /** Deletes all but the newest few cached builds, because each takes 100 MB. */
   private void removeOld() throws IOException {
     List<Path> newestFirst;
     try (Stream<Path> all = Files.list(cache)) {
@@ -167,14 +174,14 @@ public final class GoProgram {
     return cache.resolve(recipe.folder() + "-" + hash()).resolve(recipe.name());
   }
 
-  /** Of all that the program is made from. */
+  /** Returns the hash of all source files of the program's module. */
   private String hash() throws IOException {
     try (Stream<Path> all = Files.walk(sources)) {
       return hash(all.filter(GoProgram::isSource).sorted().toList());
     }
   }
 
-  /** Of their names and contents; short enough for a folder's name. */
+  /** Returns a hash of the files' names and contents that is short enough for a folder name. */
   static String hash(List<Path> files) throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (Path file : files) {

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What it takes to build Go sources that use C. */
+/** Checks for the tools that are needed to build Go programs that use C. */
 final class GoTools {
   private static final String OLDEST = "1.25.9";
   private static final Pattern VERSION = Pattern.compile("go(\\d+(?:\\.\\d+)+)");
@@ -16,7 +16,7 @@ final class GoTools {
   private GoTools() {}
 
   /**
-   * Names what is not here, with a remedy each.
+   * Returns a description of each missing tool, with advice on how to install it.
    *
    * @param shell runs a command
    */

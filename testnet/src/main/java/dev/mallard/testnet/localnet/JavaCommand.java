@@ -12,23 +12,23 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** How this very program is started again, as a node: same Java, same classes. */
+/**
+ * Builds the command lines that start a bridge node with this process's Java runtime and classes.
+ */
 public final class JavaCommand {
-  /** The program that nodes are. */
+  /** The main class of a local network's nodes. */
   static final String MAIN = LocalNode.class.getName();
 
-  /**
-   * The program that operators run. It gets the installed launcher's JVM options, and no others.
-   */
+  /** The main class that operators run. It gets only the JVM options of the installed launcher. */
   public static final String INSTALLED = Mallard.class.getName();
 
   private JavaCommand() {}
 
   /**
-   * The command line of a node process.
+   * Returns the command line of a node process.
    *
-   * @param main class of the program
-   * @param temporary where it unpacks libraries and the like
+   * @param main the name of the main class
+   * @param temporary the node's temporary folder, into which it unpacks native libraries
    */
   public static List<String> node(String main, Path config, Path temporary) {
     List<String> command = shippedJvm(temporary, isBare(main));
@@ -36,14 +36,18 @@ public final class JavaCommand {
       String extra = System.getenv().getOrDefault("MALLARD_JAVA_OPTIONS", "");
       Stream.of(extra.split("\\s+", -1)).filter(word -> !word.isEmpty()).forEach(command::add);
     } else {
-      // Many nodes share a machine and few live long, so the optimizing compiler would not pay.
+      // Many nodes share one machine and most are short-lived, so the optimizing compiler is not
+      // worth its cost.
       command.add("-XX:TieredStopAtLevel=1");
     }
     command.addAll(List.of(main, "node", "--config", config.toString()));
     return command;
   }
 
-  /** Java with the options of an operator's node, in a list that the caller completes. */
+  /**
+   * Returns a {@code java} command with the JVM options of an operator's node, in a list that the
+   * caller completes.
+   */
   public static List<String> shippedJvm(Path temporary) {
     return shippedJvm(temporary, false);
   }
@@ -65,16 +69,20 @@ public final class JavaCommand {
     }
     command.addAll(nodeOptions());
     command.add("-Djava.io.tmpdir=" + temporary);
-    command.add("-Dlogback.configurationFile=logback.xml"); // also among the classes of tests
+    // This selects the node's logging configuration even on a test class path.
+    command.add("-Dlogback.configurationFile=logback.xml");
     return command;
   }
 
-  /** The checkout's launcher lacks the tests' classes, and an installed one its AOT cache. */
+  /**
+   * Returns whether the main class must start without the launcher's argument file. The checkout's
+   * launcher lacks the test classes, and an installed launcher lacks the checkout's AOT cache.
+   */
   private static boolean isBare(String main) {
     return !main.equals(MAIN);
   }
 
-  /** Those that operators run a node with. */
+  /** Returns the JVM options with which operators run a node. */
   private static List<String> nodeOptions() {
     try (InputStream file = Mallard.class.getResourceAsStream("node.jvm")) {
       return new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8)

@@ -18,8 +18,8 @@ import org.apache.tuweni.bytes.Bytes;
 import org.web3j.utils.Numeric;
 
 /**
- * Connects the chains without contracts to the other chain of their network, with the operators'
- * commands. A ledger's bridge nodes must run, because these begin the first epoch.
+ * Connects each chain without contracts to the other chain of its network, using the operators'
+ * commands. A ledger's bridge nodes must already be running, because they begin its first epoch.
  */
 record LedgerSetup(LocalNetwork network) {
   void connect() throws IOException {
@@ -45,7 +45,10 @@ record LedgerSetup(LocalNetwork network) {
     }
   }
 
-  /** The EVM chain's administrator registers the application, whose validators then vote. */
+  /**
+   * Connects a CometBFT chain to an EVM chain. The EVM chain's administrator registers the
+   * application, and the application's validators then vote for the connection.
+   */
   private void connectComet(Side comet, Side evm) throws IOException {
     Bytes update = Bytes.fromHexString(CometChain.run(comet.chainNodeOf(0), "table"));
     LedgerFile described =
@@ -63,7 +66,9 @@ record LedgerSetup(LocalNetwork network) {
                 .allMatch(node -> CometChain.height(node).orElse(0) > voted + 1));
   }
 
-  /** The validator set that certifies the first entries from one chain to another. */
+  /**
+   * Returns, in hex, the validator set that certifies the first entries from one chain to another.
+   */
   private static String firstSet(Side from, Side to) throws IOException {
     try (ChainClient chain = from.client()) {
       Outbox outbox = chain.load(Outbox::load, from.deployed().outbox());
@@ -73,7 +78,10 @@ record LedgerSetup(LocalNetwork network) {
     }
   }
 
-  /** As the first test account, which stays the chain's administrator. */
+  /**
+   * Registers a ledger on an EVM chain, using the first test account, which remains that chain's
+   * administrator.
+   */
   private void register(Side ledger, Side chain) throws IOException {
     Path admin = network.folder().chains();
     ValidatorKeys.ofTestAccount(0).save(admin, new SecureRandom());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A real chain of a local network: starts its processes, and waits while they come up. */
+/** A real chain of a local network. It starts its processes and waits until they respond. */
 public abstract class LocalChain {
   static final String LOOPBACK = "127.0.0.1:";
 
@@ -29,35 +29,40 @@ public abstract class LocalChain {
     this.onStarted = onStarted;
   }
 
-  /** Hears of each process before it answers, so that it is stopped whatever happens. */
+  /**
+   * A callback that receives each process before it responds, so that the process can be stopped
+   * even if the start fails.
+   */
   @FunctionalInterface
   public interface OnStarted {
-    /** The process runs. */
+    /** Called as soon as the process has been started. */
     void onStarted(ChildProcess process) throws IOException;
   }
 
-  /** Starts its processes, and waits only where one needs another. */
+  /** Starts the chain's processes, and waits only where one process depends on another. */
   abstract void launch() throws IOException;
 
-  /** Waits until every process answers. */
+  /** Waits until every process responds. */
   abstract void awaitUp() throws IOException;
 
-  /** The chain id. */
   public RsmId id() {
     return id;
   }
 
-  /** Its processes: those that all validators share, or one beside each, in index order. */
+  /**
+   * Returns the chain's processes: either those that all validators share, or one per validator in
+   * index order.
+   */
   public List<ChainNode> nodes() {
     return List.copyOf(nodes);
   }
 
-  /** The folder of its keys and blocks. */
+  /** Returns the folder that holds the chain's keys and blocks. */
   Path home() {
     return folder.chains().resolve(id.toString());
   }
 
-  /** Of one of its processes. */
+  /** Returns the name of one of the chain's processes. */
   String name(Object part) {
     return "chain-" + id + "-" + part;
   }
@@ -69,9 +74,10 @@ public abstract class LocalChain {
   }
 
   /**
-   * Waits until all its nodes have reached a step of the start, and fails at once if one exits.
+   * Waits until all chain nodes have reached a startup step. Fails immediately if a node exits.
    *
-   * @param otherwise on a timeout, completes the sentence "chain 7 …"
+   * @param otherwise the text that follows the chain's id in the timeout message, such as "makes no
+   *     blocks"
    */
   void await(String otherwise, Predicate<ChainNode> isThere) throws StartFailedException {
     boolean held =

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A running network: chains, and a bridge node process for each of their validators. Closing it
- * ends every process by its id.
+ * A running local network: its chains, and one bridge node process per validator. Closing it stops
+ * every process by its id.
  */
 public final class LocalNetwork implements AutoCloseable {
   private static final Duration RESUME_TIMEOUT = Duration.ofMinutes(1);
@@ -31,7 +31,9 @@ public final class LocalNetwork implements AutoCloseable {
   private final HttpClient http = NodeApi.newHttpClient();
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  /** What this program has started, by name; the state may not know it yet. */
+  /**
+   * The processes that this program has started, by name. The saved state may not list them yet.
+   */
   private final Map<String, ChildProcess> started = new LinkedHashMap<>();
 
   private NetworkState state;
@@ -42,10 +44,10 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * A network that another program started, to look at and talk to, and to end and restart parts of
-   * it. {@link #close} would end them all.
+   * Opens a network that another program started, to query it and to stop or restart its processes.
+   * {@link #close} would stop all of them.
    *
-   * @throws IOException if there is none in the folder
+   * @throws IOException if the folder has no network
    */
   public static LocalNetwork view(NetworkFolder folder) throws IOException {
     String remedy = "start one with `mallard testnet up` or name its folder with --dir";
@@ -56,9 +58,9 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * As {@link #view}, of a network that is whole.
+   * Opens a network as {@link #view} does, and requires that all its processes are running.
    *
-   * @throws IOException also if a part of it has ended
+   * @throws IOException if the folder has no network, or a process has exited
    */
   public static LocalNetwork adopt(NetworkFolder folder) throws IOException {
     LocalNetwork network = view(folder);
@@ -73,9 +75,9 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * This network, for a command that needs contracts.
+   * Returns this network, after checking that all its chains have contracts.
    *
-   * @throws IOException if one of its chains has none
+   * @throws IOException if a chain has no contracts
    */
   public LocalNetwork requireContracts() throws IOException {
     List<Side> ledgers = state().ledgers();
@@ -87,12 +89,11 @@ public final class LocalNetwork implements AutoCloseable {
     return this;
   }
 
-  /** Where it lives. */
   public NetworkFolder folder() {
     return folder;
   }
 
-  /** What runs now. */
+  /** Returns the current state of the network: its chains, contracts and processes. */
   public synchronized NetworkState state() {
     return state;
   }
@@ -101,12 +102,21 @@ public final class LocalNetwork implements AutoCloseable {
     return state.sides().get(side);
   }
 
-  /** Waits for up to three minutes; the exception names what for, and the last failure. */
+  /**
+   * Waits up to three minutes for a condition.
+   *
+   * @throws IOException if the network is closed, or on a timeout; the timeout's message includes
+   *     the description and the last poll's error
+   */
   public void await(String what, Await.Condition condition) throws IOException {
     await(what, WAIT_TIMEOUT, Await.POLL, condition);
   }
 
-  /** The same with another timeout, and another pause between polls. */
+  /**
+   * Waits for a condition with the given timeout and poll interval.
+   *
+   * @throws IOException if the network is closed, or on a timeout
+   */
   public void await(String what, Duration timeout, Duration poll, Await.Condition condition)
       throws IOException {
     Optional<String> failure = Await.failure(timeout, poll, () -> isClosed() || condition.holds());
@@ -120,38 +130,40 @@ public final class LocalNetwork implements AutoCloseable {
 
   // --- bridge nodes ---
 
-  /** The REST interface of a node. */
+  /** Returns a client for a node's REST API. */
   public NodeApi api(Node node) {
     return new NodeApi(node.restUrl(), http);
   }
 
-  /** The process of a node that this program has started, or that runs. */
+  /** Returns a bridge node's process, which must be running unless this program started it. */
   public synchronized ChildProcess process(int side, int index) {
     Running process = side(side).nodes().get(index).process();
     ChildProcess own = started.get(process.name());
     return own != null ? own : process.attach().orElseThrow();
   }
 
-  /** Ends a node as a power cut would. */
+  /** Kills a bridge node with SIGKILL. */
   public void killNode(int side, int index) {
     side(side).nodes().get(index).process().kill();
   }
 
-  /** Cuts a running node off from all its peers; its chain and REST stay with it. */
+  /**
+   * Partitions a running node from all its peers. Its chain connection and REST API keep working.
+   */
   public void partition(int side, int index) throws IOException {
     new NodeCut(this, side(side).nodes().get(index)).begin();
   }
 
-  /** Ends a partition; the node's peers are back within some seconds. */
+  /** Ends a node's partition. Its peers reconnect within some seconds. */
   public void heal(int side, int index) throws IOException {
     new NodeCut(this, side(side).nodes().get(index)).heal();
   }
 
   /**
-   * Gives a chain one more node, with a key of its own. {@link #restartNode} starts it; it waits
-   * until something is bonded for the key.
+   * Adds a bridge node with a new key to a chain, without starting it. Once {@link #restartNode}
+   * has started the node, it waits until stake is bonded for its key.
    *
-   * @param stake that it will have
+   * @param stake the stake that the node is going to have
    */
   public synchronized Node addNode(int side, BigInteger stake) throws IOException {
     Side here = side(side);
@@ -159,20 +171,23 @@ public final class LocalNetwork implements AutoCloseable {
     NodeFiles files = new NodeFiles(folder, new SecureRandom());
     ValidatorKeys keys = ValidatorKeys.generate(files.random());
     Node added = files.plan(here, index, stake, keys, FreePorts.pick(2));
-    files.write(here, state.others(here), added, keys, 0); // later ones may not be validators yet
+    // The seed peer on each other chain is its node 0, since later nodes may not be validators yet.
+    files.write(here, state.others(here), added, keys, 0);
     saveSide(side, here.withNode(index, added));
     return added;
   }
 
-  /** Starts a node again; one that runs is ended first. Does not wait until it is ready. */
+  /**
+   * Restarts a bridge node, stopping it first if it is running. Does not wait until it is ready.
+   */
   public void restartNode(int side, int index) throws IOException {
     restartNode(side, index, JavaCommand.MAIN);
   }
 
   /**
-   * As above, as another program.
+   * Restarts a bridge node with another main class, stopping it first if it is running.
    *
-   * @param main its class, on the class path of this one; its arguments are a node's
+   * @param main the name of a class on this program's class path that accepts a node's arguments
    */
   public synchronized void restartNode(int side, int index, String main) throws IOException {
     Node node = side(side).nodes().get(index);
@@ -185,15 +200,19 @@ public final class LocalNetwork implements AutoCloseable {
   // --- chains ---
 
   /**
-   * Ends one of a chain's processes as a power cut would.
+   * Kills one of a chain's processes with SIGKILL.
    *
-   * @throws StartFailedException if it could not be started again
+   * @throws StartFailedException if the process is of a kind that cannot be restarted; it is then
+   *     left running
    */
   public void killChainNode(int side, int index) throws IOException {
     restartable(side, index).process().kill();
   }
 
-  /** Starts a chain's process again; one that runs is ended first. Does not wait for it. */
+  /**
+   * Restarts one of a chain's processes, stopping it first if it is running. Does not wait until it
+   * responds.
+   */
   public synchronized void restartChainNode(int side, int index) throws IOException {
     ChainNode node = restartable(side, index);
     node.process().stop();
@@ -201,7 +220,7 @@ public final class LocalNetwork implements AutoCloseable {
     saveSide(side, side(side).withChainNode(index, node.withProcess(process)));
   }
 
-  /** Gives a BFT chain one more node, of which its operator can make a validator. */
+  /** Adds a node to a BFT chain. The node's operator can then make it a validator. */
   public synchronized void addChainNode(int side) throws IOException {
     Side here = side(side);
     ChainNode added = BftNewcomer.start(here, folder, this::onStarted);
@@ -209,10 +228,10 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Replaces a dead member of an etcd cluster and its dead node by ones with empty disks, new ports
-   * and a new key. Returns when an epoch has begun with them.
+   * Replaces a dead etcd member and its dead bridge node with new ones that have empty disks, new
+   * ports and a new key. Returns once an epoch has begun that includes them.
    *
-   * @param living index of a member that runs
+   * @param living the index of a running member
    */
   public void replaceMember(int side, int index, int living, Protection protection)
       throws IOException {
@@ -248,7 +267,10 @@ public final class LocalNetwork implements AutoCloseable {
     return node;
   }
 
-  /** Stops a whole chain: no blocks, and no node of it answers. It keeps its blocks. */
+  /**
+   * Halts a whole chain, so that it produces no blocks and none of its nodes responds. Processes
+   * that cannot be restarted with their blocks are suspended, and the others are killed.
+   */
   public void haltChain(int side) throws IOException {
     for (ChainNode node : side(side).chainNodes()) {
       Optional<ChildProcess> process = node.process().attach();
@@ -261,8 +283,7 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Lets a chain go on that was halted, and starts what has ended of it. Returns when all its nodes
-   * answer.
+   * Resumes a halted chain and restarts its exited processes. Returns when all its nodes respond.
    */
   public void resumeChain(int side) throws IOException {
     List<ChainNode> nodes = side(side).chainNodes();
@@ -289,17 +310,21 @@ public final class LocalNetwork implements AutoCloseable {
 
   // --- processes ---
 
-  /** Starts a program that ends with the network at the latest. */
+  /** Starts a program that is stopped when the network closes, if it is still running. */
   public ChildProcess launch(String name, List<String> command) throws IOException {
     ChildProcess process = ChildProcess.start(name, command, folder.chains(), folder.log(name));
     onStarted(process);
     return process;
   }
 
-  /** A process of the network runs; it may not answer yet. */
+  /**
+   * Registers a process that has started and may not respond yet, so that it is stopped with the
+   * network.
+   */
   synchronized void onStarted(ChildProcess process) throws IOException {
     started.put(process.name(), process);
-    if (closed.get()) { // what starts while all is being stopped would outlive it
+    if (closed.get()) {
+      // A process that starts during the shutdown would otherwise outlive the network.
       process.close();
       throw new StartFailedException("stopped while " + process.name() + " was starting");
     }
@@ -321,12 +346,18 @@ public final class LocalNetwork implements AutoCloseable {
     NetworkStateFile.write(folder, changed);
   }
 
-  /** Whether {@link #close} was called: what fails from then on fails because of that. */
+  /**
+   * Returns whether {@link #close} has been called, in which case later failures result from the
+   * shutdown.
+   */
   public boolean isClosed() {
     return closed.get();
   }
 
-  /** Ends all processes; the folder stays. May be called twice and from a shutdown hook. */
+  /**
+   * Stops all processes and keeps the folder. It may be called repeatedly, and from a shutdown
+   * hook.
+   */
   @Override
   public void close() {
     closed.set(true);

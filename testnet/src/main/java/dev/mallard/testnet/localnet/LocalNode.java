@@ -12,13 +12,13 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The program that the nodes of a local network are: {@code mallard node} as it is, with its
- * connections to peers behind a {@link PeerSwitch}.
+ * The main class of a local network's bridge nodes: the regular {@code mallard node} command, with
+ * a {@link PeerSwitch} that can drop its peer connections.
  */
 final class LocalNode {
   private LocalNode() {}
 
-  /** Takes a node's arguments; runs in the node's folder. */
+  /** Runs a node with the given command line. The working directory must be the node's folder. */
   public static void main(String[] arguments) {
     NodeCommand node = new NodeCommand(LocalNode::start, ExitHook.ofProcess());
     System.exit(new CommandLine(CommandSpec.create()).addSubcommand(node).execute(arguments));

@@ -10,11 +10,11 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * Where a network keeps everything it has: state file, logs, and a folder for each node. Removing
- * touches only what a network puts there.
+ * The folder that holds a local network's state file, logs and one subfolder per node. {@link
+ * #remove} deletes only the files that a network creates.
  */
 public record NetworkFolder(Path root) {
-  /** Where a network lives unless told otherwise, below the current folder. */
+  /** The default location, relative to the working directory. */
   public static final String DEFAULT = ".mallard/testnet";
 
   private static final String STATE = "network.json";
@@ -27,14 +27,17 @@ public record NetworkFolder(Path root) {
     root = root.toAbsolutePath().normalize();
   }
 
-  /** A new name among the system's temporary folders, for networks that end with their program. */
+  /**
+   * Returns a random path in the system's temporary directory, for a network that ends with the
+   * program that started it.
+   */
   public static NetworkFolder temporary() {
     long random = new SecureRandom().nextLong();
     return new NetworkFolder(
         Path.of(System.getProperty("java.io.tmpdir"), "mallard-" + Long.toHexString(random)));
   }
 
-  /** Makes the folders that a network writes into, for this user alone. */
+  /** Creates the network's folders, accessible only to the current user. */
   public void create() throws IOException {
     createPrivate(root);
     for (Path folder : List.of(logs(), chains(), root.resolve("nodes"))) {
@@ -42,7 +45,7 @@ public record NetworkFolder(Path root) {
     }
   }
 
-  /** Whether there is nothing yet that a network could take for its own. */
+  /** Returns whether the folder is absent or empty, so that a network can use it safely. */
   public boolean isAbsentOrEmpty() throws IOException {
     return !Files.exists(root) || isEmptyFolder(root);
   }
@@ -66,54 +69,57 @@ public record NetworkFolder(Path root) {
     }
   }
 
-  /** What runs here, for other processes. */
+  /** Returns the file that describes the running network to other processes. */
   public Path stateFile() {
     return root.resolve(STATE);
   }
 
-  /** Every child's log. */
+  /** Returns the folder that holds the logs of all child processes. */
   public Path logs() {
     return root.resolve("logs");
   }
 
-  /** Log of one child. */
+  /** Returns the log file of the named child process. */
   public Path log(String name) {
     return logs().resolve(name + ".log");
   }
 
-  /** A chain's contracts, as users' commands read them. */
+  /** Returns the chain file from which user commands read a chain's contract addresses. */
   public Path chainFile(long chainId) {
     return root.resolve("chain-" + chainId + ".toml");
   }
 
-  /** The account that users' commands send from. */
+  /** Returns the keystore of the account that user commands send from. */
   public Path userKey() {
     return root.resolve(USER_KEY);
   }
 
-  /** Its password. */
+  /** Returns the password file of the user's keystore. */
   public Path userPassword() {
     return root.resolve(USER_PASSWORD);
   }
 
-  /** Working folder of the chains. */
+  /** Returns the working directory of the chain processes. */
   public Path chains() {
     return root.resolve("chains");
   }
 
-  /** Keys, configuration and data of one node. */
+  /** Returns the folder that holds a node's keys, configuration and data. */
   public Path node(String name) {
     return root.resolve("nodes").resolve(name);
   }
 
-  /** Temporary files of one node: a killed one cannot remove them itself. */
+  /**
+   * Returns the folder for a node's temporary files. It is inside the network's folder because a
+   * killed node cannot clean up after itself.
+   */
   public Path temporaryFiles(String name) {
     return root.resolve("nodes").resolve(name + ".tmp");
   }
 
   /**
-   * Deletes what a network put here, and the folder and its {@code .mallard} parent if nothing else
-   * is in them.
+   * Deletes the network's files, then this folder and its {@code .mallard} parent if they are
+   * empty.
    */
   public void remove() throws IOException {
     for (ChainFamily family : ChainFamily.values()) {
@@ -137,7 +143,7 @@ public record NetworkFolder(Path root) {
     }
   }
 
-  /** Removes a folder with all that is in it, if it is there; follows no links. */
+  /** Deletes a file or folder recursively if it exists, without following symbolic links. */
   public static void deleteTree(Path tree) throws IOException {
     if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
       try (var entries = Files.newDirectoryStream(tree)) {

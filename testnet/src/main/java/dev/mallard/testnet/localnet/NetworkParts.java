@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The processes of a running network by their names, as {@code mallard status} shows them. */
+/** Looks up the processes of a running network by the names that {@code mallard status} shows. */
 public final class NetworkParts {
   private final Map<String, Part> parts = new LinkedHashMap<>();
 
-  /** All of a network. */
+  /** Indexes all bridge nodes and chain nodes of the network. */
   public NetworkParts(LocalNetwork network) {
     List<NetworkState.Side> sides = network.state().sides();
     for (int i = 0; i < sides.size(); i++) {
@@ -31,14 +31,18 @@ public final class NetworkParts {
   }
 
   /**
-   * What can be done with a process.
+   * The controls of one process.
    *
-   * @param kill ends it as a power cut would
-   * @param restart starts it again
+   * @param kill kills the process without a graceful shutdown
+   * @param restart starts the process again
    */
   public record Part(Action kill, Action restart) {}
 
-  /** The one of that name; IllegalArgumentException names all there are. */
+  /**
+   * Returns the controls of the named process.
+   *
+   * @throws IllegalArgumentException if there is no such process; the message lists the valid names
+   */
   public Part find(String name) {
     Part part = parts.get(name);
     if (part == null) {

@@ -9,11 +9,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * What to start. Each chain is connected to every other one.
+ * The description of a local network to start. Every chain is connected to every other chain.
  *
- * @param chains the kind of each
- * @param notice before a validator set is replaced
- * @param ledgers how the chains without contracts are set up
+ * @param chains the family of each chain
+ * @param notice the notice period before a remote validator set is replaced
+ * @param ledgers the options for chains without contracts
  */
 public record NetworkPlan(
     NetworkFolder folder,
@@ -21,24 +21,29 @@ public record NetworkPlan(
     List<ChainFamily> chains,
     Duration notice,
     LedgerOptions ledgers) {
-  /** Chains of a network at the most: this machine runs them all. */
+  /** The maximum number of chains, which is small because they all run on one machine. */
   static final int CHAINS_MAX = 4;
 
-  /** The test account that users send from; the first one is the administrator. */
+  /** The index of the test account that users send from. Account 0 is the administrator. */
   public static final int USER = 1;
 
   /**
-   * Options of chains without contracts.
+   * The options for chains without contracts.
    *
-   * @param protection of their nodes' streams
-   * @param hasLogin whether their clients must authenticate
+   * @param protection how the bridge nodes of these chains protect their streams
+   * @param hasLogin whether clients of these chains must authenticate
    */
   public record LedgerOptions(Protection protection, boolean hasLogin) {
-    /** Those of {@code mallard testnet up}. */
+    /** The defaults of {@code mallard testnet up}. */
     public static final LedgerOptions DEFAULT = new LedgerOptions(Protection.SIGNED, false);
   }
 
-  /** IllegalArgumentException says which stakes a chain cannot have, or which chains don't fit. */
+  /**
+   * Validates the plan.
+   *
+   * @throws IllegalArgumentException if the chain families cannot be combined, or a chain does not
+   *     support its stakes
+   */
   public NetworkPlan {
     chains = List.copyOf(chains);
     if (chains.contains(ChainFamily.ETCD)
@@ -58,22 +63,25 @@ public record NetworkPlan(
     }
   }
 
-  /** With the default notice. */
+  /** Creates a plan with the default notice period and ledger options. */
   public NetworkPlan(NetworkFolder folder, StakeSpec stakes, List<ChainFamily> chains) {
     this(folder, stakes, chains, Safeguards.DEFAULT.notice(), LedgerOptions.DEFAULT);
   }
 
-  /** The same network with another notice. */
+  /** Returns a copy with the given notice period. */
   public NetworkPlan withNotice(Duration other) {
     return new NetworkPlan(folder, stakes, chains, other, ledgers);
   }
 
-  /** The same network with other options for its chains without contracts. */
+  /** Returns a copy with the given options for chains without contracts. */
   public NetworkPlan with(LedgerOptions other) {
     return new NetworkPlan(folder, stakes, chains, notice, other);
   }
 
-  /** Each chain without contracts has so many members, any other four validators of equal stake. */
+  /**
+   * Returns a plan in which each chain without contracts has {@code members} members (1, 3 or 5),
+   * and every other chain has four validators of equal stake.
+   */
   public static NetworkPlan ofMembers(NetworkFolder folder, List<ChainFamily> chains, int members) {
     if (!List.of(1, 3, 5).contains(members)) {
       throw new IllegalArgumentException("--members " + members + " is not 1, 3 or 5");
@@ -86,13 +94,13 @@ public record NetworkPlan(
     return new NetworkPlan(folder, stakes, chains);
   }
 
-  /** Two EVM chains with stakes as in {@code 1,1/1}. */
+  /** Returns a plan for two EVM chains, with stakes in the form {@code 1,1/1}. */
   public static NetworkPlan of(NetworkFolder folder, String stakes) {
     List<ChainFamily> chains = List.of(ChainFamily.EVM, ChainFamily.EVM);
     return new NetworkPlan(folder, StakeSpec.parse(stakes, chains.size()), chains);
   }
 
-  /** Of one chain's validators, in index order. */
+  /** Returns the stakes of one chain's validators, in index order. */
   List<BigInteger> stakes(int side) {
     return stakes.chains().get(side);
   }

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Starts networks, part by part; the first that fails is named and what was started is stopped. */
+/**
+ * Starts a local network step by step. If a step fails, the exception names it, and the processes
+ * that are already running are stopped.
+ */
 public final class NetworkStarter {
   private final NetworkPlan plan;
   private final Progress progress;
@@ -38,10 +41,10 @@ public final class NetworkStarter {
   }
 
   /**
-   * Starts all of a network and waits until every node is ready.
+   * Starts the whole network and waits until every node is ready.
    *
-   * @param onBegun hears of the network before its first process starts, so that a shutdown hook
-   *     can end it
+   * @param onBegun receives the network before its first process starts, so that a shutdown hook
+   *     can stop it
    */
   public static LocalNetwork start(
       NetworkPlan plan, Progress progress, Consumer<LocalNetwork> onBegun) throws IOException {
@@ -66,7 +69,8 @@ public final class NetworkStarter {
     writeForUsers();
     writeNodeFolders();
     BridgeNodeStarter nodes = new BridgeNodeStarter(network, progress);
-    // A ledger's nodes begin its first epoch; all others need their chains connected.
+    // A ledger's nodes start first because they begin its first epoch. All other nodes need their
+    // chains to be connected before they start.
     Map<Boolean, List<Side>> isEarly =
         network.state().sides().stream()
             .collect(Collectors.partitioningBy(side -> !side.hasContracts() && !side.isComet()));
@@ -77,7 +81,7 @@ public final class NetworkStarter {
     network.saveReady();
   }
 
-  /** What is not a network's would be lost when the network is removed. */
+  /** Refuses a folder that holds unrelated files, which removing the network could delete. */
   private void refuseForeign() throws IOException {
     if (!plan.folder().isAbsentOrEmpty()) {
       throw new StartFailedException(
@@ -113,7 +117,7 @@ public final class NetworkStarter {
       for (int i = 0; i < stakes.size(); i++, next += 2) {
         ValidatorKeys own = keys.get(i);
         List<Integer> ownPorts = ports.subList(next, next + 2);
-        if (side.isComet()) { // its genesis file has fixed both
+        if (side.isComet()) { // The genesis file fixes the key and the ports.
           own = ValidatorKeys.load(CometChain.home(side.chainNodeOf(i)));
           ownPorts = CometChain.bridgePorts(side.chainNodeOf(i));
         }
@@ -176,7 +180,7 @@ public final class NetworkStarter {
     }
   }
 
-  /** What users' commands need: the chains' files, and an account that owns something. */
+  /** Writes the files that user commands need: the chain files and the key of a funded account. */
   private void writeForUsers() throws IOException {
     NetworkFolder folder = plan.folder();
     for (Side side : network.state().sides()) {

@@ -21,14 +21,15 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * What runs in a network and where, as {@code network.json} keeps it for other processes.
+ * The processes and addresses of a local network, stored in {@code network.json} so that other
+ * processes can use the network.
  *
- * @param format of the file, {@link #FORMAT}
- * @param ready whether the start was completed
- * @param sides the chains with what belongs to them
+ * @param format the file's format version, {@link #FORMAT}
+ * @param ready whether the network has finished starting
+ * @param sides the chains, each with its contracts and nodes
  */
 public record NetworkState(int format, boolean ready, String stakes, List<Side> sides) {
-  /** Changes when the fields do. */
+  /** The version of the file format. It must change when the fields change. */
   public static final int FORMAT = 3;
 
   public NetworkState {
@@ -36,10 +37,11 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
   }
 
   /**
-   * One chain, its contracts and its nodes.
+   * One chain with its contracts and nodes.
    *
-   * @param chainNodes the chain's processes: one for all validators, or one beside each
-   * @param contracts empty until they are deployed, and for a chain without any
+   * @param chainNodes the chain's processes: one shared by all validators, or one per validator
+   * @param contracts the contract addresses; empty before deployment and for a chain without
+   *     contracts
    * @param nodes the bridge nodes
    */
   public record Side(
@@ -49,53 +51,55 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       nodes = List.copyOf(nodes);
     }
 
-    /** The chain's id. */
     public RsmId id() {
       return new RsmId(chainId);
     }
 
-    /** The contracts of a chain that has them. */
+    /** Returns the contract addresses. The contracts must have been deployed. */
     public Contracts deployed() {
       return contracts.orElseThrow();
     }
 
-    /** A new connection to an EVM chain, to be closed. */
+    /** Opens a client for this EVM chain, which the caller must close. */
     public ChainClient client() {
       return ChainClient.open(chainId, rpcUrl());
     }
 
-    /** Whether a staking module holds its validators' stake. */
+    /** Returns whether a staking module holds the validators' stake. */
     public boolean hasStakingModule() {
       return chainNodes.getFirst().home().isPresent();
     }
 
-    /** Where the chain is reached by who has no node of its own. */
+    /** Returns the RPC URL for clients that have no chain node of their own. */
     public String rpcUrl() {
       return chainNodes.getFirst().rpcUrl();
     }
 
-    /** Whether it is CometBFT without contracts. */
+    /** Returns whether this is a CometBFT chain without contracts. */
     public boolean isComet() {
       return ChainFamily.COMETBFT.has(chainId);
     }
 
-    /** Of its validators at the start, in index order. */
+    /** Returns the validators' initial stakes, in index order. */
     public List<BigInteger> stakes() {
       return nodes.stream().map(node -> new BigInteger(node.stake())).toList();
     }
 
-    /** Whether its family has contracts. */
+    /** Returns whether the chain's family uses contracts. */
     public boolean hasContracts() {
       return ChainFamily.of(chainId).map(ChainFamily::hasContracts).orElse(true);
     }
 
-    /** The ledger of an etcd cluster, through one chain node; to be closed. */
+    /**
+     * Opens a client for an etcd cluster's ledger through the given chain node. The caller must
+     * close it.
+     */
     public LedgerDesk openLedger(int index) throws IOException {
       URI url = URI.create(chainNodes.get(index).rpcUrl());
       return new LedgerDesk(id(), Ledgers.open(url), InstantSource.system());
     }
 
-    /** The newest block of one of its chain nodes; empty if that does not answer. */
+    /** Returns a chain node's latest block number, or empty if the node does not respond. */
     OptionalLong height(ChainNode node) {
       if (isComet()) {
         return CometChain.height(node);
@@ -103,12 +107,15 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       return hasContracts() ? node.blockNumber() : node.ledgerHeight();
     }
 
-    /** The chain node that a validator's bridge node talks to. */
+    /** Returns the chain node that a validator's bridge node connects to. */
     public ChainNode chainNodeOf(int validator) {
       return chainNodes.get(validator % chainNodes.size());
     }
 
-    /** Whether a validator's chain node serves no other bridge node, and can fail with it. */
+    /**
+     * Returns whether a validator's chain node serves no other bridge node, so that the two can be
+     * failed together.
+     */
     public boolean hasOwnChainNode(int validator) {
       if (validator >= chainNodes.size()) {
         return false;
@@ -132,9 +139,10 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
   }
 
   /**
-   * A process of a chain.
+   * One process of a chain.
    *
-   * @param command starts it again with all its blocks; empty if these end with the process
+   * @param command the command that restarts the process with all its blocks; empty if the blocks
+   *     are lost when the process ends
    */
   public record ChainNode(
       String rpcUrl, String webSocketUrl, List<String> command, Running process) {
@@ -143,7 +151,8 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     }
 
     /**
-     * Folder of a validator's own node, with its operator's key; empty for a process of them all.
+     * Returns the home folder of a validator's own chain node, which holds the operator's key, or
+     * empty if the process is shared by all validators.
      */
     public Optional<Path> home() {
       return command.contains("--home")
@@ -151,7 +160,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
           : Optional.empty();
     }
 
-    /** Number of its newest EVM block; empty if it does not answer. */
+    /** Returns the latest EVM block number, or empty if the node does not respond. */
     public OptionalLong blockNumber() {
       try {
         return OptionalLong.of(new EvmNode(URI.create(rpcUrl)).blockNumber());
@@ -174,33 +183,37 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
   }
 
   /**
-   * A process of the network.
+   * The identity of one of the network's operating system processes.
    *
-   * @param startMillis when the system says it started: guards against a reused id
+   * @param startMillis the start time that the operating system reports, which guards against a
+   *     reused process id
    */
   public record Running(String name, long pid, long startMillis, String log) {
-    /** Of a process that this one started. */
+    /** Returns the identity of a process that this program started. */
     public static Running of(ChildProcess process) {
       return new Running(
           process.name(), process.pid(), process.startMillis(), process.log().toString());
     }
 
-    /** Of one that has not been started yet: no system gives that id. */
+    /**
+     * Returns a placeholder for a process that has not started yet, with a process id that no
+     * system assigns.
+     */
     static Running none(String name, Path log) {
       return new Running(name, Long.MAX_VALUE, 0, log.toString());
     }
 
-    /** The process, unless it has ended. */
+    /** Returns a handle to the process, or empty if it has exited. */
     public Optional<ChildProcess> attach() {
       return ChildProcess.attach(name, pid, startMillis, Path.of(log));
     }
 
-    /** Ends it as a power cut would, unless it has ended. */
+    /** Kills the process without a graceful shutdown, if it is still running. */
     void kill() {
       attach().ifPresent(ChildProcess::killNow);
     }
 
-    /** Shuts it down gracefully, unless it has ended. */
+    /** Shuts the process down gracefully, if it is still running. */
     void stop() {
       attach().ifPresent(ChildProcess::close);
     }
@@ -211,12 +224,12 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
   }
 
   /**
-   * Addresses on one chain, as {@code 0x…}.
+   * The contract addresses on one chain, in {@code 0x…} form.
    *
-   * @param token the ERC-20 that is at home here
-   * @param wrapped what stands here for that of each other chain, by its id
-   * @param reverting a recipient that refuses whatever it is given
-   * @param gateway for ERC-7786; a network of an earlier release has none
+   * @param token the ERC-20 token that originates on this chain
+   * @param wrapped the wrapped tokens on this chain, by the id of their origin chain
+   * @param reverting a recipient contract that reverts on every call
+   * @param gateway the ERC-7786 gateway; empty in a network that an earlier release started
    */
   public record Contracts(
       String outbox,
@@ -232,20 +245,25 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       wrapped = Map.copyOf(wrapped);
     }
 
-    /** What stands here for another chain's coin and token. */
+    /**
+     * Returns this chain's wrapped tokens for the native and ERC-20 tokens of the given origin
+     * chain.
+     */
     public Wrapped wrappedOf(Side home) {
       return Objects.requireNonNull(wrapped.get(home.chainId()));
     }
   }
 
-  /** Tokens that stand for the coin and the token of another chain. */
+  /**
+   * The addresses of the wrapped tokens that represent another chain's native and ERC-20 tokens.
+   */
   public record Wrapped(String coin, String token) {}
 
   /**
    * One validator's bridge node.
    *
-   * @param stake decimal
-   * @param key the bridge key's address
+   * @param stake the validator's stake, as a decimal number
+   * @param key the address of the bridge key
    */
   public record Node(
       int index,
@@ -255,17 +273,17 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       int peerPort,
       String config,
       Running process) {
-    /** As {@code mallard testnet status} shows it. */
+    /** Returns the name that {@code mallard testnet status} shows. */
     public String name() {
       return process.name();
     }
 
-    /** Where its REST interface answers. */
+    /** Returns the base URL of the node's REST API. */
     public String restUrl() {
       return "http://127.0.0.1:" + restPort;
     }
 
-    /** Where its peers reach it. */
+    /** Returns the endpoint on which the node accepts peer connections. */
     public Endpoint endpoint() {
       return new Endpoint("127.0.0.1", peerPort);
     }
@@ -275,12 +293,12 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     }
   }
 
-  /** The bridge nodes of all sides. */
+  /** Returns the bridge nodes of all chains. */
   public List<Node> nodes() {
     return sides.stream().flatMap(side -> side.nodes().stream()).toList();
   }
 
-  /** Every process, nodes first: the order to stop them in. */
+  /** Returns all processes in shutdown order: bridge nodes first, then chain nodes. */
   public List<Running> processes() {
     return Stream.concat(
             nodes().stream().map(Node::process),
@@ -288,12 +306,16 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
         .toList();
   }
 
-  /** The sides without contracts. */
+  /** Returns the chains without contracts. */
   public List<Side> ledgers() {
     return sides.stream().filter(side -> !side.hasContracts()).toList();
   }
 
-  /** The side of a chain; IllegalArgumentException names the chains there are. */
+  /**
+   * Returns the chain with the given id.
+   *
+   * @throws IllegalArgumentException if there is no such chain; the message lists the valid ids
+   */
   public Side side(long chainId) {
     return sides.stream()
         .filter(side -> side.chainId() == chainId)
@@ -307,9 +329,9 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
   }
 
   /**
-   * A bridge node by its name, as {@code mallard testnet status} shows it.
+   * Returns the bridge node with the name that {@code mallard testnet status} shows.
    *
-   * @throws IOException that names the nodes there are, if there is no such one
+   * @throws IOException if there is no such node; the message lists the valid names
    */
   public Node node(String name) throws IOException {
     List<String> names = nodes().stream().map(Node::name).toList();
@@ -320,7 +342,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     return nodes().get(names.indexOf(name));
   }
 
-  /** All sides but one, the next one first. */
+  /** Returns all other chains in cyclic order, starting after the given one. */
   public List<Side> others(Side side) {
     int at = sides.indexOf(side);
     List<Side> others = new ArrayList<>(sides.subList(at + 1, sides.size()));
@@ -332,7 +354,9 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     return new NetworkState(format, ready, stakes, with(sides, index, changed));
   }
 
-  /** The list with one place changed, or one more at its end. */
+  /**
+   * Returns a copy of the list with one element replaced, or appended if the index equals the size.
+   */
   private static <T> List<T> with(List<T> list, int index, T changed) {
     List<T> copy = new ArrayList<>(list);
     if (index == copy.size()) {

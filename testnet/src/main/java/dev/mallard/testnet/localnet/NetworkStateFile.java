@@ -9,22 +9,21 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads and writes {@code network.json}, whole or not at all. */
+/** Reads and writes {@code network.json}. Writes are atomic. */
 public final class NetworkStateFile {
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
   private NetworkStateFile() {}
 
-  /** Puts the state into the folder. */
   public static void write(NetworkFolder folder, NetworkState state) throws IOException {
     AtomicFile.write(folder.stateFile(), JSON.writeValueAsString(state));
   }
 
   /**
-   * The state of the network in a folder; empty if there is none.
+   * Returns the state of the network in a folder, or empty if the folder has no state file.
    *
-   * @throws IOException when the file is there but is none of ours
+   * @throws IOException if the file is damaged or has another format version
    */
   public static Optional<NetworkState> read(NetworkFolder folder) throws IOException {
     if (!Files.exists(folder.stateFile())) {

@@ -4,19 +4,22 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Ends networks. */
+/** Shuts down local networks. */
 public final class NetworkStop {
   private NetworkStop() {}
 
-  /** Asks all to end at once, then waits for each, and kills those that don't. */
+  /**
+   * Asks all processes to stop at once, then waits for each and kills any that does not exit in
+   * time.
+   */
   static void stop(List<ChildProcess> processes) {
     processes.forEach(ChildProcess::requestStop);
     processes.forEach(ChildProcess::close);
   }
 
   /**
-   * Kills a network's chains without contracts first: an etcd leader would wait 7 s for a
-   * successor.
+   * Stops a network's processes. The nodes of chains without contracts are killed first, because an
+   * etcd leader that shuts down gracefully would wait 7 s for a successor.
    */
   static void stop(NetworkState state, List<ChildProcess> processes) {
     state.ledgers().stream()
@@ -26,9 +29,9 @@ public final class NetworkStop {
   }
 
   /**
-   * Ends whatever still runs of the network in a folder and removes its files.
+   * Stops the remaining processes of the network in a folder, and removes the network's files.
    *
-   * @return how many processes were ended; empty if there was no network
+   * @return the number of processes stopped, or empty if the folder holds no network
    */
   public static Optional<Integer> down(NetworkFolder folder) throws IOException {
     Optional<NetworkState> state = NetworkStateFile.read(folder);

@@ -9,19 +9,19 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The configuration file of one node of a local network, with only the keys that differ from the
- * defaults.
+ * Generates the configuration file of a local network's node, with only the keys that differ from
+ * the defaults.
  */
 public final class NodeConfigText {
   private NodeConfigText() {}
 
   /**
-   * The TOML text.
+   * Returns the configuration as TOML.
    *
-   * @param local the chain that the node runs beside
-   * @param validator its index there
-   * @param remotes the chains that are connected to it
-   * @param chainFiles what it tells dapps of
+   * @param local the node's own chain
+   * @param validator the index of the node's validator on that chain
+   * @param remotes the connected chains
+   * @param chainFiles the chain files of the chains that the node describes to dapps
    */
   public static String of(
       NetworkState.Side local,
@@ -67,7 +67,7 @@ public final class NodeConfigText {
         + remotes.stream().map(NodeConfigText::of).collect(Collectors.joining());
   }
 
-  /** The keys that say where the node reads its chain. */
+  /** Returns the keys that tell the node how to read its own chain. */
   private static String source(NetworkState.Side local, NetworkState.ChainNode beside)
       throws IOException {
     if (local.isComet()) {
@@ -98,7 +98,10 @@ public final class NodeConfigText {
         here.deploymentBlock());
   }
 
-  /** Any web page may ask: a dapp's development server is one of another origin. */
+  /**
+   * Returns the API keys for dapps. All origins are allowed, because a dapp's development server
+   * has another origin than the node.
+   */
   private static String ofDapps(List<Path> chainFiles) {
     return chainFiles.stream()
         .map(file -> '"' + file.toString().replace("\\", "\\\\") + '"')
@@ -106,9 +109,10 @@ public final class NodeConfigText {
   }
 
   /**
-   * Another chain.
+   * A connected remote chain.
    *
-   * @param contact where one of its bridge nodes is: the only one that is told, if it has contracts
+   * @param contact the endpoint of one of its bridge nodes. If the chain has contracts, this is the
+   *     only contact that the node is given
    */
   public record Remote(NetworkState.Side chain, Endpoint contact) {}
 

@@ -4,9 +4,12 @@ import dev.mallard.client.NodeApi;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Cuts one running node of a network off from its peers, and heals it. */
+/** Partitions one running node from its peers, and heals the partition. */
 public final class NodeCut {
-  /** A node looks several times a second whether it is to be cut off. */
+  /**
+   * The time allowed for a node to drop its peers. A node polls for a partition several times a
+   * second.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final String name;
@@ -20,21 +23,27 @@ public final class NodeCut {
   }
 
   /**
-   * Of a node by its name, as {@code mallard testnet status} shows it.
+   * Returns a partitioner for the node with the name that {@code mallard testnet status} shows.
    *
-   * @throws IOException that names the nodes there are, if there is no such one
+   * @throws IOException if there is no such node; the message lists the valid names
    */
   public static NodeCut of(LocalNetwork network, String name) throws IOException {
     return new NodeCut(network, network.state().node(name));
   }
 
-  /** Until {@link #heal}; returns once no connection with a peer is left. */
+  /**
+   * Partitions the node until {@link #heal} is called. Returns once the node has no peer connection
+   * left.
+   */
   public void begin() throws IOException {
     partition.begin();
     awaitAlone();
   }
 
-  /** As above, for a time; then the node heals by itself. */
+  /**
+   * Partitions the node for the given time, after which the partition heals by itself. Returns once
+   * the node has no peer connection left.
+   */
   public void begin(Duration time) throws IOException {
     partition.begin(time);
     awaitAlone();
@@ -49,12 +58,15 @@ public final class NodeCut {
     }
   }
 
-  /** Lets its peers in again, and returns at once: they call within some seconds. */
+  /** Ends the partition and returns immediately. Peers reconnect within a few seconds. */
   public void heal() throws IOException {
     partition.end();
   }
 
-  /** Waits until it is ready, for which it needs enough of them; false if it is not in time. */
+  /**
+   * Waits until the node is ready, which requires enough connected peers. Returns false on a
+   * timeout.
+   */
   public boolean awaitReady(Duration limit) {
     return Await.until(limit, api::isReady);
   }

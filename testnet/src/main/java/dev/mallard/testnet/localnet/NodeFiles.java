@@ -13,14 +13,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the folders of bridge nodes: the key and the configuration of each. */
+/** Writes each bridge node's folder, with its key and configuration. */
 record NodeFiles(NetworkFolder folder, SecureRandom random) {
-  /** How a validator's node is called. */
+  /** Returns the name of a validator's bridge node. */
   static String name(long chainId, int index) {
     return "node-" + chainId + "-" + index;
   }
 
-  /** A node that has neither files nor a process yet; the ports are for peers and for REST. */
+  /**
+   * Returns the description of a node that has no files or process yet. {@code ports} holds the
+   * peer port, then the REST port.
+   */
   Node plan(Side side, int index, BigInteger stake, ValidatorKeys keys, List<Integer> ports) {
     String name = name(side.chainId(), index);
     return new Node(
@@ -34,9 +37,9 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
   }
 
   /**
-   * Writes the folder of a node beside a chain that is no ledger.
+   * Writes the folder of a node whose chain is not a ledger.
    *
-   * @param contact index of the one node of each other chain that it is told of
+   * @param contact the index, on each other chain, of the node to use as the bootstrap contact
    */
   void write(Side side, List<Side> others, Node node, ValidatorKeys keys, int contact)
       throws IOException {
@@ -48,7 +51,8 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
     }
     List<Path> chainFiles =
         side.hasContracts()
-                && others.stream().allMatch(Side::hasContracts) // dapps need contracts at both ends
+                // Dapps need contracts on every chain.
+                && others.stream().allMatch(Side::hasContracts)
             ? Stream.concat(Stream.of(side), others.stream())
                 .map(each -> folder.chainFile(each.chainId()))
                 .toList()
@@ -59,7 +63,7 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
     Files.writeString(Path.of(node.config()), text);
   }
 
-  /** The same beside a ledger, by {@code mallard ledger init}. */
+  /** Writes the folder of a ledger's node by running {@code mallard ledger init}. */
   void write(Side side, List<Side> others, Node node, ValidatorKeys keys, Protection protection)
       throws IOException {
     Stream<String> own =

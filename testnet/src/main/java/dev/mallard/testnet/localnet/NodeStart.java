@@ -9,7 +9,7 @@ import java.util.List;
 public final class NodeStart {
   private NodeStart() {}
 
-  /** Starts one, in the folder of its configuration. */
+  /** Starts a node process in the folder of its configuration file. */
   public static ChildProcess process(String name, Path config, NetworkFolder folder)
       throws IOException {
     return process(JavaCommand.MAIN, name, config, folder);

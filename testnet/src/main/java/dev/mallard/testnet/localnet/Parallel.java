@@ -8,23 +8,24 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Runs a task for each of a few items at once. The first failure is thrown once all have ended. */
+/**
+ * Runs a task concurrently for each of a few items. The first failure, in item order, is thrown
+ * once all tasks have ended.
+ */
 public final class Parallel {
   private Parallel() {}
 
   /** A task with a result. */
   public interface Task<T, R> {
-    /** For one item. */
     R apply(T item) throws IOException;
   }
 
   /** A task without a result. */
   public interface Job<T> {
-    /** For one item. */
     void accept(T item) throws IOException;
   }
 
-  /** The results, in the order of the items. */
+  /** Runs the task for every item, and returns the results in item order. */
   public static <T, R> List<R> map(List<T> items, Task<T, R> task) throws IOException {
     List<R> results = new ArrayList<>();
     try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -36,7 +37,7 @@ public final class Parallel {
     return results;
   }
 
-  /** Returns when all are done. */
+  /** Runs the job for every item, and waits until all have finished. */
   public static <T> void forEach(List<T> items, Job<T> job) throws IOException {
     map(
         items,
@@ -46,7 +47,7 @@ public final class Parallel {
         });
   }
 
-  /** Waits for a task, and throws what it has thrown. */
+  /** Waits for a task and returns its result, or rethrows its exception. */
   public static <R> R result(Future<R> task) throws IOException {
     try {
       return task.get();

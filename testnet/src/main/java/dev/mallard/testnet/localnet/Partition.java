@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A file in a node's folder. While it is there the node is cut off from its peers: a {@link
- * PeerSwitch} in the node looks for it. It stays in force when the node is started again.
+ * A marker file in a node's folder that partitions the node from its peers. The node's {@link
+ * PeerSwitch} polls the file, so a partition survives a restart of the node.
  */
 record Partition(Path file) {
   private static final String NAME = "partition";
@@ -19,17 +19,17 @@ record Partition(Path file) {
     return new Partition(nodeFolder.resolve(NAME));
   }
 
-  /** Until {@link #end}. */
+  /** Begins a partition that lasts until {@link #end} is called. */
   void begin() throws IOException {
     write(FOR_EVER);
   }
 
-  /** For a time, then it ends by itself. */
+  /** Begins a partition that expires after the given time. */
   void begin(Duration time) throws IOException {
     write(System.currentTimeMillis() + time.toMillis());
   }
 
-  /** In one step: the node never reads half a number. */
+  /** Writes the expiry time atomically, so that the node never reads a partial number. */
   private void write(long untilMillis) throws IOException {
     AtomicFile.write(file, Long.toString(untilMillis));
   }

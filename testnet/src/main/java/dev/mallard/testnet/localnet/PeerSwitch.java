@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Every connection of a node with its peers, to be cut at once. While a {@link Partition} is in
- * force, connections that are there end, and new ones end before anything is said on them, whoever
- * calls. The node's chain and REST are not touched.
+ * Tracks a node's peer connections so that they can all be dropped at once. While a {@link
+ * Partition} is active, open connections are closed, and new inbound and outbound connections are
+ * closed before any data is sent. Chain RPC and the REST API are not affected.
  */
 final class PeerSwitch {
   private static final Logger LOG = LoggerFactory.getLogger(PeerSwitch.class);
@@ -27,7 +27,7 @@ final class PeerSwitch {
     this.partition = partition;
   }
 
-  /** Looks for the partition from now on, for as long as the process lives. */
+  /** Returns a switch that polls the partition file for the rest of the process's life. */
   static PeerSwitch watching(Partition partition) throws IOException {
     PeerSwitch peers = new PeerSwitch(partition);
     peers.look();
@@ -35,7 +35,10 @@ final class PeerSwitch {
     return peers;
   }
 
-  /** Takes a connection that has just been made. Any thread. */
+  /**
+   * Registers a new connection, and closes it if the node is partitioned. May be called from any
+   * thread.
+   */
   void onSocket(Channel socket) {
     sockets.add(socket);
     if (isCut) {

@@ -11,11 +11,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keys and configuration of a node without a network around it. */
+/** Writes the key and configuration of a node that runs without a network. */
 public final class PracticeNode {
   private PracticeNode() {}
 
-  /** Writes its folder; the configuration file. Nothing needs to answer at the RPC's port. */
+  /**
+   * Writes the node's folder and returns its configuration file. No server has to listen on the RPC
+   * port.
+   */
   public static Path write(NetworkFolder folder, int peerPort, int restPort, int rpcPort)
       throws IOException {
     SecureRandom random = new SecureRandom();

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.localnet;
 
-/** Hears what a long action is doing, a line at a time. */
+/** Receives progress messages from a long-running action, one line at a time. */
 @FunctionalInterface
 public interface Progress {
-  /** Something was begun or reached. */
+  /** Reports that a step has begun or finished. */
   void onStep(String line);
 }

@@ -7,25 +7,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The stakes of all chains' validators as people write them: {@code 40,30,20,10/25,25,25,25}.
+ * The validator stakes of all chains, written on the command line as {@code
+ * 40,30,20,10/25,25,25,25}.
  *
- * @param chains for each chain the stakes of its validators, in index order
+ * @param chains for each chain, the stakes of its validators in index order
  */
 public record StakeSpec(List<List<BigInteger>> chains) {
-  /** Validators of a chain at the most: each is a process of its own on this machine. */
+  /** The maximum number of validators per chain, limited because each runs as a local process. */
   public static final int VALIDATORS_MAX = 19;
 
-  /** What the chains have unless told otherwise; further ones have what the last one has. */
+  /** The default stakes of the first chains. Further chains repeat the last entry. */
   private static final List<String> DEFAULTS = List.of("40,30,20,10", "25,25,25,25", "40,30,30");
 
-  /** Largest stake: the registry contract keeps 96 bits. */
+  /** The maximum bit length of a stake. The registry contract stores stakes in 96 bits. */
   private static final int STAKE_BITS_MAX = 90;
 
   public StakeSpec {
     chains = chains.stream().map(List::copyOf).toList();
   }
 
-  /** The stakes that so many chains have unless told otherwise. */
+  /** Returns the default stakes for the given number of chains, in command-line form. */
   public static String usual(int chains) {
     List<String> stakes = new ArrayList<>();
     for (int i = 0; i < chains; i++) {
@@ -35,9 +36,11 @@ public record StakeSpec(List<List<BigInteger>> chains) {
   }
 
   /**
-   * Reads the form above; IllegalArgumentException names the value and what is allowed.
+   * Parses stakes in command-line form, such as {@code 40,30,30/1,1}.
    *
-   * @param chains how many there are
+   * @param chains the expected number of chains
+   * @throws IllegalArgumentException if the text is invalid; the message names the value and the
+   *     allowed form
    */
   public static StakeSpec parse(String text, int chains) {
     String[] parts = text.split("/", -1);
@@ -81,13 +84,13 @@ public record StakeSpec(List<List<BigInteger>> chains) {
     return stakes;
   }
 
-  /** The form that {@link #parse} reads. */
+  /** Returns the stakes in the form that {@link #parse} reads. */
   @Override
   public String toString() {
     return chains.stream().map(StakeSpec::text).collect(Collectors.joining("/"));
   }
 
-  /** One chain's part of it. */
+  /** Formats one chain's stakes as a comma-separated list. */
   static String text(List<BigInteger> stakes) {
     return stakes.stream().map(BigInteger::toString).collect(Collectors.joining(","));
   }

@@ -23,18 +23,18 @@ import org.web3j.abi.datatypes.generated.Uint256;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The staking module of a BFT chain, as the operator of one of its validators uses it. */
+/** A client for a BFT chain's staking module, acting as the operator of one validator. */
 public final class StakingModule {
-  /** Wei that make one vote. */
+  /** The stake, in wei, that gives one unit of voting power. */
   public static final BigInteger VOTE = BigInteger.TEN.pow(18);
 
   private static final String STAKING = "0x0000000000000000000000000000000000000800";
   private static final String BECH32 = "0x0000000000000000000000000000000000000400";
 
-  /** What the chain says that staking takes can be too little. */
+  /** A fixed gas limit, because the chain's estimate for staking calls can be too low. */
   private static final long GAS = 1_000_000;
 
-  /** Where the module's answer about a validator has its stake, in hexadecimal digits. */
+  /** The offset, in hex digits, of the stake in the module's response to {@code validator}. */
   private static final int TOKENS_FROM = 2 + 5 * 64;
 
   private final ChainClient chain;
@@ -50,7 +50,7 @@ public final class StakingModule {
   /**
    * Opens the account that operates a validator.
    *
-   * @param home folder of the validator's chain node
+   * @param home the home folder of the validator's chain node
    */
   public static StakingModule open(ChainClient chain, Path home) throws IOException {
     return new StakingModule(
@@ -62,17 +62,17 @@ public final class StakingModule {
             SignatureSchemes.fastest()));
   }
 
-  /** The operator's account. */
+  /** Returns a wallet for the operator's account. */
   public Wallet wallet() throws IOException {
     return Wallet.open(chain, operator);
   }
 
-  /** Where that is. */
+  /** Returns the operator's address. */
   public BridgeAddress address() {
     return operator.address();
   }
 
-  /** Wei that are bonded for the validator; 0 as long as it is none. */
+  /** Returns the wei bonded to the validator, or 0 if the validator does not exist yet. */
   public BigInteger bonded() throws IOException {
     Function question = new Function("validator", List.of(account()), List.of());
     String answer = chain.call(STAKING, FunctionEncoder.encode(question));
@@ -80,7 +80,8 @@ public final class StakingModule {
   }
 
   /**
-   * Delegates or undelegates so that so many wei are bonded, and makes the validator if need be.
+   * Delegates or undelegates so that exactly {@code wei} is bonded, creating the validator if
+   * necessary.
    */
   public void hold(BigInteger wei) throws IOException {
     BigInteger more = wei.subtract(bonded());
@@ -93,12 +94,14 @@ public final class StakingModule {
     }
   }
 
-  /** Bonds more of the operator's coins for its validator. */
+  /** Bonds more of the operator's native tokens to its validator. */
   public void delegate(BigInteger wei) throws IOException {
     send(new Function("delegate", List.of(account(), name(), new Uint256(wei)), List.of()));
   }
 
-  /** Takes back what the operator has delegated; it is free after the chain's unbonding time. */
+  /**
+   * Undelegates part of the operator's stake, which is released after the chain's unbonding period.
+   */
   public void undelegate(BigInteger wei) throws IOException {
     send(new Function("undelegate", List.of(account(), name(), new Uint256(wei)), List.of()));
   }
@@ -134,7 +137,7 @@ public final class StakingModule {
     return new Address(operator.address().toHex());
   }
 
-  /** The validator, as the module writes it. */
+  /** Returns the validator's Bech32 operator address, by which the module identifies it. */
   private Utf8String name() throws IOException {
     Function question =
         new Function(

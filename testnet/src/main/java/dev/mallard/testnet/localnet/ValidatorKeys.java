@@ -13,23 +13,22 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The fresh random key of one validator of a test network.
+ * The bridge key of one validator of a test network, normally generated at random.
  *
- * @param bridge signs attestations, acks and transactions
+ * @param bridge the key that signs attestations, acks and transactions
  */
 public record ValidatorKeys(BridgeKey bridge) {
-  /** scrypt's cost: these keys guard nothing but a test. */
+  /** The scrypt cost, which is low because these keys protect only a test network. */
   private static final int KEYSTORE_WORK = 1 << 12;
 
   static final String KEYSTORE = "bridge-key.json";
   static final String PASSWORD = "bridge-key.password";
 
-  /** New keys. */
   public static ValidatorKeys generate(SecureRandom random) {
     return new ValidatorKeys(BridgeKey.generate(SignatureSchemes.fastest(), random));
   }
 
-  /** New keys of so many validators, in the order of a stake table: their addresses ascend. */
+  /** Generates keys for {@code count} validators, in validator set order: by ascending address. */
   public static List<ValidatorKeys> generate(int count, SecureRandom random) {
     return Stream.generate(() -> generate(random))
         .limit(count)
@@ -37,24 +36,24 @@ public record ValidatorKeys(BridgeKey bridge) {
         .toList();
   }
 
-  /** The well-known key of a test account. */
+  /** Returns the well-known key of a test account. */
   static ValidatorKeys ofTestAccount(int index) {
     return new ValidatorKeys(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(index)));
   }
 
-  /** Address of the bridge key. */
+  /** Returns the bridge key's address in hex. */
   public String address() {
     return bridge.address().toHex();
   }
 
-  /** Those that were saved in a node's folder. */
+  /** Loads the keys that were saved in a node's folder. */
   public static ValidatorKeys load(Path folder) throws IOException {
     return new ValidatorKeys(
         BridgeKeystore.load(
             folder.resolve(KEYSTORE), folder.resolve(PASSWORD), SignatureSchemes.fastest()));
   }
 
-  /** Writes the keystore with its password file into a node's folder, for the owner alone. */
+  /** Writes the keystore and its password file into a node's folder, readable only by the owner. */
   public void save(Path folder, SecureRandom random) throws IOException {
     save(folder.resolve(KEYSTORE), folder.resolve(PASSWORD), random);
   }
@@ -64,7 +63,7 @@ public record ValidatorKeys(BridgeKey bridge) {
     SecretFile.write(keystore, BridgeKeystore.encrypt(bridge, password, KEYSTORE_WORK, random));
   }
 
-  /** Names the address; the keys stay out of logs. */
+  /** Returns only the address, so that private keys stay out of logs. */
   @Override
   public String toString() {
     return "validator " + address();

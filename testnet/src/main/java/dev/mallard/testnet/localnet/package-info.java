@@ -1,5 +1,6 @@
 /**
- * Local networks: real chains, real node processes, everything in one folder, nothing left behind.
+ * Local test networks of real chains and real bridge node processes. A network keeps all its files
+ * in one folder, and leaves no process running when it stops.
  */
 @NullMarked
 package dev.mallard.testnet.localnet;

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Two ABCI chains, with a real bridge node in this process for each validator. */
+/**
+ * Tests a bridge between two ABCI chains, with a real in-process bridge node for each validator.
+ */
 @Tag("system")
 final class AbciBridgeTest {
   private final Map<Path, MallardNode> nodes = new HashMap<>();
@@ -46,7 +48,8 @@ final class AbciBridgeTest {
       vote(one, "power", one.home(0).resolve("member.json").toString(), "45");
       exchange(one, other, "one is down");
 
-      // It comes back, and gets so much that nothing is certified without it.
+      // Validator 2 restarts, and gets so much voting power that no certificate can form without
+      // it.
       one.start(2);
       startNodes(one, other, 2);
       vote(one, "power", one.home(2).resolve("member.json").toString(), "100");
@@ -65,7 +68,10 @@ final class AbciBridgeTest {
     chain.run(0, words);
   }
 
-  /** Sends both ways, and waits for the receipts and for both hash chains to be equal. */
+  /**
+   * Sends messages in both directions, and waits until all receipts are back and both ends of each
+   * stream have the same accumulator.
+   */
   private static void exchange(AbciChain one, AbciChain other, String text) {
     List<String> texts = IntStream.range(0, 70).mapToObj(i -> text + " " + i).toList();
     one.send(other.id(), texts);

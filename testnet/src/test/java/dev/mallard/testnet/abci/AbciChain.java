@@ -33,8 +33,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A chain of the real program, a process for each validator, used by the commands of
- * docs/COMETBFT.md.
+ * A running ABCI chain with one real process per validator, driven by the commands that
+ * docs/COMETBFT.md describes.
  */
 final class AbciChain implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -46,7 +46,9 @@ final class AbciChain implements AutoCloseable {
   private final int basePort;
   private final Map<Integer, ChildProcess> processes = new HashMap<>();
 
-  /** Writes its files; nothing runs yet. Skips the test where there is no Go. */
+  /**
+   * Writes the chain's files without starting any process. Skips the test if Go is not installed.
+   */
   AbciChain(long id, String powers, String pause, Path parent) throws Exception {
     this.id = new RsmId(id);
     this.folder = parent.resolve("chain-" + id);
@@ -73,7 +75,10 @@ final class AbciChain implements AutoCloseable {
     return folder.resolve("node" + node);
   }
 
-  /** Of its RPC; then come those of its peers, its bridge node's peers, and REST. */
+  /**
+   * Returns the validator's RPC port. The next three ports are for its chain peers, its bridge
+   * node's peers, and REST.
+   */
   int port(int node) {
     return basePort + PORTS_PER_NODE * node;
   }
@@ -82,7 +87,7 @@ final class AbciChain implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + port(node));
   }
 
-  /** Returns when they follow the chain. */
+  /** Starts the given validators, and waits until each reports a chain head. */
   void start(int... nodes) throws Exception {
     for (int node : nodes) {
       processes.put(
@@ -101,12 +106,15 @@ final class AbciChain implements AutoCloseable {
     }
   }
 
-  /** As {@code kill -9}. */
+  /** Kills a validator's process, as {@code kill -9} does. */
   void kill(int node) {
     processes.remove(node).killNow();
   }
 
-  /** A command with a validator's key, by way of its node. */
+  /**
+   * Runs a command with the given validator's key and RPC, asserts that it succeeds, and returns
+   * its output.
+   */
   String run(int node, String... words) {
     CommandResult errand = attempt(node, words);
     assertTrue(errand.isDone(), errand::output);
@@ -127,13 +135,15 @@ final class AbciChain implements AutoCloseable {
   }
 
   void send(RsmId to, List<String> texts) {
-    // The largest deadline, which Java holds as a negative number.
+    // The deadline is the largest unsigned value, which Java represents as a negative number.
     Stream<String> words =
         Stream.of("send", "--chain=" + to.value(), "--deadline=" + Long.toUnsignedString(-1));
     run(0, Stream.concat(words, texts.stream()).toArray(String[]::new));
   }
 
-  /** Returns when a header proves all that has run so far. */
+  /**
+   * Waits for the next block, whose header proves the state of all transactions executed so far.
+   */
   void awaitProven() throws Exception {
     long height = get("height").longValue();
     Eventually.is("the next block", PATIENCE, () -> get("height").longValue() > height);

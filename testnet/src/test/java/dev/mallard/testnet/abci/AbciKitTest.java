@@ -35,7 +35,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The connector on the real program with one validator: the kit, and an RPC that lies. */
+/**
+ * Tests the ABCI connector against a real chain with one validator. Runs the connector test kit,
+ * and adds cases with a Byzantine RPC.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
 final class AbciKitTest extends VerifyingConnectorKit {
@@ -145,7 +148,9 @@ final class AbciKitTest extends VerifyingConnectorKit {
             .success());
   }
 
-  /** A validator can sign so that CometBFT counts its vote and the light client does not. */
+  /**
+   * A validator can sign in such a way that CometBFT counts its vote but the light client does not.
+   */
   @Test
   void tooFewVotesForTheNewestBlockStopNobody() throws Exception {
     AbciConnector reader = link.connect();

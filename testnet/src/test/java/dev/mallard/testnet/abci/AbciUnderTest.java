@@ -8,7 +8,10 @@ import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.Collections;
 
-/** A new link of a running chain. The kit simulates the other chain. */
+/**
+ * Adapts a running ABCI chain to the connector test kit. Each instance connects the chain to a new
+ * remote chain, which the kit simulates.
+ */
 final class AbciUnderTest implements VerifyingChain {
   private final AbciChain chain;
   private final RsmId other;

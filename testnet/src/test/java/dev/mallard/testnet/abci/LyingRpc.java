@@ -9,18 +9,18 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/** Stands before a real RPC, and changes questions or answers when it is told to. */
+/** A proxy in front of a real RPC that a test can make alter requests or responses. */
 final class LyingRpc implements AutoCloseable {
   private final HttpEndpoint real;
   private final HttpServer server;
   private volatile Lie lie = (path, truth) -> truth.at(path);
 
-  /** What the real RPC says. */
+  /** Forwards a request to the real RPC and returns its response. */
   interface Truth {
     String at(String path) throws IOException;
   }
 
-  /** Transactions have the path "/". */
+  /** Produces the proxy's response to a request. Transactions have the path "/". */
   interface Lie {
     String answer(String path, Truth truth) throws IOException;
   }
@@ -49,9 +49,8 @@ final class LyingRpc implements AutoCloseable {
                   body.length == 0 ? real.get(path) : real.post(body), StandardCharsets.UTF_8);
       byte[] answer =
           lie.answer(exchange.getRequestURI().toString(), truth).getBytes(StandardCharsets.UTF_8);
-      exchange
-          .getResponseHeaders()
-          .add("Connection", "close"); // kept ones wait 40 ms for each answer
+      // A keep-alive connection would delay each response by 40 ms.
+      exchange.getResponseHeaders().add("Connection", "close");
       exchange.sendResponseHeaders(200, answer.length);
       exchange.getResponseBody().write(answer);
     }

@@ -1,4 +1,4 @@
-/** The CometBFT chain without contracts, as a real program. */
+/** Tests against real processes of the CometBFT chain that has no contracts. */
 @NullMarked
 package dev.mallard.testnet.abci;
 

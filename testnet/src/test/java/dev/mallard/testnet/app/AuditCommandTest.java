@@ -44,7 +44,9 @@ import org.web3j.abi.datatypes.Event;
 import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
-/** {@code mallard audit}, and the governance that nodes read, on real contracts. */
+/**
+ * Tests {@code mallard audit}, and the governance state that nodes read, against real contracts.
+ */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AuditCommandTest {
@@ -86,7 +88,7 @@ final class AuditCommandTest {
     assertBalanced(Map.of("transfers", "100300"));
 
     bridge.relay(a);
-    a.rpc.order("anvil_setCode", REFUND_TO, "0xfe"); // burns the gas of the refund
+    a.rpc.order("anvil_setCode", REFUND_TO, "0xfe"); // This code makes the refund run out of gas.
     bridge.relay(b);
     a.rpc.order("anvil_setCode", REFUND_TO, "0x");
     bridge.limit(a);
@@ -153,7 +155,7 @@ final class AuditCommandTest {
 
     b.send(b.bridge(), b.bridge().cancel(TWO));
     bridge.relay(a);
-    bridge.relay(b); // opens a claim that no entry can prove
+    bridge.relay(b); // This relay opens a claim that no entry can prove.
     assertBalanced(Map.of("delayed", "5600"));
   }
 
@@ -286,7 +288,10 @@ final class AuditCommandTest {
     a.client.awaitReceipt(last);
   }
 
-  /** As a node reads it that knows only the Inbox, and whose first RPC is down. */
+  /**
+   * Reads a chain's governance like a node that knows only the Inbox's address, and whose first RPC
+   * is down.
+   */
   private Governance governance(SetupChain on) throws IOException {
     URI down = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
     SetupChain remote = on.id.equals(a.id) ? b : a;
@@ -320,12 +325,12 @@ final class AuditCommandTest {
     }
   }
 
-  /** Chain A's native token. */
+  /** Returns the report's entry for chain A's native token. */
   private static JsonObject token(JsonObject report) {
     return report.getJsonArray("tokens").getJsonObject(0);
   }
 
-  /** The kinds that are not zero. */
+  /** Returns a token's non-zero in-flight amounts, by kind. */
   private static Map<String, String> inFlight(JsonObject token) {
     Map<String, String> kinds = new TreeMap<>();
     token

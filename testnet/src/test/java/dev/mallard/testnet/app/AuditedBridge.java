@@ -22,11 +22,14 @@ import org.apache.tuweni.bytes.Bytes32;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 
-/** Two connected chains with one validator each, whose signatures a test makes by hand. */
+/**
+ * A test fixture of two connected chains with one validator each. No nodes run: the fixture signs
+ * certificates and submits deliveries itself.
+ */
 final class AuditedBridge implements AutoCloseable {
   static final String NATIVE = BridgeAddress.ZERO.toHex();
 
-  /** Holds the wrapped tokens on chain B, whose administrator it is. */
+  /** The account that holds the wrapped tokens on chain B. It is also chain B's administrator. */
   static final String HOLDER = Wallet.testCredentials(1).getAddress();
 
   static final String REFUND_TO = "0x00000000000000000000000000000000000000f1";
@@ -63,7 +66,10 @@ final class AuditedBridge implements AutoCloseable {
     }
   }
 
-  /** Back to the state after the connection. */
+  /**
+   * Restores both chains to their state just after they were connected. The first call only takes
+   * the snapshots.
+   */
   void reset() throws IOException {
     if (!snapshots.isEmpty()) {
       a.rpc.order("evm_revert", snapshots.getFirst());
@@ -76,12 +82,15 @@ final class AuditedBridge implements AutoCloseable {
     return chain.equals(a) ? b : a;
   }
 
-  /** Chain A's native token, as a chain has it. */
+  /**
+   * Returns the address of chain A's native token on the given chain: {@code NATIVE} on A, the
+   * wrapped token on B.
+   */
   String token(SetupChain on) throws Exception {
     return on.equals(a) ? NATIVE : b.bridge().bridged(a.id, NATIVE).send();
   }
 
-  /** Sends some of that token. */
+  /** Transfers chain A's native token, or its wrapped form, to the other chain. */
   void transfer(SetupChain from, long amount, String recipient) throws Exception {
     BigInteger zero = BigInteger.ZERO;
     BigInteger units = BigInteger.valueOf(amount);
@@ -95,18 +104,20 @@ final class AuditedBridge implements AutoCloseable {
         from.admin(), from.file().bridge().toHex(), value, call.encodeFunctionCall());
   }
 
-  /** Sends some to a recipient that the other chain refuses. */
+  /**
+   * Sends a transfer that fails on the other chain, because its recipient is that chain's Inbox.
+   */
   void transferInVain(SetupChain from, long amount) throws Exception {
     transfer(from, amount, other(from).file().inbox().toHex());
   }
 
-  /** From now on every payout of more than 1 waits. */
+  /** Sets a rate limit on the given chain that delays every payout of more than one base unit. */
   void limit(SetupChain on) throws Exception {
     BigInteger one = BigInteger.ONE;
     on.send(on.bridge(), on.bridge().setLimit(token(on), other(on).id, one, one));
   }
 
-  /** The whole stream that leaves a chain. */
+  /** Returns all entries that the given chain has sent. */
   List<Inbox.Entry> sent(SetupChain from) throws IOException {
     return from.client.logs(from.file().outbox().toHex(), Outbox.SENT_EVENT, 0).stream()
         .map(Outbox::getSentEventFromLog)
@@ -116,7 +127,7 @@ final class AuditedBridge implements AutoCloseable {
         .toList();
   }
 
-  /** Delivers all that a chain has sent. */
+  /** Delivers all of a chain's entries that the other chain has not executed yet. */
   void relay(SetupChain from) throws Exception {
     List<Inbox.Entry> all = sent(from);
     int executed = other(from).inbox().stream(from.id).send().component1().intValueExact();
@@ -124,16 +135,20 @@ final class AuditedBridge implements AutoCloseable {
   }
 
   /**
-   * Delivers all that a chain has sent, under a certificate that names the last bundle's header.
+   * Delivers a chain's pending entries under a certificate that names the last bundle's real
+   * header, as nodes do.
    *
-   * @param entries of that bundle; all are in one block
+   * @param entries the number of entries in the last bundle, which must all be in one block
    */
   void relayAsNodesDo(SetupChain from, int entries) throws Exception {
     BigInteger epoch = other(from).inbox().stream(from.id).send().component3();
     relayAsNodesDo(from, entries, new Epoch(epoch.longValueExact()));
   }
 
-  /** The same for a bundle of an earlier epoch, which the current validator signs again. */
+  /**
+   * Delivers a chain's pending entries under the real header of a last bundle that was built in
+   * epoch {@code built}. If that epoch is over, the current validator re-signs the bundle.
+   */
   void relayAsNodesDo(SetupChain from, int entries, Epoch built) throws Exception {
     var logs = from.client.logs(from.file().outbox().toHex(), Outbox.SENT_EVENT, 0);
     var state = other(from).inbox().stream(from.id).send();
@@ -156,7 +171,7 @@ final class AuditedBridge implements AutoCloseable {
     deliver(from, undelivered, BundleHeaderHash.of(header).toBytes());
   }
 
-  /** Chain A sends so many messages in one block. */
+  /** Sends the given number of empty messages from chain A, all in one block. */
   void sendInOneBlock(int messages) throws Exception {
     BigInteger zero = BigInteger.ZERO;
     BigInteger wei = BigInteger.TEN.pow(17);
@@ -171,7 +186,10 @@ final class AuditedBridge implements AutoCloseable {
     a.rpc.order("evm_setAutomine", true);
   }
 
-  /** A transfer of chain A's native token that was never sent; it asks for an answer of success. */
+  /**
+   * Builds a forged entry: a transfer of chain A's native token that was never sent. Its {@code
+   * ANSWER} flag requests a response on success.
+   */
   Inbox.Entry forged(SetupChain from, long index, long amount) throws IOException {
     Bytes payload =
         Bytes.concatenate(
@@ -191,7 +209,10 @@ final class AuditedBridge implements AutoCloseable {
         payload.toArray());
   }
 
-  /** Delivers entries that a chain's validator signs, whether the chain sent them or not. */
+  /**
+   * Signs the entries with the source validator's key and delivers them, whether or not the chain
+   * sent them.
+   */
   void deliver(SetupChain from, List<Inbox.Entry> entries) throws Exception {
     deliver(from, entries, Hash32.ZERO.toBytes());
   }
@@ -243,7 +264,10 @@ final class AuditedBridge implements AutoCloseable {
     return hashes;
   }
 
-  /** Settles a chain's newest claim by proving one of its entries. */
+  /**
+   * Settles a chain's newest claim by proving the entry that the chain sent at the one-based {@code
+   * index}.
+   */
   void claim(SetupChain on, int index) throws Exception {
     BigInteger remote = other(on).id;
     var opened = on.client.logs(on.file().outbox().toHex(), Outbox.CLAIMOPENED_EVENT, 0).getLast();
@@ -278,7 +302,7 @@ final class AuditedBridge implements AutoCloseable {
     return all.toArray(String[]::new);
   }
 
-  /** The report, whatever its verdict. */
+  /** Runs {@code mallard audit --json} and returns the report, whatever the exit code. */
   JsonObject audit() {
     return new JsonObject(Typed.output(command("--json")));
   }
@@ -289,7 +313,10 @@ final class AuditedBridge implements AutoCloseable {
     b.close();
   }
 
-  /** As {@link #relay}, from the account of the destination's validator. */
+  /**
+   * Delivers a chain's pending entries like {@link #relay}, but from the account of the
+   * destination's validator.
+   */
   void relayByValidator(SetupChain from) throws Exception {
     isSubmittedByValidators = true;
     try {

@@ -32,7 +32,10 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 import org.web3j.tx.gas.DefaultGasProvider;
 
-/** An Outbox, an Inbox and a StakeRegistry of either version, which test account 0 administers. */
+/**
+ * A minimal deployment of an Outbox, an Inbox and a StakeRegistry, of either major version. Test
+ * account 0 is the administrator.
+ */
 final class BareDeployment {
   static final BigInteger COIN = BigInteger.TEN.pow(18);
 
@@ -46,7 +49,10 @@ final class BareDeployment {
   private final URI rpc;
   private final Wallet admin;
 
-  /** Epochs last 6 hours to 7 days, sets 30 days, and evidence is taken for 7 days more. */
+  /**
+   * Deploys the contracts. Epochs last 6 hours to 7 days, the trusting period is 30 days, and
+   * evidence is accepted for 7 more days.
+   */
   BareDeployment(AnvilChain on, ChainClient chain, int version) throws IOException {
     this.chain = chain;
     this.rpc = on.rpcUrl();
@@ -74,13 +80,13 @@ final class BareDeployment {
     send(outbox, outbox.setWriters(in, stakes));
   }
 
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes it
+  @SuppressWarnings("rawtypes") // The encoder of web3j takes raw types.
   private String deploy(int version, Class<? extends Contract> wrapper, Type... arguments)
       throws IOException {
     return chain.deploy(admin, ReleasedContracts.binary(version, wrapper), List.of(arguments));
   }
 
-  /** As the administrator. */
+  /** Sends a transaction as the administrator. */
   void send(Contract to, RemoteFunctionCall<?> call) throws IOException {
     send(to, BigInteger.ZERO, call);
   }
@@ -89,7 +95,10 @@ final class BareDeployment {
     chain.transact(Wallet.open(chain, 0), to.getContractAddress(), wei, call.encodeFunctionCall());
   }
 
-  /** As any account or contract, which gets a native token for the gas. */
+  /**
+   * Sends a transaction by impersonating any account or contract, whose balance is first set to one
+   * native token for gas.
+   */
   void sendAs(String from, Contract to, RemoteFunctionCall<?> call) throws IOException {
     anvil.order("anvil_setBalance", from, "0x" + COIN.toString(16));
     anvil.order("anvil_impersonateAccount", from);
@@ -103,7 +112,10 @@ final class BareDeployment {
     anvil.order("anvil_mine", 1);
   }
 
-  /** It has no TokenBridge, so the file names an empty address as one. */
+  /**
+   * Returns the deployment's chain file. There is no TokenBridge, so the file names an address
+   * without code instead.
+   */
   ChainFile file() {
     return file(new RsmId(chain.chainId()), rpc);
   }
@@ -117,7 +129,7 @@ final class BareDeployment {
     return BridgeAddress.fromHex(contract.getContractAddress());
   }
 
-  /** A node's folder, with a key of its own. */
+  /** A node's folder, with a newly generated bridge key. */
   record Home(Path folder, String key) {
     static Home make(Path parent) throws IOException {
       Path folder = Files.createTempDirectory(parent, "node");
@@ -126,7 +138,7 @@ final class BareDeployment {
       return new Home(folder, key.address().toHex());
     }
 
-    /** Writes a configuration, in place of any that was there. */
+    /** Writes the node's configuration and chain files, replacing any existing ones. */
     Home serving(ChainFile local, ChainFile remote) throws IOException {
       NodeFolder node = new NodeFolder(folder, new SecureRandom());
       for (ChainFile file : List.of(local, remote)) {

@@ -51,8 +51,8 @@ import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * The real REST server before a stand-in for a node's store: each block's entries are cut into
- * bundles, and signed by the validator of a {@link HolderBridge} when they are asked for.
+ * A fake node that runs the real REST server without a store. On each request it cuts the source
+ * chain's entries into bundles, and signs them as the validator of a {@link HolderBridge}.
  */
 final class CertifyingNode implements NodeView, AutoCloseable {
   private final Map<StreamId, List<Side>> streams = new LinkedHashMap<>();
@@ -60,10 +60,10 @@ final class CertifyingNode implements NodeView, AutoCloseable {
   private final ApiServer server;
   private final int port;
 
-  /** What the node makes of each bundle: a test may drop or change it. */
+  /** Applied to each bundle before it is served, so that a test can drop or alter bundles. */
   volatile Function<CertifiedBundle, Optional<CertifiedBundle>> serving = Optional::of;
 
-  /** Its quack frontier. */
+  /** The quack frontier that the node reports. */
   volatile long quacked;
 
   CertifyingNode(Side a, Side b) throws IOException {
@@ -78,7 +78,10 @@ final class CertifyingNode implements NodeView, AutoCloseable {
     return "http://127.0.0.1:" + port;
   }
 
-  /** Every request begins with it, so it ends what was remembered for the one before. */
+  /**
+   * Returns the node's status, and clears the cached bundles. Every request calls this method
+   * first, so each request sees the chain's current entries.
+   */
   @Override
   public NodeStatus status() {
     built.clear();
@@ -149,7 +152,10 @@ final class CertifyingNode implements NodeView, AutoCloseable {
         bundle.header(), bundle.body(), certificate(bundle.header(), destination));
   }
 
-  /** The validator's signature under any header. */
+  /**
+   * Returns a certificate with the validator's signature for the given header, whether or not the
+   * header is genuine.
+   */
   static Certificate certificate(BundleHeader header, Side destination) {
     Attestation said = Attestations.of(header);
     try {
@@ -166,7 +172,7 @@ final class CertifyingNode implements NodeView, AutoCloseable {
               .send();
       Signature signature = HolderBridge.VALIDATOR.sign(Hash32.of(digest));
       return new Certificate(said, BitSet.valueOf(new long[] {1}), List.of(signature));
-    } catch (Exception failure) { // web3j declares no less
+    } catch (Exception failure) { // The web3j call declares Exception.
       throw new IllegalStateException(failure);
     }
   }

@@ -35,7 +35,10 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
-/** {@code mallard claim}: a holder gets back what the administrator cancelled ([DLV-6]). */
+/**
+ * Tests {@code mallard claim}, with which a holder recovers a payout that the administrator
+ * cancelled ([DLV-6]).
+ */
 @Tag("system")
 final class ClaimCommandTest extends HolderScene {
   private static final String NEXT = "mallard deliver (\\S+)";
@@ -52,7 +55,10 @@ final class ClaimCommandTest extends HolderScene {
     return v2.a.bridge().escrowed(NATIVE, chains.b.id).send();
   }
 
-  /** A transfer whose payout chain B cancels; the cancellation is in flight. */
+  /**
+   * Sends and delivers a transfer, cancels its payout on chain B, and returns the transfer's id.
+   * The cancellation is not yet delivered to chain A.
+   */
   private String cancelledTransfer(int amount) throws Exception {
     String id = v2.transfer("--amount " + amount);
     v2.deliver(id).is(0);
@@ -71,7 +77,8 @@ final class ClaimCommandTest extends HolderScene {
     assertEquals(tokens(3), escrow());
     v2.run("claim " + second).is(0, second + " is refunded to " + address(HOLDER));
     assertEquals(tokens(1), escrow());
-    chains.a.asAdmin(v2.a.inbox(), v2.a.inbox().setPaused(chains.b.id, true)); // holds no claim
+    // A paused Inbox does not block claims.
+    chains.a.asAdmin(v2.a.inbox(), v2.a.inbox().setPaused(chains.b.id, true));
     v2.run("claim").is(0, first + " is refunded");
     assertEquals(BigInteger.ZERO, escrow());
     v2.run("claim").is(0, "no open claim");
@@ -85,7 +92,7 @@ final class ClaimCommandTest extends HolderScene {
     useUpGovernanceRate();
     cancelLast(v2.b);
     v2.run("claim " + id).is(1, "too many cancellations");
-    Typed.run(v2.reading("audit")); // the refund is counted, so nothing is missing
+    Typed.run(v2.reading("audit")); // The audit counts the pending refund, so it finds no mismatch.
 
     chains.b.pass(Duration.ofHours(2));
     claimWhileSentLogsFail().is(1, "not all deferred cancellations on chain 72 were checked");
@@ -115,7 +122,10 @@ final class ClaimCommandTest extends HolderScene {
     return Files.writeString(Path.of(file + ".proxied"), text).toString();
   }
 
-  /** Writes {@code Notice.entriesUntil} on chain B, which saves thousands of transactions. */
+  /**
+   * Exhausts chain B's rate limit for governance entries by writing {@code Notice.entriesUntil}
+   * directly to storage, which saves thousands of transactions.
+   */
   private void useUpGovernanceRate() throws Exception {
     String outbox = v2.b.outbox().getContractAddress();
     long until =
@@ -169,7 +179,7 @@ final class ClaimCommandTest extends HolderScene {
     assertEquals(BigInteger.ZERO, escrow());
   }
 
-  /** Empty messages from A, without waiting for each. */
+  /** Sends empty messages from chain A, mining them in batches instead of waiting for each. */
   private void sendMany(int messages) throws Exception {
     Outbox outbox = v2.a.outbox();
     BigInteger count = outbox.stream(chains.b.id).send().component1();
@@ -251,7 +261,10 @@ final class ClaimCommandTest extends HolderScene {
     assertEquals(tokens(1), escrow());
   }
 
-  /** The validator certifies the first entry with a flag that its sender did not set. */
+  /**
+   * Returns a forged bundle, in which the validator certifies the first entry with a flag that its
+   * sender did not set.
+   */
   private CertifiedBundle forged(CertifiedBundle bundle) {
     BundleHeader real = bundle.header();
     OutboxEntry entry =

@@ -18,9 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
-/** What holds for every command, also for the next one. */
+/** Tests conventions that every command must follow, including commands added later. */
 final class CommandTreeTest {
-  /** They change something, or print a file of another format. Every other command reports. */
+  /**
+   * The commands that need no {@code --json} option, because they change state or print a file in
+   * another format. Every other command prints a report.
+   */
   private static final Set<String> WITHOUT_REPORT =
       Set.of(
           """
@@ -36,7 +39,9 @@ final class CommandTreeTest {
           """
               .split(",\\s+", -1));
 
-  /** They render files of {@code bench --json}, or hand over to another program. */
+  /**
+   * The commands that render files written by {@code bench --json}, or delegate to another program.
+   */
   private static final Set<String> RENDERING =
       Set.of("bench show", "bench compare", "bench parts", "gas");
 

@@ -65,7 +65,7 @@ final class ConfigReference {
       comment.clear();
     } else {
       comment.add(line.substring(1).strip());
-      // A paragraph that states a default in words shows example values.
+      // If a paragraph states the default in words, its commented-out values are examples.
       showsExamples |= line.toLowerCase(Locale.ROOT).contains("default");
     }
   }

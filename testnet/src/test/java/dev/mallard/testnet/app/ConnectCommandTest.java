@@ -39,7 +39,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two administrators connect their chains, and {@code check --live} compares the result. */
+/**
+ * Tests {@code mallard connect} as run by two administrators, and the comparison of both chains by
+ * {@code check --live}.
+ */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ConnectCommandTest {
@@ -58,7 +61,7 @@ final class ConnectCommandTest {
     b = new SetupChain(temp, 31432, 1);
   }
 
-  /** Also undoes the time that a test has skipped. */
+  /** Restores both chains, which also undoes any time that a test has skipped. */
   @BeforeEach
   void reset() throws IOException {
     if (!snapshots.isEmpty()) {
@@ -216,7 +219,7 @@ final class ConnectCommandTest {
     openBoth();
     byte[] set = a.registry().tableUpdate(BigInteger.ONE).send();
     ByteBuffer fields = ByteBuffer.wrap(set);
-    int end = 1 + Long.BYTES; // behind the kind and the epoch
+    int end = 1 + Long.BYTES; // The expiry follows the kind byte and the epoch.
     fields.putLong(end, fields.getLong(end) + Duration.ofDays(days).toSeconds());
     b.send(b.inbox(), b.inbox().addSource(a.id, set));
 
@@ -229,7 +232,7 @@ final class ConnectCommandTest {
   void aSetThatTheInboxCutShortIsTheSources() throws Exception {
     openBoth();
     Typed.run(connect(b));
-    a.endEpoch(); // a week ahead of the other chain
+    a.endEpoch(); // This puts chain A's clock a week ahead of chain B's.
     a.deliverFirst(b);
 
     BigInteger weekLater = a.registry().epochs(BigInteger.TWO).send().component2();
@@ -356,7 +359,10 @@ final class ConnectCommandTest {
     FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
   }
 
-  /** The first administrator runs the command with a change in the second chain's file. */
+  /**
+   * Replaces {@code right} with {@code wrong} in chain B's file, runs {@code connect} as chain A's
+   * administrator, and asserts that it prints {@code reason} and sends nothing on chain A.
+   */
   private void assertRefused(String right, String wrong, String reason) throws IOException {
     String text = Files.readString(b.path);
     Files.writeString(b.path, text.replace(right, wrong));

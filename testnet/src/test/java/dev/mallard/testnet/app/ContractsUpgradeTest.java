@@ -35,7 +35,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.datatypes.Address;
 
-/** The version 2.0 contracts of release 0.2.0 beside, and connected to, the current ones. */
+/**
+ * Tests the version 2.0 contracts of release 0.2.0, both alongside the current contracts and
+ * connected to them.
+ */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
@@ -46,7 +49,7 @@ final class ContractsUpgradeTest {
   @AutoClose private HolderBridge old;
   @AutoClose private HolderBridge current;
 
-  /** Has version 2.0 on chain A, and the current version on chain B. */
+  /** A bridge with version 2.0 on chain A and the current version on chain B. */
   @AutoClose private HolderBridge mixed;
 
   @BeforeAll
@@ -132,7 +135,8 @@ final class ContractsUpgradeTest {
 
   @Test
   void transfersAndRefundsCrossBetweenVersionsInBothDirections() throws Exception {
-    long deadline = 7_200; // from the clock, which does not advance with the chains
+    // The deadline is in seconds from the wall clock, which does not advance with the chains.
+    long deadline = 7_200;
     for (List<Side> way : List.of(List.of(mixed.a, mixed.b), List.of(mixed.b, mixed.a))) {
       Side origin = way.getFirst();
       Side other = way.getLast();
@@ -176,7 +180,9 @@ final class ContractsUpgradeTest {
     on.chain().asAdmin(on.outbox(), on.outbox().announceReplacement(other.chain().id));
   }
 
-  /** The options of a transfer that returns wrapped native tokens. */
+  /**
+   * Returns the options of a transfer that sends wrapped native tokens back to their origin chain.
+   */
   private static String exit(Side holder, Side origin) throws Exception {
     return "--from " + holder.chain().id + " --token " + holder.wrapped(origin, NATIVE);
   }

@@ -13,7 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The validators of a real chain administer it, by what they type. */
+/**
+ * Tests the {@code mallard council} commands, with which the validators of a real chain administer
+ * its contracts.
+ */
 final class CouncilCommandsTest {
   private static final String GUARDIAN = "0x00000000000000000000000000000000000000aa";
 

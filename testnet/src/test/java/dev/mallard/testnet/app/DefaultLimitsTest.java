@@ -36,7 +36,7 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Utf8String;
 
 /**
- * The rate limits that {@code connect} and {@code token add} propose. Chain 71 has version 1
+ * Tests the rate limits that {@code connect} and {@code token add} propose. Chain 71 has version 1
  * contracts and lists the token LISTED; chain 72 has another administrator and two validators.
  */
 @Tag("system")
@@ -338,7 +338,10 @@ final class DefaultLimitsTest {
     assertEquals(before, blocks());
   }
 
-  /** Returns the capacities in whole tokens: for the wrapped token, then for returns. */
+  /**
+   * Returns a token's rate limit capacities in whole tokens: first for the wrapped token on the
+   * other chain, then for returns to the origin chain.
+   */
   private List<String> capacities(SetupChain origin, String token) throws Exception {
     SetupChain other = origin.equals(a) ? b : a;
     String wrapped = other.bridge().bridged(origin.id, token).send();

@@ -39,7 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code mallard deliver}, and what {@code mallard transfer} says before a holder sends. */
+/**
+ * Tests {@code mallard deliver}, and the warnings and errors that {@code mallard transfer} prints
+ * before it sends.
+ */
 final class DeliverCommandTest extends HolderScene {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
@@ -131,7 +134,8 @@ final class DeliverCommandTest extends HolderScene {
 
             @Override
             public BundlePage bundles(StreamId stream, long from) throws IOException {
-              if (requests.incrementAndGet() == 2) { // the first was for the plan
+              if (requests.incrementAndGet() == 2) {
+                // The first request only served to plan the delivery.
                 v2.deliver(id).is(0);
               }
               return node.bundles(stream, from);

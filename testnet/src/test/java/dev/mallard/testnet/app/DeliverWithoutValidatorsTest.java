@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code mallard deliver} against real nodes, with all those of the destination stopped. */
+/**
+ * Tests {@code mallard deliver} against real nodes, while all of the destination's nodes are
+ * stopped.
+ */
 @Tag("system")
 final class DeliverWithoutValidatorsTest {
   @Test

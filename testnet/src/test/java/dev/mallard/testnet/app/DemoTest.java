@@ -24,10 +24,10 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The commands as a newcomer types them, with real chains and real node processes. */
+/** Tests the getting-started commands against real chains and real node processes. */
 @Tag("system")
 final class DemoTest {
-  /** Enough to have a transaction mined on a busy machine. */
+  /** A transfer deadline that is long enough for the transaction to be mined on a busy machine. */
   private static final int DEADLINE_SECONDS = 20;
 
   @TempDir private Path temp = Path.of("");
@@ -134,7 +134,10 @@ final class DemoTest {
     }
   }
 
-  /** The destination's only node is down until the deadline has passed. */
+  /**
+   * Asserts that a transfer expires if the destination's only node is down until its deadline has
+   * passed.
+   */
   private static void expire(String dir) {
     run(0, "testnet", "kill", "node-31337-0", "--dir", dir);
     String sent =
@@ -156,7 +159,10 @@ final class DemoTest {
     assertTrue(late.contains("expired"), late);
   }
 
-  /** Ends what a network consists of and brings it back, by the names that it shows. */
+  /**
+   * Kills, restarts, halts and resumes a network's processes by the names that its status shows,
+   * and checks what the commands report.
+   */
   private static void harm(String dir) {
     assertTrue(run(0, "testnet", "status", "--dir", dir).contains("chain-31337"));
     run(0, "testnet", "kill", "node-31337-0", "--dir", dir);

@@ -39,7 +39,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.abi.datatypes.Address;
 
-/** {@code mallard deploy} sets the safeguards, and finishes what was interrupted. */
+/**
+ * Tests that {@code mallard deploy} sets the safeguards and completes an interrupted deployment.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DeployCommandTest {
   private SetupChain chain;
@@ -239,7 +241,7 @@ final class DeployCommandTest {
         .steps();
   }
 
-  /** Of a deployment that must be complete. */
+  /** Asserts that the deployment is complete, and returns the remaining findings of its check. */
   private List<String> warnings() throws IOException {
     List<Finding> findings = DeploymentCheck.run(chain.deployed());
     assertEquals(Severity.OK, findings.getFirst().severity(), findings::toString);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** No option of {@code deploy} is misread, ignored, or published by accident. */
+/** Tests that no option of {@code deploy} is misparsed, ignored, or published by accident. */
 final class DeployOptionsTest {
   private static final String GUARDIAN = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
 

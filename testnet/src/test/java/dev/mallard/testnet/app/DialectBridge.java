@@ -41,8 +41,8 @@ import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint8;
 
 /**
- * A bridge between a plain anvil, A, and one behind a {@link DialectProxy}, B, with one validator a
- * side. Only the operator's commands set it up.
+ * A bridge between a plain anvil (A) and an anvil behind a {@link DialectProxy} (B), with one
+ * validator on each side. It is set up only through the operator's commands.
  */
 final class DialectBridge implements AutoCloseable {
   static final int A = 0;
@@ -88,7 +88,10 @@ final class DialectBridge implements AutoCloseable {
     return folder.resolve("node" + side).resolve("node.toml");
   }
 
-  /** A command line that pays with the administrator's key. */
+  /**
+   * Returns the arguments with the options added that pay with the administrator's key and skip the
+   * confirmation.
+   */
   String[] paid(Object... arguments) {
     return Stream.concat(Stream.of(arguments), Stream.of("--key", key, "--yes"))
         .map(Object::toString)
@@ -180,7 +183,7 @@ final class DialectBridge implements AutoCloseable {
         "transfer", "--chain", file(from), "--chain", file(1 - from), "--wait=" + isAwaited);
   }
 
-  /** Transactions of the administrator that chain B has mined. */
+  /** Returns the number of the administrator's transactions that chain B has mined. */
   long transactionsOnB() throws IOException {
     return Long.decode(
         chains
@@ -189,7 +192,10 @@ final class DialectBridge implements AutoCloseable {
             .ask("eth_getTransactionCount", Wallet.testCredentials(0).getAddress(), "latest"));
   }
 
-  /** Sends messages from A in one block, to a contract that uses all the gas that it gets. */
+  /**
+   * Sends messages from chain A in one block, to a contract that consumes all the gas that it is
+   * given.
+   */
   synchronized void sendHeavy(int messages, long gas, int payloadBytes) throws IOException {
     chains.get(B).rpc().order("anvil_setCode", BURNER, "0x5b600056");
     String data =
@@ -227,7 +233,7 @@ final class DialectBridge implements AutoCloseable {
     assertEquals(before + messages, count(A).sent());
   }
 
-  /** Until every message and receipt has been executed. */
+  /** Waits until every message and receipt has been executed. */
   void awaitSettled() {
     await(() ->
         Stream.of(A, B, A).map(this::count).allMatch(count -> count.sent() == count.arrived()));

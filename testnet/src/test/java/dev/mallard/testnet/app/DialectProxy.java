@@ -22,7 +22,10 @@ import org.web3j.crypto.RawTransaction;
 import org.web3j.crypto.TransactionDecoder;
 import org.web3j.crypto.transaction.type.Transaction1559;
 
-/** Makes an anvil respond as another client, or as a hosted RPC does. */
+/**
+ * A JSON-RPC proxy that makes an anvil respond like another execution client or a hosted RPC
+ * provider.
+ */
 final class DialectProxy implements AutoCloseable {
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final AtomicReference<RuntimeException> bug = new AtomicReference<>();
@@ -30,14 +33,14 @@ final class DialectProxy implements AutoCloseable {
   private final HttpServer server;
   private volatile List<Rule> rules = List.of();
 
-  /** One trait of a client. */
+  /** One behaviour in which the emulated client differs from anvil. */
   @FunctionalInterface
   interface Rule {
-    /** The response, or null to leave the call to the next rule and finally to anvil. */
+    /** Returns the response, or null to pass the call on to the next rule and finally to anvil. */
     JsonObject apply(Call call) throws IOException;
   }
 
-  /** Thrown by a rule to refuse the whole HTTP request. */
+  /** Thrown by a rule to reject the whole HTTP request with a given status and body. */
   static final class HttpRefusal extends IOException {
     private static final long serialVersionUID = 1L;
     private final int status;
@@ -48,7 +51,7 @@ final class DialectProxy implements AutoCloseable {
     }
   }
 
-  /** One call of a request with {@code batchSize} calls. */
+  /** One JSON-RPC call, from an HTTP request that contains {@code batchSize} calls. */
   record Call(JsonObject json, int batchSize, HttpEndpoint anvil) {
     boolean is(String methodPrefix) {
       return json.getString("method").startsWith(methodPrefix);
@@ -72,7 +75,10 @@ final class DialectProxy implements AutoCloseable {
       return Long.decode(ask("eth_blockNumber").getString("result"));
     }
 
-    /** A bound of a log range; -1 for other calls. */
+    /**
+     * Returns the block number in the named field of an {@code eth_getLogs} filter, or -1 if the
+     * field is absent or the call is to another method.
+     */
     long logBlock(String bound) {
       return is("eth_getLogs") ? Long.decode(params().getJsonObject(0).getString(bound, "-1")) : -1;
     }
@@ -101,7 +107,10 @@ final class DialectProxy implements AutoCloseable {
     }
   }
 
-  /** What a transaction offers, in wei per gas. */
+  /**
+   * The properties of a submitted transaction that rules can test. The tip and the fee cap are in
+   * wei per gas.
+   */
   record Sent(boolean isTyped, int bytes, long gas, long tip, long feeCap) {}
 
   DialectProxy(URI target) throws IOException {
@@ -138,7 +147,8 @@ final class DialectProxy implements AutoCloseable {
     }
     try (exchange) {
       byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().set("connection", "close"); // avoids delayed ACKs
+      // Closing the connection avoids delayed TCP ACKs.
+      exchange.getResponseHeaders().set("connection", "close");
       exchange.sendResponseHeaders(status, bytes.length);
       exchange.getResponseBody().write(bytes);
     }

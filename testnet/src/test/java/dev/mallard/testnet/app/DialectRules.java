@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
-/** The traits that dialects are made of. */
+/** Reusable {@code DialectProxy} rules, from which tests compose the behaviour of an RPC client. */
 final class DialectRules {
   static final long GWEI = 1_000_000_000;
 
@@ -51,7 +51,7 @@ final class DialectRules {
     return call -> call.sends(which) ? error(-32000, message) : null;
   }
 
-  /** Refuses the whole request if one of its calls fits. */
+  /** Returns a rule that rejects the whole HTTP request if one of its calls matches. */
   static Rule http(Predicate<DialectProxy.Call> which, int status, String body) {
     return call -> {
       if (which.test(call)) {
@@ -61,7 +61,7 @@ final class DialectRules {
     };
   }
 
-  /** Fits the first call of a method, and every nth after it. */
+  /** Returns a predicate that matches the first call of a method, and every nth call after it. */
   static Predicate<DialectProxy.Call> every(int nth, String methodPrefix) {
     AtomicInteger calls = new AtomicInteger();
     return call -> call.is(methodPrefix) && calls.getAndIncrement() % nth == 0;
@@ -71,7 +71,10 @@ final class DialectRules {
     return call -> call.logBlock("toBlock") - call.logBlock("fromBlock") >= blocks;
   }
 
-  /** The chain gets every transaction, and the sender a gateway's error. */
+  /**
+   * Returns a rule that forwards every transaction to the chain, but responds with a gateway
+   * timeout.
+   */
   static Rule losesResponses() {
     return call -> {
       if (call.sends(any -> true)) {
@@ -89,7 +92,10 @@ final class DialectRules {
             : null;
   }
 
-  /** The finalized block stays so far behind the present head, and its state is gone. */
+  /**
+   * Returns a rule that pins the finalized block {@code lag} blocks behind the head at the first
+   * call, and reports that block's state as pruned.
+   */
   static Rule finalityStuckOnPrunedState(int lag) {
     AtomicReference<JsonObject> finalized = new AtomicReference<>();
     return call -> {

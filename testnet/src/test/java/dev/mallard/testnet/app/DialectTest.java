@@ -31,8 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The operator's commands bridge a chain of each dialect, and a transfer crosses each way. Error
- * texts are those of the clients that the rows name.
+ * Tests that the operator's commands can bridge a chain with each RPC dialect, and that a transfer
+ * completes in each direction. The error texts are those of the client that each case names.
  */
 @Tag("system")
 final class DialectTest {

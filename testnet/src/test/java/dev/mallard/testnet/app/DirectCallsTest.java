@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An administrator with a key, on fresh deployments of either version. */
+/**
+ * Tests {@code mallard council call} for an administrator that is an externally owned account, on
+ * fresh deployments of either contracts version.
+ */
 @Tag("system")
 final class DirectCallsTest {
   @AutoClose private SetupChain a;

@@ -21,13 +21,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What is in {@code docs/examples}, run as docs/DAPPS.md says: in a folder of its own, with the
- * packages that the build makes.
+ * Runs the examples in {@code docs/examples} as docs/DAPPS.md describes: in a separate folder, with
+ * the packages that the build produces.
  */
 final class DocExamples {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-  /** What {@code npm install} would do, without asking anybody. */
+  /** A script that does the work of {@code npm install} without network access. */
   private static final String INSTALL =
       """
       set -e
@@ -45,10 +45,10 @@ final class DocExamples {
   private final String node;
 
   /**
-   * On a bridge that runs.
+   * Prepares to run the examples against a running bridge.
    *
-   * @param chains the files of its two chains
-   * @param node URL of a node of the first one
+   * @param chains the chain files of the bridge's two chains
+   * @param node the URL of a node of the first chain
    */
   DocExamples(Path folder, List<String> chains, String node) {
     this.folder = folder;
@@ -84,7 +84,10 @@ final class DocExamples {
     runOpenZeppelinsContracts();
   }
 
-  /** Unmodified, over the gateways that {@code deploy} and {@code connect} have left. */
+  /**
+   * Runs unmodified OpenZeppelin contracts over the gateways that {@code deploy} and {@code
+   * connect} set up.
+   */
   private void runOpenZeppelinsContracts() throws IOException {
     Typed.assertSays(
         run("node", "standard.mjs", chains.get(0), chains.get(1))
@@ -95,7 +98,10 @@ final class DocExamples {
         "remote executor: paid 4 GOLD, and keeps 6 (");
   }
 
-  /** The client for Java is made of the nodes' document: it reads all that they really answer. */
+  /**
+   * Checks that the Java client, which is generated from the OpenAPI document, can parse a real
+   * node's responses.
+   */
   private void askEverything(String message) throws ApiException {
     ApiClient client = new ApiClient();
     client.updateBaseUri(node);

@@ -32,8 +32,8 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
 /**
- * The escrow beside the slashable stake, in the audit and for nodes. Each chain has a stake of 1,
- * and one native token of chain A is worth four of chain B.
+ * Tests the comparison of escrow with slashable stake, in the audit and in nodes. Each chain has a
+ * stake of 1, and one native token of chain A is worth four of chain B.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -187,7 +187,10 @@ final class EscrowCoverTest {
     }
   }
 
-  /** Audits through an RPC of chain B that returns these words for one view. */
+  /**
+   * Runs the audit through an RPC of chain B that returns the given ABI words for one view call,
+   * and returns the output.
+   */
   private String auditWith(Path folder, RemoteFunctionCall<?> view, long... words)
       throws Exception {
     StringBuilder result = new StringBuilder("0x");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The demos with chains without contracts, as people run them. */
+/** Runs the demos that involve chains without contracts, through the command line. */
 @Tag("system")
 final class EtcdDemoTest {
   @ParameterizedTest

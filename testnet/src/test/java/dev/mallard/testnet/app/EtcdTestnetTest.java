@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code mallard testnet} with etcd clusters, by the commands that it prints. */
+/** Tests {@code mallard testnet} with etcd clusters, using the commands that it prints. */
 @Tag("system")
 final class EtcdTestnetTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

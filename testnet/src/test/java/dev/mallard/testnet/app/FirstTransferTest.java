@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's transfer, between two chains with one node process each. */
+/** Tests the README's first transfer, between two chains with one node process each. */
 final class FirstTransferTest {
   @Test
   void itArrivesOnce(@TempDir Path temp) throws IOException {

@@ -22,9 +22,12 @@ import org.web3j.crypto.Hash;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
-/** Holds a source chain's bridge keys, and certifies whatever a test likes, true or false. */
+/**
+ * Holds a source chain's bridge keys, so that a test can certify and deliver any entries, genuine
+ * or forged.
+ */
 final class Forger {
-  /** Where forged payouts go. */
+  /** The recipient of forged payouts. */
   static final String ACCOUNT = "0x00000000000000000000000000000000000f0e0d";
 
   private static final int SUBMITTER = 1;
@@ -36,7 +39,7 @@ final class Forger {
 
   private Step last = new Step(Hash32.ZERO, Hash32.ZERO);
 
-  /** An entry's step in the accumulator. */
+  /** One step of the accumulator: its value before an entry, and that entry's hash. */
   record Step(Hash32 accBefore, Hash32 hash) {}
 
   Forger(RecoveryChain source, RecoveryChain destination, List<BridgeKey> keys) {
@@ -45,7 +48,9 @@ final class Forger {
     this.keys = List.copyOf(keys);
   }
 
-  /** The entries that the source has sent and the Inbox has not reached. */
+  /**
+   * Returns the entries that the source has sent and the destination's Inbox has not yet accepted.
+   */
   List<Inbox.Entry> pending() throws Exception {
     BigInteger count = destination.inbox.stream(source.id).send().component1();
     return source.client.logs(source.outbox.getContractAddress(), Outbox.SENT_EVENT, 0).stream()
@@ -64,9 +69,7 @@ final class Forger {
         .toList();
   }
 
-  /**
-   * A transfer of the destination's native token to {@link #ACCOUNT}, which the source never sent.
-   */
+  /** Builds a forged transfer that pays out the destination's native token to {@link #ACCOUNT}. */
   Inbox.Entry payout(long index, BigInteger wei) {
     byte[] account = BridgeAddress.fromHex(ACCOUNT).toBytes();
     ByteBuffer payload = ByteBuffer.allocate(100).putLong(destination.id.longValueExact());
@@ -74,12 +77,12 @@ final class Forger {
     return entry(index, destination.bridge.getContractAddress(), 600_000, payload.array());
   }
 
-  /** A message without effect. */
+  /** Builds a forged message that has no effect. */
   Inbox.Entry filler(long index) {
     return entry(index, ACCOUNT, 0, new byte[] {1});
   }
 
-  /** Names other validators for the next epoch. */
+  /** Builds a system entry that announces the given validator set for the next epoch. */
   Inbox.Entry validatorSet(long index, byte[] table) {
     return withFlags(entry(index, ACCOUNT, 0, table), OutboxEntry.SYSTEM);
   }
@@ -108,17 +111,20 @@ final class Forger {
         payload);
   }
 
-  /** Of the newest delivery. */
+  /** Returns the accumulator step of the last entry delivered. */
   Step lastEntry() {
     return last;
   }
 
-  /** Signs with all keys and delivers; the transaction's hash. */
+  /** Signs the entries with all keys, delivers them, and returns the transaction hash. */
   String deliver(List<Inbox.Entry> entries, long sequence) throws Exception {
     return deliver(entries, sequence, UnaryOperator.identity());
   }
 
-  /** The same with other call data. */
+  /**
+   * Signs and delivers the entries, passing the call data through {@code rewrite} first, and
+   * returns the transaction hash.
+   */
   String deliver(List<Inbox.Entry> entries, long sequence, UnaryOperator<String> rewrite)
       throws Exception {
     Inbox inbox = destination.inbox;
@@ -157,7 +163,10 @@ final class Forger {
         .getTransactionHash();
   }
 
-  /** The true header of a bundle with only this entry, or a made-up one for a forged entry. */
+  /**
+   * Returns the hash of the real header of a bundle that holds only this entry, or an arbitrary
+   * hash if the entry is forged.
+   */
   private byte[] header(Inbox.Entry entry, BigInteger epoch, long sequence, Hash32 acc)
       throws Exception {
     for (Log log : source.client.logs(source.outbox.getContractAddress(), Outbox.SENT_EVENT, 0)) {
@@ -183,7 +192,10 @@ final class Forger {
     return Hash.sha3(acc.toBytes());
   }
 
-  /** Gives a delivery's entries negative offsets, which only the Inbox's own reader takes. */
+  /**
+   * Re-encodes a delivery's call data with negative entry offsets, which only the Inbox's own
+   * decoder accepts.
+   */
   static String withWrappedOffset(String data) {
     byte[] bytes = Numeric.hexStringToByteArray(data);
     int array = 4 + number(bytes, 4 + WORD);

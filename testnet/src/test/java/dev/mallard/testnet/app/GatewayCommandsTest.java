@@ -38,7 +38,7 @@ import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
-/** {@code mallard gateway}, on two chains whose deliveries the test signs. */
+/** Tests {@code mallard gateway} on two chains without nodes; the test signs the deliveries. */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class GatewayCommandsTest {
@@ -47,7 +47,10 @@ final class GatewayCommandsTest {
   private static final String RECIPIENT = "0x00000000000000000000000000000000000000ee";
   private static final String LINKED = "gateways are linked and verified";
 
-  /** Returns the selector of its call, as a recipient that accepts does. */
+  /**
+   * EVM code that returns the selector it was called with, which is how a recipient accepts a
+   * message.
+   */
   private static final String ACCEPTING_CODE = "0x6004600060003760206000f3";
 
   private SetupChain a;
@@ -176,7 +179,7 @@ final class GatewayCommandsTest {
   void aLookAlikeOrAWrongLinkIsNeverLinkedWith() throws Exception {
     deploy(2);
     ChainFile genuine = b.file();
-    // The same runtime code, whose creator could have left any storage.
+    // The look-alike has the same runtime code, but its creator could have left arbitrary storage.
     String code =
         b.client
             .web3j()
@@ -234,7 +237,9 @@ final class GatewayCommandsTest {
     b.reset();
   }
 
-  /** On chains without earlier logs. */
+  /**
+   * Resets both chains, so that they have no earlier logs, then deploys and starts the first epoch.
+   */
   private void deploy(int version) throws Exception {
     rewind();
     for (SetupChain chain : List.of(a, b)) {
@@ -243,7 +248,10 @@ final class GatewayCommandsTest {
     }
   }
 
-  /** The administrators take turns while they have the role; what the last run says. */
+  /**
+   * Runs {@code connect} alternately as each administrator that still has the role, and returns the
+   * output of the last run.
+   */
   private String connect(String... options) throws IOException {
     String told = "";
     for (SetupChain turn : List.of(a, b, a, b)) {
@@ -263,7 +271,10 @@ final class GatewayCommandsTest {
     return told;
   }
 
-  /** One byte from the user's account on A to the recipient on B; the transaction's hash. */
+  /**
+   * Sends a one-byte message from the user's account on chain A to the recipient on chain B, and
+   * returns the transaction hash.
+   */
   private String send() throws IOException {
     byte[] to =
         Numeric.hexStringToByteArray(

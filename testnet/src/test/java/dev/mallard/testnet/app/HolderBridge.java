@@ -31,8 +31,8 @@ import org.web3j.abi.datatypes.generated.Uint96;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * A bridge between {@link HolderChains}, with current contracts or those of a release. It has one
- * validator a chain, and nothing is delivered unless a test does it.
+ * A bridge between the two {@link HolderChains}, with the current contracts or those of a release.
+ * It has one validator per chain, and nothing is delivered unless a test delivers it.
  */
 final class HolderBridge implements AutoCloseable {
   static final String NATIVE = BridgeAddress.ZERO.toHex();
@@ -46,7 +46,7 @@ final class HolderBridge implements AutoCloseable {
   final CertifyingNode node;
   private final HolderChains chains;
 
-  /** Its contracts on one chain. */
+  /** The bridge's contracts on one chain. */
   record Side(
       Chain chain,
       Path file,
@@ -62,7 +62,7 @@ final class HolderBridge implements AutoCloseable {
       return inbox.stream(source.chain().id).send().component1().longValueExact();
     }
 
-    /** The ID of its last entry. */
+    /** Returns the message id of the last entry that this side has sent to the other. */
     String last(Side to) throws Exception {
       return chain.id
           + "-"
@@ -152,7 +152,7 @@ final class HolderBridge implements AutoCloseable {
         here.bridge(), here.bridge().bindPeer(other, there.bridge().getContractAddress()));
   }
 
-  /** Registers a token of chain A. */
+  /** Registers a token of chain A, and its wrapped token on chain B. */
   void carry(String token) throws IOException {
     chains.a.asAdmin(a.bridge(), a.bridge().registerHome(token));
     chains.b.asAdmin(
@@ -160,12 +160,12 @@ final class HolderBridge implements AutoCloseable {
         b.bridge().registerWrapped(chains.a.id, token, "Wrapped", "W", BigInteger.valueOf(18)));
   }
 
-  /** Both chain files, each after an option. */
+  /** Returns the paths of both chain files, each preceded by the given option. */
   List<String> files(String option) {
     return List.of(option, a.file().toString(), option, b.file().toString());
   }
 
-  /** The arguments of a command that reads this bridge, and needs no key. */
+  /** Returns the arguments for a read-only command on this bridge, which needs no key. */
   String[] reading(String... command) {
     return Stream.concat(Stream.of(command), files("--chain").stream()).toArray(String[]::new);
   }
@@ -175,12 +175,12 @@ final class HolderBridge implements AutoCloseable {
     return chains.run(line, files("--chain"));
   }
 
-  /** {@code mallard transfer}; the ID. */
+  /** Runs {@code mallard transfer}, asserts that it succeeds, and returns the message id. */
   String transfer(String options) {
     return run("transfer " + options).is(0).find("sent ([0-9-]+)");
   }
 
-  /** {@code mallard deliver} with this bridge's node. */
+  /** Runs {@code mallard deliver} against this bridge's node. */
   Result deliver(String id) {
     return run("deliver " + id + " --node " + node.url());
   }

@@ -28,7 +28,10 @@ import org.web3j.tx.Contract;
 import org.web3j.tx.gas.DefaultGasProvider;
 import picocli.CommandLine;
 
-/** Two anvils for the tests of a class. Each test starts from the state at {@link #save}. */
+/**
+ * Two anvil chains that the tests of one class share. {@code restore} returns them to the state at
+ * {@link #save}.
+ */
 final class HolderChains implements AutoCloseable {
   static final int ADMIN = 0;
   static final int HOLDER = 1;
@@ -39,7 +42,7 @@ final class HolderChains implements AutoCloseable {
   final Chain b;
   private final String key;
 
-  /** One of them. */
+  /** One of the two chains, with its clients. */
   static final class Chain {
     final AnvilChain anvil;
     final ChainClient client;
@@ -64,7 +67,7 @@ final class HolderChains implements AutoCloseable {
       return send(ADMIN, to, BigInteger.ZERO, call);
     }
 
-    /** Any ERC-20 token's balance. */
+    /** Returns a test account's balance of an ERC-20 token. */
     BigInteger balance(String token, int account) throws Exception {
       return token(token).balanceOf(address(account)).send();
     }
@@ -83,9 +86,12 @@ final class HolderChains implements AutoCloseable {
     }
   }
 
-  /** What a command printed, and its exit code. */
+  /** A command's exit code and output. */
   record Result(int code, String text) {
-    /** Asserts both. */
+    /**
+     * Asserts that the exit code is {@code expected} and that the output contains all {@code
+     * parts}.
+     */
     Result is(int expected, String... parts) {
       assertEquals(expected, code, text);
       for (String part : parts) {
@@ -94,7 +100,7 @@ final class HolderChains implements AutoCloseable {
       return this;
     }
 
-    /** The first group of a pattern that must occur. */
+    /** Asserts that the pattern occurs in the output, and returns its first group. */
     String find(String regex) {
       Matcher found = Pattern.compile(regex).matcher(text);
       assertTrue(found.find(), () -> "no '" + regex + "' in:\n" + text);

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two chains with a version 1 bridge and its version 2 successor; both carry A's native token. */
+/**
+ * Base class of tests that need two chains with a version 1 bridge and its version 2 successor.
+ * Chain A's native token is registered on both bridges.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 abstract class HolderScene {
@@ -38,7 +41,8 @@ abstract class HolderScene {
 
   @AfterAll
   void stop() {
-    chains.close(); // first: it is there even if a deployment has failed
+    // The chains are closed first, because they exist even if a deployment has failed.
+    chains.close();
     v1.close();
     v2.close();
   }
@@ -47,7 +51,7 @@ abstract class HolderScene {
     return major == 1 ? v1 : v2;
   }
 
-  /** The holder's balance of a bridge's wrapped native token on chain B. */
+  /** Returns the holder's balance of a bridge's wrapped native token on chain B. */
   BigInteger wrapped(HolderBridge bridge) throws Exception {
     return chains.b.balance(bridge.b.wrapped(bridge.a, HolderBridge.NATIVE), HolderChains.HOLDER);
   }

@@ -10,11 +10,14 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a command prints with {@code --json}. */
+/** Runs commands with {@code --json}, and checks their reports. */
 final class JsonReport {
   private JsonReport() {}
 
-  /** Asserts the exit code, and that standard output is one JSON object and nothing else. */
+  /**
+   * Runs a command and returns its report. Asserts the exit code, and that standard output is
+   * exactly one JSON object.
+   */
   static JsonNode of(int exitCode, String... arguments) {
     String[] all = Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new);
     StringWriter out = new StringWriter();
@@ -34,7 +37,10 @@ final class JsonReport {
     return report;
   }
 
-  /** Asserts values as JSON text, each written as {@code /pointer=value}. */
+  /**
+   * Asserts values in a report. Each expectation has the form {@code /pointer=value}, where the
+   * value is JSON text with single quotes in place of double quotes.
+   */
   static void assertHas(JsonNode report, String... expected) {
     for (String pair : expected) {
       String[] parts = pair.split("=", 2);

@@ -139,7 +139,10 @@ final class MallardTestnetTest {
     }
   }
 
-  /** Describes a network without processes, whose nodes both have the given REST port. */
+  /**
+   * Writes the state file of a network without processes, whose two nodes both have the given REST
+   * port.
+   */
   private void writeNetworkOfTwoNodes(int restPort) throws IOException {
     List<NetworkState.Side> sides = new ArrayList<>();
     for (int chain = 1; chain <= 2; chain++) {

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Utf8String;
 
-/** {@code mallard migrate}, from the contracts of release 1b2c32ae to the current ones. */
+/**
+ * Tests {@code mallard migrate} from the version 1 contracts (release 1b2c32ae) to the current
+ * ones.
+ */
 final class MigrateCommandTest extends HolderScene {
   private static final String MIGRATOR = "deploy a Migrator at (\\S+)";
 
@@ -42,7 +45,10 @@ final class MigrateCommandTest extends HolderScene {
     v2.deliver(v2.a.last(v2.b)).is(0, "executed");
   }
 
-  /** An ERC-20 token of chain A, of which the holder has moved 10 over the old bridge. */
+  /**
+   * Deploys an ERC-20 token on chain A, transfers 10 tokens of the holder over the old bridge, and
+   * returns the token's address.
+   */
   private String erc20() throws Exception {
     ChainClient chain = chains.a.client;
     String token =
@@ -81,7 +87,7 @@ final class MigrateCommandTest extends HolderScene {
   private boolean isBurnt() {
     try {
       return wrapped(v1).signum() == 0;
-    } catch (Exception failure) { // web3j declares no less
+    } catch (Exception failure) { // The web3j call declares Exception.
       throw new IllegalStateException(failure);
     }
   }

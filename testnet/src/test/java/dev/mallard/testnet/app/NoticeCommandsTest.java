@@ -128,7 +128,10 @@ final class NoticeCommandsTest {
     assertEquals(BigInteger.ZERO, bridge.a.bridge().escrowed(NATIVE, chains.b.id).send());
   }
 
-  /** The quote that a node serves to the web UI and the clients. */
+  /**
+   * Returns the quote that a node would serve to the web UI and clients for returning the holder's
+   * wrapped tokens.
+   */
   private Quote quoteExit() throws Exception {
     ChainFile from = ChainFile.read(bridge.b.file());
     ChainFile to = ChainFile.read(bridge.a.file());

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * People move tokens in a real browser, with a wallet that signs, real chains and real nodes. What
- * they do is in {@code bridge-node/src/main/web/test}.
+ * Tests the web UI in a real browser, with a signing wallet, real chains and real nodes. The
+ * browser scenarios are in {@code bridge-node/src/main/web/test}.
  */
 @Tag("system")
 final class PageTest {
@@ -39,7 +39,10 @@ final class PageTest {
     }
   }
 
-  /** Runs the cases too that a real network cannot stage, such as forged transfers. */
+  /**
+   * Runs the browser tests against a fake node, including cases that a real network cannot produce,
+   * such as forged transfers.
+   */
   @Test
   void everyCaseHoldsAgainstAFakeNode() throws Exception {
     Path web = withBrowser();
@@ -75,7 +78,7 @@ final class PageTest {
     }
   }
 
-  /** How this very program is called by others. */
+  /** Returns the command line with which the browser tests start {@code mallard}. */
   private static JsonArray mallard() {
     return JsonArray.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -84,7 +87,7 @@ final class PageTest {
         MallardTestnet.class.getName());
   }
 
-  /** What the last command has said. */
+  /** Returns the output of the last command. */
   private String log() {
     try {
       return Files.readString(temp.resolve("log")).strip();

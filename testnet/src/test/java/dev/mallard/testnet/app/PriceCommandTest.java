@@ -49,7 +49,10 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
-/** {@code mallard price}, and what nodes and the audit say about prices, on real contracts. */
+/**
+ * Tests {@code mallard price}, and the price notices of nodes and the audit, against real
+ * contracts.
+ */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PriceCommandTest {
@@ -269,7 +272,8 @@ final class PriceCommandTest {
       Instant afterExpiry = now.plus(Duration.ofHours(2));
       assertEquals(last, notices.read(source, remote, afterExpiry));
       assertEquals(last, notices.read(source, remote, afterExpiry.plus(DAY)));
-      // A reader without an earlier result cannot tell the first price from a move of the range.
+      // A reader without an earlier result cannot distinguish the first price from a move of the
+      // range.
       assertSays(
           new PriceNotices().read(source, remote, afterExpiry).toString(), "the RPC lacks the log");
     }
@@ -401,7 +405,7 @@ final class PriceCommandTest {
         List.of(bridge.other(on).file().id()));
   }
 
-  /** The notices that a node reads about chain A's price. */
+  /** Returns the kinds of the notices that a node reads about chain A's price. */
   private List<Kind> priceNotices(URI rpc) throws IOException {
     try (GovernanceSource source = source(a, rpc)) {
       return source.read().notices().stream()

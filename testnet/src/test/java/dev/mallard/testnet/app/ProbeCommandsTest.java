@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a probe detects, and that commands spend nothing on a chain that fails it. */
+/**
+ * Tests what {@code mallard probe} detects, and that commands spend nothing on a chain that fails
+ * the probe.
+ */
 @Tag("system")
 final class ProbeCommandsTest {
   @AutoClose private DialectBridge bridge;
@@ -101,7 +104,8 @@ final class ProbeCommandsTest {
     }
     assertRefused(1, "--finality instant", bridge.connect());
 
-    bridge.proxy().speak(List.of(NO_FINALIZED_TAG, BFT_HEADERS)); // the node would not detect it
+    // Only the probe detects finality from these headers; a running node would not.
+    bridge.proxy().speak(List.of(NO_FINALIZED_TAG, BFT_HEADERS));
     assertRefused(1, "below [chain] in node.toml", bridge.join(B));
     assertRefused(1, "fails the probe", "check", "--live", "--config=" + bridge.config(B));
   }

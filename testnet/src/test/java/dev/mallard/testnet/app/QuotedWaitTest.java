@@ -23,15 +23,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares quoted waits with what the contracts of both versions do. */
+/** Compares the payout delays in quotes with the actual delays of both contracts versions. */
 @Tag("system")
 final class QuotedWaitTest extends HolderScene {
-  /** One token in 1,000 seconds. */
+  /** A refill rate of one token per 1,000 seconds, in base units per second. */
   private static final BigInteger PER_SECOND = BigInteger.TEN.pow(15);
 
-  /** Limits the payouts on chain B to one token at once. */
+  /** Sets a rate limit with a capacity of one token on chain B's payouts. */
   private void limit(HolderBridge bridge, BigInteger perSecond) throws Exception {
-    chains.b.pass(Duration.ofHours(1)); // so that the chain's clock counts, not this machine's
+    // The chain's clock moves ahead, so that it determines the time instead of this machine's
+    // clock.
+    chains.b.pass(Duration.ofHours(1));
     TokenBridge there = bridge.b.bridge();
     chains.b.asAdmin(
         there,
@@ -94,7 +96,7 @@ final class QuotedWaitTest extends HolderScene {
   void transferWarnsWhileAnEarlierMessageInItsDirectionIsOverdue() throws Exception {
     v2.transfer("--amount 1");
     chains.a.pass(Duration.ofMinutes(10));
-    chains.a.rpc.order("anvil_mine", 8); // finalizes a block of the new time
+    chains.a.rpc.order("anvil_mine", 8); // Mining these blocks finalizes a block with the new time.
     Result late = v2.run("transfer --amount 1");
     late.is(
         0, "A message from chain 71 to chain 72 is overdue after ", "has not arrived on chain 72");

@@ -39,8 +39,9 @@ import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /**
- * {@code mallard recover} and the council's part in it, on chains without nodes. Each case begins
- * with 10 native tokens of chain 93 held on chain 94, and one genuine delivery from there.
+ * Tests {@code mallard recover} and the related council commands, on chains without nodes. Each
+ * test starts with 10 native tokens of chain 93 bridged to chain 94, and one genuine delivery from
+ * chain 94.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -159,7 +160,10 @@ final class RecoverCommandsTest {
     run("recover status");
   }
 
-  /** As a run that was interrupted leaves it, but off this command's own steps. */
+  /**
+   * Unwinds a single entry. This simulates an interrupted run that stopped at a point where the
+   * command itself never would.
+   */
   private void unwindOneEntry() throws Exception {
     Forger.Step last = forger.lastEntry();
     home.send(
@@ -319,7 +323,10 @@ final class RecoverCommandsTest {
     assertEquals(BigInteger.TWO, home.inbox.stream(source.id).send().component3());
   }
 
-  /** The state before a hand-over, as only a test chain can restore it. */
+  /**
+   * Gives the administrator role back to test account 0 by impersonating the council, which only a
+   * test chain allows.
+   */
   private void takeBackTheRole() throws Exception {
     String council = home.outbox.admin().send();
     String data = home.outbox.setAdmin(Wallet.testCredentials(0).getAddress()).encodeFunctionCall();
@@ -331,7 +338,10 @@ final class RecoverCommandsTest {
     }
   }
 
-  /** A test account bonds for its own key on the source, and starts an epoch. */
+  /**
+   * Bonds a test account as a new validator of the source chain, starts a new epoch, and returns
+   * the account's key.
+   */
   private BridgeKey newEpoch(int account) throws Exception {
     BridgeKey key = account(account);
     BridgeAddress registry = BridgeAddress.fromHex(source.registry.getContractAddress());
@@ -368,7 +378,10 @@ final class RecoverCommandsTest {
         .encode(List.of("94", Long.toString(count), Long.toString(sequence)), table);
   }
 
-  /** What an approver is told of a proposal that was made without the command. */
+  /**
+   * Submits a proposal directly to the council contract, asserts that {@code council approve}
+   * rejects it, and returns the command's output.
+   */
   private String disapproved(String data) throws Exception {
     Council council =
         Council.load(

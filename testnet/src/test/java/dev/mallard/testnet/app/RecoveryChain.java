@@ -21,7 +21,10 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 import org.web3j.tx.gas.DefaultGasProvider;
 
-/** One anvil of a local network, as the recovery tests look at it. */
+/**
+ * One anvil chain of a local network, with the clients and contract wrappers that the recovery
+ * tests need.
+ */
 final class RecoveryChain implements AutoCloseable {
   static final String NATIVE = BridgeAddress.ZERO.toHex();
   static final BigInteger COIN = BigInteger.TEN.pow(18);
@@ -58,7 +61,7 @@ final class RecoveryChain implements AutoCloseable {
     return COIN.multiply(BigInteger.valueOf(whole));
   }
 
-  /** The path of a validator's keystore. */
+  /** Returns the path of a validator's keystore. */
   String keystore(int validator) {
     return folder.node("node-" + id + "-" + validator).resolve("bridge-key.json").toString();
   }
@@ -67,7 +70,7 @@ final class RecoveryChain implements AutoCloseable {
     return ValidatorKeys.load(folder.node("node-" + id + "-" + validator)).bridge();
   }
 
-  /** The wrapped token of another chain's native token. */
+  /** Returns this chain's wrapped token for another chain's native token. */
   BridgedToken wrapped(RecoveryChain home) throws Exception {
     String address = bridge.bridged(home.id, NATIVE).send();
     return BridgedToken.load(address, client.web3j(), client.reader(), UNUSED);
@@ -78,7 +81,7 @@ final class RecoveryChain implements AutoCloseable {
     client.transact(wallet, to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
   }
 
-  /** Lets time pass, and makes all blocks so far final. */
+  /** Advances the chain's clock, and mines enough blocks to finalize all earlier ones. */
   void pass(Duration time) throws IOException {
     rpc.order("evm_increaseTime", time.toSeconds());
     rpc.order("anvil_mine", 3);

@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The runbook of docs/SECURITY.md, with node processes and the real commands. The keys of the
- * source forge a payout from the escrow at home, in the connection's first epoch.
+ * Follows the recovery runbook of docs/SECURITY.md with real node processes and commands. In the
+ * connection's first epoch, the source's keys forge a payout from the escrow on the token's origin
+ * chain.
  */
 @Tag("system")
 final class RecoveryTest {
@@ -37,7 +38,10 @@ final class RecoveryTest {
   private static final int HOME = 0;
   private static final int SOURCE = 1;
 
-  /** Receives what the holder redeems, and pays for nothing. */
+  /**
+   * The account that receives the holder's redemptions. It pays no fees, so its balance equals
+   * their sum.
+   */
   private static final String SAVINGS = "0x0000000000000000000000000000000000005afe";
 
   @AutoClose private LocalNetwork network;
@@ -212,7 +216,7 @@ final class RecoveryTest {
   private static boolean holds(Callable<Boolean> condition) {
     try {
       return condition.call();
-    } catch (Exception failure) { // web3j declares no less
+    } catch (Exception failure) { // The web3j calls declare Exception.
       throw new AssertionError(failure);
     }
   }

@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** Writes the generated pages into the folder given as argument; {@code .ci/references} runs it. */
+/**
+ * Writes the generated reference pages into the folder given as the argument. {@code
+ * .ci/references} runs this program.
+ */
 final class ReferencePages {
   private ReferencePages() {}
 
@@ -15,7 +18,7 @@ final class ReferencePages {
     Files.writeString(Path.of(args[0], "CONFIGURATION.md"), ConfigReference.page());
   }
 
-  /** A row of a Markdown table. */
+  /** Formats a row of a Markdown table. */
   static String row(String... cells) {
     return Arrays.stream(cells)
         .map(cell -> cell.strip().replaceAll("\\s+", " ").replace("|", "\\|"))

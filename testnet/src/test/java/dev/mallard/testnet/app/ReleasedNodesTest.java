@@ -30,12 +30,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
-/** Nodes of release 0.2.0 serve the current contracts, with the system entries of version 2.1. */
+/**
+ * Tests that nodes of release 0.2.0 work with the current contracts, including the system entries
+ * of version 2.1.
+ */
 @Tag("system")
 final class ReleasedNodesTest {
   private static final ReleasedProgram RELEASE = ReleasedProgram.V0_2_0;
 
-  /** Where {@code Streams.Stream} keeps {@code weiPerGas} and {@code messageGas}, in bits. */
+  /**
+   * The bit offset of {@code weiPerGas} in the storage word of {@code Streams.Stream}. The next two
+   * constants are the start and end of {@code messageGas}.
+   */
   private static final int PRICE_AT = 72;
 
   private static final int MESSAGE_GAS_AT = 128;
@@ -96,8 +102,9 @@ final class ReleasedNodesTest {
   }
 
   /**
-   * A test network's price cannot be lowered to zero, so this writes it into the Outbox's storage,
-   * with a {@code messageGas} that makes one message a whole segment of the backlog.
+   * Sends one free message that fills a whole segment of the backlog. A test network's price cannot
+   * be lowered to zero, so this writes a zero price and a large {@code messageGas} directly into
+   * the Outbox's storage.
    */
   private static void fillASegmentForFree(
       EvmNode anvil, ChainClient chain, Outbox outbox, BigInteger to) throws IOException {

@@ -33,12 +33,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
-/** {@code pause}, {@code resume}, {@code release} and {@code retry}, on both contract versions. */
+/**
+ * Tests {@code pause}, {@code resume}, {@code release} and {@code retry} on both contracts
+ * versions.
+ */
 @Tag("system")
 final class RemedyCommandsTest extends HolderScene {
   private static final String REVERTS = "0x60006000fd";
 
-  /** Adds one to its first storage slot. */
+  /** EVM code that increments its first storage slot on every call. */
   private static final String COUNTS = "0x60016000540160005500";
 
   private static final String APP = "0x" + "a9".repeat(20);
@@ -64,7 +67,10 @@ final class RemedyCommandsTest extends HolderScene {
     return typed(words(bridge, line + " --yes --key " + key(account)));
   }
 
-  /** TokenBridge, Inbox and Outbox. */
+  /**
+   * Returns whether the TokenBridge, the Inbox and the Outbox, in that order, are paused for the
+   * other chain.
+   */
   private static List<Boolean> paused(Side side, Side other) throws Exception {
     BigInteger id = other.chain().id;
     return List.of(
@@ -180,7 +186,7 @@ final class RemedyCommandsTest extends HolderScene {
     assertEquals(tokens(2), chains.b.balance(token, OTHER));
   }
 
-  /** A message from the account {@code OTHER} to {@link #APP}; its ID. */
+  /** Sends a message from the account {@code OTHER} to {@link #APP}, and returns its id. */
   private String send(HolderBridge bridge, int flags) throws Exception {
     Outbox outbox = bridge.a.outbox();
     BigInteger none = BigInteger.ZERO;

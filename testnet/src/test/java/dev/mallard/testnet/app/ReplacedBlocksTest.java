@@ -29,7 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code audit} and {@code transfer} after a chain with instant finality has replaced blocks. */
+/**
+ * Tests {@code audit} and {@code transfer} after a reorg on a chain that is configured with instant
+ * finality.
+ */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ReplacedBlocksTest {
@@ -70,7 +73,10 @@ final class ReplacedBlocksTest {
     bridge.close();
   }
 
-  /** Chain A sends so many other transfers in place of the two that chain B has executed. */
+  /**
+   * After the reorg, chain A sends {@code others} different transfers in place of the two that
+   * chain B has executed.
+   */
   @ParameterizedTest
   @ValueSource(ints = {0, 2, 3})
   void executedEntriesThatTheSourceLost(int others) throws Exception {
@@ -235,7 +241,10 @@ final class ReplacedBlocksTest {
     return Stream.concat(command, Stream.of(options)).toArray(String[]::new);
   }
 
-  /** The status of a node of that chain. */
+  /**
+   * Makes the fake node report the stream from {@code source} as halted for the given reason, or as
+   * running if the reason is empty.
+   */
   private void report(SetupChain source, String halted) {
     String id = source.id + "-" + bridge.other(source).id;
     JsonObject stream = JsonObject.of("id", id, "side", "source", "halted", halted);

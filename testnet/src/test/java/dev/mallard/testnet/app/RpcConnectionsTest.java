@@ -32,9 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Private CAs and host names of RPCs and signers. Each command has its own JVM, because trust and
- * name resolution are settings of a process. Names come from a hosts file, and nothing listens on
- * 127.0.0.2, the first address of each.
+ * Tests private CAs and host name resolution for RPCs and signers. Each command runs in its own
+ * JVM, because trust and name resolution are process-wide settings. Names come from a hosts file,
+ * in which the first address of each is 127.0.0.2, where nothing listens.
  */
 @Tag("system")
 final class RpcConnectionsTest {
@@ -184,7 +184,10 @@ final class RpcConnectionsTest {
     }
   }
 
-  /** Runs {@code init}, and returns the configuration. The remote chain's RPC is this chain's. */
+  /**
+   * Runs {@code init}, and returns the path of the configuration. The remote chain's file points to
+   * the local chain's RPC.
+   */
   private static Path init(String name) throws Exception {
     String url = "https://" + rpc.at("rpc.test");
     String own = chain.file().at(URI.create(url)).toToml();

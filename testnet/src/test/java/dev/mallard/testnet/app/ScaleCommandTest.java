@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code mallard bench scale} at its smallest. */
+/** Tests {@code mallard bench scale} with a minimal network. */
 @Tag("system")
 final class ScaleCommandTest {
   private final StringWriter out = new StringWriter();

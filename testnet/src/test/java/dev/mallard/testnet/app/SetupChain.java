@@ -33,7 +33,9 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 import org.web3j.tx.gas.DefaultGasProvider;
 
-/** An anvil whose blocks are final at once, with its administrator and one deployment at a time. */
+/**
+ * An anvil chain with instant finality, its administrator account, and one deployment at a time.
+ */
 final class SetupChain implements AutoCloseable {
   private final AnvilChain anvil;
   private final int account;
@@ -55,7 +57,7 @@ final class SetupChain implements AutoCloseable {
     this.client = ChainClient.connect(anvil.rpcUrl());
   }
 
-  /** Forgets the last deployment. */
+  /** Deletes the chain file, so that the next deployment starts from scratch. */
   void reset() throws IOException {
     Files.deleteIfExists(path);
   }
@@ -79,20 +81,26 @@ final class SetupChain implements AutoCloseable {
         .carryOut(step -> {});
   }
 
-  /** Writes the chain file of the next deployment. */
+  /** Plans the next deployment and writes its chain file. */
   ChainFile plan() throws IOException {
     ChainFile file = ContractDeployment.plan(client, anvil.rpcUrl(), admin(), List.of());
     Files.writeString(path, file.toToml());
     return file;
   }
 
-  /** What the earlier release leaves if it is interrupted after so many contracts. */
+  /**
+   * Deploys only the given number of version 1 contracts, as an interrupted deployment by that
+   * release would.
+   */
   void beginVersion1(int contracts) throws IOException {
     ReleasedContracts.deploy(
         1, plan(), client, admin(), RegistryRules.usual(BigInteger.ONE), contracts);
   }
 
-  /** The same for release 0.2.0. */
+  /**
+   * Deploys only the given number of version 2.0 contracts, as an interrupted deployment by release
+   * 0.2.0 would.
+   */
   void beginVersion20(int contracts) throws IOException {
     RegistryRules rules = RegistryRules.usual(BigInteger.ONE);
     ReleasedContracts.deploy(
@@ -115,7 +123,7 @@ final class SetupChain implements AutoCloseable {
     return new ChainEnd(file(), client, admin());
   }
 
-  /** As the administrator. */
+  /** Sends a transaction as the administrator. */
   void send(Contract to, RemoteFunctionCall<?> call) throws IOException {
     client.transact(admin(), to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
   }
@@ -134,7 +142,7 @@ final class SetupChain implements AutoCloseable {
     send(registry(), registry().endEpoch());
   }
 
-  /** Delivers the stream's first entry, with the validator's signature. */
+  /** Delivers the first entry that this chain has sent, certified by its validator. */
   void deliverFirst(SetupChain to) throws Exception {
     var sent =
         Outbox.getSentEventFromLog(

@@ -30,7 +30,7 @@ final class TlsFront implements AutoCloseable {
   /** The header lines of each connection's first request, in lower case. */
   final Set<String> headers = ConcurrentHashMap.newKeySet();
 
-  /** Its certificate is valid for 127.0.0.1 and for {@code host}. */
+  /** Starts the proxy with a certificate that is valid for 127.0.0.1 and for {@code host}. */
   TlsFront(CertificateAuthority ca, String host, URI backend)
       throws IOException, GeneralSecurityException {
     this.backend = backend;
@@ -46,7 +46,7 @@ final class TlsFront implements AutoCloseable {
     listener.setNeedClientAuth(true);
   }
 
-  /** Host and port. */
+  /** Returns {@code host:port}, with the given host and this proxy's port. */
   String at(String host) {
     return host + ":" + listener.getLocalPort();
   }

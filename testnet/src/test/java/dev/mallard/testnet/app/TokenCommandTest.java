@@ -34,8 +34,9 @@ import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /**
- * Registering tokens of chain 61, which has names and version 1 contracts, on chain 62, which has
- * no names, another administrator, and two validators whose approval its council needs.
+ * Tests {@code mallard token} by registering tokens of chain 61 on chain 62. Chain 61 has version 1
+ * contracts, and names in its chain file. Chain 62 has no names, another administrator, and two
+ * validators whose approval its council needs.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -120,7 +121,9 @@ final class TokenCommandTest {
     return Typed.run(words(command, key));
   }
 
-  /** Nothing may be sent. */
+  /**
+   * Asserts a command's exit code and message, and that it sends no transaction on either chain.
+   */
   private void assertRefused(int code, String command, String key, String reason)
       throws IOException {
     long blocks = a.client.latestBlock() + b.client.latestBlock();

@@ -57,7 +57,7 @@ final class TokenFixtures {
     return compiled;
   }
 
-  /** Deploys one as test account 0; its address. */
+  /** Deploys the named contract as test account 0, and returns its address. */
   static String deploy(Path folder, ChainClient chain, String name) throws IOException {
     JsonObject code = compile(folder).getJsonObject(name).getJsonObject("evm");
     String creation = "0x" + code.getJsonObject("bytecode").getString("object");
@@ -66,7 +66,7 @@ final class TokenFixtures {
         .getContractAddress();
   }
 
-  /** Any of the tokens, to read it and to encode calls. */
+  /** Returns a wrapper for any of the tokens, with which to read state and encode calls. */
   static TestToken token(ChainClient chain, String address) {
     return TestToken.load(address, chain.web3j(), chain.reader(), new DefaultGasProvider());
   }
@@ -77,7 +77,10 @@ final class TokenFixtures {
     chain.transact(Wallet.open(chain, 0), token, BigInteger.ZERO, mint);
   }
 
-  /** The whole standard output of a command line, split at spaces, with {@code --json}. */
+  /**
+   * Runs a command line, split at spaces, with {@code --json}. Asserts the exit code, and parses
+   * all of standard output as JSON.
+   */
   static JsonObject json(int exitCode, String line) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A token that the councils add while the nodes run. */
+/** Tests a token that the councils register while the nodes are running. */
 @Tag("system")
 final class TokenOnNodesTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -42,13 +42,16 @@ import org.web3j.abi.datatypes.Function;
 import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.utils.Numeric;
 
-/** {@code mallard transfer} with unusual tokens, smart accounts and delayed payouts. */
+/** Tests {@code mallard transfer} with unusual tokens, smart accounts and delayed payouts. */
 @Tag("system")
 final class TransferCommandTest extends HolderScene {
   private static final String HASH = "(?s).*sending transaction (0x[0-9a-f]+)";
   private static final String DELEGATED = "0x00000000000000000000000000000000000d0d0d";
 
-  /** A token of chain A, of which the holder has plenty. */
+  /**
+   * Deploys a token on chain A, mints plenty for the holder, registers the token on both chains,
+   * and returns its address.
+   */
   private String carried(HolderBridge bridge, String name, String holder, int decimals)
       throws Exception {
     String token = TokenFixtures.deploy(chains.folder, chains.a.client, name);
@@ -88,7 +91,7 @@ final class TransferCommandTest extends HolderScene {
     assertEquals(tokens(100), chains.a.balance(token, HOLDER));
   }
 
-  /** {@code SmartAccount.execute} of the calls that the command printed. */
+  /** Encodes the calls that the command printed as one call of {@code SmartAccount.execute}. */
   private static String execute(JsonArray printed) {
     List<JsonObject> calls = printed.stream().map(JsonObject.class::cast).toList();
     var to = calls.stream().map(call -> new Address(call.getString("to"))).toList();
@@ -108,7 +111,7 @@ final class TransferCommandTest extends HolderScene {
             List.of()));
   }
 
-  /** A bundler's transaction carries the calls of a contract account and of a delegated one. */
+  /** One bundler transaction carries the calls of a contract account and of a delegated account. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void smartAccountsMakeThePrintedCallsAndAreFollowedFromTheOuterTransaction(int major)
@@ -129,7 +132,8 @@ final class TransferCommandTest extends HolderScene {
       JsonObject poor = TokenFixtures.json(1, asked);
       assertSays(poor.getJsonArray("warnings").encode(), "\"balance\"");
       assertTrue(poor.getJsonArray("calls").isEmpty());
-      BigInteger reserve = new BigInteger(poor.getString("fee")).shiftLeft(1); // and no gas
+      // The sender gets twice the fee, and nothing for gas.
+      BigInteger reserve = new BigInteger(poor.getString("fee")).shiftLeft(1);
       chains.a.rpc.order("anvil_setBalance", sender, Numeric.encodeQuantity(reserve));
       JsonArray calls = TokenFixtures.json(0, asked).getJsonArray("calls");
       assertSays(Typed.run(asked.split(" ", -1)), calls.getJsonObject(1).getString("data"));

@@ -15,25 +15,28 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import picocli.CommandLine;
 
-/** What somebody types, and the accounts that pay for it. */
+/**
+ * Runs {@code mallard} commands in this JVM for tests, and creates keystores for the accounts that
+ * pay for them.
+ */
 final class Typed {
   private Typed() {}
 
-  /** What a command says that must succeed. */
+  /** Runs a command, asserts that it succeeds, and returns its output. */
   static String run(String... arguments) {
     StringWriter out = new StringWriter();
     assertEquals(0, execute(out, arguments), () -> String.join(" ", arguments) + "\n" + out);
     return out.toString();
   }
 
-  /** What a command says, whatever becomes of it. */
+  /** Runs a command and returns its output, whatever the exit code. */
   static String output(String... arguments) {
     StringWriter out = new StringWriter();
     execute(out, arguments);
     return out.toString();
   }
 
-  /** What a command says that must fail with exit code 1. */
+  /** Runs a command, asserts that it fails with exit code 1, and returns its output. */
   static String refused(String... arguments) {
     StringWriter out = new StringWriter();
     assertEquals(1, execute(out, arguments), () -> String.join(" ", arguments) + "\n" + out);
@@ -46,7 +49,7 @@ final class Typed {
     }
   }
 
-  /** The exit code. */
+  /** Runs a command and returns its exit code. */
   static int execute(String... arguments) {
     return execute(new StringWriter(), arguments);
   }
@@ -57,7 +60,10 @@ final class Typed {
     return command.execute(arguments);
   }
 
-  /** A test account as a wallet keeps it; the keystore's path. */
+  /**
+   * Writes an encrypted keystore and a password file for a test account, and returns the keystore's
+   * path.
+   */
   static String account(Path folder, String name, int index) throws IOException {
     Path password = Files.writeString(folder.resolve(name + ".password"), "open sesame");
     BridgeKey account = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(index));

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Function;
 
-/** Validators come and go on a real chain, by what their operators type; hours pass at once. */
+/**
+ * Tests the commands with which validators join and leave a real chain. The tests advance the
+ * chain's clock instead of waiting.
+ */
 @Tag("system")
 final class ValidatorCommandsTest {
   private static final RsmId CHAIN = new RsmId(31411);
@@ -114,7 +117,7 @@ final class ValidatorCommandsTest {
     assertEquals(BigInteger.ZERO, client.balance(contracts.registry().toHex()));
   }
 
-  /** Stake is added by the same command, and who has left comes back by it. */
+  /** The {@code join} command also adds stake, and brings back a validator that has left. */
   @Test
   void joiningAgainBondsWhatIsMissing() throws IOException {
     Path node = node(0);
@@ -156,7 +159,7 @@ final class ValidatorCommandsTest {
     Path home = Files.createDirectory(folder.resolve("node" + number));
     SecureRandom random = new SecureRandom();
     ValidatorKeys.generate(random)
-        .save(home, random); // opens faster than one that guards something
+        .save(home, random); // A test keystore is quicker to decrypt than a production one.
     Path remote = folder.resolve("b.toml");
     ChainFile other =
         new ChainFile(
@@ -230,7 +233,7 @@ final class ValidatorCommandsTest {
                 List.of())));
   }
 
-  /** What its node does by itself. */
+  /** Sends the heartbeat that the validator's node would send if it were running. */
   private void awake(Path home) {
     try {
       BridgeKey key =

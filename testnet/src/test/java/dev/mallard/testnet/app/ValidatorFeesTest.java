@@ -39,7 +39,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code mallard validator fees}, on a remote chain whose Outbox holds fees of real messages. */
+/**
+ * Tests {@code mallard validator fees} against a remote chain whose Outbox holds the fees of real
+ * messages.
+ */
 final class ValidatorFeesTest {
   private static final RsmId REMOTE = new RsmId(31421);
   private static final RsmId HOME = new RsmId(31422);
@@ -68,7 +71,10 @@ final class ValidatorFeesTest {
     chain.close();
   }
 
-  /** The node has a quarter of the stake in epoch 1. Its own chain is never asked. */
+  /**
+   * Deploys the remote chain's contracts, and connects them to the node's chain, in which the node
+   * has 1/4 of the stake in epoch 1. The node's own chain is never queried.
+   */
   private void connect(int contractsVersion) throws IOException {
     version = contractsVersion;
     remote = new BareDeployment(chain, client, version);
@@ -93,7 +99,10 @@ final class ValidatorFeesTest {
     return URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
   }
 
-  /** Equal stakes, with so many keys before and behind the given one. */
+  /**
+   * Encodes a validator set with equal stakes, in which {@code before} keys precede the given key
+   * and {@code behind} keys follow it.
+   */
   private static byte[] set(long epoch, int before, int behind, String key) throws IOException {
     List<String> keys = new ArrayList<>();
     for (int i = 0; i < before; i++) {
@@ -120,7 +129,7 @@ final class ValidatorFeesTest {
     remote.send(remote.inbox, remote.inbox.renewTable(HOME_ID, set(epoch, before, behind, key)));
   }
 
-  /** As a receipt of an outsider's delivery does. */
+  /** Credits fees to an epoch's validators, as the receipt of a third party's delivery does. */
   private void credit(long epoch, BigInteger wei) throws IOException {
     remote.sendAs(
         remote.inbox.getContractAddress(),

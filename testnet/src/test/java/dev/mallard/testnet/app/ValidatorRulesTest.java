@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.EventEncoder;
 
-/** What the validator commands say and refuse: stake limits, admission, and used keys. */
+/**
+ * Tests the output and the refusals of the {@code validator} commands for stake limits, admission
+ * and reused keys.
+ */
 @Tag("system")
 final class ValidatorRulesTest {
   private static final RsmId CHAIN = new RsmId(31431);
@@ -51,7 +54,7 @@ final class ValidatorRulesTest {
     client = ChainClient.connect(chain.rpcUrl());
     owner = Typed.account(folder, "owner", 1);
     account = Wallet.open(client, 1).address();
-    // Commands take the later of the chain's time and the clock.
+    // Commands use the later of chain time and wall-clock time, so the chain is moved ahead.
     new EvmNode(chain.rpcUrl()).order("evm_increaseTime", Duration.ofDays(1).toSeconds());
   }
 
@@ -88,7 +91,10 @@ final class ValidatorRulesTest {
     return Typed.run(typed(node, what, more));
   }
 
-  /** Also asserts that nothing was sent. */
+  /**
+   * Runs a command that must be refused, asserts that it sent no transaction, and returns its
+   * output.
+   */
   private static String refused(Home node, String what, String... more) throws IOException {
     BigInteger nonce = client.nonce(account);
     String told = Typed.refused(typed(node, what, more));
@@ -100,7 +106,7 @@ final class ValidatorRulesTest {
     return Typed.run("validator", "status", "--config", node.config());
   }
 
-  /** The first epoch begins with these bonds. */
+  /** Joins one validator for each bond, given in native tokens, and starts the first epoch. */
   private static List<Home> activate(BareDeployment contracts, int... bonds) throws IOException {
     List<Home> nodes = new ArrayList<>();
     BigInteger total = BigInteger.ZERO;
@@ -311,7 +317,7 @@ final class ValidatorRulesTest {
     Home node = node(contracts);
     String topic = EventEncoder.encode(StakeRegistry.REGISTERED_EVENT).substring(2);
     String outbox = contracts.outbox.getContractAddress().substring(2);
-    // Logs Registered(0, key), and answers every call with the address of a real Outbox.
+    // This bytecode emits Registered(0, key) and returns a real Outbox's address to every call.
     String code =
         "0x73" + node.key().substring(2) + "5f7f" + topic + "5f5fa373" + outbox + "5f5260205ff3";
     String lookAlike = "0x" + "88".repeat(20);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** That figures mean something; how high they are no test says. */
+/** Tests that the benchmark's results are meaningful. No test asserts a level of performance. */
 final class MeasurementTest {
   static Stream<Contender> contenders() {
     return Experiment.all().stream().filter(Predicate.not(KafkaContender.KAFKA::equals));
@@ -55,7 +55,7 @@ final class MeasurementTest {
     assertTrue(figures.messagesASecond() > 0, figures::toString);
   }
 
-  /** All that was said arrives, certified by whoever validates at that time. */
+  /** All messages arrive, each certified by the validator set of its epoch. */
   @ParameterizedTest
   @EnumSource(MallardContender.class)
   @Tag("system")
@@ -150,7 +150,7 @@ final class MeasurementTest {
     sink.take(2, batches.batch(2));
     assertEquals(0, sink.last());
     sink.take(1, batches.batch(1));
-    sink.take(1, Bytes.EMPTY); // known already
+    sink.take(1, Bytes.EMPTY); // A duplicate is ignored without being verified.
     assertEquals(2, sink.last());
     assertEquals(2L * batches.messages(), sink.messages());
     byte[] wrong = batches.batch(3).toArray();

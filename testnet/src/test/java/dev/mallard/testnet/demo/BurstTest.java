@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** That bursts are counted as the chains have them. */
+/** Tests that a burst's statistics match what the chains executed. */
 final class BurstTest {
   private static final int TRANSFERS = 40;
 

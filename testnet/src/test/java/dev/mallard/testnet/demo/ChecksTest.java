@@ -91,7 +91,10 @@ final class ChecksTest {
     assertEquals(List.of(name), broken(Runs.withSupply(Runs.supply(100, 100, 6, 7))));
   }
 
-  /** Who takes over from a node that was killed may carry again what that one had sent. */
+  /**
+   * A node that takes over from a killed submitter may resubmit entries that were already
+   * delivered.
+   */
   @Test
   void deliveriesOverlapOnlyWhileNodesAreDown() {
     assertEquals(List.of(), broken(withOverlapAt(1_005)));
@@ -129,7 +132,9 @@ final class ChecksTest {
     }
   }
 
-  /** The reason is read at the end of the block, after later deliveries too. */
+  /**
+   * The revert reason is determined at the end of the block, so it also reflects later deliveries.
+   */
   @Test
   void aDeliveryThatFailedBeforeTheWinnerLostNoRace() {
     assertEquals(FAILED_DELIVERY, broken(withFailed(Runs.reverted(1_005, LOST_RACE, 3, 3), 1)));

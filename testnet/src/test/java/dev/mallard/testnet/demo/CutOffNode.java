@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A node of a running network whose connections with peers are cut while traffic goes on, and which
- * has to catch up when it is healed.
+ * A scenario that partitions one node of a running network from its peers while traffic continues,
+ * and checks that the node catches up after the partition heals.
  */
 final class CutOffNode {
-  /** More than wait for certificates while all is well. */
+  /** A number of bundles that exceeds the number awaiting certificates in a healthy network. */
   private static final int BUNDLES = 3;
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -80,7 +80,10 @@ final class CutOffNode {
     return nodes.get(number);
   }
 
-  /** A busy node may miss a request's timeout, so it is asked until it answers. */
+  /**
+   * Returns a node's counters for the outgoing stream. The request is retried, because a busy node
+   * may time out.
+   */
   private NodeFigures.Source figures(int number) {
     List<NodeFigures.Source> answer = new ArrayList<>();
     await(

@@ -92,7 +92,7 @@ final class DemoTrafficTest {
   }
 
   private static void arrive(Map<String, BigInteger> came, Asset asset, Order order) {
-    // What is sent while nodes are down may not have arrived yet when it would be needed.
+    // A transfer sent during faults may not have arrived by the time its tokens are needed.
     if (order.purpose() == Purpose.SUCCEED && order.phase() == Phase.FAULT_FREE) {
       String there = order.route().to() + " of " + order.route().from() + " ";
       came.merge(there + asset, order.amount(), BigInteger::add);

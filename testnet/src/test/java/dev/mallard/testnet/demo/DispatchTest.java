@@ -35,7 +35,7 @@ final class DispatchTest {
     return book.transfers();
   }
 
-  /** Mines its first transactions after their deadlines. */
+  /** A fake chain that mines a given number of initial transactions after their deadlines. */
   private static final class SlowChain implements TransferSender {
     private final int late;
     private int sent;

@@ -11,14 +11,14 @@ import java.util.List;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.tx.gas.DefaultGasProvider;
 
-/** The Inboxes of both chains as of their last finalized blocks. */
+/** Reads the Inboxes of both chains at their latest finalized blocks. */
 final class FinalInboxes implements AutoCloseable {
   private final List<ChainClient> chains = new ArrayList<>();
   private final List<Inbox> inboxes = new ArrayList<>();
 
   private FinalInboxes() {}
 
-  /** Of a running network. */
+  /** Connects to the chains of a running network. */
   static FinalInboxes open(NetworkState state) {
     FinalInboxes all = new FinalInboxes();
     for (NetworkState.Side side : state.sides()) {
@@ -36,7 +36,10 @@ final class FinalInboxes implements AutoCloseable {
     return all;
   }
 
-  /** Number of the last bundle of a stream that a side's chain has executed for good ([GC-3]). */
+  /**
+   * Returns the number of the last bundle from the given source that a chain has executed in a
+   * finalized block ([GC-3]).
+   */
   long executed(int side, RsmId source) throws IOException {
     try {
       return inboxes.get(side).stream(BigInteger.valueOf(source.value()))

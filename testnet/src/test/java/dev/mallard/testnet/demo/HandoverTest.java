@@ -27,7 +27,10 @@ final class HandoverTest {
     assertEquals(new Handover(0, List.of()), Handover.of(stakes(1)));
   }
 
-  /** The contract ends no epoch of which more than a third goes and nobody comes (EPOCH-2). */
+  /**
+   * The registry does not end an epoch if more than 1/3 of the stake leaves without replacement
+   * (EPOCH-2).
+   */
   @Test
   void whoLeavesIsLessThanAThirdOfAllOnceOthersHaveMore() {
     for (List<BigInteger> stakes :

@@ -20,31 +20,34 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Everything that nodes have told peers, over all of a node's lives, as it came out of their
- * sockets. Any thread.
+ * Records the statements that nodes have sent to the observing peers, across node restarts. This
+ * class is thread-safe.
  */
 final class Heard {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition told = lock.newCondition();
   private final Map<ReplicaId, Said> said = new HashMap<>();
 
-  /** What a node can say something new about. */
+  /** The kinds of new statement that a test can wait for. */
   enum News {
-    /** It attests an own bundle that it had not attested ([CERT-1]). */
+    /** The node attests an outgoing bundle for the first time ([CERT-1]). */
     ATTESTED,
-    /** It acknowledges or passes on a bundle that it had not ([ACK-1], [RECV-2]). */
+    /**
+     * The node acknowledges or broadcasts an incoming bundle for the first time ([ACK-1],
+     * [RECV-2]).
+     */
     HELD
   }
 
   /**
-   * All that one node has said.
+   * A snapshot of all statements that one node has sent.
    *
-   * @param acknowledged the highest cumulative acknowledgement
-   * @param held bundles that phi-lists and broadcasts said are held
-   * @param passedOn headers of those that it passed on, by number
-   * @param attested own bundles that it attested, by number
-   * @param sent the last own bundle that it sent across
-   * @param contradictions two different statements about one bundle
+   * @param acknowledged the highest cumulative ack
+   * @param held the numbers of the bundles that its phi-lists and broadcasts showed as held
+   * @param passedOn the headers of the incoming bundles that it broadcast, by number
+   * @param attested its attestations of outgoing bundles, by number
+   * @param sent the number of the highest outgoing bundle that it sent to the other chain
+   * @param contradictions descriptions of conflicting statements about the same bundle
    */
   record Statements(
       long acknowledged,
@@ -62,7 +65,10 @@ final class Heard {
     private final NavigableMap<Long, Attestation> attested = new TreeMap<>();
     private final List<String> contradictions = new ArrayList<>();
 
-    /** The newest bundle that it has spoken of. */
+    /**
+     * Returns the highest bundle number in the node's statements of the given kind, or 0 if there
+     * are none.
+     */
     private long newest(News about) {
       return switch (about) {
         case ATTESTED -> attested.isEmpty() ? 0 : attested.lastKey();
@@ -76,7 +82,7 @@ final class Heard {
         case PeerMessage.AckMessage said -> onAck(said.ack().cumulative(), said.phi());
         case PeerMessage.BundleMessage said -> onBundle(speaker, said.bundle().header());
         default -> {
-          // promises nothing about the disk
+          // Other messages make no claim about durable state.
         }
       }
     }
@@ -111,7 +117,7 @@ final class Heard {
     }
   }
 
-  /** Listens for a witness. */
+  /** Returns a listener that records the messages that an observing peer receives. */
   PeerListener listener() {
     return new PeerListener() {
       @Override
@@ -122,12 +128,12 @@ final class Heard {
 
       @Override
       public void onConnected(ReplicaId peer) {
-        // what counts is what it says
+        // Only messages are recorded.
       }
 
       @Override
       public void onDisconnected(ReplicaId peer) {
-        // what it said stays said
+        // A peer's recorded statements remain after it disconnects.
       }
     };
   }
@@ -144,10 +150,10 @@ final class Heard {
   }
 
   /**
-   * Returns at once when a node speaks of a bundle that it had not spoken of; false if it does not
-   * in time.
+   * Blocks until a node makes a statement of the given kind about a newer bundle than before, and
+   * returns false on a timeout.
    *
-   * @param beyond nor of a bundle up to this one
+   * @param beyond a bundle number that the new statement must also exceed
    */
   boolean awaitNews(ReplicaId speaker, News about, long beyond, Duration limit)
       throws InterruptedException {
@@ -172,7 +178,7 @@ final class Heard {
     return statements == null ? 0 : statements.newest(about);
   }
 
-  /** The newest bundle of a source that any of its replicas has attested. */
+  /** Returns the highest bundle number that any replica of the given source has attested. */
   long newestOf(RsmId source) {
     lock.lock();
     try {
@@ -186,7 +192,7 @@ final class Heard {
     }
   }
 
-  /** What a node has said so far. */
+  /** Returns a snapshot of the statements that a node has sent so far. */
   Statements of(ReplicaId speaker) {
     lock.lock();
     try {

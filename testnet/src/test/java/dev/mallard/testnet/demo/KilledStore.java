@@ -26,21 +26,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a killed node's next run will find on its disk, read from a copy before that run.
+ * The durable state that a killed node will recover, read from a copy of its store before it
+ * restarts.
  *
- * @param executed every inbound bundle up to it was executed at a finalized block
- * @param held headers of the inbound bundles beyond it, by number
- * @param highWater the last own bundle that it may have attested, 0 if none
- * @param attested own bundles that it may have attested, by number
+ * @param executed the number up to which all incoming bundles were executed in a finalized block
+ * @param held the headers of the stored incoming bundles beyond {@code executed}, by number
+ * @param highWater the number of the last outgoing bundle that the node may have attested; 0 if
+ *     none
+ * @param attested the stored statements of the outgoing bundles that the node may have attested, by
+ *     number
  */
 record KilledStore(
     long executed, Map<Long, BundleHeader> held, long highWater, Map<Long, Attestation> attested) {
   private static final String DATABASE = "db";
 
   /**
-   * Copies the store, which stays as the kill left it, and opens the copy as the node does.
+   * Copies a killed node's store and opens the copy as the node would. The original stays as the
+   * kill left it.
    *
-   * @param copy a folder that does not exist yet
+   * @param copy the folder for the copy, which must not exist yet
    */
   static KilledStore read(Path data, Path copy, StoreIdentity identity, StreamId incoming)
       throws IOException {
@@ -78,11 +82,11 @@ record KilledStore(
   }
 
   /**
-   * What of a node's statements this store does not back; none, if nothing left the node before it
-   * was durable.
+   * Describes each of a node's statements that this store does not back. The list is empty if no
+   * statement left the node before it was durable.
    *
-   * @param executedFinal inbound bundles that the node's chain had executed at a finalized block:
-   *     they may be acknowledged without being held ([ACK-1])
+   * @param executedFinal the number of incoming bundles that the node's chain had executed in a
+   *     finalized block; the node may acknowledge these without holding them ([ACK-1])
    */
   List<String> missing(Heard.Statements said, long executedFinal) {
     List<String> missing = new ArrayList<>();

@@ -29,18 +29,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills real node processes while traffic goes on, and compares their disks, before they run again,
- * with all that had left their sockets: at random instants, and at the instant at which a peer
- * hears something new of them. Some kills are of the same node on a disk that is slow, so that what
- * leaves before its write is over is caught whenever it happens. In the end one is cut off from its
- * peers instead, and all are stopped as operators do it.
+ * Kills real node processes under traffic, and checks before each restart that the node's store
+ * backs every message that it had sent.
+ *
+ * <p>Nodes are killed at random instants, and at the instant when a peer receives a new statement
+ * from them. Some kills hit a node with a slow disk, so that a message sent before its write
+ * completes is always caught. Finally one node is partitioned from its peers, and all nodes are
+ * shut down gracefully.
  */
 @Tag("system")
 final class NodeKillTest {
-  /** Each kills four nodes as they are, and two with a slow disk; then two more are killed. */
+  /**
+   * The number of rounds. Each has four kills with the normal disk and two with a slow disk, and
+   * two more kills follow the last round.
+   */
   private static final int ROUNDS = 2;
 
-  /** The first chain certifies without any one node and its witness; the second waits. */
+  /**
+   * With these stakes the first chain can certify without its observer and any one node, while the
+   * second chain has to wait for a killed node.
+   */
   private static final String STAKES = "9,9,9,9,1/9,1";
 
   private static final String WITNESS_STAKE = "1";
@@ -55,7 +63,7 @@ final class NodeKillTest {
   private final List<String> history = new ArrayList<>();
   private final long began = System.nanoTime();
 
-  /** A node that is killed again and again. */
+  /** A node that the test kills and restarts repeatedly. */
   private record Victim(int side, int index, NetworkState.Node node, StreamId incoming) {
     ReplicaId id() {
       return new ReplicaId(incoming.destination(), BridgeAddress.fromHex(node.key()));
@@ -66,7 +74,7 @@ final class NodeKillTest {
     }
   }
 
-  /** Everything a kill needs. */
+  /** The network, and the views of its messages and Inboxes with which each kill is checked. */
   private record Scene(LocalNetwork network, Witnesses witnesses, FinalInboxes chains) {}
 
   @Test
@@ -98,7 +106,10 @@ final class NodeKillTest {
     assertEquals(List.of(), NodeLogs.warningsOfTheStop(plan.folder()));
   }
 
-  /** Of the side that certifies without any one of its nodes. */
+  /**
+   * Partitions the victim and heals it. The victim must belong to the chain that can certify
+   * without any one node.
+   */
   private void cutOff(Scene scene, Victim victim) throws IOException {
     StreamId outgoing = victim.incoming().reverse();
     new CutOffNode(
@@ -112,12 +123,12 @@ final class NodeKillTest {
     tell("cut off and healed " + victim.name());
   }
 
-  /** A node of each side. */
+  /** Chooses a random victim on each chain. */
   private List<Victim> pair(LocalNetwork network) {
     return List.of(victim(network, 0), victim(network, 1));
   }
 
-  /** Not the last of its side, which is a witness. */
+  /** Chooses a random node of a chain other than the last, whose place an observer has taken. */
   private Victim victim(LocalNetwork network, int side) {
     NetworkState.Side here = network.state().sides().get(side);
     NetworkState.Side there = network.state().sides().get(1 - side);
@@ -126,7 +137,10 @@ final class NodeKillTest {
     return new Victim(side, index, here.nodes().get(index), incoming);
   }
 
-  /** At a random instant, then on news, then on news with a slow disk. */
+  /**
+   * Kills both victims three times: at a random instant, on a new statement, and on a new statement
+   * while they run on a slow disk.
+   */
   private void killThrice(Scene scene, List<Victim> pair, int round)
       throws IOException, InterruptedException {
     killAtAnInstant(scene, pair);
@@ -174,8 +188,9 @@ final class NodeKillTest {
   }
 
   /**
-   * What a node has missed may have been executed without it, and it may then acknowledge what it
-   * does not hold: only what is newer than its return shows its disk.
+   * Waits until the victim makes a new statement of the given kind. A node may acknowledge, without
+   * holding them, bundles that were executed while it was down. So only an ack of a bundle that is
+   * newer than its reconnection tests its disk.
    */
   private void awaitNews(Scene scene, Victim victim, Heard.News news) throws InterruptedException {
     long beyond = 0;

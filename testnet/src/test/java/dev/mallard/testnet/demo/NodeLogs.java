@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the nodes of a network have written into their logs. */
+/** Reads the log files of a network's bridge nodes. */
 final class NodeLogs {
   private NodeLogs() {}
 
   /**
-   * Lines of warnings and errors from the moment on at which each was asked to stop.
+   * Returns the warning and error lines that each node logged after it was asked to stop.
    *
-   * @throws IOException if no log says that its node was
+   * @throws IOException if no log shows a graceful shutdown
    */
   static List<String> warningsOfTheStop(NetworkFolder folder) throws IOException {
     List<String> warnings = new ArrayList<>();

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What an operator does wrong is named where operators look, with what to do. */
+/**
+ * Tests that {@code mallard check} and the health checks report an operator's errors, each with its
+ * remedy.
+ */
 @Tag("system")
 final class OperatorMistakesTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -55,7 +58,10 @@ final class OperatorMistakesTest {
     }
   }
 
-  /** With them, wrong addresses would be named before the node starts. */
+  /**
+   * Removes {@code chain-files} from a configuration. With chain files, wrong addresses would be
+   * reported before the node starts.
+   */
   private static void forgetChainFiles(Path config) throws IOException {
     String text = Files.readString(config);
     assertTrue(text.contains("\nchain-files = "), text);
@@ -92,7 +98,10 @@ final class OperatorMistakesTest {
     return out + "exit code " + code;
   }
 
-  /** Finality takes seconds here, not a quarter of an hour. */
+  /**
+   * Lowers {@code delivery.wait-seconds-max} and restarts the node, because finality here takes
+   * seconds and not 15 minutes.
+   */
   private static void loseSomePatience(LocalNetwork network, int side) throws Exception {
     Path config = Path.of(network.state().sides().get(side).nodes().getFirst().config());
     Files.writeString(config, "\n[delivery]\nwait-seconds-max = 20\n", StandardOpenOption.APPEND);
@@ -137,7 +146,8 @@ final class OperatorMistakesTest {
     String wrong = "0x00000000000000000000000000000000000a11ce";
     Path config = Path.of(network.state().sides().getFirst().nodes().getFirst().config());
     String text = Files.readString(config);
-    int remote = text.indexOf("[remote]"); // both chains have the same addresses
+    // Both chains have the same addresses, so only the remote section may be changed.
+    int remote = text.indexOf("[remote]");
     Files.writeString(
         config, text.substring(0, remote) + text.substring(remote).replace(right, wrong));
     network.killNode(0, 0);

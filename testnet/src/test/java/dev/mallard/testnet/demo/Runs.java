@@ -16,13 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a run without any fault has to show, to be spoilt by tests. */
+/**
+ * Builds the evidence of a demo run that passes every check, and variants in which a test replaces
+ * one part.
+ */
 final class Runs {
   static final StreamId OUT = new StreamId(new RsmId(31_337), new RsmId(31_338));
   static final StreamId BACK = new StreamId(new RsmId(31_338), new RsmId(31_337));
   static final KillWindow WINDOW = new KillWindow(1_000, 1_010);
 
-  /** Of transfers that are to come too late, seconds. */
+  /** The deadline of transfers that are meant to expire, in Unix seconds. */
   static final long DEADLINE = 900;
 
   static final EpochChange EPOCH =

@@ -11,15 +11,19 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A disk that takes its time, and keeps of a write nothing before that: what leaves a node too
- * early leaves it long before the write. A real disk's write is over in microseconds, and kill -9
- * loses nothing of it even when it was never synced; here what is not synced is lost, as a power
- * cut loses it.
+ * A record store that delays each synced write, and stores nothing of it until the delay is over. A
+ * message that leaves a node too early therefore leaves long before its write.
  *
- * @param real where the writes go in the end
+ * <p>A real write takes microseconds, and survives {@code kill -9} even if it was never synced.
+ * This store discards unsynced writes, as a power failure would.
+ *
+ * @param real the store that receives the synced writes after the delay
  */
 record SlowDisk(RecordStore real) implements RecordStore {
-  /** Far longer than a message needs to a peer and the peer to kill who sent it. */
+  /**
+   * The delay of a write. It is far longer than a message needs to reach an observer, plus the time
+   * that the test needs to kill the sender.
+   */
   static final Duration WRITE_TIME = Duration.ofSeconds(1);
 
   @Override

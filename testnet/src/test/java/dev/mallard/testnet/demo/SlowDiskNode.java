@@ -8,11 +8,11 @@ import dev.mallard.store.kv.RecordStore;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The program {@code mallard node} as it is, on a {@link SlowDisk}. */
+/** Runs the unmodified {@code mallard node} command with its journal on a {@link SlowDisk}. */
 final class SlowDiskNode {
   private SlowDiskNode() {}
 
-  /** Takes a node's arguments. */
+  /** Starts the node with the usual command-line arguments. */
   public static void main(String[] arguments) {
     NodeCommand node =
         new NodeCommand(

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Sends one transfer each way again and again until it is stopped, so that every block has some and
- * a node is never killed while it has nothing to do.
+ * Repeatedly sends one transfer in each direction until it is stopped, so that every block has
+ * transfers and no node is idle when it is killed.
  */
 final class SteadyTraffic {
   private static final Duration PAUSE = Duration.ofMillis(400);
@@ -21,8 +21,8 @@ final class SteadyTraffic {
   private final CompletableFuture<Void> end;
 
   /**
-   * The desk is this traffic's until it is stopped. On a thread of its own: the common pool, which
-   * may be one thread, also tells of the ends of processes.
+   * Starts sending, with exclusive use of the client until it is stopped. It uses a dedicated
+   * thread, because the common pool may have only one thread and also reports process exits.
    */
   SteadyTraffic(TokenBridgeClient desk) {
     this.desk = desk;
@@ -49,7 +49,11 @@ final class SteadyTraffic {
     }
   }
 
-  /** Returns once the last transfer was sent; fails if one could not be. */
+  /**
+   * Stops sending and waits until the last transfer is submitted.
+   *
+   * @throws IOException if a transfer could not be submitted
+   */
   void stop() throws IOException {
     stopped.countDown();
     try {

@@ -34,9 +34,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The last validator of each chain, played by the test: with the keys and at the port of a node
- * that was ended, each speaks the wire protocol over TLS, hears what a validator hears, and says
- * nothing. Their stake is so small that the others hardly miss them.
+ * Passive peers that take the place of the last validator of each chain. Each uses the key and port
+ * of a killed node and speaks the wire protocol over TLS, so it receives what a validator receives,
+ * but it sends no statements. Their stake is so small that the other nodes hardly depend on them.
  */
 final class Witnesses implements AutoCloseable {
   private static final int SECONDS_MAX = 20;
@@ -48,7 +48,7 @@ final class Witnesses implements AutoCloseable {
 
   private Witnesses() {}
 
-  /** Ends the last node of each chain and takes its place. */
+  /** Kills the last node of each chain and starts an observer in its place. */
   static Witnesses replaceLast(LocalNetwork network) throws IOException {
     Witnesses witnesses = new Witnesses();
     try {
@@ -123,17 +123,20 @@ final class Witnesses implements AutoCloseable {
     }
   }
 
-  /** What they have heard, together. */
+  /** Returns the combined record of the messages that the observers have received. */
   Heard heard() {
     return heard;
   }
 
-  /** Whether all of them are connected with a node. */
+  /** Returns whether all observers are connected to the given node. */
   boolean isConnected(ReplicaId node) {
     return networks.stream().allMatch(witness -> witness.isConnected(node));
   }
 
-  /** Whether a node's last connection has ended: then all that it sent has been heard. */
+  /**
+   * Returns whether no observer is connected to the given node, in which case all its messages have
+   * been recorded.
+   */
   boolean isGone(ReplicaId node) {
     return networks.stream().noneMatch(witness -> witness.isConnected(node));
   }

@@ -27,7 +27,7 @@ final class ChainChurnTest {
       network.sayAwake();
       network.pass(0, EPOCH);
       try (ChainChurn churn = new ChainChurn(network.folder(), side, others, told::add)) {
-        churn.change(); // node 0 has too much: node 1 leaves
+        churn.change(); // Node 0 has too much stake to leave, so node 1 leaves.
         churn.look();
         assertEquals(List.of(), told);
         churn.change();

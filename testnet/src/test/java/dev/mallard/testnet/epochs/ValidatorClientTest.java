@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ValidatorClientTest {
   private static final Duration EPOCH = Duration.ofSeconds(11);
 
-  /** A bond is paid back whole, so less stake is a new bond. */
+  /** A bond can only be withdrawn in full, so a lower stake needs a new bond. */
   @Test
   void whoIsToHaveLessLeavesAndComesBack(@TempDir Path temp) throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 85, Duration.ZERO, 30, 30, 30, 30)) {
@@ -44,7 +44,7 @@ final class ValidatorClientTest {
     }
   }
 
-  /** A network that runs gets one more node for it. */
+  /** The test adds a node to the running network to hold the new key. */
   @Test
   void anotherKeyTakesTheBondAndThePlace(@TempDir Path temp) throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 87, Duration.ZERO, 30, 30, 30, 30)) {

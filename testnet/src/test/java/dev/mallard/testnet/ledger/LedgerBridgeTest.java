@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Messages between two files, by way of real nodes: what holds for them holds for any ledger. */
+/**
+ * Tests messaging between two file ledgers through real bridge nodes. The behaviour is the same for
+ * any kind of ledger.
+ */
 @Tag("system")
 final class LedgerBridgeTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -84,7 +87,7 @@ final class LedgerBridgeTest {
   }
 
   private static void awaitArrived(LedgerSide from, LedgerSide to) throws IOException {
-    long count = from.ledger().desk().link(to.id()).sent().count(); // with receipts
+    long count = from.ledger().desk().link(to.id()).sent().count(); // The count includes receipts.
 
     StreamId stream = new StreamId(from.id(), to.id());
     assertTrue(

@@ -35,10 +35,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One of two RSMs with a ledger, and a bridge node for each of its members, in this process. */
+/**
+ * A test fixture for one of two ledger-based RSMs, with an in-process bridge node for each member.
+ */
 final class LedgerSide implements AutoCloseable {
 
-  /** Time passes by the nodes. */
+  /**
+   * An interval so long that the fixture's connector never writes an empty block; only the nodes
+   * do.
+   */
   private static final Duration NO_BEAT = Duration.ofDays(1);
 
   private final RsmId id;
@@ -51,9 +56,9 @@ final class LedgerSide implements AutoCloseable {
   private NodeEnvironment environment = new NodeEnvironment() {};
 
   /**
-   * Names its members in a ledger that is empty; no node runs yet.
+   * Registers the members in an empty ledger, without starting any node.
    *
-   * @param place of the ledger, as nodes have it in {@code chain.ledger}
+   * @param place the ledger's URI, as in the nodes' {@code chain.ledger}
    */
   LedgerSide(RsmId id, int replicas, Ledger empty, URI place, Path folder) throws IOException {
     this.id = id;
@@ -79,12 +84,12 @@ final class LedgerSide implements AutoCloseable {
     return id;
   }
 
-  /** As its users and its owner see it. */
+  /** Returns the connector through which a test acts as the ledger's user and owner. */
   LedgerConnector ledger() {
     return ledger;
   }
 
-  /** Lets messages go to another one, and come from there. */
+  /** Registers another RSM in this ledger, which enables messages to and from it. */
   void connect(LedgerSide other) throws IOException {
     ledger.desk().connect(other.ledger.desk().table(), false);
   }
@@ -95,7 +100,7 @@ final class LedgerSide implements AutoCloseable {
     }
   }
 
-  /** Starts the node of a member, for the first time or again. */
+  /** Starts or restarts a member's node. */
   void start(int member, LedgerSide other) throws IOException {
     Path node = Files.createDirectories(folder.resolve("node-" + member));
     if (Files.notExists(node.resolve("node.toml"))) {
@@ -109,17 +114,20 @@ final class LedgerSide implements AutoCloseable {
     }
   }
 
-  /** Stops the node of a member that was started first. */
+  /** Stops the running node that was started first. */
   void stopFirst() {
     nodes.removeFirst().close();
   }
 
-  /** Of the node that was started first. */
+  /** Returns the status view of the running node that was started first. */
   NodeView view() {
     return nodes.getFirst().view();
   }
 
-  /** Later nodes of this file ledger get a recipient, which makes payloads private as with etcd. */
+  /**
+   * Gives the nodes that start from now on a recipient, which makes this file ledger's payloads
+   * private, as they are with etcd.
+   */
   void usePrivatePayloads() {
     Recipient recipient =
         (source, entries) -> Collections.nCopies(entries.size(), Outcome.EXECUTED);
@@ -137,7 +145,7 @@ final class LedgerSide implements AutoCloseable {
         };
   }
 
-  /** Starts it with another protection than before. */
+  /** Starts a member's node with {@code net.protection} changed from plain to signed. */
   void startSigned(int member) throws IOException {
     Path file = folder.resolve("node-" + member).resolve("node.toml");
     nodes.add(

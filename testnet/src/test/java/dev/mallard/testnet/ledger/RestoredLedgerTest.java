@@ -28,14 +28,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real nodes name a ledger that was restored from a backup, whichever side it is on. */
+/**
+ * Tests that real nodes diagnose a ledger that was restored from a backup, whether it is the source
+ * or the destination.
+ */
 @Tag("system")
 final class RestoredLedgerTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String LEDGER = "blocks.log";
   private static final String DATA = "node-0/data";
 
-  /** One of so many entries asks for a receipt. */
+  /** The number of messages per batch. One in every 16 entries requests a receipt. */
   private static final int MESSAGES = 16;
 
   @TempDir private Path folder;
@@ -155,7 +158,9 @@ final class RestoredLedgerTest {
     side.start(other);
   }
 
-  /** Copies files or folders, each of which replaces its target at once. */
+  /**
+   * Copies the named files or folders. Each is staged first and then moved into place atomically.
+   */
   private void transfer(Path from, Path to, String... parts) throws IOException {
     for (String part : parts) {
       Path source = from.resolve(part);
@@ -174,7 +179,10 @@ final class RestoredLedgerTest {
     }
   }
 
-  /** A new one each time: a desk refuses a ledger that has become shorter. */
+  /**
+   * Opens a new client for the primary's ledger. A client is not reused, because it rejects a
+   * ledger that has become shorter.
+   */
   private LedgerDesk desk() {
     return new LedgerDesk(
         primary.id(), new LogLedger(home(primary).resolve(LEDGER)), InstantSource.system());

@@ -1,4 +1,4 @@
-/** Real nodes between RSMs without contracts. */
+/** Tests that run real bridge nodes between RSMs without contracts. */
 @NullMarked
 package dev.mallard.testnet.ledger;
 

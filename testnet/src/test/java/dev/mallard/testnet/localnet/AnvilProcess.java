@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An anvil with chosen flags. It mines a block for each transaction, which is final at once. */
+/**
+ * An anvil process with custom flags. It mines one block per transaction, with instant finality.
+ */
 public record AnvilProcess(URI url, EvmNode rpc, ChildProcess process) implements AutoCloseable {
-  /** Returns when it responds. */
+  /** Starts anvil and waits until it responds. */
   public static AnvilProcess start(Path folder, long id, List<String> flags) throws IOException {
     URI url = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
     List<String> command =

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An L1 on avalanchego and subnet-evm, connected with an EVM chain. */
+/** Tests an L1 on avalanchego and subnet-evm that is bridged to an EVM chain. */
 @Tag("long")
 final class AvalancheNetworkTest {
   @TempDir private Path temp = Path.of("");
@@ -72,7 +72,7 @@ final class AvalancheNetworkTest {
     }
   }
 
-  /** A plugin exits with its node. */
+  /** Waits until exactly {@code count} VM plugin processes run. A plugin exits with its node. */
   private void awaitPlugins(int count) throws IOException {
     String folder = temp.toRealPath().toString();
     assertTrue(Await.until(Duration.ofSeconds(30), () -> processesFrom(folder) == count));

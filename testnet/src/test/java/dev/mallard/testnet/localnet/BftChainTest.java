@@ -19,7 +19,7 @@ import org.web3j.crypto.RawTransaction;
 import org.web3j.crypto.TransactionEncoder;
 import org.web3j.utils.Numeric;
 
-/** The chain alone, with one validator, which makes every block. */
+/** Tests the BFT chain without the bridge, with one validator that proposes every block. */
 @Tag("system")
 final class BftChainTest {
   private static final long ID = 71;
@@ -36,17 +36,20 @@ final class BftChainTest {
     return GoProgram.ofCheckout(BftChain.PROGRAM).ready(BftChainTest::tell, process -> {});
   }
 
-  /** Those that are written in Go, beside what they test. */
+  /** Runs the Go tests that are kept with the chain's sources. */
   @Test
   void itsOwnTestsHold() throws IOException {
-    program(); // shows its progress, where this takes minutes
+    program(); // Building first shows progress, as it can take minutes.
     String sources = Checkout.find(BftChain.PROGRAM.sources()).orElseThrow().toString();
     CommandResult tests =
         CommandResult.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
     assertTrue(tests.isDone(), tests::output);
   }
 
-  /** As deliveries are that no block takes for a while, with those behind them. */
+  /**
+   * Replaces a pending transaction and queues another behind it, as a submitter does with a
+   * delivery that no block includes for a while.
+   */
   @Test
   void aTransactionThatIsReplacedDoesNotHaltIt() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));

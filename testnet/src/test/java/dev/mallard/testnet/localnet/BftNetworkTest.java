@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Four validators with real BFT consensus, connected with an EVM chain. */
+/** Tests a chain of four validators with real BFT consensus that is bridged to an EVM chain. */
 @Tag("system")
 final class BftNetworkTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-  /** More than fits one delivery, so that several are under way at once. */
+  /** More transfers than fit in one delivery, so that several deliveries are in flight at once. */
   private static final int BURST = 120;
 
   @TempDir private Path temp = Path.of("");
@@ -92,14 +92,17 @@ final class BftNetworkTest {
     }
   }
 
-  /** Asked again each time: receipts are sent meanwhile. */
+  /**
+   * Returns the indices sent on a stream. Callers query it on every poll, because receipts are
+   * still being sent.
+   */
   private static List<Long> sent(TokenBridgeClient desk, StreamId stream) {
     try {
       List<Long> sent = desk.sent(stream);
       assertEquals(LongStream.rangeClosed(1, sent.size()).boxed().toList(), sent);
       return sent;
     } catch (IOException away) {
-      return List.of(0L); // nothing executed is equal to that
+      return List.of(0L); // No list of executed indices equals this.
     }
   }
 

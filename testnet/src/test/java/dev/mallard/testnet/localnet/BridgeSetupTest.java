@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On two real chains, without nodes: what is sent waits in the Outbox. */
+/**
+ * Tests the contract setup on two real chains. No bridge nodes run, so sent messages stay in the
+ * Outbox.
+ */
 @Tag("system")
 final class BridgeSetupTest {
   private static final BigInteger AMOUNT = BigInteger.valueOf(12_345);

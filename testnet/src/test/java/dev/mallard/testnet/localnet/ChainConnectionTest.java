@@ -31,11 +31,14 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What administrators do before two chains meet, on real chains. */
+/** Tests, on real chains, the administrator's steps that precede the connection of two chains. */
 final class ChainConnectionTest {
   @TempDir private Path temp = Path.of("");
 
-  /** The second time registration is closed, and nobody comes in between. */
+  /**
+   * The failed first attempt closes registration, so no further registration can delay the second
+   * attempt.
+   */
   @Test
   void whoRegistersLastDelaysTheFirstEpochOnce() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(3, new SecureRandom());
@@ -54,7 +57,7 @@ final class ChainConnectionTest {
     }
   }
 
-  /** Who has most of the stake and is a stranger neither validates nor keeps the others waiting. */
+  /** An excluded third party neither becomes a validator nor delays the first epoch. */
   @Test
   void firstEpochBeginsWithoutWhomTheAdministratorLeavesOut() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(3, new SecureRandom());
@@ -74,7 +77,7 @@ final class ChainConnectionTest {
           List.of(keys.get(0).bridge().address()),
           new RegistryReader(chain.id(), end.file().registry(), List.of(chain.rpcUrl()))
               .read().table().validators().stream().map(validator -> validator.key()).toList());
-      carryOut(FirstEpoch.look(end, Set.of(stranger)).work()); // nothing is left to do
+      carryOut(FirstEpoch.look(end, Set.of(stranger)).work()); // Repeating the step has no effect.
       FirstEpoch.checkLeftOut(List.of(end), Set.of(stranger));
       BridgeAddress member = keys.get(0).bridge().address();
       IOException late =
@@ -84,7 +87,7 @@ final class ChainConnectionTest {
     }
   }
 
-  /** A slip in a key would let in whoever was to be left out. */
+  /** Otherwise a mistyped key would admit the validator that was meant to be excluded. */
   @Test
   void whoIsToBeLeftOutMustHaveRegistered() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(2, new SecureRandom());
@@ -102,7 +105,10 @@ final class ChainConnectionTest {
     }
   }
 
-  /** A reorganisation could move the opening into another epoch, and a set is registered once. */
+  /**
+   * A reorg could move the stream's opening into another epoch, and a validator set can be
+   * registered only once.
+   */
   @Test
   void aSetIsRegisteredOnlyOnceItsStreamIsOpenInAFinalBlock() throws IOException {
     List<Integer> ports = FreePorts.pick(2);
@@ -145,7 +151,8 @@ final class ChainConnectionTest {
       MessagePrice alike = MessagePrice.now(dearClient, cheapClient, BigDecimal.ONE);
       assertEquals(high, alike.onFirst());
       assertEquals(high, alike.onSecond());
-      // A coin there is worth much more: gas is dearer where it takes less of them.
+      // The second chain's native token is worth far more, so its gas is the more expensive
+      // although its price in wei is lower.
       BigDecimal thousandth = new BigDecimal("0.001");
       MessagePrice turned = MessagePrice.now(dearClient, cheapClient, thousandth);
       assertEquals(low.multiply(BigInteger.valueOf(1000)), turned.onFirst());

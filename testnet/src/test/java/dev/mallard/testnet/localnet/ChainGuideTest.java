@@ -36,14 +36,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.tx.gas.DefaultGasProvider;
 
-/** What a node tells dapps before they send, on two real chains. */
+/** Tests, on two real chains, the quotes and contract information that a node serves to dapps. */
 final class ChainGuideTest {
   private static final RsmId A = new RsmId(81);
   private static final RsmId B = new RsmId(82);
   private static final BigInteger UNITS = BigInteger.valueOf(1_000);
   private static final BridgeAddress RICH = account(1);
 
-  /** Nobody's, and never used. */
+  /** An address without an owner, which is never used on chain. */
   private static final BridgeAddress NOBODY =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000bbbbb");
 
@@ -151,7 +151,7 @@ final class ChainGuideTest {
     assertEquals(List.of("unknown-token"), codes(guide.quote(transfer(NOBODY, UNITS, RICH, 0))));
   }
 
-  /** They come from the logs of a receipt, which batched requests drop. */
+  /** Checks a message's details. They come from a receipt's logs, which batched requests drop. */
   private static void checkDetails(QuoteService guide, List<ChainFile> files, ChainClient here)
       throws IOException {
     Transfer transfer =
@@ -203,7 +203,8 @@ final class ChainGuideTest {
   }
 
   /**
-   * The first chain itself names its token; of the coins nobody here knows what they are called.
+   * Checks the service while the second chain is unreachable. The first chain still supplies its
+   * ERC-20 token's name, but the name of its native token is unknown.
    */
   private static void checkAbsence(ChainFile here, ChainFile away) {
     try (QuoteService guide = QuoteService.open(List.of(here, away))) {

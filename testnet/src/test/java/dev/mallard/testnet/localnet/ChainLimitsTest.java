@@ -32,7 +32,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.web3j.tx.gas.DefaultGasProvider;
 
-/** Chains with older EVMs and small blocks are bridged, or refused before anything is spent. */
+/**
+ * Tests that chains with older EVM versions and small blocks are either bridged, or refused before
+ * any gas is spent.
+ */
 @Tag("OUT-3")
 @Tag("system")
 final class ChainLimitsTest {
@@ -41,7 +44,7 @@ final class ChainLimitsTest {
   private static final String NATIVE = BridgeAddress.ZERO.toHex();
   private static final String BURNER = "0x00000000000000000000000000000000000b0b0b";
 
-  /** Loops until 512 gas are left. */
+  /** Contract code that loops until 512 gas is left. */
   private static final String BURNER_CODE = "0x5b6102005a1160005700";
 
   @TempDir private Path temp = Path.of("");
@@ -59,7 +62,8 @@ final class ChainLimitsTest {
       transfer(a, b, BURNER);
       transfer(b, a, BURNER);
       if (source.equals("cancun")) {
-        // One build cannot predict the other's token addresses, so the destination refunds this.
+        // The Cancun and Istanbul builds cannot predict each other's token addresses, so the
+        // destination refunds this transfer.
         transfer(a, b, wrapped(b, a).getContractAddress());
       }
       sendFourLargeMessages(a, b);

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes and commands serve their own and older contracts, and refuse newer ones as such. */
+/**
+ * Tests that nodes and commands support the current and older contracts, and refuse a newer major
+ * version with a clear message.
+ */
 final class ContractsVersionTest {
   private static final String NEWER = "a newer version deployed these contracts (version 9.3)";
 
@@ -54,7 +57,10 @@ final class ContractsVersionTest {
     assertTrue(mistakes().getFirst().remedy().contains(NEWER), mistakes().toString());
   }
 
-  /** Makes the Outbox answer {@code VERSION()} so, and {@code inbox()} as before. */
+  /**
+   * Replaces the Outbox with a stub that returns the given version from {@code VERSION()}, and the
+   * unchanged address from {@code inbox()}.
+   */
   private void reportVersion(long major, long minor) throws IOException {
     String ifVersionJumpTo44 = "5f3560e01c" + "63ffa1ad7414" + "602c57";
     String returnInbox = "73" + file.inbox().toHex().substring(2) + "5f5260205ff3" + "000000";

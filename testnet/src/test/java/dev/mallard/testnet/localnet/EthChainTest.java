@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What can be checked without geth and Lodestar; {@link EthNetworkTest} runs them. */
+/**
+ * Tests the Ethereum chain's setup without running geth and Lodestar; {@link EthNetworkTest} runs
+ * them.
+ */
 final class EthChainTest {
   @Test
   void usersOwnCoinsFromTheFirstBlockOn() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** geth and Lodestar, connected with an EVM chain. */
+/** Tests a chain of geth and Lodestar that is bridged to an EVM chain. */
 @Tag("long")
 final class EthNetworkTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);

@@ -15,9 +15,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A port that was handed out stays free until its server starts. */
+/** Tests that an allocated port stays free until its server starts. */
 final class FreePortsTest {
-  /** Where Linux starts to assign ports by itself. Other systems start higher. */
+  /** The start of Linux's ephemeral port range. Other systems start higher. */
   private static final int FIRST_EPHEMERAL = 32_768;
 
   @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With a program of one line in place of the chain. */
+/** Tests building and caching Go programs, with a one-line program in place of the chain. */
 final class GoProgramTest {
   private static final String HELLO = "package main\n\nfunc main() { println(\"hello\") }\n";
 

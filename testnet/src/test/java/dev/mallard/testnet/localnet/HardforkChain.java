@@ -49,8 +49,8 @@ import java.util.concurrent.Callable;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * An anvil with a given hard fork and block gas limit, the contracts, and one validator. Every
- * block is final at once.
+ * An anvil chain with a given hard fork and block gas limit, with the contracts deployed and one
+ * validator registered. Blocks have instant finality.
  */
 final class HardforkChain implements AutoCloseable {
   private final Path folder;
@@ -125,13 +125,15 @@ final class HardforkChain implements AutoCloseable {
     return new NodeFolder(folder, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
   }
 
-  /** Deploys again, with the contracts of the first release. */
+  /** Redeploys with the contracts of the first release. */
   void useVersion1() throws IOException {
     end.chain().close();
     end = deploy(100, true);
   }
 
-  /** Takes turns until neither chain has a stage left. */
+  /**
+   * Connects the two chains, running their connection stages in turn until neither has any left.
+   */
   void connect(HardforkChain other) throws IOException {
     while (!connection(other).steps().isEmpty() || !other.connection(this).steps().isEmpty()) {
       carryOut(connection(other));
@@ -139,7 +141,7 @@ final class HardforkChain implements AutoCloseable {
     }
   }
 
-  /** The next stage on this chain. */
+  /** Returns this chain's next stage of the connection to the other chain. */
   TransactionPlan connection(HardforkChain other) throws IOException {
     return new ChainConnection(end, other.end.file().id()).work(other.end, BigInteger.ZERO).open();
   }

@@ -23,8 +23,9 @@ import java.util.Optional;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * Two real chains with contracts and validators, as a network has them, and no nodes: what these
- * would do, a test does. Blocks come with transactions, and hours pass at once.
+ * Two real chains with contracts and validators as in a local network, but without bridge nodes:
+ * the test performs the nodes' actions. Blocks are mined on demand, and the test can advance time
+ * instantly.
  */
 public final class NodelessNetwork implements AutoCloseable {
   private static final DefaultGasProvider UNUSED = new DefaultGasProvider();
@@ -35,14 +36,16 @@ public final class NodelessNetwork implements AutoCloseable {
   private final NetworkState state;
 
   /**
-   * @param firstId of the two chains; the other one has the next
-   * @param stakes of each chain's validators
+   * Starts two chains with the default notice period.
+   *
+   * @param firstId the first chain's id; the second chain has the next id
+   * @param stakes the validators' stakes, the same on both chains
    */
   public NodelessNetwork(Path temp, long firstId, int... stakes) throws IOException {
     this(temp, firstId, Safeguards.DEFAULT.notice(), stakes);
   }
 
-  /** The same with another notice before a validator set is replaced. */
+  /** Starts two chains with the given notice period for replacing a validator set. */
   public NodelessNetwork(Path temp, long firstId, Duration notice, int... stakes)
       throws IOException {
     this.folder = new NetworkFolder(temp.resolve("net"));
@@ -99,24 +102,22 @@ public final class NodelessNetwork implements AutoCloseable {
     return nodes;
   }
 
-  /** Where it lives. */
   public NetworkFolder folder() {
     return folder;
   }
 
-  /** What runs. */
   public NetworkState state() {
     return state;
   }
 
-  /** All blocks come by themselves from now on, a second apart. */
+  /** Makes both chains mine a block every second from now on. */
   void startClocks() throws IOException {
     for (AnvilChain chain : chains) {
       chain.startClock();
     }
   }
 
-  /** All nodes say that they run. */
+  /** Sends a heartbeat for every validator of both chains. */
   public void sayAwake() throws IOException {
     for (int side = 0; side < chains.size(); side++) {
       chains.get(side).fund(validators.get(side).stream().map(v -> v.keys().address()).toList());
@@ -133,7 +134,10 @@ public final class NodelessNetwork implements AutoCloseable {
     }
   }
 
-  /** The other chain adopts one chain's present set, and confirms it. Needs a notice of 0. */
+  /**
+   * Makes the other chain adopt the current validator set of chain {@code side}, and confirms the
+   * adoption on that chain. Requires a notice period of 0.
+   */
   public void takeUp(int side) throws IOException {
     int other = 1 - side;
     BigInteger id = BigInteger.valueOf(chains.get(side).id().value());
@@ -144,7 +148,7 @@ public final class NodelessNetwork implements AutoCloseable {
       StakeRegistry registry = registry(side, client);
       BigInteger epoch = registry.epoch().send();
       String inbox = state.sides().get(other).contracts().orElseThrow().inbox();
-      // No node delivers the set, so the council installs it.
+      // No node delivers the validator set, so the council installs it.
       Inbox contract = Inbox.load(inbox, there.web3j(), there.reader(), UNUSED);
       String council = contract.admin().send();
       String outbox = contract.outbox().send();
@@ -159,12 +163,12 @@ public final class NodelessNetwork implements AutoCloseable {
       sendAs(here.inbox(), side, here.outbox(), confirmation);
     } catch (IOException e) {
       throw e;
-    } catch (Exception refused) { // web3j declares no less
+    } catch (Exception refused) { // web3j declares a plain Exception.
       throw new IOException(refused);
     }
   }
 
-  /** As only a test chain allows. */
+  /** Sends a transaction from a contract's address, using anvil's account impersonation. */
   private void sendAs(String contract, int side, String to, String data) throws IOException {
     EvmNode node = new EvmNode(chains.get(side).rpcUrl());
     node.order("anvil_impersonateAccount", contract);
@@ -175,7 +179,7 @@ public final class NodelessNetwork implements AutoCloseable {
     }
   }
 
-  /** Lets time pass on a chain. */
+  /** Advances a chain's clock and mines a block. */
   public void pass(int side, Duration time) throws IOException {
     EvmNode node = new EvmNode(chains.get(side).rpcUrl());
     node.order("evm_increaseTime", time.toSeconds());

@@ -20,9 +20,12 @@ import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint96;
 
-/** The contracts of releases 1b2c32ae (version 1) and 46f7d67f (2.0), from their committed jars. */
+/**
+ * Deploys the contracts of releases 1b2c32ae (version 1) and 46f7d67f (version 2.0) from their
+ * committed jars.
+ */
 public final class ReleasedContracts {
-  /** What release 0.2.0 deploys. */
+  /** The contracts version that release 0.2.0 deploys. */
   public static final ContractsVersion VERSION_2_0 = new ContractsVersion(2, 0);
 
   private static final String JAR_OF_2_0 =
@@ -34,15 +37,22 @@ public final class ReleasedContracts {
 
   private ReleasedContracts() {}
 
-  /** Deploys the first {@code count} of a planned file's four contracts, and calls none of them. */
+  /**
+   * Deploys the first {@code count} of the four contracts in a planned chain file, without
+   * configuring them. Major version 1 selects the first release, and any other the current
+   * contracts.
+   */
   public static void deploy(
       int major, ChainFile file, ChainClient chain, Wallet admin, RegistryRules rules, int count)
       throws IOException {
     deploy(versionOf(major), file, chain, admin, rules, count);
   }
 
-  /** The same for an exact version. */
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes them
+  /**
+   * Deploys the first {@code count} of the four contracts in a planned chain file, in the given
+   * version, without configuring them.
+   */
+  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   public static void deploy(
       ContractsVersion version,
       ChainFile file,
@@ -72,12 +82,15 @@ public final class ReleasedContracts {
     }
   }
 
-  /** A contract's creation code in hex: the release's for version 1, otherwise the current one. */
+  /**
+   * Returns a contract's creation code in hex: the released code for version 1, otherwise the
+   * current code.
+   */
   public static String binary(int major, Class<?> wrapper) throws IOException {
     return binary(versionOf(major), wrapper);
   }
 
-  /** A contract's creation code in hex, in a released or the current version. */
+  /** Returns a contract's creation code in hex, for a released version or the current one. */
   public static String binary(ContractsVersion version, Class<?> wrapper) throws IOException {
     String path = version.equals(VERSION_2_0) ? JAR_OF_2_0 : JAR;
     URL[] jar = {Checkout.find(path).orElseThrow().toUri().toURL()};
@@ -97,7 +110,7 @@ public final class ReleasedContracts {
     }
   }
 
-  /** A contract's creation code in hex, in the Istanbul build of version 2.0. */
+  /** Returns a contract's creation code in hex, from the Istanbul build of version 2.0. */
   public static String istanbulBinaryOf20(Class<?> wrapper) throws IOException {
     String name = "dev/mallard/contracts/istanbul/" + wrapper.getSimpleName() + ".bin";
     try (JarFile jar = new JarFile(Checkout.find(JAR_OF_2_0).orElseThrow().toFile())) {
@@ -106,7 +119,7 @@ public final class ReleasedContracts {
     }
   }
 
-  /** Version 1 for 1, and otherwise the current one. */
+  /** Returns version 1 if {@code major} is 1, and the current version otherwise. */
   public static ContractsVersion versionOf(int major) {
     return major == 1 ? ContractsVersion.UNVERSIONED : ContractsVersion.CURRENT;
   }

@@ -12,7 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A command sends from an account that another program uses too, as a validator's node does. */
+/**
+ * Tests a command that sends from an account which another program, such as a validator's node,
+ * also uses.
+ */
 final class SharedAccountTest {
   private static final String PAYEE = "0x" + "5a".repeat(20);
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Programs that do nothing for a minute. */
+/** Starts child processes that sleep for a minute. */
 final class Sleepers {
   private Sleepers() {}
 

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.gas.DefaultGasProvider;
 
-/** The StakeRegistry reads what a real staking module holds, and nobody bonds. */
+/**
+ * Tests that the StakeRegistry reads stakes from a real staking module, with no bonds in the
+ * registry itself.
+ */
 @Tag("system")
 final class StakingModuleTest {
   private static final long ID = 72;
@@ -119,7 +122,9 @@ final class StakingModuleTest {
                 call(client, admin, registry, registry.endEpoch());
                 return stakes(file, client).equals(changed);
               } catch (IOException tooEarly) {
-                return false; // others have some seconds to answer new stake
+                // New stake counts only after the other validators have had a few seconds to
+                // respond.
+                return false;
               }
             }));
   }
@@ -128,7 +133,7 @@ final class StakingModuleTest {
     return StakingModule.VOTE.multiply(BigInteger.valueOf(count));
   }
 
-  /** In the present epoch, in the order of keys. */
+  /** Returns the stakes of the current epoch's validators, in key order. */
   private static List<BigInteger> stakes(ChainFile file, ChainClient client) throws IOException {
     return EpochOutlook.read(file.registry(), client, Optional.empty()).members().stream()
         .map(EpochOutlook.Member::stake)

@@ -38,11 +38,14 @@ public final class CertificateAuthority {
   private final Path rootFile;
   private long serial;
 
-  /** A certificate with its key, and their files. */
+  /** A certificate and its private key, with the files that hold them. */
   public record Identity(
       X509Certificate certificate, PrivateKey key, Path certificateFile, Path keyFile) {}
 
-  /** A new one, which keeps its files in a new folder and is named after it. */
+  /**
+   * Creates an authority that keeps its files in the given folder and takes the folder's name as
+   * its common name.
+   */
   public CertificateAuthority(Path folder) throws IOException, GeneralSecurityException {
     this.folder = Files.createDirectories(folder);
     this.name = new X500Name("CN=" + folder.getFileName());
@@ -50,12 +53,14 @@ public final class CertificateAuthority {
     this.rootFile = write("ca.crt", root);
   }
 
-  /** The authority's own certificate. */
+  /** Returns the file of the authority's root certificate. */
   public Path file() {
     return rootFile;
   }
 
-  /** Issues one that is valid for servers and clients, and also for these host names. */
+  /**
+   * Issues a certificate for server and client use, valid for 127.0.0.1 and the given host names.
+   */
   public Identity issue(String fileName, String subject, String... hosts)
       throws IOException, GeneralSecurityException {
     KeyPair pair = newKeys();
@@ -67,7 +72,10 @@ public final class CertificateAuthority {
         write(fileName + ".key", pair.getPrivate()));
   }
 
-  /** For a client that presents an identity and trusts only this authority. */
+  /**
+   * Returns a TLS context for a client that presents the given identity and trusts only this
+   * authority.
+   */
   public SSLContext context(Identity client) throws IOException, GeneralSecurityException {
     char[] password = "unused".toCharArray();
     KeyStore store = KeyStore.getInstance("PKCS12");

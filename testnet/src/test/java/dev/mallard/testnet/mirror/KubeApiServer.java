@@ -33,7 +33,7 @@ final class KubeApiServer implements AutoCloseable {
   private final HttpClient http;
   private Optional<ChildProcess> process = Optional.empty();
 
-  /** It does not run yet. */
+  /** Prepares the certificates and the client, without starting the server. */
   KubeApiServer(NetworkFolder folder, int port) throws IOException, GeneralSecurityException {
     assertTrue(
         CommandResult.run(List.of(PROGRAM, "--version")).isDone(),
@@ -49,7 +49,7 @@ final class KubeApiServer implements AutoCloseable {
             .build();
   }
 
-  /** Starts it on an etcd cluster, and waits until it is ready. */
+  /** Starts the server on an etcd cluster, and waits until it is ready. */
   void start(Site storage, String... options) throws IOException {
     List<String> command =
         new ArrayList<>(
@@ -58,7 +58,7 @@ final class KubeApiServer implements AutoCloseable {
                 "--bind-address=127.0.0.1",
                 "--advertise-address=127.0.0.1",
                 "--secure-port=" + port,
-                "--endpoint-reconciler-type=none", // Endpoints must not be loopback addresses
+                "--endpoint-reconciler-type=none", // Endpoints must not be loopback addresses.
                 "--tls-cert-file=" + identity.certificateFile(),
                 "--tls-private-key-file=" + identity.keyFile(),
                 "--client-ca-file=" + authority.file(),
@@ -101,7 +101,7 @@ final class KubeApiServer implements AutoCloseable {
     send(request(path).DELETE(), 200);
   }
 
-  /** The events after a resource version. The server ends the stream after a minute. */
+  /** Streams the events after a resource version. The server ends the stream after a minute. */
   Stream<JsonNode> watch(String collection, long resourceVersion)
       throws IOException, InterruptedException {
     String query = "?watch=1&timeoutSeconds=60&resourceVersion=" + resourceVersion;

@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A Kubernetes control plane fails over to a copy of three members, by docs/ETCD.md. */
+/**
+ * Tests the failover of a Kubernetes control plane to a three-member copy, following docs/ETCD.md.
+ */
 @Tag("system")
 final class KubernetesFailoverTest {
   private static final String CONFIG_MAPS = "/api/v1/namespaces/shop/configmaps";
@@ -50,10 +52,10 @@ final class KubernetesFailoverTest {
   private static final Pattern BUMP = Pattern.compile("--bump-revision \\d+ --mark-compacted");
   private static final String BUMP_WARNING = "revision bump";
 
-  /** By so many revisions the lost writes take the primary beyond the copy. */
+  /** The number of revisions by which the lost writes put the primary ahead of the copy. */
   private static final int LOST_REVISIONS = 300;
 
-  /** A key without its revisions, which differ between clusters. */
+  /** The state of a key without its revisions, which differ between clusters. */
   private record Stored(int valueHash, long lease, long leaseSeconds) {}
 
   @Test
@@ -97,7 +99,10 @@ final class KubernetesFailoverTest {
     site.startNodes();
   }
 
-  /** Some objects reach the copy in the snapshot, and others as changes. */
+  /**
+   * Mirrors a workload in which some objects reach the copy in the snapshot, and others as later
+   * changes.
+   */
   private static void mirrorWorkload(KubeApiServer api, Site primary, Site copy) throws Exception {
     api.create("/api/v1/namespaces", "{\"metadata\": {\"name\": \"shop\"}}");
     api.create(DEFINITIONS, ORDER_DEFINITION);
@@ -131,7 +136,10 @@ final class KubernetesFailoverTest {
     api.create(CONFIG_MAPS, object(batch, ", \"binaryData\": {\"b\": \"" + encoded + "\"}"));
   }
 
-  /** Returns a resource version that a client has seen, and that the copy never had. */
+  /**
+   * Makes writes that are not replicated, and returns a resource version that a client has seen but
+   * the copy never had.
+   */
   private static long loseWrites(KubeApiServer api, Site primary, Site copy) throws Exception {
     primary.hosts().forEach(Site.Host::killNode);
     long target = Math.max(primary.revision(), copy.revision()) + LOST_REVISIONS;
@@ -142,7 +150,7 @@ final class KubernetesFailoverTest {
     return seen;
   }
 
-  /** The runbook, between stopping and starting the API servers. */
+  /** Performs the runbook's steps between stopping and restarting the API servers. */
   private static void failOver(Site copy, long lost) throws Exception {
     String promoted = mallard("mirror", "promote", copy.ledger());
     Matcher bump = BUMP.matcher(promoted);
@@ -169,7 +177,10 @@ final class KubernetesFailoverTest {
     assertFalse(status.contains("backup"), status);
   }
 
-  /** Events alone would not do: the client's cache may hold objects that were lost. */
+  /**
+   * Asserts that a watch from the given version fails as "too old". Sending further events would
+   * not suffice, because the client's cache may hold objects that were lost.
+   */
   private static void assertWatchExpires(KubeApiServer api, long version) throws Exception {
     try (Stream<JsonNode> events = api.watch(CONFIG_MAPS, version)) {
       JsonNode first = events.findFirst().orElseThrow(() -> new AssertionError("a silent watch"));
@@ -178,7 +189,10 @@ final class KubernetesFailoverTest {
     }
   }
 
-  /** What an informer does after "too old": a paged list, then a watch from the list's version. */
+  /**
+   * Asserts that an informer's recovery from "too old" works: a paged list, then a watch from the
+   * list's version.
+   */
   private static void assertListAndWatchWork(KubeApiServer api) throws Exception {
     List<JsonNode> expected = api.get(CONFIG_MAPS).path("items").valueStream().toList();
     JsonNode page = api.get(CONFIG_MAPS + "?limit=5");
@@ -212,7 +226,10 @@ final class KubernetesFailoverTest {
     return stored;
   }
 
-  /** Without the Lease object that the API server renews every few seconds. */
+  /**
+   * Returns the Kubernetes keys, except the Lease object that the API server renews every few
+   * seconds.
+   */
   private static Map<Key, KeyValue> registry(Site site) throws IOException {
     Map<Key, KeyValue> keys = site.keys("/registry/");
     keys.keySet().removeIf(key -> key.startsWith(Key.of("/registry/leases/")));

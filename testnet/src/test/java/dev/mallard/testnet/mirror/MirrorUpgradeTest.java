@@ -28,16 +28,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A mirror that a release has set up is upgraded node by node under writes. */
+/** Tests a rolling upgrade, during writes, of a mirror that a released version has set up. */
 @Tag("system")
 final class MirrorUpgradeTest {
   private static final String BLOCKS = "mallard/blocks/";
   private static final String SWITCH = "digestsFromBlock";
 
-  /** They span several of the leader's rounds, in which it could switch too early. */
+  /**
+   * The number of writes to await in each state. They span several of the leader's rounds, in any
+   * of which it could switch the format too early.
+   */
   private static final int WRITES_PER_STATE = 12;
 
-  /** After the upgrade, the primary loses its leader, one node's payloads, and all payloads. */
+  /**
+   * After the upgrade, the primary loses its leader, then one node's payloads, then all payloads.
+   */
   @Test
   void theFormatSwitchesAfterTheLastNodeAndLostPayloadsAreRecovered(@TempDir Path temp)
       throws Exception {
@@ -57,7 +62,10 @@ final class MirrorUpgradeTest {
     }
   }
 
-  /** The primary has two nodes, so each payload must reach the disks of both programs. */
+  /**
+   * The primary has two nodes, so each payload must reach the disks of both the released and the
+   * current version.
+   */
   @Test
   void releasedAndCurrentNodesShareALedgerOfDigests(@TempDir Path temp) throws Exception {
     ReleasedProgram release = ReleasedProgram.V0_2_0;
@@ -133,7 +141,10 @@ final class MirrorUpgradeTest {
         "each write is applied exactly once");
   }
 
-  /** Reads pruned blocks too, from etcd's history. */
+  /**
+   * Asserts that blocks after the format switch no longer contain values. Pruned blocks are read
+   * from etcd's history.
+   */
   private static void assertValuesLeaveTheLedger(Site primary) throws IOException {
     long switchedAt = link(primary).path(SWITCH).asLong();
     long newest = primary.get("mallard/newest").orElseThrow().version();
@@ -162,7 +173,10 @@ final class MirrorUpgradeTest {
     leader.awaitReady();
   }
 
-  /** The leader's, because it is the first to have each payload. */
+  /**
+   * Wipes the leader's data folder. The leader is chosen because it is the first to hold each
+   * payload.
+   */
   private static void emptyOneDataFolder(Site primary, Site copy, SteadyWriter writer)
       throws Exception {
     Site.Host leader = awaitLeader(primary);
@@ -235,7 +249,10 @@ final class MirrorUpgradeTest {
     return blocks.stream().map(MirrorUpgradeTest::versionOf).distinct().toList();
   }
 
-  /** A block begins with a JSON head and a tab. Release 0.1.0 writes no version. */
+  /**
+   * Returns a block's format version. A block begins with a JSON header and a tab; release 0.1.0
+   * writes no version, which means 1.
+   */
   private static int versionOf(KeyValue block) {
     return JsonMapper.shared().readTree(block.text().split("\t", 2)[0]).path("version").asInt(1);
   }

@@ -21,13 +21,16 @@ final class Operator {
     return CommandResult.mallard((Object[]) arguments).orThrow();
   }
 
-  /** What {@code mirror status --json} reports about a site's only link. */
+  /** Returns the report of {@code mirror status --json} on a site's only link. */
   static JsonNode link(Site site) {
     String status = CommandResult.mallard("mirror", "status", "--json", site.ledger()).output();
     return JsonMapper.shared().readTree(status).requiredAt("/chains/0/links/0");
   }
 
-  /** Repeats assertions until they pass; on a timeout their last failure is the cause. */
+  /**
+   * Retries assertions until they pass. On a timeout, throws an error whose cause is their last
+   * failure.
+   */
   static void eventually(String what, Executable assertions) {
     AtomicReference<Throwable> last = new AtomicReference<>();
     boolean hasPassed =

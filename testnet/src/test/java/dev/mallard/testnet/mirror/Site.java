@@ -36,11 +36,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An etcd cluster as kubeadm configures it, with mutual TLS and without etcd's authentication, and
- * a node beside each member. Tests start and stop each process themselves.
+ * An etcd cluster with one bridge node per member. The cluster is configured as kubeadm does it:
+ * with mutual TLS and without etcd's own authentication. Tests start and stop each process
+ * themselves.
  */
 final class Site implements AutoCloseable {
-  /** A host's ports: etcd's clients, etcd's peers, the node's peers, its REST API. */
+  /**
+   * The number of ports per host. In order: etcd clients, etcd peers, bridge peers and the REST
+   * API.
+   */
   static final int HOST_PORTS = 4;
 
   private static final int PAGE_KEYS = 1_000;
@@ -56,7 +60,10 @@ final class Site implements AutoCloseable {
   private final HttpClient http = NodeApi.newHttpClient();
   private final EtcdClient client;
 
-  /** Nothing runs yet. It takes {@link #HOST_PORTS} ports for each member, from the first on. */
+  /**
+   * Prepares a site without starting any process. It uses {@link #HOST_PORTS} consecutive ports per
+   * member, starting at {@code firstPort}.
+   */
   Site(NetworkFolder folder, int id, int members, int firstPort)
       throws IOException, GeneralSecurityException, StartFailedException {
     this.folder = folder;
@@ -72,7 +79,7 @@ final class Site implements AutoCloseable {
     this.client = new EtcdClient(URI.create(ledger()));
   }
 
-  /** One member and its node. */
+  /** One etcd member and its bridge node. */
   final class Host {
     private final String member;
     private final String node;
@@ -84,7 +91,10 @@ final class Site implements AutoCloseable {
       this.port = port;
     }
 
-    /** The arguments of {@code mallard ledger init}. A key that is cheap to decrypt is in place. */
+    /**
+     * Returns the arguments of {@code mallard ledger init}, after writing a key that is cheap to
+     * decrypt.
+     */
     String[] initCommand(Site other) throws IOException {
       SecureRandom random = new SecureRandom();
       ValidatorKeys.generate(random).save(Files.createDirectories(folder.node(node)), random);
@@ -124,7 +134,7 @@ final class Site implements AutoCloseable {
           node + " is ready", () -> assertEquals("", api.unready(), processes.get(node)::logTail));
     }
 
-    /** The node's {@code data-folder}. */
+    /** Returns the node's {@code data-folder}. */
     Path nodeData() {
       return folder.node(node).resolve("data");
     }
@@ -140,7 +150,7 @@ final class Site implements AutoCloseable {
       command.add("--name=" + member);
       command.add("--initial-advertise-peer-urls=" + peerUrl());
       command.add("--initial-cluster=" + initialCluster());
-      // The members get new ids, as those that joined a running cluster always do.
+      // The members get new ids, as members that joined a running cluster always do.
       command.add("--initial-cluster-token=restored");
       CommandResult.must(command.toArray(String[]::new));
     }
@@ -194,7 +204,7 @@ final class Site implements AutoCloseable {
     return hosts;
   }
 
-  /** The URL that commands take. */
+  /** Returns the ledger URL to pass to {@code mallard} commands. */
   String ledger() {
     return hosts.getFirst().ledger();
   }
@@ -203,7 +213,7 @@ final class Site implements AutoCloseable {
     return client;
   }
 
-  /** The options with which a kube-apiserver stores its objects here. */
+  /** Returns the options that make a kube-apiserver store its objects in this cluster. */
   List<String> apiServerOptions() {
     return List.of(
         "--etcd-servers=" + joined(hosts.stream().map(Host::clientUrl)),
@@ -235,19 +245,19 @@ final class Site implements AutoCloseable {
     hosts.forEach(Host::stopNode);
   }
 
-  /** Returns when all nodes have registered, so that the first epoch has begun. */
+  /** Waits until all nodes have registered and the first epoch has begun. */
   void awaitFirstEpoch() {
     eventually(
         "cluster " + id + " has a block", () -> assertTrue(get("mallard/newest").isPresent()));
   }
 
-  /** The host whose node holds the leader's lease. */
+  /** Returns the host whose node holds the leader's lease. */
   Optional<Host> leader() throws IOException {
     String holder = get("mallard/clerk").map(KeyValue::text).orElse("");
     return hosts.stream().filter(host -> host.endpoint().equals(holder)).findAny();
   }
 
-  /** Runs {@code etcdctl snapshot save}. */
+  /** Runs {@code etcdctl snapshot save} and returns the snapshot file. */
   Path saveSnapshot() throws IOException {
     Path file = folder.chains().resolve("snapshot-" + id + ".db");
     CommandResult.must(
@@ -272,7 +282,7 @@ final class Site implements AutoCloseable {
     return client.get(Key.of(key));
   }
 
-  /** All keys with a prefix, at one revision. */
+  /** Returns all keys with the given prefix, read at a single revision. */
   NavigableMap<Key, KeyValue> keys(String prefix) throws IOException {
     NavigableMap<Key, KeyValue> keys = new TreeMap<>();
     KeyRange rest = KeyRange.below(Key.of(prefix));

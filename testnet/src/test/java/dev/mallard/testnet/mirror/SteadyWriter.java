@@ -10,27 +10,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes up to four transactions a second. Each creates a key and overwrites a counter, so the
- * keys' versions on a copy reveal a repeated write, and the counter's a skipped one.
+ * Writes up to four transactions a second. Each creates a key and overwrites a counter. On a copy,
+ * a key's version therefore reveals a repeated write, and the counter's version a skipped write.
  */
 final class SteadyWriter implements AutoCloseable {
   static final String PREFIX = "app/";
   static final String COUNTER = PREFIX + "counter";
 
-  /** Every created key's value contains it. */
+  /** Text that the value of every created key contains. */
   static final String MARKER = "confidential value";
 
   private final EtcdClient client;
   private final AtomicLong written = new AtomicLong();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
-  /** Starts to write. */
+  /** Starts writing immediately. */
   SteadyWriter(EtcdClient client) {
     this.client = client;
     var _ = timer.scheduleWithFixedDelay(this::write, 0, 250, TimeUnit.MILLISECONDS);
   }
 
-  /** How many transactions are committed. */
+  /** Returns the number of committed transactions. */
   long written() {
     return written.get();
   }
@@ -50,7 +50,7 @@ final class SteadyWriter implements AutoCloseable {
     }
   }
 
-  /** Returns after the last write. */
+  /** Stops writing, and waits for the last write to finish. */
   @Override
   public void close() {
     timer.close();

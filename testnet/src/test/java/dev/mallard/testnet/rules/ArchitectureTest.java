@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The walls of the house (docs/adr/0001-modules-and-walls.md), held by the build. */
+/** Enforces the dependency rules between packages (docs/adr/0001-modules-and-walls.md). */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ArchitectureTest {
   private static final String[] GENERATED = {
@@ -93,7 +93,10 @@ final class ArchitectureTest {
         .check(all);
   }
 
-  /** So that the simulator runs every line of it (docs/adr/0008-a-replica-behind-ports.md). */
+  /**
+   * This rule lets the simulator run all of a replica's code
+   * (docs/adr/0008-a-replica-behind-ports.md).
+   */
   @Test
   void aReplicaHasNoThreadClockOrRandomnessOfItsOwn() {
     noClasses()
@@ -156,7 +159,8 @@ final class ArchitectureTest {
   }
 
   /**
-   * A database knows a column family by its constant, and the index can name none of the journal.
+   * Code addresses a column family by its constant, so the index cannot reach the journal's columns
+   * if it cannot refer to their constants.
    */
   @Test
   void theMessageIndexCannotReachTheJournal() {
@@ -199,7 +203,7 @@ final class ArchitectureTest {
         .check(all);
   }
 
-  /** What differs between families of chains is behind the interfaces of their connectors. */
+  /** Differences between chain families must stay behind the connector interfaces. */
   @Test
   void theWayOfAMessageKnowsNoFamilyOfChains() {
     noClasses()
@@ -219,7 +223,10 @@ final class ArchitectureTest {
         .check(all);
   }
 
-  /** They reach a family through the providers of {@code chain.spi}, as they reach a plug-in. */
+  /**
+   * These packages reach a chain family only through the providers of {@code chain.spi}, as they
+   * reach a plug-in.
+   */
   @Test
   void theNodeItsConfigurationAndRestKnowNoFamilyOfChains() {
     noClasses()

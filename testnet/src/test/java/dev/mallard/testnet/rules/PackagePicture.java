@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The Mermaid flowchart of a page that has the comment {@code %% packages}. A node's id is its
- * package below {@code dev.mallard}, with underscores for dots; it stands for the sub-packages too,
- * unless they are drawn.
+ * A package diagram, parsed from the Mermaid flowchart that has the comment {@code %% packages}. A
+ * node's id is its package below {@code dev.mallard}, with underscores for dots. A node includes
+ * its sub-packages unless they are drawn too.
  */
 record PackagePicture(Set<String> packages, List<Arrow> arrows) {
   private static final String ROOT = "dev.mallard.";
@@ -40,13 +40,16 @@ record PackagePicture(Set<String> packages, List<Arrow> arrows) {
     return new PackagePicture(packages, arrows);
   }
 
-  /** A label that is not the id's package stays in the name, which then matches no package. */
+  /**
+   * Returns the package that a flowchart node names. A label that differs from the id is kept in
+   * the result, which then matches no package.
+   */
   private static String name(String node) {
     String text = node.strip().replace('_', '.');
     return text.replaceFirst("^(.+)\\[\\1]$", "$1");
   }
 
-  /** Where the picture and the code differ. */
+  /** Returns the differences between the diagram and the code. */
   List<String> errors(JavaClasses code) {
     Set<String> errors = new TreeSet<>();
     Set<String> found = new HashSet<>();

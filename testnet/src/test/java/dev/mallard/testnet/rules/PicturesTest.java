@@ -13,9 +13,9 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.NodeList;
 
-/** The pictures of the documentation look the same in every browser. */
+/** Tests that the documentation's SVG images render the same in every browser. */
 final class PicturesTest {
-  /** Browsers join spaces, and present ones ignore {@code xml:space}. */
+  /** Browsers collapse consecutive spaces, and current browsers ignore {@code xml:space}. */
   @Test
   void columnsAreKeptApartByWhatNoBrowserJoins() throws Exception {
     List<Path> pictures = pictures();

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every promise of the security page names a test, and that test exists. */
+/** Tests that every guarantee in docs/SECURITY.md names a test, and that the test exists. */
 final class SecurityPageTest {
   private static final Path PAGE = Path.of("../docs/SECURITY.md");
   private static final Pattern FORGE_TEST = Pattern.compile("`((?:test|invariant)_\\w+)`");

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every clause of docs/PROTOCOL.md is named by code that implements it and by a test that exercises
- * it.
+ * Tests that every clause of docs/PROTOCOL.md is cited by code that implements it and by a test
+ * that exercises it.
  */
 final class SpecMapTest {
   private static final Pattern CLAUSE = Pattern.compile("^- \\*\\*\\[([A-Z]+[0-9]*-[0-9]+)]");

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files that repeat the version of {@code pom.xml} have the same one. */
+/** Tests that every file which repeats the project version agrees with {@code pom.xml}. */
 final class VersionTest {
   @ParameterizedTest
   @CsvSource(

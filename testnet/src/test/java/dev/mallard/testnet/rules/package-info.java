@@ -1,6 +1,6 @@
 /**
- * Rules that the whole repository keeps: who may import whom, and that every protocol clause has
- * code and a test.
+ * Tests of repository-wide rules, such as the allowed package dependencies, and that every protocol
+ * clause has an implementation and a test.
  */
 @NullMarked
 package dev.mallard.testnet.rules;

@@ -17,8 +17,8 @@ import org.web3j.crypto.Sign;
 import org.web3j.utils.Numeric;
 
 /**
- * A real HTTP server with a real key, which signs as Web3Signer does: it hashes what it is given
- * and answers r, s and v in hex.
+ * A Web3Signer stand-in, with a real HTTP server and a real key. It hashes the request's data,
+ * signs the hash, and responds with r, s and v in hex.
  */
 public final class FakeSigner implements AutoCloseable {
   private static final String PATH = "/api/v1/eth1/sign/";
@@ -34,9 +34,9 @@ public final class FakeSigner implements AutoCloseable {
   private volatile ECKeyPair used;
 
   /**
-   * Answers from now on.
+   * Starts the server.
    *
-   * @param port 0 for any free one
+   * @param port the port to listen on, or 0 for any free port
    */
   public FakeSigner(byte[] privateKey, int port) throws IOException {
     key = ECKeyPair.create(privateKey);
@@ -48,33 +48,32 @@ public final class FakeSigner implements AutoCloseable {
     url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** The same in the same place, after this one was closed. */
+  /** Starts a new signer with the same key and port. This signer must have been closed. */
   public FakeSigner again() throws IOException {
     return new FakeSigner(
         Numeric.toBytesPadded(key.getPrivateKey(), PRIVATE_KEY_BYTES), url.getPort());
   }
 
-  /** Where it is. */
   public URI url() {
     return url;
   }
 
-  /** By which it knows the key. */
+  /** Returns the public key in hex, which identifies the key in requests. */
   public String publicKey() {
     return Numeric.toHexStringWithPrefixZeroPadded(key.getPublicKey(), 2 * PUBLIC_KEY_BYTES);
   }
 
-  /** How often it has signed. */
+  /** Returns the number of signatures made so far. */
   public int signatures() {
     return signatures.get();
   }
 
-  /** Signs with another key than it is asked for. */
+  /** Makes the server sign with the given key instead of the requested one. */
   void signWith(byte[] privateKey) {
     used = ECKeyPair.create(privateKey);
   }
 
-  /** Takes requests and leaves them waiting. */
+  /** Makes the server accept requests without responding to them. */
   void hold() {
     mayAnswer.drainPermits();
   }

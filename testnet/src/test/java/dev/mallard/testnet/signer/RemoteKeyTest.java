@@ -60,7 +60,8 @@ final class RemoteKeyTest {
     RemoteKey key = key(signer.url(), PATIENCE);
     StreamId stream = new StreamId(new RsmId(1), new RsmId(2));
     AckDigest acks = new AckDigest(stream.source());
-    for (long cumulative = 0; cumulative < 20; cumulative++) { // both parities
+    for (long cumulative = 0; cumulative < 20; cumulative++) {
+      // Twenty signatures cover both y parities.
       assertEquals(
           Optional.of(key.address()),
           scheme.recover(

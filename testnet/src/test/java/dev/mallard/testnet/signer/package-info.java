@@ -1,4 +1,4 @@
-/** Bridge keys that a signer elsewhere guards. */
+/** Tests of bridge keys that a remote signer holds. */
 @NullMarked
 package dev.mallard.testnet.signer;
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** The {@code mallard} command of a release, from its committed jars. */
+/** The {@code mallard} command of a past release, run from the jars committed as test fixtures. */
 public enum ReleasedProgram {
   V0_1_0("1b2c32ae", "0.1.0-SNAPSHOT", 9, "1.0"),
   V0_2_0("46f7d67f", "0.2.0", 12, "2.0");
@@ -30,33 +30,39 @@ public enum ReleasedProgram {
     this.contractsVersion = contractsVersion;
   }
 
-  /** The version that its nodes report in their status. */
+  /** Returns the version that the release's nodes report in their status. */
   String version() {
     return version;
   }
 
-  /** The version that its nodes announce to peers; empty for 0.1.0, which announces none. */
+  /**
+   * Returns the version that the release's nodes announce to peers. It is empty for 0.1.0, which
+   * announces none.
+   */
   String announcedVersion() {
     return this == V0_1_0 ? "" : version;
   }
 
-  /** The highest wire version that it speaks. */
+  /** Returns the highest wire version that the release supports. */
   int wireVersion() {
     return wireVersion;
   }
 
-  /** The version of the contracts that it deploys. */
+  /** Returns the version of the contracts that the release deploys. */
   String contractsVersion() {
     return contractsVersion;
   }
 
-  /** Runs a command, which must succeed. Nodes that it starts run the release too. */
+  /**
+   * Runs a command and asserts that it succeeds. Nodes that the command starts also run this
+   * release.
+   */
   public void run(String... arguments) throws IOException {
     CommandResult done = CommandResult.run(command(arguments));
     assertTrue(done.isDone(), done::output);
   }
 
-  /** The command line that runs a command. */
+  /** Returns the command line that runs this release with the given arguments. */
   public List<String> command(String... arguments) throws IOException {
     List<String> command =
         new ArrayList<>(

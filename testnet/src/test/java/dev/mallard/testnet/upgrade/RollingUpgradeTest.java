@@ -38,7 +38,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A 4 + 4 network that a release set up is upgraded under traffic, one node a chain at a time. */
+/**
+ * Upgrades a network of 4 + 4 validators that a past release set up, under traffic and one node per
+ * chain at a time.
+ */
 @Tag("system")
 @Tag("alone")
 @Tag("WIRE-1")
@@ -46,7 +49,10 @@ final class RollingUpgradeTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int VALIDATORS = 4;
 
-  /** Both chains produce a block a second. */
+  /**
+   * The longest allowed gap between deliveries, in blocks. Both chains produce one block per
+   * second.
+   */
   private static final long PAUSE_BLOCKS_MAX = 10;
 
   private final Set<String> upgraded = new HashSet<>();
@@ -102,7 +108,10 @@ final class RollingUpgradeTest {
     upgraded.add(network.state().sides().get(side).nodes().get(index).process().name());
   }
 
-  /** All nodes are ready and connected with the right versions, and transfers cross both ways. */
+  /**
+   * Waits until all nodes are ready and connected with the expected versions, and transfers arrive
+   * in both directions.
+   */
   private void awaitRecovery(ReleasedProgram release, LocalNetwork network, HonestTraffic traffic)
       throws Exception {
     for (Node node : nodes(network)) {

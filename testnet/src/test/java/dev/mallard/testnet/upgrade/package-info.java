@@ -1,2 +1,2 @@
-/** Networks in which released nodes and current nodes run together. */
+/** Tests of networks in which released nodes and current nodes run together. */
 package dev.mallard.testnet.upgrade;

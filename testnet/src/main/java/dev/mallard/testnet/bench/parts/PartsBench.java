@@ -57,7 +57,7 @@ import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
-/** What a node does for each bundle of fifty transfers, one thing at a time. */
+/** Benchmarks separately each operation that a node performs for a bundle of 50 transfers. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -90,7 +90,7 @@ public class PartsBench {
   private Optional<BridgeStore> store = Optional.empty();
   private long sequence;
 
-  /** Runs those parts whose name has something in it, and prints what comes out. */
+  /** Runs the benchmarks whose name contains a match for {@code part}, and prints the results. */
   public static void run(String part) throws IOException {
     try {
       var _ =
@@ -122,7 +122,7 @@ public class PartsBench {
         rsm.value(), Collections.nCopies(REPLICAS, Stake.of(1)), FaultModel::bft);
   }
 
-  /** A fresh store. */
+  /** Opens an empty store in a temporary folder. */
   @Setup(Level.Trial)
   public void open() throws IOException, StoreException {
     folder = Files.createTempDirectory("mallard-parts");
@@ -135,26 +135,26 @@ public class PartsBench {
                 StoreLimits.defaults()));
   }
 
-  /** Removes it. */
+  /** Closes and deletes the store. */
   @TearDown(Level.Trial)
   public void close() throws IOException {
     store.ifPresent(BridgeStore::close);
     NetworkFolder.deleteTree(folder);
   }
 
-  /** Entries to bytes. */
+  /** Encodes the bundle's entries. */
   @Benchmark
   public EncodedEntries encode() {
     return EntriesCodec.encode(entries);
   }
 
-  /** Bytes of somebody else to entries. */
+  /** Decodes the bundle's entries, as for bytes received from a peer. */
   @Benchmark
   public Optional<List<OutboxEntry>> decode() {
     return EntriesCodec.decode(encoded.encoded(), 1, TRANSFERS);
   }
 
-  /** The hash chain over all entries ([OUT-1]). */
+  /** Computes the accumulator over all entries ([OUT-1]). */
   @Benchmark
   public Hash32 hashChain() {
     Hash32 acc = Hash32.ZERO;
@@ -164,25 +164,27 @@ public class PartsBench {
     return acc;
   }
 
-  /** keccak256 of the longest payload that an Outbox takes: 61 permutations. */
+  /**
+   * Computes keccak256 of the longest payload that an Outbox accepts, which takes 61 permutations.
+   */
   @Benchmark
   public Hash32 keccak() {
     return KeccakAccumulator.keccak(payload);
   }
 
-  /** An attestation or an ack ([CERT-1]). */
+  /** Signs a digest, as for an attestation or an ack ([CERT-1]). */
   @Benchmark
   public Signature sign() {
     return key.sign(digest);
   }
 
-  /** One signature of a certificate ([CERT-2]). */
+  /** Recovers the signer of one signature, as in verifying a certificate ([CERT-2]). */
   @Benchmark
   public Optional<BridgeAddress> recover() {
     return scheme.recover(digest, signed);
   }
 
-  /** All replicas acknowledge one more bundle ([QUACK-1]). */
+  /** Processes the acks of all replicas for one more bundle ([QUACK-1]). */
   @Benchmark
   public long quack() {
     sequence++;
@@ -193,13 +195,13 @@ public class PartsBench {
     return quacks.quacked();
   }
 
-  /** Who sends it to whom ([SCHED-2]). */
+  /** Computes the sender and receiver of the next bundle's first transmission ([SCHED-2]). */
   @Benchmark
   public SendPair schedule() {
     return schedule.firstPair(++sequence);
   }
 
-  /** The bundle on the disk, until it would outlast a loss of power. */
+  /** Commits the bundle to the journal, and waits until it is durable. */
   @Benchmark
   public void journal() {
     sequence++;

@@ -1,4 +1,4 @@
-/** Single parts of a node by themselves, measured with JMH. */
+/** JMH microbenchmarks of a node's individual components. */
 @NullMarked
 package dev.mallard.testnet.bench.parts;
 

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The processes of a run, and their folder. Closing, or the end of this JVM, removes both. */
+/**
+ * The host processes of a run, and their temporary folder. Closing the group, or JVM shutdown,
+ * kills the processes and deletes the folder.
+ */
 final class Fleet implements AutoCloseable {
   private final Path folder;
   private final List<HostProcess> processes = new CopyOnWriteArrayList<>();
@@ -23,7 +26,10 @@ final class Fleet implements AutoCloseable {
     this.atExit = new AtExit(this::stop);
   }
 
-  /** Starts the node that runs alone, with the shipped JVM options, and hosts for the others. */
+  /**
+   * Starts one process for the isolated node, with the shipped JVM options, and shared processes
+   * for all other nodes.
+   */
   synchronized void start(ScaleSettings settings) throws IOException {
     List<List<Integer>> hosts = Machine.of(folder).spread(settings);
     Layout.Plan plan = new Layout.Plan(settings, 1, FreePorts.range(settings.nodes()));
@@ -37,7 +43,8 @@ final class Fleet implements AutoCloseable {
               "-Xmx" + heapMiB + "m",
               "-XX:MaxDirectMemorySize=" + heapMiB + "m",
               "-Dmallard.heap.trim=false",
-              // Among hundreds of busy threads a background compiler starves, and all stays slow.
+              // Compile in the foreground: among hundreds of busy threads a background compiler
+              // starves, and the code stays slow.
               "-XX:TieredStopAtLevel=1",
               "-Xbatch");
       launch("host-" + processes.size(), options, new Host.Job(plan, nodes));
@@ -60,12 +67,15 @@ final class Fleet implements AutoCloseable {
     return processes.size();
   }
 
-  /** Of all processes. */
+  /** Returns the total CPU time of all processes. */
   double cpuSeconds() {
     return processes.stream().mapToDouble(process -> process.usage().cpuSeconds()).sum();
   }
 
-  /** Tells all processes; the replies, if any are due, start with that of the lone node. */
+  /**
+   * Sends a command to all processes, and returns their replies if it requests any. The isolated
+   * node's reply comes first.
+   */
   List<HostStatus> order(Order order) throws IOException, InterruptedException {
     for (HostProcess process : processes) {
       process.send(order);

@@ -30,11 +30,12 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The program of a process that runs nodes for the benchmark. It reads a {@link Job}, then {@link
- * Order}s, and ends with its standard input: so it never outlives the benchmark.
+ * The main class of a process that runs nodes for the benchmark. It reads a {@link Job} and then a
+ * series of {@link Order} lines. It exits when its standard input closes, so it never outlives the
+ * benchmark.
  */
 final class Host {
-  /** Starts a reply; the JVM may write other lines. */
+  /** The prefix that distinguishes a reply from other lines that the JVM may print. */
   static final String REPLY = "reply ";
 
   static final JsonMapper JSON = JsonMapper.builder().build();
@@ -45,12 +46,15 @@ final class Host {
   private final ScriptedBlocks blocks;
   private final List<Running> nodes = new CopyOnWriteArrayList<>();
 
-  /** Of each stream, the last bundle whose time was reported. */
+  /** For each stream, the last bundle whose arrival time has been reported. */
   private final long[] timed;
 
   private volatile boolean isSilence;
 
-  /** The first line: which nodes to run, with their data below the working directory. */
+  /**
+   * The first line of input, which lists the nodes to run. They keep their data below the working
+   * directory.
+   */
   record Job(Layout.Plan plan, List<Integer> nodes) {}
 
   private record Running(HostedNode environment, MallardNode node) {}
@@ -63,7 +67,6 @@ final class Host {
     this.timed = new long[streams.size()];
   }
 
-  /** Takes no arguments. */
   public static void main(String[] arguments) {
     Thread.UncaughtExceptionHandler fatal = (thread, failure) -> fail(failure);
     Thread.currentThread().setUncaughtExceptionHandler(fatal);
@@ -144,7 +147,10 @@ final class Host {
         String.join("; ", halted));
   }
 
-  /** From the nodes' message indexes, up to the first bundle that one has yet to record. */
+  /**
+   * Returns the bundles' unreported arrival times from the nodes' message indexes. Each stream
+   * stops at the first bundle that some node has not yet indexed.
+   */
   private List<HostStatus.Held> times(List<Long> held) throws StoreException {
     List<HostStatus.Held> times = new ArrayList<>();
     for (int stream = 0; stream < streams.size(); stream++) {
@@ -168,7 +174,7 @@ final class Host {
       if (!node.isMute() && layout.chainOf(node.number()).equals(stream.destination())) {
         MessageIndex messages = one.node().view().messages();
         messages.tellReadsTo(
-            message -> {}); // or each read asks the other chain's nodes for details
+            message -> {}); // Otherwise each read would query the other chain's nodes for details.
         Optional<Long> millis =
             messages
                 .find(stream, index)

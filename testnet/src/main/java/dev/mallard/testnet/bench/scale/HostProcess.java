@@ -14,14 +14,15 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A running {@link Host}, as the benchmark sees it. */
+/** The benchmark's handle to a running {@link Host} process. */
 final class HostProcess implements AutoCloseable {
   private static final Duration REPLY_TIMEOUT = Duration.ofMinutes(2);
   private static final int LOG_LINES = 3;
 
   /**
-   * Linux shares the cores equally among sessions. Without its own, a process collects its garbage
-   * in one thread against the hundreds of the others, and stops for so long that peers give it up.
+   * The tool that gives a process its own session. Linux shares the CPU equally among sessions. In
+   * a shared session, a process's one garbage collector thread competes with hundreds of other
+   * threads, and pauses so long that peers disconnect.
    */
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
@@ -32,15 +33,15 @@ final class HostProcess implements AutoCloseable {
 
   private static final int REPLIES_MAX = 16;
 
-  /** Each request has one reply; an empty one means that the process ended. */
+  /** The replies, one for each request. An empty string means that the process has exited. */
   private final BlockingQueue<String> replies = new LinkedBlockingQueue<>(REPLIES_MAX);
 
   private volatile String jvmOutput = "";
 
   /**
-   * Starts it.
+   * Starts the process.
    *
-   * @param options of the JVM, which override those of a node
+   * @param options JVM options that override a node's shipped options
    */
   HostProcess(String name, List<String> options, Path folder) throws IOException {
     this.name = name;
@@ -73,7 +74,7 @@ final class HostProcess implements AutoCloseable {
     replies.add("");
   }
 
-  /** A {@link Host.Job} or an {@link Order}. */
+  /** Sends a {@link Host.Job} or an {@link Order} as one line of JSON. */
   void send(Record message) throws IOException {
     try {
       orders.write(Host.JSON.writeValueAsString(message) + "\n");
@@ -107,12 +108,14 @@ final class HostProcess implements AutoCloseable {
     return ProcessUsage.of(process.pid());
   }
 
-  /** The most resident memory that it has had; −1 if the system does not tell. */
+  /**
+   * Returns the process's peak resident memory, or −1 if the operating system does not report it.
+   */
   long peakMiB() {
     return Machine.procNumber(process.pid() + "/status", "VmHWM:").orElse(-1_024) / 1_024;
   }
 
-  /** Kills it, which is safe for nodes, and waits until it is gone. */
+  /** Kills the process, which nodes tolerate, and waits until it has exited. */
   @Override
   public void close() {
     process.destroyForcibly().onExit().join();

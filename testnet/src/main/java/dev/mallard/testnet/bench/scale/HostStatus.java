@@ -4,15 +4,16 @@ import dev.mallard.net.PeerTraffic;
 import java.util.List;
 
 /**
- * What a host process reports of its nodes. Silent nodes count only for traffic.
+ * The status that a host process reports for its nodes. Muted nodes do not count towards {@code
+ * held} and {@code times}.
  *
- * @param started nodes that run
- * @param connected connections that its nodes have up
- * @param ready nodes whose health checks pass
- * @param held bundles of each stream that all its destination nodes hold; {@link Long#MAX_VALUE} if
- *     it has none
- * @param times when the last of its nodes held a bundle
- * @param halted why a stream halted; empty if none did
+ * @param started the number of running nodes
+ * @param connected the number of open peer connections, summed over the nodes
+ * @param ready the number of nodes whose health checks pass
+ * @param held for each stream, the number of bundles that all of the host's destination nodes hold;
+ *     {@link Long#MAX_VALUE} if the host has no such node
+ * @param times for each bundle, when the last of the host's destination nodes held it
+ * @param halted the reasons why streams halted; empty if none did
  */
 record HostStatus(
     int started,
@@ -22,6 +23,6 @@ record HostStatus(
     List<Held> times,
     PeerTraffic traffic,
     String halted) {
-  /** A bundle was durable at this wall-clock time. */
+  /** The wall-clock time at which a bundle was durable. */
   record Held(int stream, long sequence, long millis) {}
 }

@@ -12,7 +12,10 @@ import java.util.function.BooleanSupplier;
 /** The environment of one node: its key, a scripted chain, and a switch that mutes its streams. */
 record HostedNode(int number, Layout layout, ScriptedBlocks blocks, BooleanSupplier isSilence)
     implements NodeEnvironment {
-  /** A mute node keeps its connections and reads, but its streams send nothing. */
+  /**
+   * Returns whether this node is muted. A muted node keeps its connections and still receives, but
+   * its streams send nothing.
+   */
   boolean isMute() {
     return isSilence.getAsBoolean() && layout.isSilent(number);
   }

@@ -30,14 +30,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chains, keys and ports of a run; every process derives the same from the seed. Nodes are numbered
- * chain by chain, in the order of the validator sets.
+ * The chains, keys and ports of a run, which every process derives identically from the seed. Nodes
+ * are numbered chain by chain, in the order of the validator sets.
  */
 final class Layout {
   static final String HOST = "127.0.0.1";
   private static final RsmId HUB = new RsmId(1);
 
-  /** Of each remote chain a node is configured with so many addresses, and discovers the rest. */
+  /**
+   * The number of addresses that a node is configured with for each remote chain. It discovers the
+   * rest.
+   */
   private static final int CONTACTS = 3;
 
   private static final int POLL_MILLIS = 1_000;
@@ -51,7 +54,7 @@ final class Layout {
   private final List<Registry> registries = new ArrayList<>();
   private final Set<Integer> silent = new HashSet<>();
 
-  /** All that a process needs to derive the layout. */
+  /** The parameters from which a process derives the layout. */
   record Plan(ScaleSettings settings, long seed, int firstPort) {}
 
   Layout(Plan plan) {
@@ -85,7 +88,7 @@ final class Layout {
     return Registry.of(chainOf(first), Epoch.FIRST, entries, FaultModel.bft(Stake.of(validators)));
   }
 
-  /** Both directions between the hub and each remote chain. */
+  /** Returns the streams in both directions between the hub and each remote chain. */
   static List<StreamId> streams(ScaleSettings settings) {
     return IntStream.rangeClosed(1, settings.remotes())
         .mapToObj(remote -> new StreamId(HUB, new RsmId(HUB.value() + remote)))
@@ -114,7 +117,7 @@ final class Layout {
     return keys.get(node);
   }
 
-  /** Whether a node sends nothing in the phase with faults. */
+  /** Returns whether the node is muted during the phase with silent validators. */
   boolean isSilent(int node) {
     return silent.contains(node);
   }
@@ -123,7 +126,10 @@ final class Layout {
     return new Endpoint(HOST, plan.firstPort() + node);
   }
 
-  /** With the defaults of an operator's file; {@link HostedNode} supplies key and chain. */
+  /**
+   * Returns the node's configuration, with the defaults of an operator's file. {@link HostedNode}
+   * supplies the key and the chain.
+   */
   NodeConfig config(int node, Path folder) {
     RsmId own = chainOf(node);
     List<NodeConfig.Remote> remotes =
@@ -144,8 +150,9 @@ final class Layout {
   }
 
   /**
-   * The default times suit blocks of a second. Nodes that share cores need slower blocks, and would
-   * take each other's slowness for losses.
+   * Returns the default parameters, with their times scaled to the block interval. The defaults
+   * suit one-second blocks. Nodes that share cores need slower blocks, and would otherwise mistake
+   * each other's slowness for losses.
    */
   private C3bParameters parameters() {
     C3bParameters usual = C3bParameters.defaults();

@@ -13,19 +13,22 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * What a machine can carry, and how nodes are spread over processes on it.
+ * A machine's resource limits, and the distribution of nodes over processes within them.
  *
- * @param descriptors that one process may open
- * @param systemDescriptors that all processes may open
- * @param ports that the system gives to outgoing connections
+ * @param descriptors the number of files that one process may open
+ * @param systemDescriptors the number of files that all processes together may open
+ * @param ports the number of ephemeral ports for outgoing connections
  */
 record Machine(long descriptors, long systemDescriptors, long ports, long memoryMiB, long diskMiB) {
   private static final long MIB = 1 << 20;
 
-  /** Of a node beside its peers: RocksDB, event loops, listening sockets. */
+  /**
+   * The file descriptors that a node needs besides its peer connections: RocksDB, event loops and
+   * listening sockets.
+   */
   private static final int NODE_DESCRIPTORS = 48;
 
-  /** Of a JVM: its jars, and connections that are closing. */
+  /** The file descriptors that a JVM needs for its jars and for closing connections. */
   private static final int JVM_DESCRIPTORS = 512;
 
   private static final int NODES_OF_A_PROCESS_MAX = 64;
@@ -34,10 +37,15 @@ record Machine(long descriptors, long systemDescriptors, long ports, long memory
   private static final int NODE_MIB = 12;
   private static final int CONNECTION_KIB = 128;
 
-  /** A stream's send window: no more of a backlog is in a node's memory. */
+  /**
+   * The size of a stream's send window, which bounds how much of a backlog a node holds in memory.
+   */
   private static final int WINDOW_MIB = 16;
 
-  /** Limits that the system does not tell count as infinite. */
+  /**
+   * Reads this machine's limits. A limit that the operating system does not report counts as
+   * infinite.
+   */
   static Machine of(Path folder) throws IOException {
     var system = ManagementFactory.getOperatingSystemMXBean();
     OptionalLong available = procNumber("meminfo", "MemAvailable:");
@@ -56,7 +64,9 @@ record Machine(long descriptors, long systemDescriptors, long ports, long memory
         Files.getFileStore(folder).getUsableSpace() / MIB);
   }
 
-  /** The first number on the line of a file below {@code /proc} that starts with a label. */
+  /**
+   * Returns the first number on the line that starts with the label, in a file below {@code /proc}.
+   */
   static OptionalLong procNumber(String file, String label) {
     return procNumbers(file, label).stream().mapToLong(Long::longValue).findFirst();
   }
@@ -74,9 +84,9 @@ record Machine(long descriptors, long systemDescriptors, long ports, long memory
   }
 
   /**
-   * The nodes of each process but that of the node that runs alone.
+   * Distributes all nodes except the isolated one over processes, and returns each process's nodes.
    *
-   * @throws IOException with the remedy, if the machine is too small
+   * @throws IOException if the machine is too small; the message gives the remedy
    */
   List<List<Integer>> spread(ScaleSettings settings) throws IOException {
     List<Integer> nodes =
@@ -87,7 +97,8 @@ record Machine(long descriptors, long systemDescriptors, long ports, long memory
       List<List<Integer>> hosts = deal(nodes, count);
       if (hosts.stream().allMatch(host -> descriptorsOf(settings, host) <= descriptors)) {
         require(settings, "open files", all, systemDescriptors, "raise fs.file-max");
-        // A port serves one connection to each listener.
+        // An outgoing port can be reused for each listener, so the largest peer count bounds the
+        // need.
         require(settings, "outgoing ports", settings.peers(0), ports, "widen ip_local_port_range");
         long memory = (count + 1L) * JVM_MIB + memoryOf(settings, nodes);
         require(settings, "MiB of memory", memory, memoryMiB, "lower --backlog");
@@ -119,13 +130,16 @@ record Machine(long descriptors, long systemDescriptors, long ports, long memory
         .toList();
   }
 
-  /** A quarter more than the peers: discovery opens connections of its own. */
+  /**
+   * Estimates the file descriptors of a process with these nodes. It adds a quarter to the peer
+   * count, because discovery opens its own connections.
+   */
   private static long descriptorsOf(ScaleSettings settings, List<Integer> nodes) {
     return JVM_DESCRIPTORS
         + nodes.stream().mapToLong(n -> settings.peers(n) * 5L / 4 + NODE_DESCRIPTORS).sum();
   }
 
-  /** An estimate for these nodes under load. */
+  /** Estimates the memory that these nodes need under load, in MiB. */
   static long memoryOf(ScaleSettings settings, List<Integer> nodes) {
     long window = Math.min(WINDOW_MIB, settings.backlogMiB());
     long total = 0;

@@ -3,26 +3,26 @@ package dev.mallard.testnet.bench.scale;
 import java.util.List;
 
 /**
- * What the benchmark tells a host process: one line of JSON. Streams are numbered as in {@link
- * Layout#streams}, and lists with a value for each stream have that order.
+ * A command from the benchmark to a host process, sent as one line of JSON. Streams are numbered as
+ * in {@link Layout#streams}, and lists with a value for each stream follow that order.
  *
- * @param isSilence whether the silent nodes are mute from now on
- * @param executed bundles of each stream that its Inbox has executed
- * @param blocks new blocks of all chains
- * @param reply what the host answers
+ * @param isSilence whether the silent nodes are muted from now on
+ * @param executed for each stream, the number of bundles that its Inbox has executed
+ * @param blocks the new blocks, which all chains share
+ * @param reply the reply that the host must send
  */
 record Order(boolean isSilence, List<Long> executed, List<Block> blocks, Reply reply) {
-  /** A block with one bundle of equal messages for each of these streams. */
+  /** A block with one bundle of equally sized messages for each of the given streams. */
   record Block(List<Integer> streams, int messages, int payloadBytes) {
     static final Block EMPTY = new Block(List.of(), 0, 0);
   }
 
-  /** How much of a {@link HostStatus} is wanted. */
+  /** How much of a {@link HostStatus} the host must send back. */
   enum Reply {
     NONE,
-    /** All but the times. */
+    /** The status without the bundles' arrival times. */
     PROGRESS,
-    /** With the times of bundles since the last such reply. */
+    /** The status with the arrival times recorded since the last such reply. */
     TIMES
   }
 }

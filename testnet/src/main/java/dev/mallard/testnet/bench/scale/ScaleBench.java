@@ -19,15 +19,15 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Starts a network and produces its blocks: idle, paced, paced with silent validators, and a
- * backlog. A bundle is executed once all correct destination nodes hold it, so execution hides no
- * loss.
+ * Starts a large network and produces its blocks in four phases: idle, paced, paced with silent
+ * validators, and a backlog. A bundle counts as executed only once all correct destination nodes
+ * hold it, so execution cannot hide a loss.
  */
 public final class ScaleBench {
   private static final int IDLE_BLOCKS = 10;
   private static final int SMALL_PAYLOAD_BYTES = 100;
 
-  /** A full bundle of the largest messages that the Outbox takes. */
+  /** The number of maximum-size messages that fill a bundle. */
   private static final int FULL_MESSAGES = 8;
 
   private static final int FULL_PAYLOAD_BYTES = 8_192;
@@ -40,10 +40,13 @@ public final class ScaleBench {
   private final PrintWriter progress;
   private final int streams;
 
-  /** When each bundle of each stream became final. */
+  /** For each stream, the wall-clock time at which each bundle became final. */
   private final List<List<Long>> finalMillis = new ArrayList<>();
 
-  /** When the last node held a bundle, and how many processes have reported it. */
+  /**
+   * For each bundle, the arrival times that the processes reported. The maximum is when the last
+   * node held it, and the count is how many processes have reported.
+   */
   private final Map<BundleId, LongSummaryStatistics> heldMillis = new HashMap<>();
 
   private List<HostStatus> statuses = List.of();
@@ -86,7 +89,8 @@ public final class ScaleBench {
     isSilence = true;
     ScaleReport.Phase silent = phase("1/3 silent", paced(settings.bundles()));
     isSilence = false;
-    // Last, because it overloads a small machine, and nodes then time out on each other.
+    // The backlog runs last, because it overloads a small machine, and nodes then time out on each
+    // other.
     ScaleReport.Phase load = phase("backlog", List.of(backlog()));
     ScaleReport.Alone alone =
         new ScaleReport.Alone(
@@ -138,7 +142,7 @@ public final class ScaleBench {
     return secondsSince(beganNanos);
   }
 
-  /** One small bundle a block, on one stream after the other. */
+  /** Returns steps of one block with one small bundle each, rotating through the streams. */
   private List<List<Order.Block>> paced(int bundles) {
     return IntStream.range(0, bundles)
         .mapToObj(i -> List.of(new Order.Block(List.of(i % streams), 1, SMALL_PAYLOAD_BYTES)))
@@ -152,7 +156,10 @@ public final class ScaleBench {
         new Order.Block(all, FULL_MESSAGES, FULL_PAYLOAD_BYTES));
   }
 
-  /** Produces the blocks of one step after the other, then waits for all their bundles. */
+  /**
+   * Produces each step's blocks in turn, waits until all their bundles are held, and returns the
+   * phase's measurements.
+   */
   private ScaleReport.Phase phase(String name, List<List<Order.Block>> steps)
       throws IOException, InterruptedException {
     tell(name);
@@ -184,7 +191,10 @@ public final class ScaleBench {
         alone);
   }
 
-  /** Waits until the nodes' indexes, which are written in the background, have all times. */
+  /**
+   * Returns the latencies of a phase's bundles. Waits until the nodes' indexes, which are written
+   * in the background, have all arrival times.
+   */
   private Latencies latencies(String name, List<Long> before)
       throws IOException, InterruptedException {
     LongStream.Builder millis = LongStream.builder();
@@ -207,7 +217,10 @@ public final class ScaleBench {
     return heldMillis.computeIfAbsent(bundle, any -> new LongSummaryStatistics());
   }
 
-  /** Takes one block interval; asks late in it, so as not to delay the block's bundles. */
+  /**
+   * Sends the blocks to all hosts, and returns after one block interval. The status is requested
+   * late in the interval, so that it does not delay the blocks' bundles.
+   */
   private void block(List<Order.Block> blocks, Order.Reply reply)
       throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.blockMillis());
@@ -231,7 +244,7 @@ public final class ScaleBench {
     long sent = finalMillis.get(stream).size();
     long least =
         statuses.stream().mapToLong(host -> host.held().get(stream)).reduce(sent, Math::min);
-    return Math.max(least, held.get(stream)); // nodes that were silent may lag
+    return Math.max(least, held.get(stream)); // Nodes that were silent may lag.
   }
 
   private long outstanding() {
@@ -250,7 +263,10 @@ public final class ScaleBench {
     return statuses.stream().map(HostStatus::traffic).reduce(PeerTraffic.NONE, PeerTraffic::plus);
   }
 
-  /** Prints it now and then, and gives up if it no longer changes. */
+  /**
+   * Prints the state periodically, and fails the run if the state has not changed within the stall
+   * timeout.
+   */
   private void onState(String state) throws IOException {
     long now = System.nanoTime();
     if (!state.equals(lastState)) {

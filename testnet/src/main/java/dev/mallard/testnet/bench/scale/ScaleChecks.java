@@ -4,14 +4,14 @@ import dev.mallard.net.PeerTraffic;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a run must show. */
+/** The limits that a run of the scale benchmark must meet. */
 final class ScaleChecks {
   private static final int IDLE_MIB_MAX = 250;
   private static final int PEAK_MIB_MAX = 512;
 
   private ScaleChecks() {}
 
-  /** Memory is checked only where the system tells it. */
+  /** Evaluates all checks. Memory is checked only if the operating system reports it. */
   static List<ScaleReport.Check> of(ScaleReport.Alone alone, PeerTraffic all) {
     List<ScaleReport.Check> checks = new ArrayList<>();
     if (alone.peakMiB() >= 0) {

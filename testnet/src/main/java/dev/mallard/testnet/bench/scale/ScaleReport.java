@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The figures of a run; {@code --json} writes them under these names.
+ * The results of a run of the scale benchmark. {@code --json} writes them under these field names.
  *
- * @param processes that ran nodes
- * @param cores of the machine
- * @param phases idle, fault-free, with silent validators, and with a backlog
- * @param alone the node that has a process to itself
- * @param traffic of all nodes, over the whole run
- * @param checks what must hold
+ * @param processes the number of processes that ran nodes
+ * @param cores the machine's number of cores
+ * @param phases the idle, fault-free, silent-validator and backlog phases
+ * @param alone the results of the isolated node, which has a process to itself
+ * @param traffic the traffic of all nodes over the whole run
+ * @param checks the outcome of each limit check
  */
 public record ScaleReport(
     ScaleSettings settings,
@@ -25,12 +25,12 @@ public record ScaleReport(
     PeerTraffic traffic,
     List<Check> checks) {
   /**
-   * Times are from the start of the first process.
+   * The start-up measurements. Times count from the start of the first process.
    *
-   * @param startedSeconds until all nodes ran
-   * @param readySeconds until all passed their health checks
-   * @param connectedSeconds until each was connected to all its peers
-   * @param traffic of all nodes until then
+   * @param startedSeconds the time until all nodes were running
+   * @param readySeconds the time until all nodes passed their health checks
+   * @param connectedSeconds the time until each node was connected to all its peers
+   * @param traffic the traffic of all nodes during start-up
    */
   public record Startup(
       double startedSeconds,
@@ -40,13 +40,14 @@ public record ScaleReport(
       PeerTraffic traffic) {}
 
   /**
-   * One part of the run.
+   * The measurements of one phase of the run.
    *
-   * @param silent validators of each chain
-   * @param latency from a final block until every correct destination node holds its bundle on disk
-   * @param messages that all nodes received, by kind
-   * @param cpuSecondsPerNode the mean over all nodes, silent ones included
-   * @param cpuSecondsAlone of the node that runs alone
+   * @param silent the number of silent validators on each chain
+   * @param latency the time from a block's finality until every correct destination node holds its
+   *     bundle on disk
+   * @param messages the number of peer messages that all nodes received, by kind
+   * @param cpuSecondsPerNode the mean CPU time over all nodes, including silent ones
+   * @param cpuSecondsAlone the CPU time of the isolated node
    */
   public record Phase(
       String name,
@@ -57,34 +58,37 @@ public record ScaleReport(
       Map<String, Long> messages,
       double cpuSecondsPerNode,
       double cpuSecondsAlone) {
-    /** Messages of the kinds that are {@link #isControl}. */
+    /** Returns the number of received messages for whose kind {@link #isControl} holds. */
     public long controlMessages() {
       return messages.keySet().stream().filter(Phase::isControl).mapToLong(messages::get).sum();
     }
 
-    /** Neither a bundle nor a ping, which a quiet connection carries whatever the traffic. */
+    /**
+     * Returns whether a kind of message is control traffic. Bundles are not, and neither are pings,
+     * which any quiet connection carries regardless of the load.
+     */
     static boolean isControl(String kind) {
       return !kind.equals("bundle") && !kind.equals("ping");
     }
   }
 
   /**
-   * Resident memory is −1 where the system does not tell it.
+   * The measurements of the isolated node. Memory is −1 if the operating system does not report it.
    *
-   * @param idleMiB with all peers connected, before the first bundle
-   * @param peakMiB the most in the whole run
+   * @param idleMiB the resident memory with all peers connected, before the first bundle
+   * @param peakMiB the peak resident memory over the whole run
    */
   public record Alone(int peers, long idleMiB, long peakMiB, PeerTraffic traffic) {}
 
-  /** A claim with its measured value. */
+  /** The outcome of one check; {@code claim} states the measured value and its limit. */
   public record Check(String claim, boolean ok) {}
 
-  /** Whether all checks hold. */
+  /** Returns whether all checks passed. */
   public boolean passes() {
     return checks.stream().allMatch(Check::ok);
   }
 
-  /** Indented, with a final line break. */
+  /** Returns this report as indented JSON with a trailing line break. */
   public String json() {
     return Host.JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
   }

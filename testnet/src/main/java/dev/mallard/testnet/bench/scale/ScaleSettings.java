@@ -3,37 +3,43 @@ package dev.mallard.testnet.bench.scale;
 import java.util.stream.IntStream;
 
 /**
- * What one run does.
+ * The parameters of one run of the scale benchmark.
  *
- * @param validators of each chain, with equal stake
- * @param remotes chains connected to the first one
- * @param bundles of each paced phase, over all streams
- * @param blockMillis between blocks; each block of a paced phase has one bundle
- * @param backlogMiB that each stream gets at once in the load phase
+ * @param validators the number of validators on each chain, all with equal stake
+ * @param remotes the number of chains connected to the first chain, the hub
+ * @param bundles the number of bundles in each paced phase, over all streams
+ * @param blockMillis the block interval; each block of a paced phase has one bundle
+ * @param backlogMiB the amount of data that each stream gets at once in the backlog phase
  */
 public record ScaleSettings(
     int validators, int remotes, int bundles, int blockMillis, int backlogMiB) {
-  /** Nodes of all chains. */
+  /** Returns the number of nodes on all chains. */
   public int nodes() {
     return validators * (remotes + 1);
   }
 
-  /** Peers of a node; those of the first chain, the hub, come first and have the most. */
+  /**
+   * Returns the number of peers of the given node. The hub's nodes are numbered first and have the
+   * most peers.
+   */
   int peers(int node) {
     return (node < validators ? nodes() : 2 * validators) - 1;
   }
 
-  /** Connections of the whole network. */
+  /** Returns the number of peer connections in the whole network. */
   public long connections() {
     return IntStream.range(0, nodes()).mapToLong(this::peers).sum() / 2;
   }
 
-  /** The hub's node that has a process to itself; it both dials and accepts. */
+  /**
+   * Returns the number of the hub node that has a process to itself. It is in the middle of its
+   * set, so it both dials and accepts connections.
+   */
   int alone() {
     return validators / 2;
   }
 
-  /** Silent validators of each chain: as many as it tolerates. */
+  /** Returns the number of silent validators on each chain: the most that the chain tolerates. */
   int silent() {
     return (validators - 1) / 3;
   }

@@ -7,11 +7,11 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** A report as plain text. */
+/** Formats a scale report as plain text. */
 public final class ScaleText {
   private ScaleText() {}
 
-  /** Start-up, a column for each phase, and the checks. */
+  /** Returns the start-up times, a table with a column for each phase, and the checks. */
   public static String of(ScaleReport report) {
     ScaleReport.Startup startup = report.startup();
     StringBuilder text = new StringBuilder();
@@ -103,7 +103,7 @@ public final class ScaleText {
     }
   }
 
-  @SuppressWarnings("AnnotateFormatMethod") // its annotation is no dependency of ours
+  @SuppressWarnings("AnnotateFormatMethod") // That annotation is not a dependency.
   private static String format(String pattern, Object... values) {
     return String.format(Locale.ROOT, pattern, values);
   }

@@ -7,13 +7,15 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The blocks of all chains, as one process knows them. Any thread. */
+/** One process's copy of the scripted blocks of all chains. Any thread may read it. */
 final class ScriptedBlocks {
   private final List<StreamId> streams;
   private final List<ScriptedOutbox> outboxes;
   private final List<Runnable> hints = new CopyOnWriteArrayList<>();
 
-  /** Executed bundles of each stream, from a block on. */
+  /**
+   * The number of executed bundles of each stream, keyed by the block from which the numbers apply.
+   */
   private final NavigableMap<Long, List<Long>> executed = new ConcurrentSkipListMap<>();
 
   private volatile long newest = 1;
@@ -24,7 +26,10 @@ final class ScriptedBlocks {
     executed.put(0L, Collections.nCopies(streams.size(), 0L));
   }
 
-  /** From one thread. */
+  /**
+   * Appends blocks, records the executed bundles as of the first of them, and notifies the
+   * listeners. Only one thread may call this.
+   */
   void append(List<Order.Block> blocks, List<Long> executedNow) {
     if (blocks.isEmpty()) {
       return;

@@ -24,8 +24,9 @@ import dev.mallard.testnet.sim.forward.StubSubmitter;
 import java.util.List;
 
 /**
- * A node's view of {@link ScriptedBlocks}. Blocks are final at once. The benchmark decides when a
- * bundle is executed, so deliveries are assembled and change nothing.
+ * A node's chain connector, backed by {@link ScriptedBlocks}. Blocks are final immediately. The
+ * benchmark decides when a bundle is executed, so the node assembles deliveries but they have no
+ * effect.
  */
 record ScriptedChain(RsmId rsm, Layout layout, ScriptedBlocks blocks)
     implements ChainConnector, ValidatorList {
@@ -101,6 +102,6 @@ record ScriptedChain(RsmId rsm, Layout layout, ScriptedBlocks blocks)
 
   @Override
   public void close() {
-    // the blocks belong to the process
+    // The blocks are shared by the whole process, so there is nothing to release.
   }
 }

@@ -20,11 +20,11 @@ import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The messages of one stream, as the benchmark orders them: at most one bundle a block. Payloads
- * are generated when read, so they take no memory. Any thread.
+ * The messages of one stream as the benchmark scripts them, with at most one bundle in each block.
+ * Payloads are generated when read, so they take no memory. Thread-safe.
  */
 final class ScriptedOutbox {
-  /** As many as the EVM connector reads at once. */
+  /** The number of messages after which a read stops, as in the EVM connector. */
   private static final int READ_MESSAGES_MAX = 128;
 
   private static final Bytes ACCOUNT = Bytes.repeat((byte) 1, 20);
@@ -35,7 +35,7 @@ final class ScriptedOutbox {
   private final List<Bundle> bundles = new ArrayList<>();
   private final NavigableMap<Long, Integer> placeByBlock = new TreeMap<>();
 
-  /** After each bundle, so far as it was needed. */
+  /** The accumulator after each bundle, computed on demand. */
   private final List<Hash32> accs = new ArrayList<>(List.of(Hash32.ZERO));
 
   private record Bundle(long block, long countBefore, int messages, int payloadBytes) {}
@@ -49,7 +49,7 @@ final class ScriptedOutbox {
     bundles.add(new Bundle(block, count(bundles.size()), messages, payloadBytes));
   }
 
-  /** Messages up to the end of a bundle. */
+  /** Returns the number of messages up to and including the given bundle. */
   synchronized long count(long sequence) {
     if (sequence == 0) {
       return 0;
@@ -58,7 +58,7 @@ final class ScriptedOutbox {
     return bundle.countBefore() + bundle.messages();
   }
 
-  /** The accumulator after a bundle. */
+  /** Returns the accumulator after the given bundle. */
   synchronized Hash32 acc(long sequence) {
     while (accs.size() <= sequence) {
       List<OutboxEntry> entries = entries(bundles.get(accs.size() - 1));

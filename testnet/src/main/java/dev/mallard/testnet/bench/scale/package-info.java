@@ -1,4 +1,4 @@
-/** Large networks of whole nodes on real sockets: {@code mallard bench scale}. */
+/** Benchmarks large networks of complete nodes on real sockets: {@code mallard bench scale}. */
 @NullMarked
 package dev.mallard.testnet.bench.scale;
 

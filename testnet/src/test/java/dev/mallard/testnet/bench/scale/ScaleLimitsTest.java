@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What the benchmark asks of the machine, and of the nodes. */
+/** Tests the scale benchmark's resource planning, its muting of nodes, and its limit checks. */
 final class ScaleLimitsTest {
   private static final ScaleSettings HUNDRED = new ScaleSettings(100, 1, 30, 1_000, 2);
   private static final long PLENTY = 1L << 40;
