@@ -2,8 +2,8 @@ package dev.mallard.api;
 
 import dev.mallard.api.events.EventRoutes;
 import dev.mallard.api.http.ApiLimits;
-import dev.mallard.api.http.FaultLog;
 import dev.mallard.api.http.HttpListener;
+import dev.mallard.api.http.InternalErrorLog;
 import dev.mallard.api.http.Operation;
 import dev.mallard.api.http.WebUi;
 import dev.mallard.api.query.ChainQueries;
@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 public final class ApiServer implements AutoCloseable {
   private final NodeConfig.Api config;
   private final ApiLimits limits;
-  private final WebUi page;
-  private final FaultLog faults = new FaultLog();
+  private final WebUi webUi;
+  private final InternalErrorLog errorLog = new InternalErrorLog();
   private final HttpListener listener = new HttpListener();
   private final IndexReads reads;
   private final ChainQueries queries;
@@ -57,14 +57,14 @@ public final class ApiServer implements AutoCloseable {
       NodeView nodeView,
       Supplier<String> metrics,
       BridgeGuide guide,
-      WebUi page) {
+      WebUi webUi) {
     NodeView view = config.isPublic() ? new RedactedView(nodeView) : nodeView;
     this.config = config;
     this.limits = limits;
-    this.page = page;
+    this.webUi = webUi;
     ScheduledExecutorService eventLoop = listener.eventLoop();
-    this.reads = new IndexReads(eventLoop, limits, faults);
-    this.queries = new ChainQueries(guide, eventLoop, limits, faults);
+    this.reads = new IndexReads(eventLoop, limits, errorLog);
+    this.queries = new ChainQueries(guide, eventLoop, limits, errorLog);
     operations.addAll(new NodeRoutes(view).operations(metrics));
     // /v1/messages/search must be registered before /v1/messages/:id, which would also match it.
     operations.addAll(new SearchRoutes(view, reads, guide).operations());
@@ -80,7 +80,7 @@ public final class ApiServer implements AutoCloseable {
    * @throws IOException if the server cannot start; the message tells the operator how to fix it
    */
   public int start() throws IOException {
-    return listener.listen(config, limits, operations, page, faults);
+    return listener.listen(config, limits, operations, webUi, errorLog);
   }
 
   /** Stops listening, closes all connections and stops the server's threads. */

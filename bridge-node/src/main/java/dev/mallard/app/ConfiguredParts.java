@@ -1,11 +1,11 @@
 package dev.mallard.app;
 
-import dev.mallard.app.cli.NodeParts;
+import dev.mallard.app.cli.NodeDependencies;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.certify.SignerAwayException;
+import dev.mallard.certify.SignerUnavailableException;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.Connectors;
@@ -20,16 +20,16 @@ import java.security.SecureRandom;
  * Opens a node's components for {@code mallard check --live} in the same way as {@link MallardNode}
  * does.
  */
-public final class ConfiguredParts implements NodeParts {
+public final class ConfiguredParts implements NodeDependencies {
   private final SignatureScheme scheme = SignatureSchemes.fastest();
 
   @Override
   public BridgeSigner bridgeKey(NodeConfig config) throws IOException {
     BridgeSigner key = config.identity().key().open(scheme);
     try {
-      key.tryOut();
-    } catch (SignerAwayException away) {
-      throw new IOException(away.getMessage(), away);
+      key.probe();
+    } catch (SignerUnavailableException unreachable) {
+      throw new IOException(unreachable.getMessage(), unreachable);
     }
     return key;
   }

@@ -36,7 +36,7 @@ import dev.mallard.app.cli.TokenCommand;
 import dev.mallard.app.cli.TransferCommand;
 import dev.mallard.app.cli.UserPath;
 import dev.mallard.app.cli.ValidatorCommand;
-import dev.mallard.certify.SignerAwayException;
+import dev.mallard.certify.SignerUnavailableException;
 import dev.mallard.chain.Printable;
 import dev.mallard.config.PrivateKeys;
 import dev.mallard.node.MallardNode;
@@ -92,10 +92,10 @@ public final class Mallard extends CommandGroup {
   /**
    * Returns the command line with all operator subcommands.
    *
-   * @param more additional subcommands, which the help lists first
+   * @param extraCommands additional subcommands, which the help lists first
    */
-  public static CommandLine commandLine(Object... more) {
-    return commandLineFor(new String[0], more);
+  public static CommandLine commandLine(Object... extraCommands) {
+    return commandLineFor(new String[0], extraCommands);
   }
 
   /**
@@ -103,28 +103,32 @@ public final class Mallard extends CommandGroup {
    * if they name none or ask for help or completion. Building picocli's model of every subcommand
    * takes longer than most commands run.
    */
-  public static CommandLine commandLineFor(String[] arguments, Object... more) {
-    List<Object> all = Stream.concat(Stream.of(more), subcommands().stream()).toList();
+  public static CommandLine commandLineFor(String[] arguments, Object... extraCommands) {
+    List<Object> all = Stream.concat(Stream.of(extraCommands), subcommands().stream()).toList();
     List<Object> named =
         all.stream()
-            .filter(one -> arguments.length > 0 && isNamed(one, arguments[0]) && !describesAll(one))
+            .filter(subcommand ->
+                arguments.length > 0
+                    && isNamed(subcommand, arguments[0])
+                    && !needsAllSubcommands(subcommand))
             .toList();
     CommandLine mallard = new CommandLine(new Mallard());
-    for (Object one : named.isEmpty() ? all : named) {
-      mallard.addSubcommand(one instanceof CommandGroup group ? group.withSubcommands() : one);
+    for (Object element : named.isEmpty() ? all : named) {
+      mallard.addSubcommand(
+          element instanceof CommandGroup group ? group.withSubcommands() : element);
     }
     mallard.getSubcommands().values().stream()
-        .filter(one -> !List.of(more).contains(one.<Object>getCommand()))
+        .filter(one -> !List.of(extraCommands).contains(one.<Object>getCommand()))
         .forEach(one -> {
-          shareHelp(one);
+          addHelpOptions(one);
           RpcCaOption.addTo(one);
         });
-    shareVersion(mallard);
+    setVersionProvider(mallard);
     return mallard
         .registerConverter(Path.class, new UserPath())
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setExecutionStrategy(parsed -> execute(parsed, more))
-        .setParameterExceptionHandler(Mallard::onWrongArgument)
+        .setExecutionStrategy(parsed -> execute(parsed, extraCommands))
+        .setParameterExceptionHandler(Mallard::onUsageError)
         .setExecutionExceptionHandler(Mallard::onFailure);
   }
 
@@ -133,32 +137,32 @@ public final class Mallard extends CommandGroup {
    * order. A command that is a method must declare {@code mixinStandardHelpOptions} itself, because
    * picocli relies on the position of those options.
    */
-  private static void shareHelp(CommandLine command) {
+  private static void addHelpOptions(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
     if (!spec.mixinStandardHelpOptions()) {
       spec.mixinStandardHelpOptions(true);
     }
     spec.usageMessage().sortOptions(false);
-    command.getSubcommands().values().forEach(Mallard::shareHelp);
+    command.getSubcommands().values().forEach(Mallard::addHelpOptions);
   }
 
   /** Sets the text that {@code --version} prints, for a command and all its subcommands. */
-  private static void shareVersion(CommandLine command) {
+  private static void setVersionProvider(CommandLine command) {
     command.getCommandSpec().versionProvider(() -> new String[] {"mallard " + Release.version()});
-    command.getSubcommands().values().forEach(Mallard::shareVersion);
+    command.getSubcommands().values().forEach(Mallard::setVersionProvider);
   }
 
   /**
    * Runs the parsed command with its output sanitized. Only the help and the commands in {@code
-   * more} may print terminal escape codes.
+   * extraCommands} may print terminal escape codes.
    */
-  private static int execute(ParseResult parsed, Object... more) {
-    Integer helped = CommandLine.executeHelpRequest(parsed);
-    if (helped != null) {
-      return helped;
+  private static int execute(ParseResult parsed, Object... extraCommands) {
+    Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
+    if (helpExitCode != null) {
+      return helpExitCode;
     }
     List<CommandLine> named = parsed.asCommandLineList();
-    if (named.size() > 1 && !List.of(more).contains(named.get(1).<Object>getCommand())) {
+    if (named.size() > 1 && !List.of(extraCommands).contains(named.get(1).<Object>getCommand())) {
       // This includes its subcommands, which may print through it.
       CommandLine command = named.get(1);
       command.setOut(PrintableWriter.over(command.getOut()));
@@ -216,22 +220,23 @@ public final class Mallard extends CommandGroup {
         new CompletionCommand());
   }
 
-  private static boolean describesAll(Object command) {
+  private static boolean needsAllSubcommands(Object command) {
     return command instanceof HelpCommand || command instanceof CompletionCommand;
   }
 
   private static boolean isNamed(Object command, String word) {
-    Command about = command.getClass().getAnnotation(Command.class);
-    return about != null && (about.name().equals(word) || List.of(about.aliases()).contains(word));
+    Command annotation = command.getClass().getAnnotation(Command.class);
+    return annotation != null
+        && (annotation.name().equals(word) || List.of(annotation.aliases()).contains(word));
   }
 
   /**
    * Reports a usage error with one message and a pointer to {@code --help}, rather than with the
    * full usage text.
    */
-  private static int onWrongArgument(ParameterException wrong, String[] arguments) {
-    CommandLine command = wrong.getCommandLine();
-    command.getErr().println("mallard: " + PrivateKeys.hiddenIn(lines(wrong.getMessage())));
+  private static int onUsageError(ParameterException error, String[] arguments) {
+    CommandLine command = error.getCommandLine();
+    command.getErr().println("mallard: " + PrivateKeys.redact(lines(error.getMessage())));
     command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help");
 
     command.getErr().flush();
@@ -251,8 +256,8 @@ public final class Mallard extends CommandGroup {
     if (failure instanceof UncheckedIOException wrapped) {
       return onFailure(Objects.requireNonNull(wrapped.getCause()), command, parsed);
     }
-    if (failure instanceof IOException || failure instanceof SignerAwayException) {
-      command.getErr().println("mallard: " + text(failure));
+    if (failure instanceof IOException || failure instanceof SignerUnavailableException) {
+      command.getErr().println("mallard: " + describeFailure(failure));
 
       command.getErr().flush();
       return ExitCode.FAILED;
@@ -264,16 +269,16 @@ public final class Mallard extends CommandGroup {
    * Returns a failure's message. Adds the reason to a file system error, for which the JDK often
    * gives only the file name.
    */
-  private static String text(Exception failure) {
+  private static String describeFailure(Exception failure) {
     if (failure instanceof FileSystemException file && file.getReason() == null) {
-      String what =
+      String reason =
           switch (file) {
             case NoSuchFileException absent -> "there is no such file or folder";
             case AccessDeniedException denied -> "access is denied";
             case FileAlreadyExistsException taken -> "it exists already";
             default -> "the file system refuses (" + file.getClass().getSimpleName() + ")";
           };
-      return file.getFile() + ": " + what;
+      return file.getFile() + ": " + reason;
     }
     return String.valueOf(failure.getMessage());
   }

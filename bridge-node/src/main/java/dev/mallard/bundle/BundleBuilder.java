@@ -35,7 +35,7 @@ public final class BundleBuilder {
   }
 
   /** Returns a copy of this builder that starts in the given epoch. */
-  public BundleBuilder in(Epoch other) {
+  public BundleBuilder withEpoch(Epoch other) {
     return new BundleBuilder(stream, other, limits, accumulator);
   }
 
@@ -48,15 +48,15 @@ public final class BundleBuilder {
   public List<BuiltBundle> build(long lastSequence, Hash32 acc, List<BlockEntries> blocks) {
     List<BuiltBundle> bundles = new ArrayList<>();
     Hash32 before = acc;
-    Epoch present = epoch;
+    Epoch currentEpoch = epoch;
     for (BlockEntries block : blocks) {
       int from = 0;
       while (from < block.entries().size()) {
         int to = limits.cut(block.entries(), from);
         long sequence = lastSequence + bundles.size() + 1;
-        BuiltBundle bundle = bundle(sequence, present, before, block, from, to);
+        BuiltBundle bundle = bundle(sequence, currentEpoch, before, block, from, to);
         before = bundle.header().accAfter();
-        present = bundle.epochAfter();
+        currentEpoch = bundle.epochAfter();
         bundles.add(bundle);
         from = to;
       }
@@ -65,7 +65,7 @@ public final class BundleBuilder {
   }
 
   private BuiltBundle bundle(
-      long sequence, Epoch present, Hash32 before, BlockEntries block, int from, int to) {
+      long sequence, Epoch currentEpoch, Hash32 before, BlockEntries block, int from, int to) {
     List<OutboxEntry> entries = block.entries().subList(from, to);
     boolean isHashed = !block.accs().isEmpty() && block.accs().get(from).equals(before);
     Hash32 after =
@@ -74,7 +74,7 @@ public final class BundleBuilder {
         new BundleHeader(
             stream,
             sequence,
-            present,
+            currentEpoch,
             block.block().ref().number(),
             block.block().ref().hash(),
             entries.getFirst().index(),

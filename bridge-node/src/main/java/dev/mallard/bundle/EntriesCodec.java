@@ -122,7 +122,7 @@ public final class EntriesCodec {
 
   /** Returns the encoded length of an unsigned number. A number up to 0x7f takes a single byte. */
   private static long numberBytes(long number) {
-    return number >= 0 && number <= SINGLE_MAX ? 1 : 1 + digits(number);
+    return number >= 0 && number <= SINGLE_MAX ? 1 : 1 + significantBytes(number);
   }
 
   private static long valueBytes(Bytes value) {
@@ -134,7 +134,9 @@ public final class EntriesCodec {
    * as a single byte by itself.
    */
   private static long listBytes(long contentBytes) {
-    return contentBytes <= SHORT_MAX ? 1 + contentBytes : 1 + digits(contentBytes) + contentBytes;
+    return contentBytes <= SHORT_MAX
+        ? 1 + contentBytes
+        : 1 + significantBytes(contentBytes) + contentBytes;
   }
 
   private static void put(ByteBuffer out, OutboxEntry entry) {
@@ -155,7 +157,7 @@ public final class EntriesCodec {
 
   private static void putNumber(ByteBuffer out, long number) {
     if (number < 1 || number > SINGLE_MAX) {
-      putLength(out, VALUE_TAG, digits(number));
+      putLength(out, VALUE_TAG, significantBytes(number));
     }
     putDigits(out, number);
   }
@@ -171,19 +173,19 @@ public final class EntriesCodec {
     if (length <= SHORT_MAX) {
       out.put((byte) (tag + length));
     } else {
-      out.put((byte) (tag + SHORT_MAX + digits(length)));
+      out.put((byte) (tag + SHORT_MAX + significantBytes(length)));
       putDigits(out, length);
     }
   }
 
   private static void putDigits(ByteBuffer out, long number) {
-    for (int digit = digits(number) - 1; digit >= 0; digit--) {
+    for (int digit = significantBytes(number) - 1; digit >= 0; digit--) {
       out.put((byte) (number >>> (Byte.SIZE * digit)));
     }
   }
 
   /** Returns the number of bytes in an unsigned number, without leading zeros. */
-  private static int digits(long number) {
+  private static int significantBytes(long number) {
     return (Long.SIZE - Long.numberOfLeadingZeros(number) + 7) / 8;
   }
 

@@ -2,7 +2,7 @@ package dev.mallard.c3b;
 
 import dev.mallard.c3b.ack.AckSchedule;
 import dev.mallard.c3b.ack.CollectorAcks;
-import dev.mallard.c3b.ack.FormerAcks;
+import dev.mallard.c3b.ack.FormerValidatorAcks;
 import dev.mallard.c3b.ack.LastCrossing;
 import dev.mallard.c3b.ack.PhiBuilder;
 import dev.mallard.c3b.ack.PhiList;
@@ -38,13 +38,13 @@ final class Acknowledger {
   private final C3bParameters parameters;
   private final HeldBundles held;
   private final StepClock clock;
-  private final FormerAcks formerAcks;
+  private final FormerValidatorAcks formerAcks;
   private Input.RoutesChanged routes = Input.RoutesChanged.ALL_TO_ALL;
   private LastCrossing lastCrossing = LastCrossing.NONE;
   private @Nullable PhiList phiOfStep;
 
   /** The time at which the cumulative ack last grew, or no bundle was missing. */
-  private long wholeAt;
+  private long lastProgressAt;
 
   private boolean isStuck;
   private boolean isSampled;
@@ -57,17 +57,17 @@ final class Acknowledger {
     this.parameters = parameters;
     this.held = held;
     this.clock = clock;
-    this.formerAcks = new FormerAcks(2L * parameters.ackIntervalMillis());
-    begin(source, self);
+    this.formerAcks = new FormerValidatorAcks(2L * parameters.ackIntervalMillis());
+    reset(source, self);
   }
 
   /** Resets the state for new validator sets. Every source replica is then owed an ack. */
-  void begin(Source newest, int self) {
+  void reset(Source newest, int self) {
     source = newest;
     sweeps = new AckSchedule(newest.table().size(), Math.max(self, 0), parameters);
-    sweeps.sweepOnly(sender -> isStuck || !isCollecting(sender));
+    sweeps.sweepOnly(sender -> isStuck || !usesCollectors(sender));
     collectors = new CollectorAcks(newest.table().size(), parameters);
-    wholeAt = clock.now();
+    lastProgressAt = clock.now();
     isSampled = false;
   }
 
@@ -75,8 +75,9 @@ final class Acknowledger {
     routes = changed;
   }
 
-  private boolean isCollecting(int sender) {
-    return routes.hasCollectors() && !routes.released().contains(source.table().replica(sender));
+  private boolean usesCollectors(int sender) {
+    return routes.hasCollectors()
+        && !routes.legacyReplicas().contains(source.table().replica(sender));
   }
 
   private List<Integer> collectorsOf(long sequence) {
@@ -84,11 +85,11 @@ final class Acknowledger {
   }
 
   private List<Integer> collecting(Stream<Integer> senders) {
-    return senders.filter(this::isCollecting).toList();
+    return senders.filter(this::usesCollectors).toList();
   }
 
   /** Records that a bundle arrived directly from a source replica. */
-  void onCrossed(ReplicaId from, long sequence) {
+  void onReceivedFromSource(ReplicaId from, long sequence) {
     lastCrossing = new LastCrossing(from.key(), sequence);
   }
 
@@ -108,22 +109,22 @@ final class Acknowledger {
         isSampled = true;
         collectors.onDurable(
             collecting(IntStream.range(0, source.table().size()).boxed()), sample, bytes);
-        collectors.hurry();
+        collectors.flushOnNextStep();
       } else {
         collectors.onDurable(collectorsOf(sequence), sample, bytes);
       }
-      sweeps.resetAnswers();
+      sweeps.resetResponseBackoff();
     }
   }
 
   /** Records that a bundle beyond the cumulative ack was received or announced. */
   void onNews() {
-    sweeps.onNews();
+    sweeps.resetSweepBackoff();
   }
 
   /** Records that the cumulative ack has grown. */
   void onProgress() {
-    wholeAt = clock.now();
+    lastProgressAt = clock.now();
     sweeps.onProgress();
     if (routes.hasCollectors()) {
       collectors.onProgress(collectorsOf(held.cumulative()));
@@ -135,8 +136,8 @@ final class Acknowledger {
    * the replica needs one.
    */
   void onAnnounced(int sender) {
-    if (isAsking(sender)) {
-      sweeps.onAsked(sender, clock.now());
+    if (needsAck(sender)) {
+      sweeps.onRequested(sender, clock.now());
     }
   }
 
@@ -145,15 +146,15 @@ final class Acknowledger {
    * but it keeps sending the bundles of its epoch until it learns that all of them are held
    * ([EPOCH-4]).
    */
-  void answerFormer(Input.Announced announced, Consumer<Effect.Receiver> out) {
-    boolean isAsking =
+  void respondToFormerValidator(Input.Announced announced, Consumer<Effect.Receiver> out) {
+    boolean needsAck =
         announced.top() > held.cumulative() || announced.quacked() < held.cumulative();
-    if (isAsking && formerAcks.take(announced.replica(), clock.now())) {
+    if (needsAck && formerAcks.tryAcquire(announced.replica(), clock.now())) {
       out.accept(new Effect.SendAck(announced.replica(), held.cumulative(), phi(), lastCrossing));
     }
   }
 
-  private boolean isAsking(int sender) {
+  private boolean needsAck(int sender) {
     return source.progress().topOf(sender) > held.cumulative()
         || source.progress().quackedOf(sender) < held.cumulative();
   }
@@ -168,8 +169,8 @@ final class Acknowledger {
           send(collector, sample.equals(LastCrossing.NONE) ? lastCrossing : sample, out);
         });
     boolean isOutstanding = isOutstanding();
-    lookIfStuck(isOutstanding, now);
-    sweeps.sendDue(now, isOutstanding, this::isAsking, sender -> send(sender, lastCrossing, out));
+    updateStuck(isOutstanding, now);
+    sweeps.sendDue(now, isOutstanding, this::needsAck, sender -> send(sender, lastCrossing, out));
   }
 
   /**
@@ -178,18 +179,18 @@ final class Acknowledger {
    * a quorum of source replicas ([GC-2]), and they respond only to replicas whose acks they
    * receive.
    */
-  private void lookIfStuck(boolean isOutstanding, long now) {
+  private void updateStuck(boolean isOutstanding, long now) {
     if (!isOutstanding) {
-      wholeAt = now;
+      lastProgressAt = now;
     }
     boolean wasStuck = isStuck;
     isStuck =
         routes.hasCollectors()
             && isOutstanding
             && (source.progress().quackedClaimed() > held.cumulative()
-                || now - wholeAt >= 2L * parameters.lossTimeoutMillisInitial());
+                || now - lastProgressAt >= 2L * parameters.lossTimeoutMillisInitial());
     if (isStuck && !wasStuck) {
-      sweeps.onNews();
+      sweeps.resetSweepBackoff();
     }
   }
 

@@ -11,33 +11,35 @@ import java.util.List;
  * The transmission schedule for the bundles of an earlier epoch ([EPOCH-3]), with senders
  * translated to their indices in the current validator set.
  *
- * @param then the source's validator set in that epoch
- * @param now the source's current validator set
+ * @param formerSet the source's validator set in that epoch
+ * @param currentSet the source's current validator set
  * @param self this replica
- * @param schedule the schedule between {@code then} and the destination's current validator set
+ * @param schedule the schedule between {@code formerSet} and the destination's current validator
+ *     set
  */
-record FormerSenders(StakeTable then, StakeTable now, ReplicaId self, Schedule schedule) {
+record FormerSenders(
+    StakeTable formerSet, StakeTable currentSet, ReplicaId self, Schedule schedule) {
   /** The sender index of this replica if it has left the validator set. */
   static final int SELF_GONE = -1;
 
   /** The sender index of any other replica that has left the validator set. */
   private static final int OTHER_GONE = -2;
 
-  boolean isOf(Epoch epoch) {
-    return then.epoch().equals(epoch);
+  boolean isForEpoch(Epoch epoch) {
+    return formerSet.epoch().equals(epoch);
   }
 
   SendPair firstPair(long sequence) {
-    return today(schedule.firstPair(sequence));
+    return toCurrentIndices(schedule.firstPair(sequence));
   }
 
   List<SendPair> pairs(long sequence) {
-    return schedule.pairs(sequence).stream().map(this::today).toList();
+    return schedule.pairs(sequence).stream().map(this::toCurrentIndices).toList();
   }
 
-  private SendPair today(SendPair pair) {
-    ReplicaId sender = then.replica(pair.sender());
+  private SendPair toCurrentIndices(SendPair pair) {
+    ReplicaId sender = formerSet.replica(pair.sender());
     int gone = sender.equals(self) ? SELF_GONE : OTHER_GONE;
-    return new SendPair(now.indexOf(sender).orElse(gone), pair.receiver());
+    return new SendPair(currentSet.indexOf(sender).orElse(gone), pair.receiver());
   }
 }

@@ -42,14 +42,15 @@ public sealed interface Input {
    * source replica.
    *
    * @param hasCollectors whether acks go to collectors instead of to every source replica
-   * @param released the remote replicas whose wire version is too old to support collectors
+   * @param legacyReplicas the remote replicas whose wire version is too old to support collectors
    */
-  record RoutesChanged(boolean hasCollectors, Set<ReplicaId> released) implements Sender, Receiver {
+  record RoutesChanged(boolean hasCollectors, Set<ReplicaId> legacyReplicas)
+      implements Sender, Receiver {
     /** The initial routing, in which every ack goes to every source replica. */
     public static final RoutesChanged ALL_TO_ALL = new RoutesChanged(false, Set.of());
 
     public RoutesChanged {
-      released = Set.copyOf(released);
+      legacyReplicas = Set.copyOf(legacyReplicas);
     }
   }
 
@@ -141,11 +142,11 @@ public sealed interface Input {
    * A destination replica requests bundles that it lacks. It tries its local peers first, and the
    * source if none of them still has the bundles ([GC-2], [EPOCH-4]).
    */
-  record FetchAsked(ReplicaId peer, long from, int count) implements Sender, Receiver {}
+  record FetchRequested(ReplicaId peer, long from, int count) implements Sender, Receiver {}
 
   /**
    * A destination replica requests a new attestation of a bundle, in an epoch whose validator set
    * its chain trusts ([EPOCH-8]).
    */
-  record RenewalAsked(ReplicaId peer, Epoch epoch, long sequence) implements Sender {}
+  record RenewalRequested(ReplicaId peer, Epoch epoch, long sequence) implements Sender {}
 }

@@ -38,17 +38,17 @@ final class SourceRequests {
    * correct replica holds a bundle, not that it always will: it may lose its disk, or too much
    * stake may be Byzantine. So the source keeps serving the bundle for a while ([EPOCH-4]).
    */
-  void onFetchAsked(Input.FetchAsked asked, long quacked, Consumer<Effect.Sender> out) {
-    OptionalInt receiver = destination.indexOf(asked.peer());
-    long last = Math.min(quacked, asked.from() + asked.count() - 1L);
+  void onFetchRequested(Input.FetchRequested request, long quacked, Consumer<Effect.Sender> out) {
+    OptionalInt receiver = destination.indexOf(request.peer());
+    long last = Math.min(quacked, request.from() + request.count() - 1L);
     if (receiver.isPresent()
-        && asked.from() >= 1
-        && asked.from() <= last
-        && asked.count() <= batchBundles
-        && serves.take(receiver.getAsInt(), clock.now())) {
-      int count = serves.takeBundles(receiver.getAsInt(), (int) (last - asked.from() + 1));
+        && request.from() >= 1
+        && request.from() <= last
+        && request.count() <= batchBundles
+        && serves.tryAcquireRequest(receiver.getAsInt(), clock.now())) {
+      int count = serves.takeBundles(receiver.getAsInt(), (int) (last - request.from() + 1));
       if (count > 0) {
-        out.accept(new Effect.ServeBundles(asked.peer(), asked.from(), count));
+        out.accept(new Effect.ServeBundles(request.peer(), request.from(), count));
       }
     }
   }
@@ -58,10 +58,10 @@ final class SourceRequests {
    * validator attests it again ([EPOCH-8]), even if it built the bundle and never saw its
    * certificate.
    */
-  void onRenewalAsked(Input.RenewalAsked asked, Consumer<Effect.Sender> out) {
-    OptionalInt receiver = destination.indexOf(asked.peer());
-    if (receiver.isPresent() && renewals.take(receiver.getAsInt(), clock.now())) {
-      out.accept(new Effect.AttestAgain(asked.peer(), asked.epoch(), asked.sequence()));
+  void onRenewalRequested(Input.RenewalRequested request, Consumer<Effect.Sender> out) {
+    OptionalInt receiver = destination.indexOf(request.peer());
+    if (receiver.isPresent() && renewals.tryAcquireRequest(receiver.getAsInt(), clock.now())) {
+      out.accept(new Effect.AttestAgain(request.peer(), request.epoch(), request.sequence()));
     }
   }
 }

@@ -3,7 +3,7 @@ package dev.mallard.c3b;
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.base.StepClock;
-import dev.mallard.c3b.receive.Crossings;
+import dev.mallard.c3b.receive.BroadcastBudget;
 import dev.mallard.c3b.receive.FetchPlan;
 import dev.mallard.c3b.receive.HeldBundles;
 import dev.mallard.c3b.receive.OfferCheck;
@@ -11,7 +11,7 @@ import dev.mallard.c3b.receive.OfferVerdict;
 import dev.mallard.c3b.receive.PendingBundle;
 import dev.mallard.c3b.receive.PendingBundle.Stage;
 import dev.mallard.c3b.receive.PendingBundles;
-import dev.mallard.c3b.receive.RelayMemory;
+import dev.mallard.c3b.receive.RebroadcastThrottle;
 import dev.mallard.c3b.receive.ServeBudget;
 import dev.mallard.c3b.receive.SourceProgress;
 import dev.mallard.c3b.schedule.Schedule;
@@ -54,7 +54,7 @@ public final class StreamReceiver {
   private static final int UNVERIFIED_WINDOWS = 2;
 
   /** The index of a replica that is not in the newest validator set. */
-  private static final int NOWHERE = -1;
+  private static final int NO_INDEX = -1;
 
   private final StreamId stream;
   private final C3bParameters parameters;
@@ -64,7 +64,7 @@ public final class StreamReceiver {
   private final HeldBundles held;
   private final PendingBundles pending;
   private final SettledValue settledQuack;
-  private final RelayMemory relays;
+  private final RebroadcastThrottle relays;
   private final StepClock clock;
   private final FetchPlan fetches;
   private final Acknowledger acks;
@@ -82,7 +82,7 @@ public final class StreamReceiver {
   private StakeTable destination;
   private int self;
   private SourceProgress progress;
-  private Crossings crossings;
+  private BroadcastBudget crossings;
   private OfferCheck check;
   private ServeBudget serves;
 
@@ -113,7 +113,7 @@ public final class StreamReceiver {
     this.pending = new PendingBundles(UNVERIFIED_WINDOWS * parameters.windowBytes());
     this.settledQuack = new SettledValue(parameters.announceMillis(), executedSequence);
     this.relays =
-        new RelayMemory(parameters.lossTimeoutMillisMin(), 2 * parameters.windowBundles());
+        new RebroadcastThrottle(parameters.lossTimeoutMillisMin(), 2 * parameters.windowBundles());
     this.clock = new StepClock(parameters.pauseMillisMax());
     this.fetches =
         new FetchPlan(
@@ -121,7 +121,7 @@ public final class StreamReceiver {
             parameters.fetchBatchBundles(),
             parameters.lossTimeoutMillisMin(),
             parameters.lossTimeoutMillisMax());
-    begin(executedSequence);
+    initialize(executedSequence);
     this.acks = new Acknowledger(parameters, this.held, clock, ackedSource(), this.self);
   }
 
@@ -131,13 +131,13 @@ public final class StreamReceiver {
    *
    * @param quacked a bundle that is known to be quacked
    */
-  private void begin(long quacked) {
+  private void initialize(long quacked) {
     source = sources.newest();
     destination = destinations.newest();
-    self = destination.indexOf(replica).orElse(NOWHERE);
+    self = destination.indexOf(replica).orElse(NO_INDEX);
     progress = new SourceProgress(source, quacked);
     schedules.clear();
-    crossings = new Crossings(source.size() + 1);
+    crossings = new BroadcastBudget(source.size() + 1);
     check = new OfferCheck(stream, sources, source, parameters, held, progress);
     fetches.onPeers(destination, destinations.former(), source.replicas());
     serves =
@@ -145,9 +145,9 @@ public final class StreamReceiver {
             destination.size(), parameters.ackIntervalMillis(), parameters.heldAheadBundles());
   }
 
-  private void beginAgain(long quacked) {
-    begin(quacked);
-    acks.begin(ackedSource(), self);
+  private void reset(long quacked) {
+    initialize(quacked);
+    acks.reset(ackedSource(), self);
   }
 
   private Acknowledger.Source ackedSource() {
@@ -171,10 +171,10 @@ public final class StreamReceiver {
       case Input.BundlesJournaled journaled -> onJournaled(journaled.bundles(), out);
       case Input.Announced announced -> onAnnounced(announced, out);
       case Input.InboxFinalized inbox -> onInbox(inbox.sequence(), inbox.count(), out);
-      case Input.FetchAsked asked -> onFetchAsked(asked, out);
-      case Input.TablesChanged changed -> onTables();
+      case Input.FetchRequested request -> onFetchRequested(request, out);
+      case Input.TablesChanged changed -> onValidatorSetsChanged();
       case Input.RoutesChanged routes -> acks.onRoutes(routes);
-      case Input.SourceRewound rewound -> beginAgain(held.executed());
+      case Input.SourceRewound rewound -> reset(held.executed());
     }
     checkInvariants();
   }
@@ -183,10 +183,10 @@ public final class StreamReceiver {
    * Handles a validator set change. Local peers keep their used-up fetch budgets if the
    * destination's members are unchanged.
    */
-  private void onTables() {
+  private void onValidatorSetsChanged() {
     List<ReplicaId> before = destination.replicas();
     ServeBudget served = serves;
-    beginAgain(progress.quacked());
+    reset(progress.quacked());
     if (destination.replicas().equals(before)) {
       serves = served;
     }
@@ -207,23 +207,23 @@ public final class StreamReceiver {
   private void onOffered(ReplicaId from, OfferedBundle bundle, Consumer<Effect.Receiver> out) {
     OfferVerdict verdict = check.check(from, bundle.header());
     long sequence = bundle.header().sequence();
-    int sender = source.indexOf(from).orElse(NOWHERE);
-    if (sender != NOWHERE
-        && !(verdict instanceof OfferVerdict.False)
+    int sender = source.indexOf(from).orElse(NO_INDEX);
+    if (sender != NO_INDEX
+        && !(verdict instanceof OfferVerdict.Invalid)
         && parameters.isLossTimeoutMeasured()
         && crossings.isNew(sender, sequence)) {
-      acks.onCrossed(from, sequence);
+      acks.onReceivedFromSource(from, sequence);
     }
     switch (verdict) {
       case OfferVerdict.Wanted wanted -> verify(from, bundle, Stage.VERIFYING, out);
       case OfferVerdict.Held isHeld -> relay(from, bundle, out);
-      case OfferVerdict.Useless useless -> {}
-      case OfferVerdict.False(PeerFault fault) -> out.accept(new Effect.PeerFaulted(from, fault));
+      case OfferVerdict.Premature useless -> {}
+      case OfferVerdict.Invalid(PeerFault fault) -> out.accept(new Effect.PeerFaulted(from, fault));
     }
   }
 
   /** Returns whether the sender belongs to the source chain, as opposed to being a local peer. */
-  private boolean hasCrossed(ReplicaId from) {
+  private boolean isFromSource(ReplicaId from) {
     return from.rsm().equals(source.rsm());
   }
 
@@ -241,7 +241,7 @@ public final class StreamReceiver {
   private void relay(ReplicaId from, OfferedBundle bundle, Consumer<Effect.Receiver> out) {
     long sequence = bundle.header().sequence();
     boolean isUseful =
-        hasCrossed(from)
+        isFromSource(from)
             && destination.size() > 1
             && sequence > Math.max(held.executed(), progress.quacked());
     if (isUseful
@@ -289,7 +289,7 @@ public final class StreamReceiver {
         held.hold(bundle.header());
         acks.onDurable(bundle, isByFirstPair(journaled.from(), bundle.header()));
         serves.onHeld(1);
-        if (hasCrossed(journaled.from())) {
+        if (isFromSource(journaled.from())) {
           broadcast(journaled.from(), bundle, out);
         }
       }
@@ -309,7 +309,8 @@ public final class StreamReceiver {
     relays.onBroadcast(bundle.sequence(), clock.now());
     // All former validators share one budget.
     int sender = source.indexOf(from).orElse(source.size());
-    if (crossings.takeBroadcast(sender, isInTurn(bundle.header())) && destination.size() > 1) {
+    if (crossings.takeBroadcast(sender, isFirstReceiver(bundle.header()))
+        && destination.size() > 1) {
       out.accept(new Effect.BroadcastBundle(bundle));
     }
   }
@@ -318,7 +319,7 @@ public final class StreamReceiver {
    * Returns whether this replica is the bundle's first receiver, by the schedule of the bundle's
    * epoch.
    */
-  private boolean isInTurn(BundleHeader header) {
+  private boolean isFirstReceiver(BundleHeader header) {
     return scheduleOf(header.epoch()).firstPair(header.sequence()).receiver() == self;
   }
 
@@ -382,9 +383,9 @@ public final class StreamReceiver {
       // it.
       return;
     }
-    int sender = source.indexOf(announced.replica()).orElse(NOWHERE);
-    if (sender == NOWHERE) {
-      acks.answerFormer(announced, out);
+    int sender = source.indexOf(announced.replica()).orElse(NO_INDEX);
+    if (sender == NO_INDEX) {
+      acks.respondToFormerValidator(announced, out);
       return;
     }
     long top = Math.min(announced.top(), C3bParameters.SEQUENCE_MAX);
@@ -415,21 +416,21 @@ public final class StreamReceiver {
     return !held.isHeld(sequence) && !pending.isPending(sequence);
   }
 
-  private void onFetchAsked(Input.FetchAsked asked, Consumer<Effect.Receiver> out) {
-    int peer = destination.indexOf(asked.peer()).orElse(NOWHERE);
-    if (peer == NOWHERE) {
+  private void onFetchRequested(Input.FetchRequested request, Consumer<Effect.Receiver> out) {
+    int peer = destination.indexOf(request.peer()).orElse(NO_INDEX);
+    if (peer == NO_INDEX) {
       return; // The requester is no longer a validator.
     }
-    long last = Math.min(held.highest(), asked.from() + asked.count() - 1L);
-    if (asked.from() < 1
-        || asked.count() < 1
-        || asked.count() > parameters.fetchBatchBundles()
-        || !serves.take(peer, clock.now())) {
-      out.accept(new Effect.PeerFaulted(asked.peer(), PeerFault.FLOOD));
-    } else if (peer != self && asked.from() <= last) {
-      int count = serves.takeBundles(peer, (int) (last - asked.from() + 1));
+    long last = Math.min(held.highest(), request.from() + request.count() - 1L);
+    if (request.from() < 1
+        || request.count() < 1
+        || request.count() > parameters.fetchBatchBundles()
+        || !serves.tryAcquireRequest(peer, clock.now())) {
+      out.accept(new Effect.PeerFaulted(request.peer(), PeerFault.FLOOD));
+    } else if (peer != self && request.from() <= last) {
+      int count = serves.takeBundles(peer, (int) (last - request.from() + 1));
       if (count > 0) {
-        out.accept(new Effect.ServeBundles(asked.peer(), asked.from(), count));
+        out.accept(new Effect.ServeBundles(request.peer(), request.from(), count));
       }
     }
   }
@@ -470,7 +471,7 @@ public final class StreamReceiver {
   }
 
   /** Returns the number of past broadcasts that are tracked to limit repeats ([G-4]). */
-  public int relaysRemembered() {
+  public int trackedRelays() {
     return relays.size();
   }
 

@@ -5,16 +5,16 @@ import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.base.Invariant;
 import dev.mallard.c3b.base.StepClock;
-import dev.mallard.c3b.loss.LossJudge;
+import dev.mallard.c3b.loss.LossDetector;
 import dev.mallard.c3b.quack.QuackSharing;
 import dev.mallard.c3b.quack.QuackTracker;
 import dev.mallard.c3b.schedule.Schedule;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
+import dev.mallard.c3b.send.AckPollSchedule;
 import dev.mallard.c3b.send.Announcer;
 import dev.mallard.c3b.send.OutboundBundle;
 import dev.mallard.c3b.send.OutboundWindow;
-import dev.mallard.c3b.send.Polls;
 import dev.mallard.c3b.send.ResendTurn;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.Quorum;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamSender {
   /** The index of a replica that is not in the newest validator set. */
-  private static final int NOWHERE = FormerSenders.SELF_GONE;
+  private static final int NO_INDEX = FormerSenders.SELF_GONE;
 
   private final StreamId stream;
   private final C3bParameters parameters;
@@ -75,11 +75,11 @@ public final class StreamSender {
   private Schedule schedule;
   private QuackTracker quacks;
   private OutboundWindow window;
-  private LossJudge losses;
+  private LossDetector losses;
   private Announcer announcer;
-  private PeersSeen seen;
-  private Walks walks;
-  private Polls polls;
+  private SuspectedPeers suspected;
+  private ResendOrders resendOrders;
+  private AckPollSchedule polls;
   private QuackSharing sharing;
   private SourceRequests requests;
 
@@ -129,31 +129,36 @@ public final class StreamSender {
     this.clock = new StepClock(parameters.pauseMillisMax());
     this.settledQuack = new SettledValue(parameters.announceMillis(), quackedDurable);
     this.top = quackedDurable;
-    begin(quackedDurable);
+    initialize(quackedDurable);
   }
 
   /**
    * Rebuilds the state that depends on the newest validator sets, keeping only the quack frontier.
    */
-  private void begin(long quacked) {
+  private void initialize(long quacked) {
     source = sources.newest();
     destination = destinations.newest();
-    self = source.indexOf(replica).orElse(NOWHERE);
+    self = source.indexOf(replica).orElse(NO_INDEX);
     quorum = new Quorum(destination);
     schedule = schedules.apply(source, destination);
     quacks = new QuackTracker(destination, quacked);
     window = new OutboundWindow(parameters.windowBundles(), parameters.windowBytes(), quacked);
-    losses = new LossJudge(parameters, schedule, window, clock, source, destination);
+    losses = new LossDetector(parameters, schedule, window, clock, source, destination);
     announcer =
         new Announcer(
             destination.size(),
             Math.max(self, 0),
             parameters.announceMillis(),
             parameters.heartbeatMillis());
-    seen = PeersSeen.of(down, source, destination);
-    walks =
-        new Walks(replica, sources, source, schedule, then -> schedules.apply(then, destination));
-    polls = new Polls(window, parameters);
+    suspected = SuspectedPeers.of(down, source, destination);
+    resendOrders =
+        new ResendOrders(
+            replica,
+            sources,
+            source,
+            schedule,
+            formerSet -> schedules.apply(formerSet, destination));
+    polls = new AckPollSchedule(window, parameters);
     sharing = new QuackSharing(parameters.ackIntervalMillis(), self);
     requests = new SourceRequests(parameters, destination, clock);
   }
@@ -174,9 +179,9 @@ public final class StreamSender {
       case Input.QuackShared shared -> onShared(shared, out);
       case Input.RoutesChanged changed -> routes = changed;
       case Input.PeersChanged changed -> onPeers(changed.down(), out);
-      case Input.TablesChanged changed -> onTables(out);
-      case Input.FetchAsked asked -> requests.onFetchAsked(asked, quacked(), out);
-      case Input.RenewalAsked asked -> requests.onRenewalAsked(asked, out);
+      case Input.TablesChanged changed -> onValidatorSetsChanged(out);
+      case Input.FetchRequested request -> requests.onFetchRequested(request, quacked(), out);
+      case Input.RenewalRequested requested -> requests.onRenewalRequested(requested, out);
     }
     checkInvariants();
   }
@@ -185,14 +190,14 @@ public final class StreamSender {
     isStarted = true;
     settledQuack.observe(quacked(), clock.now());
     // A former validator gets only the acks that it requests ([EPOCH-4]).
-    boolean hasNoAcks = self == NOWHERE;
+    boolean hasNoAcks = self == NO_INDEX;
     announcer.sendDue(
         clock.now(),
         !hasCollectors() && (hasNoAcks || top > quacked()),
         j -> hasNoAcks || quacks.cumulativeOf(j) < top,
         j -> sendAnnounce(j, out));
     if (hasCollectors()) {
-      long wanted = polls.take(clock.active(), losses.timeoutMillis(), this::turnOf);
+      long wanted = polls.takeIfDue(clock.active(), losses.timeoutMillis(), this::turnOf);
       IntStream.range(0, wanted == 0 ? 0 : destination.size())
           .filter(j -> quacks.cumulativeOf(j) < wanted)
           .forEach(j -> sendAnnounce(j, out));
@@ -205,7 +210,7 @@ public final class StreamSender {
    * no bundle, and keeps requesting acks from all destination replicas.
    */
   private boolean hasCollectors() {
-    return routes.hasCollectors() && self != NOWHERE;
+    return routes.hasCollectors() && self != NO_INDEX;
   }
 
   // --- certified bundles ---
@@ -225,7 +230,7 @@ public final class StreamSender {
                 top,
                 stream));
     top = bundle.sequence();
-    announcer.onNews(clock.now());
+    announcer.onProgress(clock.now());
     window.enqueue(bundle);
     admit(out);
   }
@@ -238,7 +243,7 @@ public final class StreamSender {
     for (CertifiedBundle next = window.takeAdmissible();
         next != null;
         next = window.takeAdmissible()) {
-      SendPair pair = carrier(next.sequence(), walks.firstPair(next));
+      SendPair pair = pairOrSubstitute(next.sequence(), resendOrders.firstPair(next));
       OutboundBundle bundle = new OutboundBundle(next, quorum, pair, clock.active());
       window.add(bundle);
       if (isStarted) {
@@ -258,11 +263,11 @@ public final class StreamSender {
    * already been sent, so they are treated as after a restart: the current validators resend them
    * only if they are lost.
    */
-  private void onTables(Consumer<Effect.Sender> out) {
-    List<CertifiedBundle> flight = window.flight();
+  private void onValidatorSetsChanged(Consumer<Effect.Sender> out) {
+    List<CertifiedBundle> flight = window.inFlightBundles();
     List<CertifiedBundle> waiting = window.waiting();
     boolean wasStarted = isStarted;
-    begin(quacked());
+    initialize(quacked());
     isStarted = false;
     flight.forEach(window::enqueue);
     admit(out);
@@ -280,14 +285,14 @@ public final class StreamSender {
    */
   private void onPeers(Set<ReplicaId> nowDown, Consumer<Effect.Sender> out) {
     down = nowDown;
-    seen = PeersSeen.of(down, source, destination);
+    suspected = SuspectedPeers.of(down, source, destination);
     for (long k = quacked() + 1; k <= window.last(); k++) {
       OutboundBundle bundle = window.get(k);
       if (bundle != null && bundle.round() == 0 && !bundle.isQuacked()) {
-        SendPair pair = carrier(k, bundle.pair());
+        SendPair pair = pairOrSubstitute(k, bundle.pair());
         if (!pair.equals(bundle.pair())) {
-          losses.onHeldUp(k);
-          bundle.onStandIn(pair);
+          losses.excludeFromSampling(k);
+          bundle.onSubstituted(pair);
           if (pair.sender() == self) {
             sendBundle(pair.receiver(), bundle, out);
           }
@@ -297,21 +302,21 @@ public final class StreamSender {
   }
 
   /** Returns the given pair, or its substitute if one of its replicas is suspected to be down. */
-  private SendPair carrier(long sequence, SendPair pair) {
-    return seen.isBroken(pair) ? seen.standIn(pair, schedule.pairs(sequence)) : pair;
+  private SendPair pairOrSubstitute(long sequence, SendPair pair) {
+    return suspected.isBroken(pair) ? suspected.substitute(pair, schedule.pairs(sequence)) : pair;
   }
 
   // --- acknowledgements ---
 
   private void onAck(Input.AckArrived ack, Consumer<Effect.Sender> out) {
-    int receiver = destination.indexOf(ack.replica()).orElse(NOWHERE);
-    if (receiver == NOWHERE || !destinations.isBelieved(destination.epoch())) {
+    int receiver = destination.indexOf(ack.replica()).orElse(NO_INDEX);
+    if (receiver == NO_INDEX || !destinations.isBelieved(destination.epoch())) {
       return; // The ack's signer is no longer a trusted validator.
     }
     long cumulative = Math.clamp(ack.cumulative(), 0, C3bParameters.SEQUENCE_MAX);
     long before = quacks.cumulativeOf(receiver);
     losses.onAck(receiver, ack.crossing());
-    if (hasCollectors() && !routes.released().contains(ack.replica())) {
+    if (hasCollectors() && !routes.legacyReplicas().contains(ack.replica())) {
       losses.onCollectedAck(receiver, ack.crossing(), self);
     } else {
       losses.onSweptAck(receiver, before, cumulative);
@@ -328,7 +333,7 @@ public final class StreamSender {
       losses.onMissing(receiver, cumulative, ack.phi(), bundle -> onLost(bundle, out));
     }
     if (quacks.cumulativeOf(receiver) < settledQuack.settled()) {
-      announcer.answer(receiver, clock.now(), j -> sendAnnounce(j, out));
+      announcer.respondToLagging(receiver, clock.now(), j -> sendAnnounce(j, out));
     }
   }
 
@@ -343,9 +348,9 @@ public final class StreamSender {
       boolean isShown = k <= cumulative || phi.isHeld((int) (k - cumulative - 1));
       OutboundBundle bundle = window.get(k);
       if (isShown && bundle != null && bundle.onHolder(receiver)) {
-        announcer.onNews(clock.now());
+        announcer.onProgress(clock.now());
         losses.onHeld(receiver, bundle);
-        if (bundle.isNewlyQuacked()) {
+        if (bundle.tryMarkQuacked()) {
           out.accept(new Effect.BundleQuacked(k));
         }
       }
@@ -371,7 +376,7 @@ public final class StreamSender {
   }
 
   private void shareIfDue(Consumer<Effect.Sender> out) {
-    if (sharing.take(quacked(), clock.now())) {
+    if (sharing.takeIfDue(quacked(), clock.now())) {
       out.accept(new Effect.ShareQuack(quacked(), quacks.proofs()));
     }
   }
@@ -391,7 +396,7 @@ public final class StreamSender {
       openRound(bundle, out);
       return;
     }
-    List<SendPair> due = turnOf(bundle).take(clock.active());
+    List<SendPair> due = turnOf(bundle).takeDuePairs(clock.active());
     if (!due.isEmpty()) {
       bundle.openRound(due.getLast(), clock.active());
       out.accept(new Effect.RoundOpened(bundle.sequence(), bundle.round()));
@@ -401,12 +406,16 @@ public final class StreamSender {
 
   private ResendTurn turnOf(OutboundBundle bundle) {
     return bundle.turn(() -> {
-      long bytes = window.flightBytes() + (destination.size() - 1L) * bundle.sizeBytes();
+      long bytes = window.inFlightBytes() + (destination.size() - 1L) * bundle.sizeBytes();
       long timeoutMax = parameters.lossTimeoutMillisMax();
       long timeout =
           Math.min(timeoutMax, losses.timeoutMillis() + ResendTurn.transferMillis(bytes));
       return new ResendTurn(
-          walks.walk(bundle.bundle()), self, bundle.certifiedAt() + timeout, timeout, timeoutMax);
+          resendOrders.resendOrder(bundle.bundle()),
+          self,
+          bundle.certifiedAt() + timeout,
+          timeout,
+          timeoutMax);
     });
   }
 
@@ -418,7 +427,8 @@ public final class StreamSender {
   private void openRound(OutboundBundle bundle, Consumer<Effect.Sender> out) {
     List<SendPair> pairs = bundle.pairs();
     SendPair pair =
-        bundle.openRound(pairs == null ? walks.walk(bundle.bundle()) : pairs, clock.active());
+        bundle.openRound(
+            pairs == null ? resendOrders.resendOrder(bundle.bundle()) : pairs, clock.active());
     out.accept(new Effect.RoundOpened(bundle.sequence(), bundle.round()));
     if (pair.sender() == self) {
       sendBundle(pair.receiver(), bundle, out);
@@ -474,7 +484,7 @@ public final class StreamSender {
         top,
         quacked(),
         inFlight(),
-        window.flightBytes(),
+        window.inFlightBytes(),
         window.waiting().size(),
         isWindowOpen(),
         IntStream.range(0, destination.size()).mapToObj(quacks::cumulativeOf).toList(),

@@ -21,17 +21,17 @@ public final class AckDigest {
    * The size of the digest cache, which must be a power of two. Caching pays off because replicas
    * acknowledge the same numbers at about the same time.
    */
-  private static final int REMEMBERED = 64;
+  private static final int CACHE_SIZE = 64;
 
-  private record Digested(StreamId stream, Epoch epoch, long cumulative, Hash32 digest) {
-    boolean isOf(StreamId other, Epoch otherEpoch, long otherCumulative) {
+  private record CachedDigest(StreamId stream, Epoch epoch, long cumulative, Hash32 digest) {
+    boolean matches(StreamId other, Epoch otherEpoch, long otherCumulative) {
       return cumulative == otherCumulative && epoch.equals(otherEpoch) && stream.equals(other);
     }
   }
 
   private final Hash32 domain;
-  private final AtomicReferenceArray<@Nullable Digested> remembered =
-      new AtomicReferenceArray<>(REMEMBERED);
+  private final AtomicReferenceArray<@Nullable CachedDigest> cache =
+      new AtomicReferenceArray<>(CACHE_SIZE);
 
   /** Creates a digest calculator for the streams of one source chain. */
   public AckDigest(RsmId source) {
@@ -40,12 +40,12 @@ public final class AckDigest {
 
   /** Returns the 32-byte digest to sign. Thread-safe. */
   public Hash32 of(StreamId stream, Epoch epoch, long cumulative) {
-    int slot = (int) cumulative & (REMEMBERED - 1);
-    Digested known = remembered.get(slot);
-    if (known == null || !known.isOf(stream, epoch, cumulative)) {
+    int slot = (int) cumulative & (CACHE_SIZE - 1);
+    CachedDigest known = cache.get(slot);
+    if (known == null || !known.matches(stream, epoch, cumulative)) {
       Hash32 digest = KeccakAccumulator.keccak(text(stream, epoch, cumulative));
-      known = new Digested(stream, epoch, cumulative, digest);
-      remembered.set(slot, known);
+      known = new CachedDigest(stream, epoch, cumulative, digest);
+      cache.set(slot, known);
     }
     return known.digest();
   }

@@ -20,18 +20,18 @@ public final class AttestationDigest {
    * The size of each cache, which must be a power of two. Caching pays off because all replicas
    * attest the same bundles at about the same time.
    */
-  private static final int REMEMBERED = 256;
+  private static final int CACHE_SIZE = 256;
 
   private final AttestationText text;
-  private final AtomicReferenceArray<@Nullable Digested> remembered =
-      new AtomicReferenceArray<>(REMEMBERED);
+  private final AtomicReferenceArray<@Nullable CachedDigest> digestCache =
+      new AtomicReferenceArray<>(CACHE_SIZE);
 
-  private final AtomicReferenceArray<@Nullable Attested> attested =
-      new AtomicReferenceArray<>(REMEMBERED);
+  private final AtomicReferenceArray<@Nullable CachedAttestation> attestationCache =
+      new AtomicReferenceArray<>(CACHE_SIZE);
 
-  private record Attested(BundleHeader header, Attestation attestation) {}
+  private record CachedAttestation(BundleHeader header, Attestation attestation) {}
 
-  private record Digested(Attestation attestation, Hash32 digest) {}
+  private record CachedDigest(Attestation attestation, Hash32 digest) {}
 
   /** Creates a digest calculator for one destination, using version 1 of the signing domain. */
   public AttestationDigest(RsmId destination, BridgeAddress inbox) {
@@ -49,22 +49,22 @@ public final class AttestationDigest {
 
   /** Returns the attestation that a replica signs for a bundle with this header. Thread-safe. */
   public Attestation attestation(BundleHeader header) {
-    int slot = (int) header.sequence() & (REMEMBERED - 1);
-    Attested known = attested.get(slot);
+    int slot = (int) header.sequence() & (CACHE_SIZE - 1);
+    CachedAttestation known = attestationCache.get(slot);
     if (known == null || !known.header().equals(header)) {
-      known = new Attested(header, Attestations.of(header));
-      attested.set(slot, known);
+      known = new CachedAttestation(header, Attestations.of(header));
+      attestationCache.set(slot, known);
     }
     return known.attestation();
   }
 
   /** Returns the 32-byte digest to sign. Thread-safe. */
   public Hash32 of(Attestation attestation) {
-    int slot = (int) attestation.sequence() & (REMEMBERED - 1);
-    Digested known = remembered.get(slot);
+    int slot = (int) attestation.sequence() & (CACHE_SIZE - 1);
+    CachedDigest known = digestCache.get(slot);
     if (known == null || !known.attestation().equals(attestation)) {
-      known = new Digested(attestation, KeccakAccumulator.keccak(text(attestation)));
-      remembered.set(slot, known);
+      known = new CachedDigest(attestation, KeccakAccumulator.keccak(text(attestation)));
+      digestCache.set(slot, known);
     }
     return known.digest();
   }

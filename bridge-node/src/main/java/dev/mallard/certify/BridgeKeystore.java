@@ -93,7 +93,8 @@ public final class BridgeKeystore {
       for (Bytes password : passwords) {
         byte[] derived = derive(keystore, crypto.getKdfparams(), password.toArray());
         if (mac(derived, secret).equals(Hash32.fromHex("0x" + crypto.getMac()))) {
-          return checked(keystore, file, BridgeKey.of(scheme, decrypt(crypto, derived, secret)));
+          return verifyAddress(
+              keystore, file, BridgeKey.of(scheme, decrypt(crypto, derived, secret)));
         }
       }
       throw new IOException(
@@ -112,7 +113,7 @@ public final class BridgeKeystore {
    * Returns the key after checking it against the address in the keystore, if there is one. The MAC
    * does not cover the IV, and a corrupt IV decrypts to a different but valid key.
    */
-  private static BridgeKey checked(Path keystore, WalletFile file, BridgeKey key)
+  private static BridgeKey verifyAddress(Path keystore, WalletFile file, BridgeKey key)
       throws IOException {
     String named = Objects.requireNonNullElse(file.getAddress(), "").replaceFirst("^0[xX]", "");
     if (!named.isEmpty() && !key.address().toHex().equalsIgnoreCase("0x" + named)) {
@@ -185,31 +186,32 @@ public final class BridgeKeystore {
     return cipher;
   }
 
-  private static byte[] derive(Path keystore, Object asked, byte[] password) throws IOException {
-    if (asked instanceof WalletFile.ScryptKdfParams scrypt) {
+  private static byte[] derive(Path keystore, Object kdfParams, byte[] password)
+      throws IOException {
+    if (kdfParams instanceof WalletFile.ScryptKdfParams scrypt) {
       double blocks = (double) scrypt.getR() * scrypt.getP();
       checkWork(keystore, blocks, SCRYPT_BLOCKS_MAX, "scrypt with r · p");
       checkWork(keystore, blocks * scrypt.getN(), SCRYPT_WORK_MAX, "scrypt with n · r · p");
       return new Scrypt(scrypt.getN(), scrypt.getR(), scrypt.getP())
           .derive(password, HexFormat.of().parseHex(scrypt.getSalt()), DERIVED_BYTES);
     }
-    WalletFile.Aes128CtrKdfParams pbkdf2 = (WalletFile.Aes128CtrKdfParams) asked;
+    WalletFile.Aes128CtrKdfParams pbkdf2 = (WalletFile.Aes128CtrKdfParams) kdfParams;
     checkWork(keystore, pbkdf2.getC(), PBKDF2_ROUNDS_MAX, "pbkdf2 with c");
     return Scrypt.pbkdf2(
         password, HexFormat.of().parseHex(pbkdf2.getSalt()), pbkdf2.getC(), DERIVED_BYTES);
   }
 
-  private static void checkWork(Path keystore, double asked, int most, String name)
+  private static void checkWork(Path keystore, double requested, int max, String name)
       throws IOException {
-    if (asked > most) {
+    if (requested > max) {
       throw new IOException(
           String.format(
               Locale.ROOT,
               "keystore %s would take too long to open (%s = %.0f, at most %d); encrypt the key again as geth does, with scrypt n = 262144, r = 8, p = 1",
               keystore,
               name,
-              asked,
-              most));
+              requested,
+              max));
     }
   }
 

@@ -16,22 +16,22 @@ public interface BridgeSigner {
    * Signs the keccak256 hash of a message. This may block for the duration of a remote call.
    *
    * @param text the message itself, never its hash, because a remote signer does its own hashing
-   * @throws SignerAwayException if the signer is unavailable
+   * @throws SignerUnavailableException if the signer is unavailable
    */
   Signature sign(byte[] text);
 
   /**
    * Checks that the signer works. Any message signed for this check has no meaning in the protocol.
    *
-   * @throws SignerAwayException if the signer is unavailable
+   * @throws SignerUnavailableException if the signer is unavailable
    */
-  default void tryOut() {}
+  default void probe() {}
 
   /**
    * Returns the reason why signing currently fails, worded for an operator, or empty if no failure
    * is known.
    */
-  default Optional<String> trouble() {
+  default Optional<String> failureReason() {
     return Optional.empty();
   }
 }

@@ -22,7 +22,7 @@ public sealed interface BundleVerdict {
    * The validator set that certified the bundle is no longer trusted, or is not known yet. The
    * current validators may re-sign the bundle ([EPOCH-8]).
    */
-  record Unbelieved() implements BundleVerdict {}
+  record Untrusted() implements BundleVerdict {}
 
   /** The bundle is invalid, and {@code fault} names the first check that failed. */
   record Refused(PeerFault fault) implements BundleVerdict {}

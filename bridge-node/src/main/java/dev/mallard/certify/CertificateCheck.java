@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * certificate ([CERT-4]). Thread-safe.
  */
 public final class CertificateCheck {
-  private static final int REMEMBERED = 256;
+  private static final int CACHE_SIZE = 256;
 
   /**
    * One cache entry. Its lock makes a second certificate wait until the first has been verified.
@@ -23,7 +23,7 @@ public final class CertificateCheck {
   }
 
   private final CertificateVerifier verifier;
-  private final List<Slot> slots = Stream.generate(Slot::new).limit(REMEMBERED).toList();
+  private final List<Slot> slots = Stream.generate(Slot::new).limit(CACHE_SIZE).toList();
 
   public CertificateCheck(CertificateVerifier verifier) {
     this.verifier = verifier;
@@ -31,10 +31,10 @@ public final class CertificateCheck {
 
   /**
    * Returns whether the validator set that must sign the attestation is known and trusted; see
-   * {@link CertificateVerifier#isJudged}.
+   * {@link CertificateVerifier#hasTrustedSigners}.
    */
-  public boolean isJudged(Attestation said) {
-    return verifier.isJudged(said);
+  public boolean hasTrustedSigners(Attestation attestation) {
+    return verifier.hasTrustedSigners(attestation);
   }
 
   /**
@@ -63,6 +63,6 @@ public final class CertificateCheck {
   }
 
   private Slot slot(Certificate certificate) {
-    return slots.get(Math.floorMod(certificate.attestation().sequence(), REMEMBERED));
+    return slots.get(Math.floorMod(certificate.attestation().sequence(), CACHE_SIZE));
   }
 }

@@ -31,7 +31,7 @@ import java.util.Set;
  * OfferedBundle} becomes a {@link CertifiedBundle}. Thread-safe.
  */
 public final class CertificateVerifier {
-  private static final int REMEMBERED_MAX = 4096;
+  private static final int CACHE_SIZE = 4096;
 
   private final StakeTables source;
   private final AttestationDigest digests;
@@ -43,7 +43,7 @@ public final class CertificateVerifier {
    * peer sends them. Rejected certificates are not cached, because a Byzantine peer could use them
    * to exhaust memory.
    */
-  private final Set<Hash32> valid = Collections.newSetFromMap(BoundedMap.lru(REMEMBERED_MAX));
+  private final Set<Hash32> valid = Collections.newSetFromMap(BoundedMap.lru(CACHE_SIZE));
 
   /** Creates a verifier that checks certificates against the source's validator sets. */
   public CertificateVerifier(
@@ -65,16 +65,16 @@ public final class CertificateVerifier {
       return new BundleVerdict.Refused(PeerFault.UNKNOWN_EPOCH);
     }
     Optional<List<OutboxEntry>> entries = decode(offered);
-    if (entries.isEmpty() || !isHashChainWhole(header, entries.get())) {
+    if (entries.isEmpty() || !isHashChainValid(header, entries.get())) {
       return new BundleVerdict.Refused(PeerFault.BROKEN_HASH_CHAIN);
     }
     Certificate certificate = offered.proof();
-    Attestation said = certificate.attestation();
-    if (!isAbout(header, said)) {
+    Attestation attestation = certificate.attestation();
+    if (!matchesHeader(header, attestation)) {
       return new BundleVerdict.Refused(PeerFault.BAD_CERTIFICATE);
     }
-    if (!isJudged(said)) {
-      return new BundleVerdict.Unbelieved();
+    if (!hasTrustedSigners(attestation)) {
+      return new BundleVerdict.Untrusted();
     }
     if (!isValid(certificate)) {
       return new BundleVerdict.Refused(PeerFault.BAD_CERTIFICATE);
@@ -90,8 +90,8 @@ public final class CertificateVerifier {
   public Optional<List<OutboxEntry>> consistentEntries(OfferedBundle offered) {
     return decode(offered)
         .filter(entries ->
-            isHashChainWhole(offered.header(), entries)
-                && isAbout(offered.header(), offered.proof().attestation()));
+            isHashChainValid(offered.header(), entries)
+                && matchesHeader(offered.header(), offered.proof().attestation()));
   }
 
   /** Returns a verifier like this one that trusts only the given validator set. */
@@ -103,15 +103,16 @@ public final class CertificateVerifier {
    * Returns whether the attestation is for this header, either in the header's epoch or re-signed
    * in a later one ([EPOCH-8]).
    */
-  private boolean isAbout(BundleHeader header, Attestation said) {
+  private boolean matchesHeader(BundleHeader header, Attestation attestation) {
     Attestation first = digests.attestation(header);
-    return said.equals(first)
-        || (said.epoch().compareTo(header.epoch()) > 0 && said.equals(first.in(said.epoch())));
+    return attestation.equals(first)
+        || (attestation.epoch().compareTo(header.epoch()) > 0
+            && attestation.equals(first.withEpoch(attestation.epoch())));
   }
 
   /** Returns whether the validator set that must sign the attestation is known and trusted. */
-  public boolean isJudged(Attestation said) {
-    return source.signers(said.epoch(), said.sequence()).isPresent();
+  public boolean hasTrustedSigners(Attestation attestation) {
+    return source.signers(attestation.epoch(), attestation.sequence()).isPresent();
   }
 
   /**
@@ -119,12 +120,12 @@ public final class CertificateVerifier {
    * their signatures are valid ([CERT-2]).
    */
   public boolean isValid(Certificate certificate) {
-    Attestation said = certificate.attestation();
-    StakeTable table = source.signers(said.epoch(), said.sequence()).orElse(null);
+    Attestation attestation = certificate.attestation();
+    StakeTable table = source.signers(attestation.epoch(), attestation.sequence()).orElse(null);
     if (table == null || !hasStake(table, certificate.signers())) {
       return false;
     }
-    Hash32 statement = digests.of(said);
+    Hash32 statement = digests.of(attestation);
     Hash32 digest = digest(statement, certificate);
     synchronized (valid) {
       if (valid.contains(digest)) {
@@ -182,7 +183,7 @@ public final class CertificateVerifier {
     return EntriesCodec.decode(offered.body().encoded(), header.firstIndex(), header.entryCount());
   }
 
-  private boolean isHashChainWhole(BundleHeader header, List<OutboxEntry> entries) {
+  private boolean isHashChainValid(BundleHeader header, List<OutboxEntry> entries) {
     Hash32 acc = header.accBefore();
     for (OutboxEntry entry : entries) {
       acc = accumulator.extend(header.stream(), acc, entry);

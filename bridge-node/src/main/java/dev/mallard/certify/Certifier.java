@@ -34,21 +34,21 @@ public final class Certifier {
    * The initial delay before the attestations of uncertified bundles are resent. It doubles with
    * each resend.
    */
-  private static final long RETELL_MILLIS_MIN = 500;
+  private static final long RESEND_MILLIS_MIN = 500;
 
-  private static final long RETELL_MILLIS_MAX = 8_000;
+  private static final long RESEND_MILLIS_MAX = 8_000;
 
   private final StakeTables tables;
   private final ReplicaId self;
   private final int windowBundles;
   private final NavigableMap<Long, PendingCertificate> pending = new TreeMap<>();
   private final Collectors collectors;
-  private final Conflicts conflicts;
+  private final ConflictDetector conflicts;
   private long quacked;
   private long builtUpTo;
   private long certified;
-  private long retellAtMillis;
-  private long retellMillis = RETELL_MILLIS_MIN;
+  private long resendAtMillis;
+  private long resendMillis = RESEND_MILLIS_MIN;
 
   /** The signers of the epoch of the most recently built bundle. */
   private EpochSigners signers;
@@ -70,7 +70,7 @@ public final class Certifier {
     this.certified = quacked;
     this.quacked = quacked;
     this.collectors = new Collectors(self, routing, tables.newest());
-    this.conflicts = new Conflicts(pending, collectors, this::peers);
+    this.conflicts = new ConflictDetector(pending, collectors, this::peers);
     this.signers = new EpochSigners(tables.newest());
   }
 
@@ -82,13 +82,14 @@ public final class Certifier {
     switch (input) {
       case CertifyInput.BundleDurable built -> onBuilt(nowMillis, built, out);
       case CertifyInput.Signed signed -> onSigned(nowMillis, signed.signed(), out);
-      case CertifyInput.AttestationArrived said ->
-          onAttestation(nowMillis, said.replica(), said.signed(), out);
-      case CertifyInput.CertificateArrived made ->
-          onCertificate(nowMillis, made.replica(), made.certificate(), out);
+      case CertifyInput.AttestationArrived arrived ->
+          onAttestation(nowMillis, arrived.replica(), arrived.signed(), out);
+      case CertifyInput.CertificateArrived created ->
+          onCertificate(nowMillis, created.replica(), created.certificate(), out);
       case CertifyInput.ConflictArrived relayed ->
           onConflict(relayed.signer(), relayed.statements(), out);
-      case CertifyInput.PeerConnected peer -> tellAll(peer.replica(), bundle -> true, out);
+      case CertifyInput.PeerConnected peer ->
+          sendPendingAttestations(peer.replica(), bundle -> true, out);
       case CertifyInput.Quacked frontier -> onQuacked(frontier.sequence(), out);
       case CertifyInput.Tick tick -> onTick(nowMillis, out);
     }
@@ -111,7 +112,7 @@ public final class Certifier {
    * Returns the number of bundles with state in memory: those built locally, attested by peers, or
    * recently certified.
    */
-  public int remembered() {
+  public int trackedBundles() {
     return pending.size();
   }
 
@@ -125,11 +126,13 @@ public final class Certifier {
     if (oldest == null || !oldest.isBuilt()) {
       return List.of();
     }
-    Route route = oldest.route();
-    if (route.stage != Route.Stage.EVERYBODY) {
-      return route.collectors.subList(0, Math.max(1, route.asked));
+    AttestationRoute route = oldest.route();
+    if (route.stage != AttestationRoute.Stage.EVERYBODY) {
+      return route.collectors.subList(0, Math.max(1, route.coveredCount));
     }
-    return tables.newest().replicas().stream().filter(i -> oldest.said(i).isEmpty()).toList();
+    return tables.newest().replicas().stream()
+        .filter(i -> oldest.attestationFrom(i).isEmpty())
+        .toList();
   }
 
   /**
@@ -158,8 +161,8 @@ public final class Certifier {
       return;
     }
     if (uncertified() == 0) {
-      retellMillis = RETELL_MILLIS_MIN;
-      retellAtMillis = nowMillis + retellMillis;
+      resendMillis = RESEND_MILLIS_MIN;
+      resendAtMillis = nowMillis + resendMillis;
     }
     builtUpTo = header.sequence();
     if (!signers.epoch().equals(header.epoch())) {
@@ -167,7 +170,7 @@ public final class Certifier {
       signers = new EpochSigners(table);
       collectors.onEpoch(table);
     }
-    PendingCertificate bundle = at(header.sequence());
+    PendingCertificate bundle = getOrCreate(header.sequence());
     bundle.onBuilt(header, built.body(), signers, collectors.newRoute(header.sequence()));
     built.certificate().ifPresent(bundle::onCertificate);
     Attestation own = bundle.attestation().orElseThrow();
@@ -176,11 +179,11 @@ public final class Certifier {
         .disagreeing()
         .forEach((replica, theirs) -> {
           out.accept(new CertifyEffect.Disagreement(replica, own, theirs));
-          if (!bundle.isMine(theirs)) {
-            conflicts.relay(replica, bundle, bundle.said(replica).orElseThrow(), out);
+          if (!bundle.matchesLocal(theirs)) {
+            conflicts.relay(replica, bundle, bundle.attestationFrom(replica).orElseThrow(), out);
           }
         });
-    bundle.certificate().ifPresent(made -> contradict(own, made, out));
+    bundle.certificate().ifPresent(certificate -> reportDisagreement(own, certificate, out));
     if (bundle.matchingCertificate().isEmpty()) {
       out.accept(new CertifyEffect.Sign(own));
     }
@@ -193,7 +196,7 @@ public final class Certifier {
     if (bundle == null || !bundle.onOwn(signed)) {
       return;
     }
-    Route route = bundle.route();
+    AttestationRoute route = bundle.route();
     if (!route.hasCollectors() || bundle.isRenewal(signed.attestation())) {
       send(peers(), signed, out);
     } else {
@@ -223,15 +226,15 @@ public final class Certifier {
     if (settled != null) {
       onLateAttestation(replica, settled, signed, out);
     }
-    if (sequence <= certified || (!replica.equals(self) && isTooFar(sequence))) {
+    if (sequence <= certified || (!replica.equals(self) && isTooFarAhead(sequence))) {
       return;
     }
-    PendingCertificate bundle = at(sequence);
+    PendingCertificate bundle = getOrCreate(sequence);
     conflicts.compare(replica, bundle, signed, out);
-    if (bundle.said(replica).isPresent()) {
+    if (bundle.attestationFrom(replica).isPresent()) {
       return;
     }
-    note(replica, bundle, signed, out);
+    recordAttestation(replica, bundle, signed, out);
     bundle
         .attestation()
         .filter(own -> !own.equals(theirs))
@@ -251,19 +254,20 @@ public final class Certifier {
       SignedAttestation signed,
       Consumer<CertifyEffect> out) {
     conflicts.compare(replica, bundle, signed, out);
-    Attestation said = signed.attestation();
+    Attestation attestation = signed.attestation();
     boolean isRepeated = bundle.isRepeated(replica);
-    if (bundle.said(replica).isEmpty()) {
-      note(replica, bundle, signed, out);
+    if (bundle.attestationFrom(replica).isEmpty()) {
+      recordAttestation(replica, bundle, signed, out);
     }
-    Route route = bundle.route();
+    AttestationRoute route = bundle.route();
     boolean isOwed =
         !route.isShared && route.collectors.contains(self) && collectors.isCollecting(replica);
     if (!replica.equals(self) && (isRepeated || isOwed)) {
       bundle
           .certificate()
-          .filter(made -> made.attestation().in(said.epoch()).equals(said))
-          .ifPresent(made -> out.accept(new CertifyEffect.SendCertificate(replica, made)));
+          .filter(certificate ->
+              certificate.attestation().withEpoch(attestation.epoch()).equals(attestation))
+          .ifPresent(created -> out.accept(new CertifyEffect.SendCertificate(replica, created)));
     }
   }
 
@@ -271,13 +275,13 @@ public final class Certifier {
    * Records a replica's first attestation for a bundle, and relays it if it differs from the local
    * one.
    */
-  private void note(
+  private void recordAttestation(
       ReplicaId replica,
       PendingCertificate bundle,
       SignedAttestation signed,
       Consumer<CertifyEffect> out) {
     bundle.onAttested(replica, signed);
-    if (!bundle.isMine(signed.attestation())) {
+    if (!bundle.matchesLocal(signed.attestation())) {
       conflicts.relay(replica, bundle, signed, out);
     }
   }
@@ -296,9 +300,9 @@ public final class Certifier {
       return;
     }
     conflicts.compareByCount(signer, signed, out);
-    if (pending.containsKey(sequence) || (sequence > certified && !isTooFar(sequence))) {
-      conflicts.compare(signer, at(sequence), signed, out);
-      at(sequence).onRelayed(signer, signed);
+    if (pending.containsKey(sequence) || (sequence > certified && !isTooFarAhead(sequence))) {
+      conflicts.compare(signer, getOrCreate(sequence), signed, out);
+      getOrCreate(sequence).onRelayed(signer, signed);
     }
   }
 
@@ -306,7 +310,7 @@ public final class Certifier {
    * Returns whether a bundle is too far ahead to buffer its attestations and certificates. A
    * locally built bundle with collectors never is, because collectors send a certificate only once.
    */
-  private boolean isTooFar(long sequence) {
+  private boolean isTooFarAhead(long sequence) {
     if (sequence <= certified + windowBundles) {
       return false;
     }
@@ -320,35 +324,35 @@ public final class Certifier {
    * collectors, would limit the stream to one bundle per network delay.
    */
   private void collect(long nowMillis, PendingCertificate bundle, Consumer<CertifyEffect> out) {
-    Route route = bundle.route();
+    AttestationRoute route = bundle.route();
     if (!route.hasCollectors() || bundle.matchingCertificate().isPresent()) {
       return;
     }
-    Certificate made = bundle.assemble().orElse(null);
-    if (made == null) {
+    Certificate certificate = bundle.assemble().orElse(null);
+    if (certificate == null) {
       return;
     }
-    bundle.onCertificate(made);
-    collectors.onCertificate(route, made.attestation().sequence(), self, nowMillis);
+    bundle.onCertificate(certificate);
+    collectors.onCertificate(route, certificate.attestation().sequence(), self, nowMillis);
     if (route.collectors.contains(self)) {
       route.isShared = true;
       peers()
           .filter(collectors::isCollecting)
-          .forEach(peer -> out.accept(new CertifyEffect.SendCertificate(peer, made)));
+          .forEach(peer -> out.accept(new CertifyEffect.SendCertificate(peer, certificate)));
     }
   }
 
   private void onCertificate(
       long nowMillis, ReplicaId from, Certificate certificate, Consumer<CertifyEffect> out) {
-    collectors.onHeard(from);
+    collectors.clearSuspicion(from);
     long sequence = certificate.attestation().sequence();
-    if (sequence <= certified || isTooFar(sequence)) {
+    if (sequence <= certified || isTooFarAhead(sequence)) {
       return;
     }
-    PendingCertificate bundle = at(sequence);
+    PendingCertificate bundle = getOrCreate(sequence);
     if (bundle.matchingCertificate().isEmpty()) {
       bundle.onCertificate(certificate);
-      bundle.attestation().ifPresent(own -> contradict(own, certificate, out));
+      bundle.attestation().ifPresent(own -> reportDisagreement(own, certificate, out));
       if (bundle.matchingCertificate().isPresent()) {
         collectors.onCertificate(bundle.route(), sequence, from, nowMillis);
       }
@@ -361,9 +365,10 @@ public final class Certifier {
    * attestation. The signers hold more stake than can be Byzantine, so in that case this replica's
    * own chain node is wrong.
    */
-  private void contradict(Attestation own, Certificate certificate, Consumer<CertifyEffect> out) {
+  private void reportDisagreement(
+      Attestation own, Certificate certificate, Consumer<CertifyEffect> out) {
     Attestation theirs = certificate.attestation();
-    if (!theirs.equals(own.in(theirs.epoch()))) {
+    if (!theirs.equals(own.withEpoch(theirs.epoch()))) {
       StakeTable table = tables.of(theirs.epoch()).orElseThrow();
       certificate.signers().stream()
           .mapToObj(table::replica)
@@ -379,8 +384,8 @@ public final class Certifier {
     for (PendingCertificate next = pending.get(certified + 1);
         next != null && next.isBuilt();
         next = pending.get(certified + 1)) {
-      Optional<Certificate> made = next.matchingCertificate();
-      Optional<Certificate> certificate = made.isPresent() ? made : next.assemble();
+      Optional<Certificate> existing = next.matchingCertificate();
+      Optional<Certificate> certificate = existing.isPresent() ? existing : next.assemble();
       if (certificate.isEmpty()) {
         return;
       }
@@ -419,8 +424,8 @@ public final class Certifier {
     if (uncertified() == 0) {
       return;
     }
-    if (nowMillis >= retellAtMillis) {
-      retell(nowMillis, out);
+    if (nowMillis >= resendAtMillis) {
+      resendAttestations(nowMillis, out);
     }
     pending
         .tailMap(certified, false)
@@ -433,17 +438,17 @@ public final class Certifier {
         });
   }
 
-  private void retell(long nowMillis, Consumer<CertifyEffect> out) {
+  private void resendAttestations(long nowMillis, Consumer<CertifyEffect> out) {
     peers()
         .forEach(peer -> {
           boolean isDirect = collectors.isDirect(peer);
-          tellAll(peer, bundle -> isDirect || isOverdue(bundle), out);
+          sendPendingAttestations(peer, bundle -> isDirect || isOverdue(bundle), out);
         });
-    if (retellMillis == RETELL_MILLIS_MAX) {
+    if (resendMillis == RESEND_MILLIS_MAX) {
       renew(out);
     }
-    retellMillis = Math.min(2 * retellMillis, RETELL_MILLIS_MAX);
-    retellAtMillis = nowMillis + retellMillis;
+    resendMillis = Math.min(2 * resendMillis, RESEND_MILLIS_MAX);
+    resendAtMillis = nowMillis + resendMillis;
   }
 
   /**
@@ -452,15 +457,15 @@ public final class Certifier {
    * certificates once it trusts the current validator set.
    */
   private void renew(Consumer<CertifyEffect> out) {
-    Epoch present = tables.newest().epoch();
+    Epoch current = tables.newest().epoch();
     pending
         .tailMap(certified, false)
         .values()
         .forEach(bundle ->
             bundle
                 .attestation()
-                .filter(own -> bundle.isRenewalDue(present))
-                .ifPresent(own -> out.accept(new CertifyEffect.Sign(own.in(present)))));
+                .filter(own -> bundle.isRenewalDue(current))
+                .ifPresent(own -> out.accept(new CertifyEffect.Sign(own.withEpoch(current)))));
   }
 
   /**
@@ -468,22 +473,23 @@ public final class Certifier {
    * no collectors or all of them have failed.
    */
   private static boolean isOverdue(PendingCertificate bundle) {
-    Route route = bundle.route();
+    AttestationRoute route = bundle.route();
     return !route.hasCollectors()
-        || (route.stage == Route.Stage.EVERYBODY && bundle.matchingCertificate().isEmpty());
+        || (route.stage == AttestationRoute.Stage.EVERYBODY
+            && bundle.matchingCertificate().isEmpty());
   }
 
-  private void tellAll(
-      ReplicaId replica, Predicate<PendingCertificate> which, Consumer<CertifyEffect> out) {
+  private void sendPendingAttestations(
+      ReplicaId replica, Predicate<PendingCertificate> filter, Consumer<CertifyEffect> out) {
     pending.tailMap(certified, false).values().stream()
-        .filter(which)
+        .filter(filter)
         .forEach(bundle ->
             bundle
                 .allOwn()
                 .forEach(signed -> out.accept(new CertifyEffect.SendAttestation(replica, signed))));
   }
 
-  private PendingCertificate at(long sequence) {
+  private PendingCertificate getOrCreate(long sequence) {
     return pending.computeIfAbsent(sequence, ignored -> new PendingCertificate());
   }
 }

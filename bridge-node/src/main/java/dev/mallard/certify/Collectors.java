@@ -1,6 +1,6 @@
 package dev.mallard.certify;
 
-import dev.mallard.certify.Route.Stage;
+import dev.mallard.certify.AttestationRoute.Stage;
 import dev.mallard.certify.Routing.Link;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Collectors {
   /** The number of unsuspected collectors that receive an attestation immediately. */
-  public static final int FIRST = 2;
+  public static final int FIRST_STAGE_SIZE = 2;
 
   /** The minimum timeout before an attestation is sent to more collectors. */
   public static final long TIMEOUT_MILLIS_MIN = 250;
 
-  private static final int SECOND = 4;
+  private static final int SECOND_STAGE_SIZE = 4;
   private static final long TIMEOUT_MILLIS_INITIAL = 400;
   private static final long TIMEOUT_MILLIS_MAX = 4_000;
 
@@ -41,7 +41,7 @@ public final class Collectors {
    * The minimum wait before an attestation is sent to all peers, which takes a quadratic number of
    * messages.
    */
-  private static final long EVERYBODY_MILLIS_MIN = 1_000;
+  private static final long ALL_PEERS_WAIT_MILLIS_MIN = 1_000;
 
   private final ReplicaId self;
   private final Routing routing;
@@ -75,8 +75,8 @@ public final class Collectors {
     return order != null;
   }
 
-  Route newRoute(long sequence) {
-    return new Route(order == null ? List.of() : order.of(sequence));
+  AttestationRoute newRoute(long sequence) {
+    return new AttestationRoute(order == null ? List.of() : order.of(sequence));
   }
 
   boolean isCollecting(ReplicaId peer) {
@@ -91,10 +91,10 @@ public final class Collectors {
    * Starts a bundle's route, and returns the collectors that receive this replica's attestation as
    * soon as it is signed.
    */
-  List<ReplicaId> start(Route route, long nowMillis) {
+  List<ReplicaId> start(AttestationRoute route, long nowMillis) {
     route.sentAtMillis = nowMillis;
-    List<ReplicaId> added = extend(route, Stage.FIRST, FIRST, nowMillis);
-    route.first = route.asked;
+    List<ReplicaId> added = extend(route, Stage.FIRST, FIRST_STAGE_SIZE, nowMillis);
+    route.firstStageCount = route.coveredCount;
     return added;
   }
 
@@ -103,10 +103,10 @@ public final class Collectors {
    * additional recipients of this replica's attestation. The result is usually empty.
    */
   List<ReplicaId> widen(
-      Route route, long sequence, long nowMillis, Supplier<Stream<ReplicaId>> peers) {
+      AttestationRoute route, long sequence, long nowMillis, Supplier<Stream<ReplicaId>> peers) {
     long wait =
         route.stage == Stage.ALL_COLLECTORS
-            ? Math.max(EVERYBODY_MILLIS_MIN, 2 * timeoutMillis)
+            ? Math.max(ALL_PEERS_WAIT_MILLIS_MIN, 2 * timeoutMillis)
             : timeoutMillis;
     // While certificates arrive in order, this bundle is merely queued, and more messages would
     // delay it further.
@@ -116,7 +116,7 @@ public final class Collectors {
     }
     return switch (route.stage) {
       case UNSENT, EVERYBODY -> List.of();
-      case FIRST -> extend(route, Stage.SECOND, SECOND, nowMillis);
+      case FIRST -> extend(route, Stage.SECOND, SECOND_STAGE_SIZE, nowMillis);
       case SECOND -> extend(route, Stage.ALL_COLLECTORS, route.collectors.size(), nowMillis);
       case ALL_COLLECTORS -> {
         route.stage = Stage.EVERYBODY;
@@ -125,22 +125,25 @@ public final class Collectors {
     };
   }
 
-  private List<ReplicaId> extend(Route route, Stage next, int unsuspected, long nowMillis) {
-    int from = route.asked;
+  private List<ReplicaId> extend(
+      AttestationRoute route, Stage next, int unsuspected, long nowMillis) {
+    int from = route.coveredCount;
     int left = unsuspected;
-    while (left > 0 && route.asked < route.collectors.size()) {
-      ReplicaId collector = route.collectors.get(route.asked++);
+    while (left > 0 && route.coveredCount < route.collectors.size()) {
+      ReplicaId collector = route.collectors.get(route.coveredCount++);
       if (collector.equals(self) || (isCollecting(collector) && !suspects.contains(collector))) {
         left--;
       }
     }
     route.stage = next;
     route.widenedAtMillis = nowMillis;
-    return route.collectors.subList(from, route.asked).stream().filter(this::isCollecting).toList();
+    return route.collectors.subList(from, route.coveredCount).stream()
+        .filter(this::isCollecting)
+        .toList();
   }
 
   /** Clears any suspicion of a peer that has sent a certificate, even a redundant one. */
-  void onHeard(ReplicaId peer) {
+  void clearSuspicion(ReplicaId peer) {
     suspects.remove(peer);
   }
 
@@ -148,10 +151,10 @@ public final class Collectors {
    * Records a bundle's first certificate, from a peer or from this replica. Adapts the timeout if a
    * first-stage collector supplied it; otherwise suspects those collectors if they timed out.
    */
-  void onCertificate(Route route, long sequence, ReplicaId from, long nowMillis) {
+  void onCertificate(AttestationRoute route, long sequence, ReplicaId from, long nowMillis) {
     newestCertificate = Math.max(newestCertificate, sequence);
     certificateAtMillis = nowMillis;
-    List<ReplicaId> first = route.collectors.subList(0, route.first);
+    List<ReplicaId> first = route.collectors.subList(0, route.firstStageCount);
     if (first.contains(from)) {
       // The timeout rises immediately to 1.5 times a measured delay, and decays by a sixteenth with
       // each faster bundle.

@@ -80,14 +80,14 @@ final class EpochSigners {
    * @param signatures returns the signature of any of those replicas
    */
   Certificate certificate(
-      Attestation said, StakeTally agreeing, Function<ReplicaId, Signature> signatures) {
+      Attestation attestation, StakeTally agreeing, Function<ReplicaId, Signature> signatures) {
     BitSet signers = new BitSet();
     List<Signature> chosen = new ArrayList<>();
     for (int index : fewest(agreeing).replicas()) {
       signers.set(index);
       chosen.add(signatures.apply(replica(index)));
     }
-    return new Certificate(said, signers, chosen);
+    return new Certificate(attestation, signers, chosen);
   }
 
   private StakeTally fewest(StakeTally agreeing) {

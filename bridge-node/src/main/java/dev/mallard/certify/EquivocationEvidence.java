@@ -37,7 +37,7 @@ public record EquivocationEvidence(
    * Returns whether the attestations give different accumulators for the same entry count. One of
    * them then attests entries that the chain never sent, which is slashable.
    */
-  boolean isAboutEntries() {
+  boolean isSlashable() {
     return one.attestation().count() == other.attestation().count()
         && !one.attestation().acc().equals(other.attestation().acc());
   }

@@ -9,7 +9,7 @@ import java.util.List;
  * The statement with which a node identifies itself in the peer handshake.
  *
  * @param rsm the chain that the node validates; the signature identifies the validator
- * @param called the peer that the node intends to reach, or a wildcard; see {@link #isVisit}
+ * @param called the peer that the node intends to reach, or a wildcard; see {@link #isDiscovery}
  * @param signsFor the Inboxes of the node's own chain and of all chains that it serves, sorted by
  *     {@link SigningDomain#ordered}. Two nodes communicate only about the chains for which they
  *     name the same Inbox
@@ -30,7 +30,7 @@ public record Introduction(RsmId rsm, ReplicaId called, List<SigningDomain> sign
    * Returns the wildcard that a discovery connection uses to address any validator of the given
    * chain.
    */
-  public static ReplicaId anybody(RsmId rsm) {
+  public static ReplicaId anyValidator(RsmId rsm) {
     return new ReplicaId(rsm, BridgeAddress.ZERO);
   }
 
@@ -38,7 +38,7 @@ public record Introduction(RsmId rsm, ReplicaId called, List<SigningDomain> sign
    * Returns whether the connection is only for peer discovery, that is, for exchanging node
    * addresses.
    */
-  public boolean isVisit() {
+  public boolean isDiscovery() {
     return called.key().equals(BridgeAddress.ZERO);
   }
 }

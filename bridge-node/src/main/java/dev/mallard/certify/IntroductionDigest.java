@@ -22,25 +22,25 @@ public final class IntroductionDigest {
   private IntroductionDigest() {}
 
   /** Returns the 32-byte digest to sign. */
-  public static Hash32 of(Introduction said, Hash32 tlsKey) {
-    return KeccakAccumulator.keccak(text(said, tlsKey));
+  public static Hash32 of(Introduction introduction, Hash32 tlsKey) {
+    return KeccakAccumulator.keccak(text(introduction, tlsKey));
   }
 
   /** Returns the EIP-712 encoding of an introduction, whose keccak256 hash is the digest. */
-  public static byte[] text(Introduction said, Hash32 tlsKey) {
+  public static byte[] text(Introduction introduction, Hash32 tlsKey) {
     return TypedData.text(
-        TypedData.domain(said.rsm()),
+        TypedData.domain(introduction.rsm()),
         TypedData.hash(
             TYPE.toBytes(),
             tlsKey.toBytes(),
-            TypedData.word(said.called().rsm().value()),
-            TypedData.word(said.called().key()),
-            signsFor(said).toBytes()));
+            TypedData.word(introduction.called().rsm().value()),
+            TypedData.word(introduction.called().key()),
+            signsFor(introduction).toBytes()));
   }
 
-  private static Hash32 signsFor(Introduction said) {
+  private static Hash32 signsFor(Introduction introduction) {
     return TypedData.hash(
-        said.signsFor().stream()
+        introduction.signsFor().stream()
             .map(domain ->
                 TypedData.hash(
                         DOMAIN_TYPE.toBytes(),

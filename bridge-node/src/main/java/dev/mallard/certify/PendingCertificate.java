@@ -35,7 +35,7 @@ final class PendingCertificate {
    */
   private final Map<ReplicaId, SignedAttestation> relayed = new HashMap<>();
 
-  private Route route = new Route(List.of());
+  private AttestationRoute route = new AttestationRoute(List.of());
   private @Nullable Built built;
   private @Nullable EncodedEntries body;
   private @Nullable Certificate certificate;
@@ -65,12 +65,15 @@ final class PendingCertificate {
    * @param signers the validators of the bundle's epoch
    */
   void onBuilt(
-      BundleHeader header, EncodedEntries builtBody, EpochSigners signers, Route newRoute) {
+      BundleHeader header,
+      EncodedEntries builtBody,
+      EpochSigners signers,
+      AttestationRoute newRoute) {
     route = newRoute;
     built = new Built(header, Attestations.of(header), signers, signers.newTally());
     body = builtBody;
-    for (Map.Entry<ReplicaId, SignedAttestation> said : Map.copyOf(attestations).entrySet()) {
-      onAttested(said.getKey(), said.getValue());
+    for (Map.Entry<ReplicaId, SignedAttestation> entry : Map.copyOf(attestations).entrySet()) {
+      onAttested(entry.getKey(), entry.getValue());
     }
   }
 
@@ -82,7 +85,7 @@ final class PendingCertificate {
    * Returns the route of this replica's attestation. The route has no collectors until the bundle
    * is built.
    */
-  Route route() {
+  AttestationRoute route() {
     return route;
   }
 
@@ -128,10 +131,10 @@ final class PendingCertificate {
   }
 
   /** Returns whether the attestation repeats the locally built one in a later epoch. */
-  boolean isRenewal(Attestation said) {
+  boolean isRenewal(Attestation candidate) {
     return attestation()
-        .filter(mine -> said.epoch().compareTo(mine.epoch()) > 0)
-        .filter(mine -> said.equals(mine.in(said.epoch())))
+        .filter(local -> candidate.epoch().compareTo(local.epoch()) > 0)
+        .filter(own -> candidate.equals(own.withEpoch(candidate.epoch())))
         .isPresent();
   }
 
@@ -139,22 +142,22 @@ final class PendingCertificate {
    * Returns whether this replica has yet to re-sign the bundle in the given epoch, and if so
    * records the request, so that the result is true only once per epoch.
    */
-  boolean isRenewalDue(Epoch present) {
-    boolean isDue = isBuilt() && !present.equals(renewedIn.orElse(epoch().orElse(present)));
-    renewedIn = isDue ? Optional.of(present) : renewedIn;
+  boolean isRenewalDue(Epoch current) {
+    boolean isDue = isBuilt() && !current.equals(renewedIn.orElse(epoch().orElse(current)));
+    renewedIn = isDue ? Optional.of(current) : renewedIn;
     return isDue;
   }
 
   /** Counts an attestation that a validator of a later epoch has re-signed. */
-  void onRenewed(ReplicaId replica, SignedAttestation signed, StakeTable present) {
-    Attestation said = signed.attestation();
-    if (present.indexOf(replica).isEmpty()) {
+  void onRenewed(ReplicaId replica, SignedAttestation signed, StakeTable current) {
+    Attestation attestation = signed.attestation();
+    if (current.indexOf(replica).isEmpty()) {
       return;
     }
-    if (renewed == null || renewed.epoch().compareTo(present.epoch()) < 0) {
-      renewed = new RenewedCertificate(said.stream(), present, said.sequence());
+    if (renewed == null || renewed.epoch().compareTo(current.epoch()) < 0) {
+      renewed = new RenewedCertificate(attestation.stream(), current, attestation.sequence());
     }
-    if (renewed.isWanted(replica, said)) {
+    if (renewed.isWanted(replica, attestation)) {
       renewed.onSigned(replica, signed);
     }
   }
@@ -165,15 +168,15 @@ final class PendingCertificate {
 
   /** Returns the stored certificate if it matches the locally built bundle. */
   Optional<Certificate> matchingCertificate() {
-    return certificate().filter(made -> isMine(made.attestation()));
+    return certificate().filter(stored -> matchesLocal(stored.attestation()));
   }
 
   /**
    * Returns whether the attestation matches the locally built bundle, in the bundle's epoch or a
    * later one.
    */
-  boolean isMine(Attestation said) {
-    return Optional.of(said).equals(attestation()) || isRenewal(said);
+  boolean matchesLocal(Attestation candidate) {
+    return Optional.of(candidate).equals(attestation()) || isRenewal(candidate);
   }
 
   void onCertificate(Certificate valid) {
@@ -181,7 +184,7 @@ final class PendingCertificate {
   }
 
   /** Returns the attestation that the replica has sent for this bundle, if any. */
-  Optional<SignedAttestation> said(ReplicaId replica) {
+  Optional<SignedAttestation> attestationFrom(ReplicaId replica) {
     return Optional.ofNullable(attestations.get(replica));
   }
 
@@ -196,21 +199,21 @@ final class PendingCertificate {
   /** Returns the attestations that differ from the locally built one, by replica. */
   Map<ReplicaId, Attestation> disagreeing() {
     Map<ReplicaId, Attestation> others = new TreeMap<>();
-    attestations.forEach((replica, said) -> {
-      if (built != null && !built.attestation().equals(said.attestation())) {
-        others.put(replica, said.attestation());
+    attestations.forEach((replica, signed) -> {
+      if (built != null && !built.attestation().equals(signed.attestation())) {
+        others.put(replica, signed.attestation());
       }
     });
     return others;
   }
 
   void onAttested(ReplicaId replica, SignedAttestation signed) {
-    Built mine = built;
-    if (mine != null && mine.attestation().equals(signed.attestation())) {
-      mine.onAttested(replica);
+    Built local = built;
+    if (local != null && local.attestation().equals(signed.attestation())) {
+      local.onAttested(replica);
       // Share the local Attestation instead of keeping an equal decoded copy, because there may be
       // thousands of copies.
-      attestations.put(replica, new SignedAttestation(mine.attestation(), signed.signature()));
+      attestations.put(replica, new SignedAttestation(local.attestation(), signed.signature()));
     } else {
       attestations.put(replica, signed);
     }
@@ -221,27 +224,28 @@ final class PendingCertificate {
    * ([CERT-2]). Otherwise returns the re-signed certificate, if there is one.
    */
   Optional<Certificate> assemble() {
-    Built mine = built;
-    if (mine == null || !mine.signers().isEnough(mine.agreeing())) {
+    Built local = built;
+    if (local == null || !local.signers().isEnough(local.agreeing())) {
       return Optional.ofNullable(renewed).flatMap(RenewedCertificate::certificate);
     }
     return Optional.of(
-        mine.signers()
+        local
+            .signers()
             .certificate(
-                mine.attestation(),
-                mine.agreeing(),
-                replica -> said(replica).orElseThrow().signature()));
+                local.attestation(),
+                local.agreeing(),
+                replica -> attestationFrom(replica).orElseThrow().signature()));
   }
 
   /**
    * Returns the certified bundle and releases its body. Only the state that peers may still need is
    * retained.
    */
-  CertifiedBundle take(Certificate made) {
-    certificate = made;
+  CertifiedBundle take(Certificate valid) {
+    certificate = valid;
     CertifiedBundle bundle =
         new CertifiedBundle(
-            Objects.requireNonNull(built).header(), Objects.requireNonNull(body), made);
+            Objects.requireNonNull(built).header(), Objects.requireNonNull(body), valid);
     body = null;
     return bundle;
   }

@@ -46,14 +46,14 @@ public enum Protection {
    * Returns the signing domain to announce in the handshake. This level is mixed into the Inbox
    * address, so a peer with another level announces a different domain and is rejected.
    */
-  public SigningDomain named(SigningDomain domain) {
+  public SigningDomain handshakeDomain(SigningDomain domain) {
     byte[] address = domain.inbox().toBytes();
     address[0] ^= (byte) number;
     return new SigningDomain(domain.chain(), BridgeAddress.of(address));
   }
 
   /** Returns the name of this level in configuration files. */
-  public String word() {
+  public String configName() {
     return name().toLowerCase(Locale.ROOT);
   }
 

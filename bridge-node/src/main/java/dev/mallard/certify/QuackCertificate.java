@@ -33,7 +33,7 @@ public record QuackCertificate(StreamId stream, long quacked, Map<ReplicaId, Sig
     for (Map.Entry<ReplicaId, SignedAck> entry : acks.entrySet()) {
       SignedAck ack = entry.getValue();
       OptionalInt replica = destination.indexOf(entry.getKey());
-      if (!isAbout(ack, destination)
+      if (!supportsQuack(ack, destination)
           || replica.isEmpty()
           || !signers.isSignedBy(
               entry.getKey().key(),
@@ -46,7 +46,7 @@ public record QuackCertificate(StreamId stream, long quacked, Map<ReplicaId, Sig
     return tally.reaches(quorum.quack());
   }
 
-  private boolean isAbout(SignedAck ack, StakeTable destination) {
+  private boolean supportsQuack(SignedAck ack, StakeTable destination) {
     return destination.rsm().equals(stream.destination())
         && ack.stream().equals(stream)
         && ack.epoch().equals(destination.epoch())

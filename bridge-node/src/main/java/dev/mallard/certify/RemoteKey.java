@@ -23,23 +23,23 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public final class RemoteKey implements BridgeSigner {
   /** The default timeout for one signing request. */
-  public static final Duration ANSWER_MAX = Duration.ofSeconds(5);
+  public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * The message signed to probe the signer. No chain or peer would accept it as a protocol
    * statement.
    */
-  private static final byte[] TRIAL =
+  private static final byte[] PROBE_MESSAGE =
       "Mallard asks whether its signer is there".getBytes(StandardCharsets.US_ASCII);
 
-  private static final int ANSWER_BYTES_MAX = 1024;
+  private static final int RESPONSE_BYTES_MAX = 1024;
   private static final long PAUSE_NANOS_MIN = Duration.ofMillis(100).toNanos();
   private static final long PAUSE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
   /** Matches a 65-byte signature in hex: r, s and v. */
   private static final Pattern SIGNATURE = Pattern.compile("0x[0-9a-fA-F]{130}");
 
-  private static final int S_AT = 32;
+  private static final int S_OFFSET = 32;
   private static final int PARITY_BIT = 0x80;
 
   private final URI signer;
@@ -47,7 +47,7 @@ public final class RemoteKey implements BridgeSigner {
   private final BridgeAddress address;
   private final SignatureScheme scheme;
   private final Transport http;
-  private volatile Outlook outlook = new Outlook(Optional.empty(), 0, System.nanoTime());
+  private volatile SignerState state = new SignerState(Optional.empty(), 0, System.nanoTime());
 
   /** Sends requests to the signer. */
   public interface Transport {
@@ -64,17 +64,17 @@ public final class RemoteKey implements BridgeSigner {
    *
    * @param pauseNanos the back-off, counted from {@code sinceNanos}, before the next call
    */
-  private record Outlook(Optional<String> trouble, long pauseNanos, long sinceNanos) {}
+  private record SignerState(Optional<String> failureReason, long pauseNanos, long sinceNanos) {}
 
   /**
    * Creates a remote key without contacting the signer.
    *
    * @param signer the signer's base URL, such as {@code http://127.0.0.1:9000}
    * @param publicKey the 64-byte public key by which the signer identifies the key
-   * @param answerMax the timeout for one signing request
+   * @param timeout the timeout for one signing request
    */
   public RemoteKey(
-      URI signer, Bytes publicKey, SignatureScheme scheme, Duration answerMax, Transport http) {
+      URI signer, Bytes publicKey, SignatureScheme scheme, Duration timeout, Transport http) {
     this.signer = signer;
     this.scheme = scheme;
     this.address = BridgeAddress.of(KeccakAccumulator.keccak(publicKey.toArray()).toBytes(), 12);
@@ -83,7 +83,7 @@ public final class RemoteKey implements BridgeSigner {
     this.request =
         HttpRequest.newBuilder(URI.create(base + "/api/v1/eth1/sign/" + publicKey.toHexString()))
             .header("Content-Type", "application/json")
-            .timeout(answerMax);
+            .timeout(timeout);
   }
 
   @Override
@@ -93,51 +93,52 @@ public final class RemoteKey implements BridgeSigner {
 
   @Override
   public Signature sign(byte[] text) {
-    Outlook before = outlook;
-    if (before.trouble().isPresent()) {
+    SignerState before = state;
+    if (before.failureReason().isPresent()) {
       LockSupport.parkNanos(before.sinceNanos() + before.pauseNanos() - System.nanoTime());
     }
     try {
-      HttpResponse<byte[]> answer = http.send(asking(text), bodies());
-      Signature signature = read(answer, KeccakAccumulator.keccak(text));
-      outlook = new Outlook(Optional.empty(), 0, System.nanoTime());
+      HttpResponse<byte[]> response = http.send(signRequest(text), bodyHandler());
+      Signature signature = parseSignature(response, KeccakAccumulator.keccak(text));
+      state = new SignerState(Optional.empty(), 0, System.nanoTime());
       return signature;
     } catch (IOException failed) {
       throw Thread.currentThread().isInterrupted()
-          ? new SignerAwayException("nothing is signed any more", failed)
+          ? new SignerUnavailableException("nothing is signed any more", failed)
           : onFailed(failed);
     }
   }
 
-  private HttpRequest asking(byte[] text) {
+  private HttpRequest signRequest(byte[] text) {
     String body = "{\"data\":\"0x" + HexFormat.of().formatHex(text) + "\"}";
     return request.copy().POST(HttpRequest.BodyPublishers.ofString(body)).build();
   }
 
-  private static HttpResponse.BodyHandler<byte[]> bodies() {
+  private static HttpResponse.BodyHandler<byte[]> bodyHandler() {
     return HttpResponse.BodyHandlers.limiting(
-        HttpResponse.BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX);
+        HttpResponse.BodyHandlers.ofByteArray(), RESPONSE_BYTES_MAX);
   }
 
   /**
    * Parses and verifies the signature in a response. Both parities are tried, because signers
    * encode v in different ways.
    */
-  private Signature read(HttpResponse<byte[]> answer, Hash32 digest) throws IOException {
-    if (answer.statusCode() == 404) {
+  private Signature parseSignature(HttpResponse<byte[]> response, Hash32 digest)
+      throws IOException {
+    if (response.statusCode() == 404) {
       throw new IOException(
           "it doesn't know this key: correct identity.signer-key; "
               + "its /api/v1/eth1/publicKeys lists those it has");
     }
-    String hex = new String(answer.body(), StandardCharsets.US_ASCII).strip();
-    if (answer.statusCode() != 200 || !SIGNATURE.matcher(hex).matches()) {
+    String hex = new String(response.body(), StandardCharsets.US_ASCII).strip();
+    if (response.statusCode() != 200 || !SIGNATURE.matcher(hex).matches()) {
       throw new IOException(
-          "it answers with status " + answer.statusCode() + " and no signature: see its log");
+          "it answers with status " + response.statusCode() + " and no signature: see its log");
     }
     byte[] compact = HexFormat.of().parseHex(hex, 2, 2 + 2 * Signature.BYTES);
     for (int parity : new int[] {0, PARITY_BIT}) {
       byte[] tried = compact.clone();
-      tried[S_AT] |= (byte) parity;
+      tried[S_OFFSET] |= (byte) parity;
       Signature signature = new Signature(Bytes.wrap(tried));
       if (scheme.recover(digest, signature).equals(Optional.of(address))) {
         return signature;
@@ -147,22 +148,22 @@ public final class RemoteKey implements BridgeSigner {
         "what it signs is not by the key of " + address + ", or not what it was asked to sign");
   }
 
-  private SignerAwayException onFailed(IOException failed) {
+  private SignerUnavailableException onFailed(IOException failed) {
     String reason = failed.getMessage() == null ? "it does not answer" : failed.getMessage();
     String port = signer.getPort() < 0 ? "" : ":" + signer.getPort();
     String message = "the signer at " + signer.getHost() + port + ": " + reason;
-    long pause = Math.clamp(2 * outlook.pauseNanos(), PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
-    outlook = new Outlook(Optional.of(message), pause, System.nanoTime());
-    return new SignerAwayException(message, failed);
+    long pause = Math.clamp(2 * state.pauseNanos(), PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
+    state = new SignerState(Optional.of(message), pause, System.nanoTime());
+    return new SignerUnavailableException(message, failed);
   }
 
   @Override
-  public void tryOut() {
-    Signature _ = sign(TRIAL);
+  public void probe() {
+    Signature _ = sign(PROBE_MESSAGE);
   }
 
   @Override
-  public Optional<String> trouble() {
-    return outlook.trouble();
+  public Optional<String> failureReason() {
+    return state.failureReason();
   }
 }

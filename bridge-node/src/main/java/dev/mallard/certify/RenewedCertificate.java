@@ -22,19 +22,19 @@ public final class RenewedCertificate {
   private final StreamId stream;
   private final EpochSigners signers;
   private final long sequence;
-  private final Map<ReplicaId, SignedAttestation> said = new HashMap<>();
+  private final Map<ReplicaId, SignedAttestation> attestations = new HashMap<>();
   private Optional<Certificate> certificate = Optional.empty();
 
   /**
    * Starts gathering attestations for one bundle.
    *
-   * @param believed the source validator set that re-signs the bundle; at the destination, the set
+   * @param trusted the source validator set that re-signs the bundle; at the destination, the set
    *     that the Inbox trusts
    * @param sequence the bundle's sequence number
    */
-  public RenewedCertificate(StreamId stream, StakeTable believed, long sequence) {
+  public RenewedCertificate(StreamId stream, StakeTable trusted, long sequence) {
     this.stream = stream;
-    this.signers = new EpochSigners(believed);
+    this.signers = new EpochSigners(trusted);
     this.sequence = sequence;
   }
 
@@ -52,7 +52,7 @@ public final class RenewedCertificate {
         && attestation.epoch().equals(epoch())
         && attestation.sequence() == sequence
         && signers.indexOf(replica).isPresent()
-        && !said.containsKey(replica);
+        && !attestations.containsKey(replica);
   }
 
   /**
@@ -60,10 +60,10 @@ public final class RenewedCertificate {
    * stake agrees. The caller must have verified the signature.
    */
   public void onSigned(ReplicaId replica, SignedAttestation signed) {
-    said.put(replica, signed);
+    attestations.put(replica, signed);
     StakeTally agreeing = signers.newTally();
-    said.forEach((other, its) -> {
-      if (its.attestation().equals(signed.attestation())) {
+    attestations.forEach((other, theirs) -> {
+      if (theirs.attestation().equals(signed.attestation())) {
         signers.indexOf(other).ifPresent(agreeing::add);
       }
     });
@@ -73,13 +73,15 @@ public final class RenewedCertificate {
               signers.certificate(
                   signed.attestation(),
                   agreeing,
-                  signer -> Objects.requireNonNull(said.get(signer)).signature()));
+                  signer -> Objects.requireNonNull(attestations.get(signer)).signature()));
     }
   }
 
   /** Returns the validators that have not responded yet. */
   public List<ReplicaId> missing() {
-    return signers.replicas().stream().filter(replica -> !said.containsKey(replica)).toList();
+    return signers.replicas().stream()
+        .filter(replica -> !attestations.containsKey(replica))
+        .toList();
   }
 
   /** Returns the new certificate, or empty until enough stake has signed the same attestation. */

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignerCheck {
   /** The size of the cache, which must be a power of two. Invalid signatures are never cached. */
-  private static final int REMEMBERED = 1024;
+  private static final int CACHE_SIZE = 1024;
 
   private final SignerRecovery scheme;
   private final AtomicReferenceArray<@Nullable Signed> valid =
-      new AtomicReferenceArray<>(REMEMBERED);
+      new AtomicReferenceArray<>(CACHE_SIZE);
 
   private record Signed(BridgeAddress key, Hash32 digest, Signature signature) {}
 
@@ -26,14 +26,14 @@ public final class SignerCheck {
 
   /** Returns whether the signature over the digest was made with the given key. */
   public boolean isSignedBy(BridgeAddress key, Hash32 digest, Signature signature) {
-    Signed said = new Signed(key, digest, signature);
-    int slot = (digest.hashCode() + key.hashCode()) & (REMEMBERED - 1);
-    if (said.equals(valid.get(slot))) {
+    Signed candidate = new Signed(key, digest, signature);
+    int slot = (digest.hashCode() + key.hashCode()) & (CACHE_SIZE - 1);
+    if (candidate.equals(valid.get(slot))) {
       return true;
     }
     boolean isValid = scheme.recover(digest, signature).filter(key::equals).isPresent();
     if (isValid) {
-      valid.set(slot, said);
+      valid.set(slot, candidate);
     }
     return isValid;
   }

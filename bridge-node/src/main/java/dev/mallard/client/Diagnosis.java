@@ -43,11 +43,13 @@ public final class Diagnosis {
     List<Warning> warnings = new ArrayList<>();
     for (OverdueJson late : status.overdue()) {
       String text =
-          "a message has waited for " + time(late.waitedSeconds()) + because(late.summary());
+          "a message has waited for "
+              + formatDuration(late.waitedSeconds())
+              + reasonSuffix(late.summary());
       warnings.add(
           new Warning(
               "overdue " + late.stream(),
-              Printable.of(text + because(late.detail())),
+              Printable.of(text + reasonSuffix(late.detail())),
               late.remedy()));
     }
     for (EndpointJson rpc : status.chain().endpoints()) {
@@ -55,21 +57,21 @@ public final class Diagnosis {
         warnings.add(
             new Warning(
                 "rpc " + rpc.url(),
-                Printable.of(rpc.state().orElseThrow() + because(rpc.detail().orElse(""))),
+                Printable.of(rpc.state().orElseThrow() + reasonSuffix(rpc.detail().orElse(""))),
                 "if this lasts, repair that endpoint or replace it in chain.rpc-urls"));
       }
     }
-    for (NodeStatus.Health row : status.health()) {
-      if (isShownAsWarning(row)) {
-        warnings.add(new Warning(row.component(), Printable.of(row.detail()), row.remedy()));
+    for (NodeStatus.Health check : status.health()) {
+      if (isShownAsWarning(check)) {
+        warnings.add(new Warning(check.component(), Printable.of(check.detail()), check.remedy()));
       }
     }
     return warnings;
   }
 
   /** Returns whether the health check is a notice about governance, prices or fees. */
-  static boolean isShownAsWarning(NodeStatus.Health row) {
-    return row.isNotice() && NOTICE_CHECKS.stream().anyMatch(row.component()::startsWith);
+  static boolean isShownAsWarning(NodeStatus.Health check) {
+    return check.isNotice() && NOTICE_CHECKS.stream().anyMatch(check.component()::startsWith);
   }
 
   /**
@@ -82,18 +84,19 @@ public final class Diagnosis {
     Diagnosis diagnosis = new Diagnosis();
     Json.read(status, StatusJson.class)
         .ifPresentOrElse(
-            diagnosis::tellStatus, () -> diagnosis.tell("The response is no node's status."));
-    Json.read(peers, PeersJson.class).ifPresent(diagnosis::tellPeers);
+            diagnosis::describeStatus,
+            () -> diagnosis.addLine("The response is no node's status."));
+    Json.read(peers, PeersJson.class).ifPresent(diagnosis::describePeers);
     return diagnosis.lines;
   }
 
-  private void tell(Object... parts) {
+  private void addLine(Object... parts) {
     lines.add(Arrays.stream(parts).map(String::valueOf).collect(Collectors.joining()));
   }
 
-  private void tellStatus(StatusJson status) {
+  private void describeStatus(StatusJson status) {
     StatusJson.Node node = status.node();
-    String place =
+    String role =
         node.stake().isEmpty() || node.stake().equals("0")
             ? "It does not validate now: `mallard validator status` says whether it may be stopped."
             : String.format(
@@ -103,83 +106,91 @@ public final class Diagnosis {
                 node.epoch(),
                 node.stake(),
                 node.totalStake());
-    tell("Node ", node.id(), " has run for ", time(status.uptimeSeconds()), ". ", place);
+    addLine(
+        "Node ", node.id(), " has run for ", formatDuration(status.uptimeSeconds()), ". ", role);
     int number = 0;
-    for (NodeStatus.Health row : status.health()) {
-      if (!row.ok()) {
+    for (NodeStatus.Health check : status.health()) {
+      if (!check.ok()) {
         number++;
-        tell("");
-        tell(number, ". ", row.component(), ": ", row.detail());
-        tell("   What to do: ", row.remedy());
+        addLine("");
+        addLine(number, ". ", check.component(), ": ", check.detail());
+        addLine("   What to do: ", check.remedy());
       }
     }
     List<Warning> warnings = warnings(status);
     for (Warning warning : warnings) {
-      tell("");
-      tell("Warning: ", warning.component(), ": ", warning.detail());
+      addLine("");
+      addLine("Warning: ", warning.component(), ": ", warning.detail());
       if (!warning.remedy().isEmpty()) {
-        tell("   What to do: ", warning.remedy());
+        addLine("   What to do: ", warning.remedy());
       }
     }
-    tell(number == 0 && warnings.isEmpty() ? "All is well." : "");
+    addLine(number == 0 && warnings.isEmpty() ? "All is well." : "");
     StatusJson.Chain chain = status.chain();
     if (chain.latest().isPresent()) {
       StatusJson.Head latest = chain.latest().get();
-      tell(
+      addLine(
           String.format(
               Locale.ROOT,
               "Chain %d is at block %d, %s old; final is %d.",
               chain.id(),
               latest.number(),
-              time(latest.ageSeconds()),
+              formatDuration(latest.ageSeconds()),
               chain.finalized().map(StatusJson.Head::number).orElse(0L)));
     }
-    chain.endpoints().forEach(this::tellEndpoint);
+    chain.endpoints().forEach(this::describeEndpoint);
     boolean isChainRead =
-        status.health().stream().allMatch(row -> row.ok() || !row.component().equals("chain"));
-    status.streams().forEach(stream -> tellStream(stream, status.overdueIn(stream), isChainRead));
+        status.health().stream().allMatch(item -> item.ok() || !item.component().equals("chain"));
+    status
+        .streams()
+        .forEach(stream -> describeStream(stream, status.overdueIn(stream), isChainRead));
   }
 
-  private void tellEndpoint(EndpointJson rpc) {
+  private void describeEndpoint(EndpointJson rpc) {
     String use = rpc.active() ? ", and is in use." : ".";
-    rpc.state().ifPresent(state -> tell("RPC ", rpc.url(), " is in state ", state, use));
+    rpc.state().ifPresent(state -> addLine("RPC ", rpc.url(), " is in state ", state, use));
   }
 
-  private void tellStream(StreamJson stream, Optional<OverdueJson> overdue, boolean isChainRead) {
-    boolean isLeaving = stream.side().equals("source");
-    String way = isLeaving ? "To chain " + stream.destination() : "From chain " + stream.source();
+  private void describeStream(
+      StreamJson stream, Optional<OverdueJson> overdue, boolean isChainRead) {
+    boolean isOutgoing = stream.side().equals("source");
+    String direction =
+        isOutgoing ? "To chain " + stream.destination() : "From chain " + stream.source();
     long oldest = overdue.map(OverdueJson::waitedSeconds).or(stream::oldestSeconds).orElse(0L);
     String cause = overdue.map(OverdueJson::summary).orElse(stream.waitsOn());
     String idle = isChainRead ? "nothing waits" : "messages may wait that this node has not seen";
     String waits =
-        oldest == 0 ? idle : "the oldest message has waited for " + time(oldest) + because(cause);
+        oldest == 0
+            ? idle
+            : "the oldest message has waited for " + formatDuration(oldest) + reasonSuffix(cause);
     String quiet =
         stream
             .quietSeconds()
-            .map(s -> "; the last one was executed " + time(s) + " ago")
+            .map(s -> "; the last one was executed " + formatDuration(s) + " ago")
             .orElse("");
     String halted = stream.halted();
-    tell(way, halted.isEmpty() ? " " + waits + quiet + "." : " all stands: " + halted);
+    addLine(direction, halted.isEmpty() ? " " + waits + quiet + "." : " all stands: " + halted);
   }
 
-  private void tellPeers(PeersJson peers) {
-    List<PeersJson.Peer> away = peers.peers().stream().filter(peer -> !peer.connected()).toList();
-    for (PeersJson.Peer peer : away) {
-      tell(
+  private void describePeers(PeersJson peers) {
+    List<PeersJson.Peer> unreachable =
+        peers.peers().stream().filter(peer -> !peer.connected()).toList();
+    for (PeersJson.Peer peer : unreachable) {
+      addLine(
           "Peer ",
           peer.id(),
           " (",
           peer.endpoint(),
           ") is unreachable",
-          because(peer.lastError()),
+          reasonSuffix(peer.lastError()),
           ".");
     }
-    if (away.isEmpty()) {
-      tell("All ", peers.peers().size(), " peers are connected.");
+    if (unreachable.isEmpty()) {
+      addLine("All ", peers.peers().size(), " peers are connected.");
     }
     for (PeersJson.Side side : peers.sides()) {
       if (!side.isEnough().orElse(true)) {
-        tell(
+        addLine(
             "Too few validators of chain ",
             side.rsm(),
             " are connected to sign what leaves it: messages from there wait until they are back.");
@@ -187,11 +198,11 @@ public final class Diagnosis {
     }
   }
 
-  private static String because(String reason) {
+  private static String reasonSuffix(String reason) {
     return reason.isEmpty() ? "" : ": " + reason;
   }
 
-  private static String time(long seconds) {
+  private static String formatDuration(long seconds) {
     Duration time = Duration.ofSeconds(seconds);
     if (time.toDays() > 0) {
       return time.toDays() + " d " + time.toHoursPart() + " h";

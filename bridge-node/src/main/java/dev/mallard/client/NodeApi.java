@@ -43,7 +43,7 @@ public final class NodeApi implements BundleSource {
   private static final int OK = 200;
   private static final int UNAUTHORIZED = 401;
   private static final int NOT_FOUND = 404;
-  private static final int TOO_FAST = 429;
+  private static final int TOO_MANY_REQUESTS = 429;
   private static final Duration BUNDLES_TIMEOUT = Duration.ofSeconds(30);
   private static final int BUNDLES_BYTES_MAX = 4 << 20;
 
@@ -53,13 +53,13 @@ public final class NodeApi implements BundleSource {
    */
   private static final int RESPONSE_BYTES_MAX = 32 << 20;
 
-  private static final int PAGE = 200;
+  private static final int PAGE_SIZE = 200;
   private static final int PAGES_MAX = 20;
-  private static final String ANY_JSON = "application/json";
+  private static final String JSON_MEDIA_TYPE = "application/json";
   private static final JsonMapper JSON = JsonMapper.shared();
 
   /** The wildcard listen addresses. A node that listens on one of them is reached at 127.0.0.1. */
-  private static final List<String> ANYWHERE = List.of("0.0.0.0", "::");
+  private static final List<String> WILDCARD_HOSTS = List.of("0.0.0.0", "::");
 
   private final String url;
   private final String token;
@@ -84,11 +84,11 @@ public final class NodeApi implements BundleSource {
    * @throws IOException if the node's token file cannot be read
    */
   public static NodeApi of(NodeConfig.Api api, HttpClient http) throws IOException {
-    boolean isAnywhere = ANYWHERE.contains(api.host());
+    boolean isWildcard = WILDCARD_HOSTS.contains(api.host());
     String host = api.host().contains(":") ? "[" + api.host() + "]" : api.host();
     String token = api.tokenFile().isPresent() ? ApiToken.read(api.tokenFile().get()).text() : "";
     return new NodeApi(
-        "http://" + (isAnywhere ? "127.0.0.1" : host) + ":" + api.port(), token, http);
+        "http://" + (isWildcard ? "127.0.0.1" : host) + ":" + api.port(), token, http);
   }
 
   @Override
@@ -127,12 +127,13 @@ public final class NodeApi implements BundleSource {
    *     "the node"
    */
   public JsonNode read(String path) throws IOException {
-    HttpResponse<String> answer = send(request(path, ANY_JSON), TIMEOUT, RESPONSE_BYTES_MAX);
-    return switch (answer.statusCode()) {
+    HttpResponse<String> response =
+        send(request(path, JSON_MEDIA_TYPE), TIMEOUT, RESPONSE_BYTES_MAX);
+    return switch (response.statusCode()) {
       case OK ->
-          parse(answer.body()).orElseThrow(() -> new IOException("sends a malformed response"));
+          parse(response.body()).orElseThrow(() -> new IOException("sends a malformed response"));
       case UNAUTHORIZED -> throw new UnauthorizedException();
-      default -> throw new IOException("responds with status " + answer.statusCode());
+      default -> throw new IOException("responds with status " + response.statusCode());
     };
   }
 
@@ -149,15 +150,15 @@ public final class NodeApi implements BundleSource {
   /**
    * Returns one line that explains why the node is not ready, or the empty string if it is ready.
    */
-  public String unready() {
-    Optional<HttpResponse<String>> answer = get("/health/ready", ANY_JSON);
-    if (answer.isEmpty()) {
+  public String notReadyReason() {
+    Optional<HttpResponse<String>> response = get("/health/ready", JSON_MEDIA_TYPE);
+    if (response.isEmpty()) {
       return "does not answer";
     }
-    if (answer.get().statusCode() == OK) {
+    if (response.get().statusCode() == OK) {
       return "";
     }
-    return parse(answer.get().body()).map(NodeApi::reasons).orElse("answers no JSON");
+    return parse(response.get().body()).map(NodeApi::reasons).orElse("answers no JSON");
   }
 
   private static String reasons(JsonNode problem) {
@@ -172,12 +173,12 @@ public final class NodeApi implements BundleSource {
 
   /** Returns whether {@code /health/live} responds with status 200. */
   public boolean isLive() {
-    return body("/health/live", ANY_JSON).isPresent();
+    return body("/health/live", JSON_MEDIA_TYPE).isPresent();
   }
 
   /** Returns whether {@code /health/ready} responds with status 200. */
   public boolean isReady() {
-    return body("/health/ready", ANY_JSON).isPresent();
+    return body("/health/ready", JSON_MEDIA_TYPE).isPresent();
   }
 
   /** Returns the number of connected peers, or empty if the request fails. */
@@ -209,15 +210,15 @@ public final class NodeApi implements BundleSource {
    */
   public List<JsonNode> messages(String stream) {
     List<JsonNode> all = new ArrayList<>();
-    String query = "/v1/messages?limit=" + PAGE + "&stream=" + stream;
+    String query = "/v1/messages?limit=" + PAGE_SIZE + "&stream=" + stream;
     String next = "";
     for (int page = 0; page < PAGES_MAX; page++) {
-      Optional<JsonNode> answer = json(next.isEmpty() ? query : query + "&before=" + next);
-      if (answer.isEmpty()) {
+      Optional<JsonNode> response = json(next.isEmpty() ? query : query + "&before=" + next);
+      if (response.isEmpty()) {
         break;
       }
-      answer.get().path("messages").forEach(all::add);
-      next = answer.get().path("next").asString("");
+      response.get().path("messages").forEach(all::add);
+      next = response.get().path("next").asString("");
       if (next.isEmpty()) {
         break;
       }
@@ -231,11 +232,12 @@ public final class NodeApi implements BundleSource {
    */
   @Override
   public BundlePage bundles(StreamId stream, long from) throws IOException {
-    HttpRequest request = request("/v1/bundles?stream=" + stream + "&from=" + from, ANY_JSON);
-    HttpResponse<String> answer = send(request, BUNDLES_TIMEOUT, BUNDLES_BYTES_MAX);
-    return switch (answer.statusCode()) {
+    HttpRequest request =
+        request("/v1/bundles?stream=" + stream + "&from=" + from, JSON_MEDIA_TYPE);
+    HttpResponse<String> response = send(request, BUNDLES_TIMEOUT, BUNDLES_BYTES_MAX);
+    return switch (response.statusCode()) {
       case OK ->
-          BundlesJson.read(stream, answer.body())
+          BundlesJson.read(stream, response.body())
               .orElseThrow(() -> new IOException("sends a malformed response"));
       case UNAUTHORIZED -> throw new IOException("needs a token: it does not set api.public");
       case NOT_FOUND ->
@@ -243,8 +245,9 @@ public final class NodeApi implements BundleSource {
               "serves no bundles of stream "
                   + stream
                   + ": another bridge's node, or an old version");
-      case TOO_FAST -> throw new IOException("limits the rate of requests: repeat this command");
-      default -> throw new IOException("responds with status " + answer.statusCode());
+      case TOO_MANY_REQUESTS ->
+          throw new IOException("limits the rate of requests: repeat this command");
+      default -> throw new IOException("responds with status " + response.statusCode());
     };
   }
 
@@ -265,10 +268,10 @@ public final class NodeApi implements BundleSource {
 
   private static HttpResponse<String> send(
       HostRoute route, HttpRequest request, Duration timeout, int bytesMax) throws IOException {
-    CompletableFuture<HttpResponse<String>> answer =
+    CompletableFuture<HttpResponse<String>> response =
         route.client().sendAsync(route.request(request), text(bytesMax));
     try {
-      return answer.get(timeout.toSeconds(), TimeUnit.SECONDS);
+      return response.get(timeout.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failed) {
       String otherwise =
           switch (failed.getCause()) {
@@ -285,12 +288,12 @@ public final class NodeApi implements BundleSource {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("was interrupted");
     } finally {
-      answer.cancel(true);
+      response.cancel(true);
     }
   }
 
   private Optional<JsonNode> json(String path) {
-    return body(path, ANY_JSON).flatMap(NodeApi::parse);
+    return body(path, JSON_MEDIA_TYPE).flatMap(NodeApi::parse);
   }
 
   private static Optional<JsonNode> parse(String text) {
@@ -302,7 +305,9 @@ public final class NodeApi implements BundleSource {
   }
 
   private Optional<String> body(String path, String accept) {
-    return get(path, accept).filter(answer -> answer.statusCode() == OK).map(HttpResponse::body);
+    return get(path, accept)
+        .filter(response -> response.statusCode() == OK)
+        .map(HttpResponse::body);
   }
 
   private HttpRequest request(String path, String accept) {
@@ -317,7 +322,7 @@ public final class NodeApi implements BundleSource {
   private Optional<HttpResponse<String>> get(String path, String accept) {
     try {
       return Optional.of(send(request(path, accept), TIMEOUT, RESPONSE_BYTES_MAX));
-    } catch (IOException away) {
+    } catch (IOException unreachable) {
       return Optional.empty();
     }
   }

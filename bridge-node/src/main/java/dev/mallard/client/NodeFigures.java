@@ -61,8 +61,8 @@ public record NodeFigures(
         sources,
         destinations,
         status.health().stream()
-            .filter(row -> !row.ok())
-            .map(row -> row.component() + ": " + row.detail())
+            .filter(check -> !check.ok())
+            .map(item -> item.component() + ": " + item.detail())
             .toList(),
         status.health().stream()
             .filter(Diagnosis::isShownAsWarning)

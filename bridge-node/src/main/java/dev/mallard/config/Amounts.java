@@ -15,7 +15,7 @@ public final class Amounts {
   public static final int NATIVE_DECIMALS = 18;
 
   private static final int BITS_MAX = 256;
-  private static final MathContext SHOWN = new MathContext(3, RoundingMode.UP);
+  private static final MathContext DISPLAY_ROUNDING = new MathContext(3, RoundingMode.UP);
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?([0-9]{1,80}\\.?|[0-9]{0,80}\\.[0-9]{1,80})([eE][+-]?[0-9]{1,2})?");
 
@@ -23,7 +23,7 @@ public final class Amounts {
 
   /** Parses a signed decimal number. Commas are rejected, because "1,500" is ambiguous. */
   public static BigDecimal parse(String text) {
-    String trimmed = Pasted.trim(text);
+    String trimmed = PastedText.trim(text);
     if (trimmed.contains(",")) {
       throw new IllegalArgumentException("it has a comma; write it as in 1500 or 1.5");
     }
@@ -69,7 +69,7 @@ public final class Amounts {
    * costs and balances.
    */
   public static String rounded(BigInteger wei) {
-    return ofWei(wei, SHOWN);
+    return ofWei(wei, DISPLAY_ROUNDING);
   }
 
   /** Converts whole native tokens to wei. */

@@ -38,7 +38,7 @@ public final class ApiToken {
    *     quotes the content
    */
   public static ApiToken read(Path file) throws IOException {
-    String text = Pasted.trim(TextFile.read(file));
+    String text = PastedText.trim(TextFile.read(file));
     boolean isToken =
         text.matches("[A-Za-z0-9._~+/=-]{" + TOKEN_CHARS_MIN + "," + TOKEN_CHARS_MAX + "}");
     if (!isToken) {
@@ -53,7 +53,7 @@ public final class ApiToken {
   }
 
   /** Returns whether a client's token equals this one, in constant time. */
-  public boolean isPresentedAs(String presented) {
+  public boolean matches(String presented) {
     return MessageDigest.isEqual(token, presented.getBytes(StandardCharsets.ISO_8859_1));
   }
 

@@ -18,69 +18,80 @@ record C3bReader(TomlFields fields) {
   private static final int MILLIS_MAX = 3_600_000;
 
   Optional<C3bParameters> read() {
-    C3bParameters normal = C3bParameters.defaults();
-    int window = integer(ConfigKey.C3B_WINDOW_BUNDLES, WINDOW_BUNDLES_MAX, normal.windowBundles());
+    C3bParameters defaults = C3bParameters.defaults();
+    int window =
+        integer(ConfigKey.C3B_WINDOW_BUNDLES, WINDOW_BUNDLES_MAX, defaults.windowBundles());
     long bytes =
         fields.number(
-            ConfigKey.C3B_WINDOW_BYTES, WINDOW_BYTES_MIN, WINDOW_BYTES_MAX, normal.windowBytes());
+            ConfigKey.C3B_WINDOW_BYTES, WINDOW_BYTES_MIN, WINDOW_BYTES_MAX, defaults.windowBytes());
     int phi =
-        integer(ConfigKey.C3B_PHI_BITS, WIRE.phiBitsMax(), Math.min(window, normal.phiBits()));
-    int quantum = integer(ConfigKey.C3B_QUANTUM, QUANTUM_MAX, normal.quantum());
-    int tick = integer(ConfigKey.C3B_TICK_MILLIS, 1_000, normal.tickMillis());
-    int first =
+        integer(ConfigKey.C3B_PHI_BITS, WIRE.phiBitsMax(), Math.min(window, defaults.phiBits()));
+    int quantum = integer(ConfigKey.C3B_QUANTUM, QUANTUM_MAX, defaults.quantum());
+    int tick = integer(ConfigKey.C3B_TICK_MILLIS, 1_000, defaults.tickMillis());
+    int initialTimeout =
         integer(
             ConfigKey.C3B_LOSS_TIMEOUT_MILLIS_INITIAL,
             MILLIS_MAX,
-            normal.lossTimeoutMillisInitial());
-    int least =
-        integer(ConfigKey.C3B_LOSS_TIMEOUT_MILLIS_MIN, MILLIS_MAX, normal.lossTimeoutMillisMin());
-    int most =
-        integer(ConfigKey.C3B_LOSS_TIMEOUT_MILLIS_MAX, MILLIS_MAX, normal.lossTimeoutMillisMax());
-    int ack = integer(ConfigKey.C3B_ACK_INTERVAL_MILLIS, 60_000, normal.ackIntervalMillis());
-    int heartbeat = integer(ConfigKey.C3B_HEARTBEAT_MILLIS, MILLIS_MAX, normal.heartbeatMillis());
+            defaults.lossTimeoutMillisInitial());
+    int minTimeout =
+        integer(ConfigKey.C3B_LOSS_TIMEOUT_MILLIS_MIN, MILLIS_MAX, defaults.lossTimeoutMillisMin());
+    int maxTimeout =
+        integer(ConfigKey.C3B_LOSS_TIMEOUT_MILLIS_MAX, MILLIS_MAX, defaults.lossTimeoutMillisMax());
+    int ack = integer(ConfigKey.C3B_ACK_INTERVAL_MILLIS, 60_000, defaults.ackIntervalMillis());
+    int heartbeat = integer(ConfigKey.C3B_HEARTBEAT_MILLIS, MILLIS_MAX, defaults.heartbeatMillis());
     int batch =
         integer(
             ConfigKey.C3B_FETCH_BATCH_BUNDLES,
             WIRE.fetchBundlesMax(),
-            Math.min(window, normal.fetchBatchBundles()));
-    noteUnless(
+            Math.min(window, defaults.fetchBatchBundles()));
+    checkRelation(
         phi <= window, ConfigKey.C3B_PHI_BITS, "at most", ConfigKey.C3B_WINDOW_BUNDLES, window);
-    noteUnless(
+    checkRelation(
         batch <= window,
         ConfigKey.C3B_FETCH_BATCH_BUNDLES,
         "at most",
         ConfigKey.C3B_WINDOW_BUNDLES,
         window);
-    noteUnless(
-        least <= first,
+    checkRelation(
+        minTimeout <= initialTimeout,
         ConfigKey.C3B_LOSS_TIMEOUT_MILLIS_INITIAL,
         "at least",
         ConfigKey.C3B_LOSS_TIMEOUT_MILLIS_MIN,
-        least);
-    noteUnless(
-        first <= most,
+        minTimeout);
+    checkRelation(
+        initialTimeout <= maxTimeout,
         ConfigKey.C3B_LOSS_TIMEOUT_MILLIS_MAX,
         "at least",
         ConfigKey.C3B_LOSS_TIMEOUT_MILLIS_INITIAL,
-        first);
-    noteUnless(
+        initialTimeout);
+    checkRelation(
         ack <= heartbeat,
         ConfigKey.C3B_HEARTBEAT_MILLIS,
         "at least",
         ConfigKey.C3B_ACK_INTERVAL_MILLIS,
         ack);
-    return fields.hasMistakes()
+    return fields.hasErrors()
         ? Optional.empty()
         : Optional.of(
             new C3bParameters(
-                window, bytes, phi, quantum, tick, first, least, most, ack, heartbeat, batch));
+                window,
+                bytes,
+                phi,
+                quantum,
+                tick,
+                initialTimeout,
+                minTimeout,
+                maxTimeout,
+                ack,
+                heartbeat,
+                batch));
   }
 
   private int integer(String key, int max, int fallback) {
     return fields.integer(key, 1, max, fallback);
   }
 
-  private void noteUnless(boolean holds, String key, String relation, String other, int bound) {
+  private void checkRelation(boolean holds, String key, String relation, String other, int bound) {
     if (!holds) {
 
       fields.note(

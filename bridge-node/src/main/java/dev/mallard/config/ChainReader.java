@@ -32,10 +32,10 @@ record ChainReader(TomlFields fields, Map<String, ConnectorProvider> families) {
               + " ms: else the node is unhealthy between two polls");
     }
     Optional<CaFile> rpcCa = fields.caFile(ConfigKey.CHAIN_RPC_CA_FILE);
-    Optional<ConfiguredChain> place = provider().flatMap(this::configure);
-    return id.isPresent() && place.isPresent()
+    Optional<ConfiguredChain> configured = provider().flatMap(this::configure);
+    return id.isPresent() && configured.isPresent()
         ? Optional.of(
-            new NodeConfig.Chain(id.get(), place.get(), pollMillis, headAgeSecondsMax, rpcCa))
+            new NodeConfig.Chain(id.get(), configured.get(), pollMillis, headAgeSecondsMax, rpcCa))
         : Optional.empty();
   }
 
@@ -64,7 +64,7 @@ record ChainReader(TomlFields fields, Map<String, ConnectorProvider> families) {
         .forEach(key -> chain.note(key, provider.foreignKeyRemedy()));
     try {
       Optional<ConfiguredChain> configured = provider.configure(chain);
-      if (configured.isEmpty() && !fields.hasMistakes()) {
+      if (configured.isEmpty() && !fields.hasErrors()) {
         fields.note(ConfigKey.CHAIN_FAMILY, "its plug-in refuses the settings without a reason");
       }
       return configured;

@@ -34,38 +34,38 @@ public final class ConfigFile {
    * @param environment all environment variables of the process; unrelated ones are ignored
    * @param flags the values given with {@code --set KEY=VALUE}
    */
-  public static ConfigReading read(
+  public static ConfigResult read(
       Path file, Map<String, String> environment, Map<String, String> flags) {
-    List<Mistake> mistakes = new ArrayList<>();
+    List<Mistake> errors = new ArrayList<>();
     Map<String, ConnectorProvider> families;
     try {
       families = families();
     } catch (IOException broken) {
-      return new ConfigReading.Unsound(
+      return new ConfigResult.Invalid(
           List.of(new Mistake("plugins", "*.jar", String.valueOf(broken.getMessage()))));
     }
     Map<String, ConfigKey.Echo> keys = ConfigKey.all(families.values());
     Function<String, ConfigKey.Echo> echo = key -> keys.getOrDefault(key, ConfigKey.Echo.NEVER);
-    ConfigLayers layers = new ConfigLayers(keys.keySet(), mistakes);
-    if (!text(file, mistakes).map(layers::addFile).orElse(false)) {
-      return new ConfigReading.Unsound(mistakes);
+    ConfigLayers layers = new ConfigLayers(keys.keySet(), errors);
+    if (!text(file, errors).map(layers::addFile).orElse(false)) {
+      return new ConfigResult.Invalid(errors);
     }
     layers.addEnvironment(environment);
     layers.addFlags(flags);
     Path base = Optional.ofNullable(file.toAbsolutePath().getParent()).orElseThrow();
     layers.addContactsOfValidatorsFiles(base);
     List<String> warnings = new ArrayList<>(layers.warnings());
-    TomlFields fields = new TomlFields(layers.settings(), echo, "", base, mistakes, warnings);
+    TomlFields fields = new TomlFields(layers.settings(), echo, "", base, errors, warnings);
     List<TomlFields> remotes =
         layers.remotes().stream()
-            .map(settings -> new TomlFields(settings, echo, "", base, mistakes, warnings))
+            .map(settings -> new TomlFields(settings, echo, "", base, errors, warnings))
             .toList();
-    Optional<NodeConfig> config = new ConfigReader(fields, remotes, mistakes).read(families);
-    if (!mistakes.isEmpty() || config.isEmpty()) {
-      return new ConfigReading.Unsound(mistakes);
+    Optional<NodeConfig> config = new ConfigReader(fields, remotes, errors).read(families);
+    if (!errors.isEmpty() || config.isEmpty()) {
+      return new ConfigResult.Invalid(errors);
     }
-    warnings.addAll(config.get().chain().place().warnings());
-    return new ConfigReading.Sound(config.get(), warnings);
+    warnings.addAll(config.get().chain().familyConfig().warnings());
+    return new ConfigResult.Valid(config.get(), warnings);
   }
 
   /** Returns all configuration keys, including those of the installed chain families. */
@@ -93,15 +93,15 @@ public final class ConfigFile {
     }
   }
 
-  static Optional<String> text(Path file, List<Mistake> mistakes) {
+  static Optional<String> text(Path file, List<Mistake> errors) {
     try {
       return Optional.of(TextFile.read(file));
     } catch (TextFile.UnusableException unusable) {
-      mistakes.add(mistake(file, "it " + unusable.reason()));
+      errors.add(fileError(file, "it " + unusable.reason()));
     } catch (IOException unreadable) {
       String why = unreadable.getClass().getSimpleName();
-      mistakes.add(
-          mistake(
+      errors.add(
+          fileError(
               file,
               "name a configuration file that this user may read ("
                   + why
@@ -110,7 +110,7 @@ public final class ConfigFile {
     return Optional.empty();
   }
 
-  private static Mistake mistake(Path file, String remedy) {
+  private static Mistake fileError(Path file, String remedy) {
     return new Mistake("--config", file.toString(), remedy);
   }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** The configuration keys common to all nodes. {@code node.example.toml} documents each of them. */
 final class ConfigKey {
-  private static final Map<String, Echo> OWN = new LinkedHashMap<>();
+  private static final Map<String, Echo> COMMON_KEYS = new LinkedHashMap<>();
 
   static final String DATA_FOLDER = key("data-folder");
 
@@ -106,7 +106,7 @@ final class ConfigKey {
   }
 
   private static String key(String key, Echo echo) {
-    OWN.put(key, echo);
+    COMMON_KEYS.put(key, echo);
     return key;
   }
 
@@ -115,7 +115,7 @@ final class ConfigKey {
    * --set}, each with its {@code Echo} rule.
    */
   static Map<String, Echo> all(Collection<ConnectorProvider> providers) {
-    Map<String, Echo> all = new LinkedHashMap<>(OWN);
+    Map<String, Echo> all = new LinkedHashMap<>(COMMON_KEYS);
     for (ConnectorProvider provider : providers) {
       new TreeSet<>(provider.keys()).forEach(key -> all.putIfAbsent(CHAIN + "." + key, Echo.FULL));
       provider.secretKeys().forEach(key -> all.put(CHAIN + "." + key, Echo.WITHOUT_CREDENTIALS));
@@ -133,7 +133,7 @@ final class ConfigKey {
 
   /** Returns the names of the file's tables, such as {@code net} and {@code api}. */
   static Set<String> sections() {
-    return OWN.keySet().stream()
+    return COMMON_KEYS.keySet().stream()
         .filter(key -> key.indexOf('.') > 0)
         .map(key -> key.substring(0, key.indexOf('.')))
         .collect(Collectors.toCollection(TreeSet::new));

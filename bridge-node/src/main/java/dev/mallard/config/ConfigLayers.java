@@ -19,7 +19,7 @@ import org.apache.tuweni.toml.TomlTable;
  */
 final class ConfigLayers {
   private final Set<String> keys;
-  private final List<Mistake> mistakes;
+  private final List<Mistake> errors;
   private final Map<String, Setting> settings = new HashMap<>();
   private final List<Map<String, Setting>> remotes = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
@@ -32,9 +32,9 @@ final class ConfigLayers {
    */
   private boolean hasSingleRemote;
 
-  ConfigLayers(Set<String> keys, List<Mistake> mistakes) {
+  ConfigLayers(Set<String> keys, List<Mistake> errors) {
     this.keys = keys;
-    this.mistakes = mistakes;
+    this.errors = errors;
   }
 
   Map<String, Setting> settings() {
@@ -61,7 +61,7 @@ final class ConfigLayers {
       Map<String, Setting> remote = remotes.get(position);
       if (!remote.containsKey(ConfigKey.REMOTE_CONTACTS)
           && !remote.containsKey(ConfigKey.REMOTE_REGISTRY)) {
-        ValidatorsFile.contacts(file, base, mistakes)
+        ValidatorsFile.contacts(file, base, errors)
             .ifPresent(contacts -> remote.put(ConfigKey.REMOTE_CONTACTS, contacts));
       }
     });
@@ -72,7 +72,7 @@ final class ConfigLayers {
    * cannot be checked.
    */
   boolean addFile(String toml) {
-    Optional<TomlParseResult> parsed = TomlText.parse(toml, mistakes, TomlText::withoutQuotes);
+    Optional<TomlParseResult> parsed = TomlText.parse(toml, errors, TomlText::redactQuotes);
     parsed.ifPresent(this::addFile);
     return parsed.isPresent();
   }
@@ -80,7 +80,7 @@ final class ConfigLayers {
   private void addFile(TomlParseResult file) {
     file.keyPathSet(true).stream()
         .filter(path -> !path.getFirst().equals(ConfigKey.REMOTE))
-        .sorted(ConfigLayers::byPosition)
+        .sorted(ConfigLayers::compareByKey)
         .forEach(path -> addPath("", file, path, settings));
     if (file.get(List.of(ConfigKey.REMOTE)) instanceof TomlArray tables
         && tables.containsTables()) {
@@ -95,7 +95,7 @@ final class ConfigLayers {
               + ") is deprecated: write [[remote]]");
       addRemote(table);
     } else if (file.contains(List.of(ConfigKey.REMOTE))) {
-      mistakes.add(
+      errors.add(
           new Mistake(
               ConfigKey.REMOTE + " (" + Setting.position(file, List.of(ConfigKey.REMOTE)) + ")",
               Setting.NOT_SHOWN,
@@ -107,7 +107,7 @@ final class ConfigLayers {
     Map<String, Setting> remote = new HashMap<>();
     remotes.add(remote);
     table.keyPathSet(true).stream()
-        .sorted(ConfigLayers::byPosition)
+        .sorted(ConfigLayers::compareByKey)
         .forEach(path -> addPath(ConfigKey.REMOTE + ".", table, path, remote));
   }
 
@@ -118,7 +118,7 @@ final class ConfigLayers {
     }
   }
 
-  private static int byPosition(List<String> left, List<String> right) {
+  private static int compareByKey(List<String> left, List<String> right) {
     return String.join(".", left).compareTo(String.join(".", right));
   }
 
@@ -133,7 +133,7 @@ final class ConfigLayers {
       addRetired(retired.get(), Setting.at(file, path));
     } else if (!(value instanceof TomlTable) || isUnknownTable(path)) {
       String origin = Setting.position(file, path);
-      mistakes.add(
+      errors.add(
           new Mistake(
               key + " (" + origin + ")", Setting.NOT_SHOWN, NearestKey.remedyFor(key, keys)));
     }
@@ -162,10 +162,10 @@ final class ConfigLayers {
           } else if (retired.isPresent()) {
             override(retired.get(), name, setting);
           } else if (sections.stream().anyMatch(section -> isOfSection(name, section))) {
-            mistakes.add(
+            errors.add(
                 new Mistake(name, Setting.NOT_SHOWN, NearestKey.remedyForVariable(name, keys)));
           } else {
-            LogSettings.check(name, value, mistakes, warnings);
+            LogSettings.check(name, value, errors, warnings);
           }
         });
   }
@@ -176,19 +176,19 @@ final class ConfigLayers {
     } else if (hasSingleRemote) {
       remotes.getFirst().put(key, setting);
     } else {
-      mistakes.add(onlyInFile(name));
+      errors.add(fileOnlyError(name));
     }
   }
 
   private void override(RetiredKey key, String name, Setting setting) {
     if (key == RetiredKey.VALIDATORS_FILE && !hasSingleRemote) {
-      mistakes.add(onlyInFile(name));
+      errors.add(fileOnlyError(name));
     } else {
       addRetired(key, setting);
     }
   }
 
-  private static Mistake onlyInFile(String name) {
+  private static Mistake fileOnlyError(String name) {
     return new Mistake(
         name,
         Setting.NOT_SHOWN,
@@ -213,7 +213,7 @@ final class ConfigLayers {
     } else if (retired.isPresent()) {
       override(retired.get(), shown, setting);
     } else {
-      mistakes.add(new Mistake(shown, Setting.NOT_SHOWN, NearestKey.remedyFor(name, keys)));
+      errors.add(new Mistake(shown, Setting.NOT_SHOWN, NearestKey.remedyFor(name, keys)));
     }
   }
 }

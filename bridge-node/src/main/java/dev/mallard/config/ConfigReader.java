@@ -42,13 +42,13 @@ final class ConfigReader {
 
   private final TomlFields fields;
   private final List<TomlFields> remotes;
-  private final List<Mistake> mistakes;
+  private final List<Mistake> errors;
 
   /** Creates a reader. {@code remotes} holds the fields of each {@code [[remote]]} table. */
-  ConfigReader(TomlFields fields, List<TomlFields> remotes, List<Mistake> mistakes) {
+  ConfigReader(TomlFields fields, List<TomlFields> remotes, List<Mistake> errors) {
     this.fields = fields;
     this.remotes = List.copyOf(remotes);
-    this.mistakes = mistakes;
+    this.errors = errors;
   }
 
   /** Returns the configuration, or empty if any error was recorded. */
@@ -57,13 +57,13 @@ final class ConfigReader {
         fields.path(ConfigKey.DATA_FOLDER, "the folder that this node keeps its records in");
     Optional<NodeConfig.Identity> identity = identity();
     Optional<NodeConfig.Chain> chain = new ChainReader(fields, families).read();
-    List<NodeConfig.Remote> served = new RemotesReader(fields, remotes, mistakes).read();
+    List<NodeConfig.Remote> served = new RemotesReader(fields, remotes, errors).read();
     Optional<NodeConfig.Net> net = net();
     Optional<NodeConfig.Api> api = api();
     Optional<C3bParameters> c3b = new C3bReader(fields).read();
     NodeConfig.Delivery delivery = delivery();
     checkRelations();
-    if (!mistakes.isEmpty()) {
+    if (!errors.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -79,12 +79,12 @@ final class ConfigReader {
   }
 
   private Optional<NodeConfig.Identity> identity() {
-    Optional<KeyPlace> key =
+    Optional<KeyLocation> key =
         fields.has(ConfigKey.IDENTITY_SIGNER) ? keyAtSigner() : keyInKeystore();
     return key.map(NodeConfig.Identity::new);
   }
 
-  private Optional<KeyPlace> keyInKeystore() {
+  private Optional<KeyLocation> keyInKeystore() {
     if (fields.has(ConfigKey.IDENTITY_SIGNER_CA_FILE)) {
       fields.note(ConfigKey.IDENTITY_SIGNER_CA_FILE, "remove it, or set identity.signer");
     }
@@ -92,11 +92,11 @@ final class ConfigReader {
     Optional<Path> password =
         fields.file(ConfigKey.IDENTITY_PASSWORD_FILE, "the file with the keystore's password");
     return keystore.isPresent() && password.isPresent()
-        ? Optional.of(new KeyPlace.Keystore(keystore.get(), password.get()))
+        ? Optional.of(new KeyLocation.Keystore(keystore.get(), password.get()))
         : Optional.empty();
   }
 
-  private Optional<KeyPlace> keyAtSigner() {
+  private Optional<KeyLocation> keyAtSigner() {
     for (String key : List.of(ConfigKey.IDENTITY_KEYSTORE, ConfigKey.IDENTITY_PASSWORD_FILE)) {
       if (fields.has(key)) {
         fields.note(key, "remove it: the bridge key is at identity.signer");
@@ -111,7 +111,7 @@ final class ConfigReader {
           ConfigKey.IDENTITY_SIGNER_CA_FILE, "remove it, or make identity.signer an https URL");
     }
     return signer.isPresent() && publicKey.isPresent()
-        ? Optional.of(new KeyPlace.Signer(signer.get(), publicKey.get(), ca))
+        ? Optional.of(new KeyLocation.Signer(signer.get(), publicKey.get(), ca))
         : Optional.empty();
   }
 
@@ -140,7 +140,7 @@ final class ConfigReader {
                 "write \"signed\", \"encrypted\" or \"plain\"",
                 text ->
                     Stream.of(Protection.values())
-                        .filter(each -> each.word().equals(text))
+                        .filter(each -> each.configName().equals(text))
                         .findAny())
             .orElse(Protection.SIGNED);
     if (!protection.isSigned()

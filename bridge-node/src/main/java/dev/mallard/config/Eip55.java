@@ -43,7 +43,7 @@ public final class Eip55 {
    * meaning such as the native token.
    */
   public static BridgeAddress parseOrZero(String text) {
-    String trimmed = Pasted.trim(text);
+    String trimmed = PastedText.trim(text);
     if (!trimmed.regionMatches(true, 0, "0x", 0, 2)) {
       throw new IllegalArgumentException("it does not begin with 0x");
     }

@@ -19,14 +19,14 @@ final class LogSettings {
    * Records an error for an invalid log format. An invalid level or an unknown logging variable
    * only causes a warning, because earlier releases start despite them.
    */
-  static void check(String name, String value, List<Mistake> mistakes, List<String> warnings) {
-    String word = value.strip().toLowerCase(Locale.ROOT);
+  static void check(String name, String value, List<Mistake> errors, List<String> warnings) {
+    String normalized = value.strip().toLowerCase(Locale.ROOT);
     if (name.equals(FORMAT)) {
-      if (!word.matches("|text|json")) {
-        mistakes.add(new Mistake(name, '"' + value + '"', "write text or json"));
+      if (!normalized.matches("|text|json")) {
+        errors.add(new Mistake(name, '"' + value + '"', "write text or json"));
       }
     } else if (name.equals(LEVEL)) {
-      if (!word.matches("all|trace|debug|info|warn|error|off")) {
+      if (!normalized.matches("all|trace|debug|info|warn|error|off")) {
         warnings.add(name + " is none of TRACE, DEBUG, INFO, WARN, ERROR and OFF");
       }
     } else if (name.startsWith(PREFIX)) {

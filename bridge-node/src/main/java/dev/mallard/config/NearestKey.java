@@ -32,18 +32,18 @@ final class NearestKey {
    */
   static String nearest(String unknown, Collection<String> names) {
     String cut = unknown.length() > NAME_CHARS_MAX ? unknown.substring(0, NAME_CHARS_MAX) : unknown;
-    String folded = fold(cut);
+    String normalized = normalize(cut);
     return names.stream()
-        .min(Comparator.comparingInt(name -> edits(folded, fold(name))))
+        .min(Comparator.comparingInt(name -> editDistance(normalized, normalize(name))))
         .orElseThrow();
   }
 
-  private static String fold(String name) {
+  private static String normalize(String name) {
     return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
   }
 
   /** Computes the Levenshtein distance, keeping only two rows of the matrix. */
-  private static int edits(String from, String to) {
+  private static int editDistance(String from, String to) {
     int[] above = new int[to.length() + 1];
     for (int column = 0; column <= to.length(); column++) {
       above[column] = column;

@@ -48,13 +48,13 @@ public record NodeConfig(
     List<SigningDomain> domains = new ArrayList<>();
     domains.add(new SigningDomain(chain.id(), chain.inbox()));
     remotes.forEach(remote -> domains.add(new SigningDomain(remote.id(), remote.inbox())));
-    return SigningDomain.ordered(domains.stream().map(net.protection()::named).toList());
+    return SigningDomain.ordered(domains.stream().map(net.protection()::handshakeDomain).toList());
   }
 
   /** Returns the addresses of the configured TokenBridge contracts, by chain. */
   public Map<RsmId, BridgeAddress> tokenBridges() {
     Map<RsmId, BridgeAddress> bridges = new HashMap<>();
-    chain.place().bridge().ifPresent(bridge -> bridges.put(chain.id(), bridge));
+    chain.familyConfig().bridge().ifPresent(bridge -> bridges.put(chain.id(), bridge));
     remotes.forEach(remote -> remote.bridge().ifPresent(b -> bridges.put(remote.id(), b)));
     return bridges;
   }
@@ -69,12 +69,12 @@ public record NodeConfig(
    *
    * @param key the location of the bridge key
    */
-  public record Identity(KeyPlace key) {}
+  public record Identity(KeyLocation key) {}
 
   /**
    * The configuration of the local chain, which this node runs beside.
    *
-   * @param place the settings specific to the chain's family
+   * @param familyConfig the settings specific to the chain's family
    * @param pollMillis the interval between polls of the chain when no new-head notification arrives
    * @param headAgeSecondsMax the age of the newest block above which the node is unhealthy
    * @param rpcCa the private CAs of all RPC endpoints that the node calls, including those of
@@ -82,7 +82,7 @@ public record NodeConfig(
    */
   public record Chain(
       RsmId id,
-      ConfiguredChain place,
+      ConfiguredChain familyConfig,
       int pollMillis,
       int headAgeSecondsMax,
       Optional<CaFile> rpcCa) {
@@ -93,7 +93,7 @@ public record NodeConfig(
 
     /** Returns the Inbox address that certificates for this chain are bound to. */
     public BridgeAddress inbox() {
-      return place.inbox(id);
+      return familyConfig.inbox(id);
     }
   }
 

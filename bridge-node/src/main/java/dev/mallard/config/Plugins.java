@@ -18,12 +18,12 @@ public final class Plugins {
   /**
    * Loads all providers of a type, and returns them by name.
    *
-   * @param what a plural noun that describes the names in error messages, such as "chain families"
+   * @param kind a plural noun that describes the names in error messages, such as "chain families"
    * @throws IOException if a plug-in is broken or two provide the same name; the message is one
    *     sentence
    */
   public static <T> SortedMap<String, T> load(
-      Class<T> type, String what, Function<T, Set<String>> names) throws IOException {
+      Class<T> type, String kind, Function<T, Set<String>> names) throws IOException {
     SortedMap<String, T> found = new TreeMap<>();
     Optional<String> problem = unreadableJar();
     try {
@@ -40,14 +40,14 @@ public final class Plugins {
       problem = Optional.of("a plug-in cannot be loaded (" + broken + "): replace or remove it");
     }
     if (problem.isPresent()) {
-      throw new IOException(problem.get() + "; " + installed(what, found.keySet()));
+      throw new IOException(problem.get() + "; " + installed(kind, found.keySet()));
     }
     return found;
   }
 
   /** Returns a clause that lists the installed names, for the end of an error message. */
-  public static String installed(String what, Set<String> names) {
-    return "the installed " + what + " are " + String.join(", ", names);
+  public static String installed(String kind, Set<String> names) {
+    return "the installed " + kind + " are " + String.join(", ", names);
   }
 
   /**

@@ -20,7 +20,7 @@ public final class PrivateKeys {
    * @throws IllegalArgumentException if the text is not a valid key; the message gives the cause
    */
   public static BridgeKey parse(String text, SignatureScheme scheme) {
-    String digits = Pasted.trim(text).replaceFirst("^0[xX]", "");
+    String digits = PastedText.trim(text).replaceFirst("^0[xX]", "");
     if (digits.startsWith("{")) {
       throw new IllegalArgumentException("it is JSON; give a keystore with --keystore");
     }
@@ -39,12 +39,12 @@ public final class PrivateKeys {
   }
 
   /** Returns whether a command-line argument looks like a private key. */
-  public static boolean isLikeOne(String argument) {
-    return KEY.matcher(Pasted.trim(argument)).matches();
+  public static boolean looksLikePrivateKey(String argument) {
+    return KEY.matcher(PastedText.trim(argument)).matches();
   }
 
   /** Returns the error message with everything that looks like a private key redacted. */
-  public static String hiddenIn(String error) {
+  public static String redact(String error) {
     return KEY.matcher(error).replaceAll("(hex digits, not shown)");
   }
 }

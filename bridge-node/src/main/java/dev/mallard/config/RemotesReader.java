@@ -20,14 +20,14 @@ final class RemotesReader {
 
   private final TomlFields node;
   private final List<TomlFields> tables;
-  private final List<Mistake> mistakes;
+  private final List<Mistake> errors;
   private final Set<Object> ids = new HashSet<>();
 
   /** Creates a reader. {@code node} holds the fields outside the {@code [[remote]]} tables. */
-  RemotesReader(TomlFields node, List<TomlFields> tables, List<Mistake> mistakes) {
+  RemotesReader(TomlFields node, List<TomlFields> tables, List<Mistake> errors) {
     this.node = node;
     this.tables = List.copyOf(tables);
-    this.mistakes = mistakes;
+    this.errors = errors;
   }
 
   /**
@@ -36,7 +36,7 @@ final class RemotesReader {
    */
   List<NodeConfig.Remote> read() {
     if (tables.isEmpty() || tables.size() > NodeConfig.REMOTES_MAX) {
-      mistakes.add(
+      errors.add(
           new Mistake(
               ConfigKey.REMOTE,
               tables.size() + " tables",

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 final class ServiceLinks {
   private static final String ADDRESS = "[0-9a-fA-F.:]+";
   private static final String LINK = "(tcp|udp|sctp)://\\[?" + ADDRESS + "]?:[0-9]+";
-  private static final String OF_A_PORT = "PORT_[0-9]+_(TCP|UDP|SCTP)";
+  private static final String PORT_PREFIX = "PORT_[0-9]+_(TCP|UDP|SCTP)";
 
   /**
    * Matches a service variable as {@code NAME=value}. Both the name and the value must match, so
@@ -26,10 +26,10 @@ final class ServiceLinks {
                   "SERVICE_HOST=" + ADDRESS,
                   "SERVICE_PORT(_\\w+)?=[0-9]+",
                   "PORT=" + LINK,
-                  OF_A_PORT + "=" + LINK,
-                  OF_A_PORT + "_PROTO=(tcp|udp|sctp)",
-                  OF_A_PORT + "_PORT=[0-9]+",
-                  OF_A_PORT + "_ADDR=" + ADDRESS)
+                  PORT_PREFIX + "=" + LINK,
+                  PORT_PREFIX + "_PROTO=(tcp|udp|sctp)",
+                  PORT_PREFIX + "_PORT=[0-9]+",
+                  PORT_PREFIX + "_ADDR=" + ADDRESS)
               + ")");
 
   private ServiceLinks() {}
@@ -38,7 +38,8 @@ final class ServiceLinks {
   static Map<String, String> removedFrom(Map<String, String> environment) {
     Map<String, String> rest = new TreeMap<>(environment);
     rest.entrySet()
-        .removeIf(set -> VARIABLE.matcher(set.getKey() + "=" + set.getValue()).matches());
+        .removeIf(
+            variable -> VARIABLE.matcher(variable.getKey() + "=" + variable.getValue()).matches());
     return rest;
   }
 }

@@ -28,10 +28,10 @@ final class SignerTransport implements RemoteKey.Transport {
 
   private final AddressFailover addresses;
 
-  SignerTransport(URI signer, Optional<CaFile> ca, Duration answerMax) {
+  SignerTransport(URI signer, Optional<CaFile> ca, Duration responseTimeout) {
     HttpClient client =
         HttpEndpoint.client(CONNECT_TIMEOUT).sslContext(ServerTrust.only(ca)).build();
-    this.addresses = new AddressFailover(signer, client, answerMax);
+    this.addresses = new AddressFailover(signer, client, responseTimeout);
   }
 
   @Override

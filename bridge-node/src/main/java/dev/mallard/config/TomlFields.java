@@ -48,22 +48,22 @@ public final class TomlFields implements ChainSettings {
   private final Function<String, ConfigKey.Echo> echo;
   private final String prefix;
   private final Path base;
-  private final List<Mistake> mistakes;
+  private final List<Mistake> errors;
   private final List<String> warnings;
 
   /**
    * Creates a reader for one TOML table that environment variables and flags do not override.
    *
    * @param prefix the prefix of the keys in error messages, for example {@code validator[2].}
-   * @param mistakes the list to which errors are added
+   * @param errors the list to which errors are added
    */
-  public TomlFields(TomlTable table, String prefix, List<Mistake> mistakes) {
+  public TomlFields(TomlTable table, String prefix, List<Mistake> errors) {
     this(
         new TreeMap<>(),
         _ -> ConfigKey.Echo.WITHOUT_URLS,
         prefix,
         Path.of(""),
-        mistakes,
+        errors,
         new ArrayList<>());
     table.keySet().forEach(key -> settings.put(prefix + key, Setting.at(table, List.of(key))));
   }
@@ -77,23 +77,23 @@ public final class TomlFields implements ChainSettings {
       Function<String, ConfigKey.Echo> echo,
       String prefix,
       Path base,
-      List<Mistake> mistakes,
+      List<Mistake> errors,
       List<String> warnings) {
     this.settings = settings;
     this.echo = echo;
     this.prefix = prefix;
     this.base = base;
-    this.mistakes = mistakes;
+    this.errors = errors;
     this.warnings = warnings;
   }
 
   /** Returns a view of the same settings in which keys are relative to the named table. */
   TomlFields section(String name) {
-    return new TomlFields(settings, echo, prefix + name + ".", base, mistakes, warnings);
+    return new TomlFields(settings, echo, prefix + name + ".", base, errors, warnings);
   }
 
-  boolean hasMistakes() {
-    return !mistakes.isEmpty();
+  boolean hasErrors() {
+    return !errors.isEmpty();
   }
 
   /** Returns the unvalidated value of a key, or empty if the key is not set. */
@@ -143,7 +143,9 @@ public final class TomlFields implements ChainSettings {
         switch (raw) {
           case Long value -> Optional.of(value);
           case String text ->
-              Optional.of(Pasted.trim(text)).filter(DECIMAL.asMatchPredicate()).map(Long::valueOf);
+              Optional.of(PastedText.trim(text))
+                  .filter(DECIMAL.asMatchPredicate())
+                  .map(Long::valueOf);
           default -> Optional.empty();
         };
     return number.filter(value -> value >= min && value <= max);
@@ -185,20 +187,20 @@ public final class TomlFields implements ChainSettings {
   }
 
   /** Reads a required path, which need not exist yet, and resolves it against the base folder. */
-  Optional<Path> path(String key, String what) {
-    String remedy = "write the path of " + what;
+  Optional<Path> path(String key, String description) {
+    String remedy = "write the path of " + description;
     return text(key, remedy, text -> Optional.of(text).filter(any -> !text.isBlank()))
         .flatMap(_ -> parsed(key, remedy, text -> absolute(key, text)));
   }
 
   @Override
-  public Optional<Path> file(String key, String what) {
-    Optional<Path> path = path(key, what);
+  public Optional<Path> file(String key, String description) {
+    Optional<Path> path = path(key, description);
     if (path.isPresent() && !isReadable(path.get())) {
       note(
           key,
           "make it the path of "
-              + what
+              + description
               + ", a file that this user may read; relative paths start at "
               + base);
       return Optional.empty();
@@ -208,12 +210,12 @@ public final class TomlFields implements ChainSettings {
 
   /** Loads the CA certificates from the PEM file that an optional key names. */
   Optional<CaFile> caFile(String key) {
-    String what = "a PEM file with CA certificates";
-    Optional<Path> path = has(key) ? file(key, what) : Optional.empty();
+    String description = "a PEM file with CA certificates";
+    Optional<Path> path = has(key) ? file(key, description) : Optional.empty();
     try {
       return path.isPresent() ? Optional.of(CaFile.read(path.get())) : Optional.empty();
     } catch (IOException unusable) {
-      note(key, "name " + what + ": " + unusable.getMessage());
+      note(key, "name " + description + ": " + unusable.getMessage());
       return Optional.empty();
     }
   }
@@ -290,11 +292,11 @@ public final class TomlFields implements ChainSettings {
    * Reads an optional list of readable files, resolved against the base folder; returns an empty
    * list if it is absent.
    */
-  List<Path> files(String key, int max, String what) {
+  List<Path> files(String key, int max, String description) {
     return list(
         key,
         max,
-        what + " that this user may read; relative paths start at " + base,
+        description + " that this user may read; relative paths start at " + base,
         text -> Optional.of(absolute(key, text)).filter(TomlFields::isReadable));
   }
 
@@ -306,10 +308,10 @@ public final class TomlFields implements ChainSettings {
    * Reads an optional list of 1 to {@code max} items; returns an empty list if it is absent or
    * invalid.
    *
-   * @param what a description of the items, for the error message
+   * @param description a description of the items, for the error message
    */
-  <T> List<T> list(String key, int max, String what, Function<String, Optional<T>> read) {
-    String remedy = "write a list of 1 to " + max + ": " + what;
+  <T> List<T> list(String key, int max, String description, Function<String, Optional<T>> read) {
+    String remedy = "write a list of 1 to " + max + ": " + description;
     return has(key)
         ? required(key, remedy, raw -> listOf(raw, max, read)).orElse(List.of())
         : List.of();
@@ -380,7 +382,7 @@ public final class TomlFields implements ChainSettings {
   public void note(String key, String remedy) {
     String name = prefix + key;
     Setting setting = settings.get(name);
-    mistakes.add(
+    errors.add(
         setting == null
             ? new Mistake(name, Mistake.NOTHING, remedy)
             : new Mistake(

@@ -29,7 +29,7 @@ public final class TomlText {
    * Redacts quoted input of four or more characters from a parser message, because it may be a
    * secret.
    */
-  public static String withoutQuotes(String message) {
+  public static String redactQuotes(String message) {
     return message.replaceAll("(?s)'[^']{4,}'", "'…'");
   }
 
@@ -41,17 +41,17 @@ public final class TomlText {
   /**
    * Parses a document, whose lines may end with LF, CR LF or CR.
    *
-   * @param mistakes the list to which syntax errors are added
-   * @param shown redacts each parser message, which quotes the input
+   * @param errors the list to which syntax errors are added
+   * @param redact redacts each parser message, which quotes the input
    * @return the parsed document, or empty if it has a syntax error
    */
   public static Optional<TomlParseResult> parse(
-      String text, List<Mistake> mistakes, UnaryOperator<String> shown) {
+      String text, List<Mistake> errors, UnaryOperator<String> redact) {
     // Lone CRs become LFs; otherwise a comment in the first line would swallow the whole file.
     String toml = LONE_CR.matcher(text).replaceAll("\n");
     OptionalInt deep = TomlNesting.firstTooDeep(toml);
     if (deep.isPresent()) {
-      mistakes.add(
+      errors.add(
           new Mistake(
               "line " + deep.getAsInt(),
               Setting.NOT_SHOWN,
@@ -63,16 +63,16 @@ public final class TomlText {
       parsed.errors().stream()
           .limit(ERRORS_SHOWN_MAX)
           .forEach(error ->
-              mistakes.add(
+              errors.add(
                   new Mistake(
                       "line " + error.position().line(),
-                      shown.apply(String.valueOf(error.getMessage())),
+                      redact.apply(String.valueOf(error.getMessage())),
                       remedy(toml, error.position().line()))));
       return parsed.hasErrors() ? Optional.empty() : Optional.of(parsed);
     } catch (AssertionError
         | StackOverflowError
-        | RuntimeException stumbled) { // The parser itself failed.
-      mistakes.add(
+        | RuntimeException crash) { // The parser itself failed.
+      errors.add(
           new Mistake(
               "a string",
               Mistake.NOTHING,

@@ -33,7 +33,7 @@ public final class Urls {
    * @throws IllegalArgumentException if the URL is invalid; the message gives the reason
    */
   public static URI parse(String text, Set<String> schemes) {
-    String trimmed = Pasted.trim(text);
+    String trimmed = PastedText.trim(text);
     int end = trimmed.indexOf("://");
     String scheme = trimmed.substring(0, Math.max(0, end)).toLowerCase(Locale.ROOT);
     require(
@@ -71,8 +71,8 @@ public final class Urls {
             + (PUBLIC_PATH.matcher(path).matches() ? path : ""));
   }
 
-  private static void require(boolean holds, String cause) {
-    if (!holds) {
+  private static void require(boolean condition, String cause) {
+    if (!condition) {
       throw new IllegalArgumentException(cause);
     }
   }

@@ -62,7 +62,7 @@ public final class UserPaths {
   private static boolean existsLiterally(Path base, String text) {
     Path literal = base.resolve(text);
     if (!Files.isDirectory(literal, LinkOption.NOFOLLOW_LINKS)) {
-      return Files.exists(literal, LinkOption.NOFOLLOW_LINKS) || isHidden(literal);
+      return Files.exists(literal, LinkOption.NOFOLLOW_LINKS) || hasInaccessibleAncestor(literal);
     }
     try (Stream<Path> entries = Files.list(literal)) {
       return entries.findAny().isPresent();
@@ -75,9 +75,11 @@ public final class UserPaths {
    * Returns whether this user may not search the path's nearest existing ancestor, so that the path
    * may exist unseen.
    */
-  private static boolean isHidden(Path path) {
-    Path above = path.getParent();
-    return above != null
-        && (Files.isDirectory(above) ? !Files.isExecutable(above) : isHidden(above));
+  private static boolean hasInaccessibleAncestor(Path path) {
+    Path parent = path.getParent();
+    return parent != null
+        && (Files.isDirectory(parent)
+            ? !Files.isExecutable(parent)
+            : hasInaccessibleAncestor(parent));
   }
 }

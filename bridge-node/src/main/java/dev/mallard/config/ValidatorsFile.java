@@ -20,10 +20,10 @@ final class ValidatorsFile {
    * Returns the file's endpoints as a value for {@code remote.contacts}. Records an error and
    * returns empty if the file yields none.
    */
-  static Optional<Setting> contacts(Setting file, Path base, List<Mistake> mistakes) {
+  static Optional<Setting> contacts(Setting file, Path base, List<Mistake> errors) {
     List<String> endpoints = endpoints(file.value().toString(), base);
     if (endpoints.isEmpty()) {
-      mistakes.add(
+      errors.add(
           new Mistake(
               RetiredKey.VALIDATORS_FILE.key() + " (" + file.origin() + ")",
               file.shown(ConfigKey.Echo.FULL),

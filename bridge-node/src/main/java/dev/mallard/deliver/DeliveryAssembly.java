@@ -43,19 +43,21 @@ public final class DeliveryAssembly {
    *     bundle ([EPOCH-1])
    */
   public boolean add(CertifiedBundle bundle) {
-    if (last.filter(one -> !one.header().epoch().equals(bundle.header().epoch())).isPresent()) {
+    if (last.filter(previous -> !previous.header().epoch().equals(bundle.header().epoch()))
+        .isPresent()) {
       return false;
     }
-    List<OutboxEntry> more =
+    List<OutboxEntry> bundleEntries =
         EntriesCodec.decode(
                 bundle.body().encoded(), bundle.header().firstIndex(), bundle.header().entryCount())
             .orElseThrow(() -> new IllegalStateException("a held bundle cannot be read"));
-    long bytes = entriesBytes + more.stream().mapToLong(DeliveryCost::bytes).sum();
-    boolean fits = entries.size() + more.size() <= limits.entriesMax() && bytes <= bytesMax;
+    long bytes = entriesBytes + bundleEntries.stream().mapToLong(DeliveryCost::bytes).sum();
+    boolean fits =
+        entries.size() + bundleEntries.size() <= limits.entriesMax() && bytes <= bytesMax;
     if (last.isPresent() && !fits) {
       return false;
     }
-    entries.addAll(more);
+    entries.addAll(bundleEntries);
     entriesBytes = bytes;
     first = first.or(() -> Optional.of(bundle));
     last = Optional.of(bundle);
@@ -75,15 +77,15 @@ public final class DeliveryAssembly {
    */
   public Delivery delivery(Certificate certificate) {
     CertifiedBundle from = first.orElseThrow();
-    Attestation said = certificate.attestation();
+    Attestation attestation = certificate.attestation();
     return new Delivery(
-        said.stream(),
+        attestation.stream(),
         from.sequence() - 1,
         from.header().accBefore(),
         entries,
-        said.epoch(),
-        said.sequence(),
-        said.header(),
+        attestation.epoch(),
+        attestation.sequence(),
+        attestation.header(),
         Bytes.wrap(certificate.signers().toByteArray()),
         Bytes.concatenate(
             certificate.signatures().stream().map(Signature::compact).toArray(Bytes[]::new)));

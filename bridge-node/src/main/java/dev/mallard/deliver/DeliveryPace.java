@@ -35,7 +35,7 @@ final class DeliveryPace {
   private final long[] held;
 
   private final long[] accepted;
-  private final int[] behindInTurns = new int[TURNS];
+  private final int[] turnLags = new int[TURNS];
   private long block = -1;
   private long firstBlock;
   private int turns;
@@ -49,7 +49,7 @@ final class DeliveryPace {
     this.blocksMax = blocksMax;
     this.held = new long[blocksMax + 1];
     this.accepted = new long[blocksMax + 1];
-    Arrays.fill(behindInTurns, blocksMax);
+    Arrays.fill(turnLags, blocksMax);
   }
 
   /**
@@ -63,19 +63,19 @@ final class DeliveryPace {
       firstBlock = number;
     } else {
       for (long missed = Math.max(block + 1, number - blocksMax); missed < number; missed++) {
-        note(missed, held[at(block)], accepted[at(block)]);
+        store(missed, held[indexOf(block)], accepted[indexOf(block)]);
       }
     }
-    note(number, heldNow, acceptedNow);
+    store(number, heldNow, acceptedNow);
     block = number;
   }
 
-  private void note(long number, long heldThen, long acceptedThen) {
-    held[at(number)] = heldThen;
-    accepted[at(number)] = acceptedThen;
+  private void store(long number, long heldThen, long acceptedThen) {
+    held[indexOf(number)] = heldThen;
+    accepted[indexOf(number)] = acceptedThen;
   }
 
-  private int at(long number) {
+  private int indexOf(long number) {
     return (int) (number % held.length);
   }
 
@@ -85,13 +85,13 @@ final class DeliveryPace {
    *
    * @param since the earliest block to consider
    */
-  int behind(long since) {
-    long present = accepted[at(block)];
+  int lagBlocks(long since) {
+    long present = accepted[indexOf(block)];
     long lookBack = Math.min(blocksMax, block - Math.max(since, firstBlock));
     for (int blocks = (int) lookBack; blocks > 0; blocks--) {
-      int then = at(block - blocks);
-      long owed = blocks == blocksMax ? held[then] : Math.min(held[then], accepted[then] + blocks);
-      if (present < owed) {
+      int then = indexOf(block - blocks);
+      long due = blocks == blocksMax ? held[then] : Math.min(held[then], accepted[then] + blocks);
+      if (present < due) {
         return blocks;
       }
     }
@@ -99,13 +99,13 @@ final class DeliveryPace {
   }
 
   /** Records the worst lag, in blocks, of a turn that has ended. */
-  void onTurn(int behindMost) {
-    behindInTurns[turns++ % TURNS] = behindMost;
+  void onTurnEnded(int worstLag) {
+    turnLags[turns++ % TURNS] = worstLag;
   }
 
   /** Returns the lag, in blocks, at which the submitter loses its turn. */
-  int patience() {
-    int[] sorted = behindInTurns.clone();
+  int timeoutBlocks() {
+    int[] sorted = turnLags.clone();
     Arrays.sort(sorted);
     return Math.min(blocksMax, BLOCKS_MIN + 2 * sorted[TURNS - 1 - SLOW_TURNS]);
   }

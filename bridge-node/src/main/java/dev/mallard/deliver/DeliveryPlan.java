@@ -25,7 +25,7 @@ import java.util.Set;
  */
 public final class DeliveryPlan {
   /** The maximum number of consecutive transactions that this replica has pending at once. */
-  static final int UNDER_WAY_MAX = 8;
+  static final int PENDING_MAX = 8;
 
   private static final int BACKOFF_BLOCKS_MAX = 32;
 
@@ -34,7 +34,7 @@ public final class DeliveryPlan {
    * lost race or a validator set change. After a restart or a lost race, the usual lag of
    * deliveries is added, which at most doubles the wait.
    */
-  private static final int LOOK_ON_BLOCKS = 3;
+  private static final int YIELD_BLOCKS = 3;
 
   private final DeliveryTurns turns;
   private final DeliveryLimits limits;
@@ -75,15 +75,15 @@ public final class DeliveryPlan {
   // lacks.
   private long turnSinceBlock;
   private int takeovers;
-  private int behindMost;
+  private int worstLag;
 
   /**
-   * The current lag of deliveries, in blocks. {@code usuallyBehind} is the lag at which recent
+   * The current lag of deliveries, in blocks. {@code usualLag} is the lag at which recent
    * deliveries arrived.
    */
-  private int behind;
+  private int lag;
 
-  private int usuallyBehind;
+  private int usualLag;
 
   private SubmitterState state;
 
@@ -92,8 +92,8 @@ public final class DeliveryPlan {
 
   // The following fields track this replica's own transactions.
   private long sent;
-  private long sentMost;
-  private int underWay;
+  private long highestSent;
+  private int pending;
   private boolean isPreparing;
   private long endedAtBlock;
   private int failures;
@@ -120,7 +120,7 @@ public final class DeliveryPlan {
     this.pace = new DeliveryPace(limits.takeoverBlocks());
     this.self = self;
     this.held = held;
-    this.sentMost = highest;
+    this.highestSent = highest;
     this.state = highest > 0 ? SubmitterState.JOINING : SubmitterState.ACTIVE;
   }
 
@@ -140,13 +140,13 @@ public final class DeliveryPlan {
    * others wait a few blocks for the chain to show which replica that is.
    */
   public void onTablesChanged() {
-    if (turns.renew() && isInboxSeen()) {
-      boolean isBusy = underWay > 0;
+    if (turns.refresh() && isInboxSeen()) {
+      boolean isBusy = pending > 0;
       takeovers = isBusy ? (int) turns.takeovers(accepted + 1, self.key()).orElse(0) : 0;
       turnSinceBlock = block;
       state = state.inNewTurn(!isBusy);
       if (!isBusy) {
-        notBeforeBlock = Math.max(notBeforeBlock, block + LOOK_ON_BLOCKS);
+        notBeforeBlock = Math.max(notBeforeBlock, block + YIELD_BLOCKS);
       }
     }
   }
@@ -203,7 +203,7 @@ public final class DeliveryPlan {
   private void onStalled(boolean hasEmptyBlocks) {
     notBeforeBlock = 0;
     state = state.resumed();
-    if (underWay == 0 && !isPreparing) {
+    if (pending == 0 && !isPreparing) {
       sent = 0;
     }
     stallsOfSubmitter = block - stallSinceBlock > 1 ? 0 : stallsOfSubmitter + 1;
@@ -230,17 +230,17 @@ public final class DeliveryPlan {
       stallSinceBlock = blockNumber;
       state = sequence > 0 ? SubmitterState.JOINING_UNSURE : state;
       turnSinceBlock = blockNumber;
-      notBeforeBlock = sequence < sentMost ? blockNumber + limits.takeoverBlocks() : 0;
+      notBeforeBlock = sequence < highestSent ? blockNumber + limits.takeoverBlocks() : 0;
     } else if (blockNumber < block) {
-      onBlocksBack(blockNumber);
+      onBlockNumberDecreased(blockNumber);
     }
     block = blockNumber;
     if (sequence != accepted) {
-      onMoved(sequence);
+      onInboxMoved(sequence);
     }
     pace.onBlock(block, held, accepted);
-    judge();
-    if (underWay == 0 && !isPreparing && block > endedAtBlock) {
+    checkTimeouts();
+    if (pending == 0 && !isPreparing && block > endedAtBlock) {
       sent = 0; // A reorg has undone any mined delivery that the Inbox still lacks.
     }
   }
@@ -256,9 +256,9 @@ public final class DeliveryPlan {
   public void onDelivered(long sequence, BridgeAddress submitter) {
     long from = deliveredTo == 0 ? sequence : deliveredTo + 1;
     deliveredTo = sequence;
-    boolean isOwnPast = submitter.equals(self.key()) && sequence < sentMost;
+    boolean isOwnEarlierDelivery = submitter.equals(self.key()) && sequence < highestSent;
     boolean isInTurn = turns.turnOf(from) == turns.turnOf(sequence + 1);
-    if (state.isUnsure() && sequence == accepted && isInTurn && !isOwnPast) {
+    if (state.isUnsure() && sequence == accepted && isInTurn && !isOwnEarlierDelivery) {
       turns
           .takeovers(sequence, submitter)
           .ifPresent(count -> {
@@ -277,36 +277,36 @@ public final class DeliveryPlan {
    * Moves deadlines back when the block number decreases, after a reorg or after an RPC reported
    * too high a block. No remaining wait gets longer.
    */
-  private void onBlocksBack(long blockNumber) {
-    long waits = Math.max(0, notBeforeBlock - block);
-    notBeforeBlock = Math.min(notBeforeBlock, blockNumber + waits);
+  private void onBlockNumberDecreased(long blockNumber) {
+    long remainingBlocks = Math.max(0, notBeforeBlock - block);
+    notBeforeBlock = Math.min(notBeforeBlock, blockNumber + remainingBlocks);
     turnSinceBlock = Math.min(turnSinceBlock, blockNumber);
     endedAtBlock = Math.min(endedAtBlock, blockNumber);
   }
 
-  private void onMoved(long sequence) {
+  private void onInboxMoved(long sequence) {
     boolean isSameTurn = turns.turnOf(sequence + 1) == turns.turnOf(accepted + 1);
-    boolean isMine = sequence > accepted && submitter(accepted + 1).equals(self);
+    boolean isOwnTurn = sequence > accepted && submitter(accepted + 1).equals(self);
     failures = 0;
     notBeforeBlock = 0;
     resetStall();
-    if (sequence > accepted && behind < pace.patience()) {
-      usuallyBehind = Math.min(LOOK_ON_BLOCKS, Math.max(behind, usuallyBehind - 1));
+    if (sequence > accepted && lag < pace.timeoutBlocks()) {
+      usualLag = Math.min(YIELD_BLOCKS, Math.max(lag, usualLag - 1));
     }
     if (!isSameTurn) {
-      pace.onTurn(takeovers == 0 ? behindMost : limits.takeoverBlocks());
+      pace.onTurnEnded(takeovers == 0 ? worstLag : limits.takeoverBlocks());
       takeovers = 0;
-      behindMost = 0;
+      worstLag = 0;
       turnSinceBlock = block;
       // After a reorg into an earlier turn, that turn's takeovers are unknown.
       state = state.resumed().inNewTurn(sequence < accepted);
     } else if (state.isJoining()) {
       state = state.resumed();
-      if (isMine) {
+      if (isOwnTurn) {
         takeOver(); // Another replica has taken over.
       }
-    } else if (isMine && sequence > sentMost) {
-      state = state.beaten();
+    } else if (isOwnTurn && sequence > highestSent) {
+      state = state.preempted();
     }
     accepted = sequence;
   }
@@ -315,17 +315,17 @@ public final class DeliveryPlan {
    * Updates the lag, ends this replica's wait if no other replica is delivering, and passes the
    * turn on if the submitter has timed out.
    */
-  private void judge() {
-    behind = pace.behind(turnSinceBlock);
-    int looksOn = Math.min(LOOK_ON_BLOCKS + usuallyBehind, pace.patience());
-    if (behind >= looksOn && (!state.isJoining() || block >= notBeforeBlock)) {
+  private void checkTimeouts() {
+    lag = pace.lagBlocks(turnSinceBlock);
+    int yieldBlocks = Math.min(YIELD_BLOCKS + usualLag, pace.timeoutBlocks());
+    if (lag >= yieldBlocks && (!state.isJoining() || block >= notBeforeBlock)) {
       state = state.resumed();
     }
     if (takeovers == 0) {
-      behindMost = Math.max(behindMost, behind);
+      worstLag = Math.max(worstLag, lag);
     }
     boolean isDown = down.contains(submitter(accepted + 1));
-    if (behind >= (isDown ? 1 : pace.patience())) {
+    if (lag >= (isDown ? 1 : pace.timeoutBlocks())) {
       takeOver();
     }
   }
@@ -347,7 +347,7 @@ public final class DeliveryPlan {
     long from = Math.max(accepted, sent) + 1;
     if (!isInboxSeen()
         || isPreparing
-        || underWay == UNDER_WAY_MAX
+        || pending == PENDING_MAX
         || from > held
         || !state.isActive()
         || block < notBeforeBlock
@@ -360,13 +360,13 @@ public final class DeliveryPlan {
 
   /**
    * Records that a transaction with the bundles up to {@code to} is pending. The caller must later
-   * call {@link #onMined}, {@link #onBeaten} or {@link #onFailed}.
+   * call {@link #onMined}, {@link #onPreempted} or {@link #onFailed}.
    */
   public void onSent(long to) {
     isPreparing = false;
-    underWay++;
+    pending++;
     sent = to;
-    sentMost = Math.max(sentMost, to);
+    highestSent = Math.max(highestSent, to);
   }
 
   /** Records that the range from {@link #next} was not sent, and may be retried at once. */
@@ -385,7 +385,7 @@ public final class DeliveryPlan {
 
   /** Records that the oldest pending transaction was mined. */
   public void onMined() {
-    underWay--;
+    pending--;
     endedAtBlock = block;
   }
 
@@ -393,9 +393,9 @@ public final class DeliveryPlan {
    * Records that the oldest pending transaction was mined after another submitter had delivered its
    * bundles. If the turn is this replica's, it yields to that submitter.
    */
-  public void onBeaten() {
+  public void onPreempted() {
     onMined();
-    state = submitter(accepted + 1).equals(self) ? state.beaten() : state.resumed();
+    state = submitter(accepted + 1).equals(self) ? state.preempted() : state.resumed();
   }
 
   /**
@@ -403,7 +403,7 @@ public final class DeliveryPlan {
    * and retries the undelivered bundles with exponential back-off, counted in blocks.
    */
   public void onFailed() {
-    underWay = 0;
+    pending = 0;
     sent = 0;
     failures++;
     notBeforeBlock = block + Math.min(BACKOFF_BLOCKS_MAX, 1 << Math.min(failures, 10));
@@ -412,17 +412,17 @@ public final class DeliveryPlan {
   // --- Queries ---
 
   /** Returns the replica whose turn it is to submit, or empty if no delivery is due. */
-  public Optional<ReplicaId> turn() {
+  public Optional<ReplicaId> currentSubmitter() {
     return accepted < held ? Optional.of(submitter(accepted + 1)) : Optional.empty();
   }
 
   /** Returns the lag, in blocks, at which the submitter loses its turn. */
-  int patience() {
-    return pace.patience();
+  int timeoutBlocks() {
+    return pace.timeoutBlocks();
   }
 
   private ReplicaId submitter(long sequence) {
-    boolean isPresent = turns.turnOf(sequence) == turns.turnOf(accepted + 1);
-    return turns.submitter(sequence, isPresent ? takeovers : 0);
+    boolean isCurrentTurn = turns.turnOf(sequence) == turns.turnOf(accepted + 1);
+    return turns.submitter(sequence, isCurrentTurn ? takeovers : 0);
   }
 }

@@ -22,7 +22,7 @@ import java.util.stream.LongStream;
 public final class DeliveryTurns {
   private final StakeTables destinations;
   private final int quantum;
-  private final int bundles;
+  private final int bundlesPerTurn;
   private StakeTable destination;
   private SlotRing ring;
 
@@ -30,12 +30,12 @@ public final class DeliveryTurns {
    * Creates the turn order of the destination's newest validator set.
    *
    * @param quantum the number of turns after which the order repeats ([SCHED-1])
-   * @param bundles the number of bundles in a turn
+   * @param bundlesPerTurn the number of bundles in a turn
    */
-  public DeliveryTurns(StakeTables destinations, int quantum, int bundles) {
+  public DeliveryTurns(StakeTables destinations, int quantum, int bundlesPerTurn) {
     this.destinations = destinations;
     this.quantum = quantum;
-    this.bundles = bundles;
+    this.bundlesPerTurn = bundlesPerTurn;
     this.destination = destinations.newest();
     this.ring = new SlotRing(destination, quantum);
   }
@@ -44,7 +44,7 @@ public final class DeliveryTurns {
    * Rebuilds the turn order from the destination's newest validator set, and returns whether the
    * validators have changed.
    */
-  boolean renew() {
+  boolean refresh() {
     List<Validator> before = destination.validators();
     destination = destinations.newest();
     ring = new SlotRing(destination, quantum);
@@ -53,7 +53,7 @@ public final class DeliveryTurns {
 
   /** Returns the number of the turn that contains a bundle. */
   long turnOf(long sequence) {
-    return (sequence - 1) / bundles;
+    return (sequence - 1) / bundlesPerTurn;
   }
 
   /**

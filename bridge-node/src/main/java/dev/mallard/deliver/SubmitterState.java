@@ -40,7 +40,7 @@ enum SubmitterState {
   }
 
   /** Returns the state after another replica has delivered first. */
-  SubmitterState beaten() {
+  SubmitterState preempted() {
     return isUnsure() ? YIELDING_UNSURE : YIELDING;
   }
 

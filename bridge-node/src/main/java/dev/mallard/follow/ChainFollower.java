@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * heads once, and then lets every {@link LinkFollower} read up to them. An unreachable chain is
  * retried indefinitely, with exponential back-off.
  *
- * <p>The caller invokes {@link #look} after a new-head notification, or when the delay that the
+ * <p>The caller invokes {@link #poll} after a new-head notification, or when the delay that the
  * last call returned has passed, and never from two threads at once.
  */
 public final class ChainFollower {
@@ -27,7 +27,7 @@ public final class ChainFollower {
 
   private final ChainConnector chain;
   private final int pollMillis;
-  private final LookPace pace;
+  private final PollInterval interval;
   private final ChainListener listener;
   private final List<LinkFollower> links = new CopyOnWriteArrayList<>();
   private @Nullable ChainHeads heads;
@@ -41,7 +41,7 @@ public final class ChainFollower {
   public ChainFollower(ChainConnector chain, int pollMillis, ChainListener listener) {
     this.chain = chain;
     this.pollMillis = pollMillis;
-    this.pace = new LookPace(pollMillis);
+    this.interval = new PollInterval(pollMillis);
     this.listener = listener;
   }
 
@@ -61,15 +61,15 @@ public final class ChainFollower {
   /**
    * Polls the chain once.
    *
-   * @param hinted whether a new-head notification triggered this poll
+   * @param isNotified whether a new-head notification triggered this poll
    * @return the milliseconds after which to poll again unless a notification arrives earlier
    */
-  public int look(boolean hinted) {
+  public int poll(boolean isNotified) {
     try {
-      pace.onLook(hinted, read());
+      interval.onPoll(isNotified, read());
       failures = 0;
-      listener.onAnswered();
-      return pace.waitMillis();
+      listener.onPollSucceeded();
+      return interval.waitMillis();
     } catch (ChainUnavailableException e) {
       failures++;
       // Debug level suffices: the health check logs a lasting failure, and the recovery from it.
@@ -92,16 +92,16 @@ public final class ChainFollower {
       listener.onHeads(now);
     }
     heads = now;
-    @Nullable ChainUnavailableException away = null;
+    @Nullable ChainUnavailableException failure = null;
     for (LinkFollower link : links) {
       try {
         link.read(now);
       } catch (ChainUnavailableException e) {
-        away = e;
+        failure = e;
       }
     }
-    if (away != null) {
-      throw away;
+    if (failure != null) {
+      throw failure;
     }
     return latestMoved;
   }

@@ -14,7 +14,7 @@ public interface ChainListener {
    * Called after a poll has read the heads and all links successfully, whether or not there was a
    * new block.
    */
-  default void onAnswered() {}
+  default void onPollSucceeded() {}
 
   /** Called when a poll has failed because the chain could not be read. */
   default void onUnavailable(String reason) {}

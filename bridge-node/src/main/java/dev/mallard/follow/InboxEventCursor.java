@@ -29,22 +29,22 @@ final class InboxEventCursor {
 
   private final ChainConnector chain;
   private final StreamId incoming;
-  private long seenTo;
+  private long lastReadBlock;
   private long count = -1;
   private int failures;
 
   InboxEventCursor(ChainConnector chain, StreamId incoming, long from) {
     this.chain = chain;
     this.incoming = incoming;
-    this.seenTo = from - 1;
+    this.lastReadBlock = from - 1;
   }
 
   boolean isAt(InboxEventCursor other) {
-    return seenTo == other.seenTo;
+    return lastReadBlock == other.lastReadBlock;
   }
 
   void moveTo(InboxEventCursor other) {
-    seenTo = other.seenTo;
+    lastReadBlock = other.lastReadBlock;
     count = other.count;
   }
 
@@ -58,9 +58,12 @@ final class InboxEventCursor {
   void read(InboxState inbox, long head, boolean isAnyAwaited, Consumer<List<InboxEvent>> sink)
       throws ChainUnavailableException {
     long to = inbox.at().number();
-    boolean isMoved = isAnyAwaited || count != inbox.count();
-    long from = seenTo < 0 ? to : Math.max(seenTo + 1, to - LinkFollower.EVENT_CATCHUP_BLOCKS_MAX);
-    while (isMoved && from <= to) {
+    boolean mayHaveEvents = isAnyAwaited || count != inbox.count();
+    long from =
+        lastReadBlock < 0
+            ? to
+            : Math.max(lastReadBlock + 1, to - LinkFollower.EVENT_CATCHUP_BLOCKS_MAX);
+    while (mayHaveEvents && from <= to) {
       long end = Math.min(to, from + BLOCKS_MAX - 1);
       try {
         sink.accept(chain.inboxEvents(incoming, from, end));
@@ -77,10 +80,10 @@ final class InboxEventCursor {
             from,
             end);
       }
-      seenTo = end;
+      lastReadBlock = end;
       from = end + 1;
     }
-    seenTo = Math.max(seenTo, to);
+    lastReadBlock = Math.max(lastReadBlock, to);
     count = inbox.count();
   }
 

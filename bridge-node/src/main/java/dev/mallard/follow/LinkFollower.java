@@ -28,7 +28,7 @@ public final class LinkFollower {
   private static final Logger LOG = LoggerFactory.getLogger(LinkFollower.class);
   private static final int READ_BLOCKS_MAX = 32;
 
-  private static final int SEEN_BLOCKS_MAX = 256;
+  private static final int CACHED_BLOCKS_MAX = 256;
 
   /**
    * The finality lag, in blocks, from which unreadable finalized state is assumed to be pruned.
@@ -48,14 +48,14 @@ public final class LinkFollower {
   private final OutboxRecovery recovery;
 
   /** The Inbox's state at recently polled blocks, cached for when those blocks become final. */
-  private final Map<BlockRef, InboxState> seen = BoundedMap.fifo(SEEN_BLOCKS_MAX);
+  private final Map<BlockRef, InboxState> inboxByBlock = BoundedMap.fifo(CACHED_BLOCKS_MAX);
 
   private @Nullable OutboxCursor cursor;
-  private @Nullable ChainHeads told;
+  private @Nullable ChainHeads lastReadHeads;
   private @Nullable InboxState lastLatest;
   private @Nullable Epoch epoch;
-  private final InboxEventCursor newest;
-  private final InboxEventCursor settled;
+  private final InboxEventCursor latestEvents;
+  private final InboxEventCursor finalizedEvents;
   private boolean finalityBroken;
 
   /**
@@ -85,8 +85,8 @@ public final class LinkFollower {
     this.chain = chain;
     this.outgoing = outgoing;
     this.cursor = cursor.orElse(null);
-    this.newest = new InboxEventCursor(chain, outgoing.reverse(), eventsFrom);
-    this.settled = new InboxEventCursor(chain, outgoing.reverse(), eventsFrom);
+    this.latestEvents = new InboxEventCursor(chain, outgoing.reverse(), eventsFrom);
+    this.finalizedEvents = new InboxEventCursor(chain, outgoing.reverse(), eventsFrom);
     this.listener = listener;
   }
 
@@ -95,7 +95,7 @@ public final class LinkFollower {
    * Otherwise one wrong response would persist for as long as the chain is idle.
    */
   void refresh() {
-    told = null;
+    lastReadHeads = null;
     isRereadDue = true;
   }
 
@@ -106,26 +106,28 @@ public final class LinkFollower {
   void read(ChainHeads now) throws ChainUnavailableException {
     if (chain.continuity() instanceof Continuity.Replaced(BlockRef expected, BlockRef found)) {
       // This detects a reorg even while a full send window stops Outbox reads.
-      breakFinality(expected, found);
+      haltForReorg(expected, found);
     }
-    @Nullable ChainUnavailableException inboxAway = null;
-    if (told == null || !told.latest().ref().equals(now.latest().ref()) || isFinalizedNew(now)) {
+    @Nullable ChainUnavailableException inboxFailure = null;
+    if (lastReadHeads == null
+        || !lastReadHeads.latest().ref().equals(now.latest().ref())
+        || isFinalizedNew(now)) {
       try {
         if (readInbox(now)) {
-          told = now;
+          lastReadHeads = now;
         }
       } catch (ChainUnavailableException e) {
-        inboxAway = e;
+        inboxFailure = e;
       }
     }
     readOutbox(now.finalized());
-    if (inboxAway != null) {
-      throw inboxAway;
+    if (inboxFailure != null) {
+      throw inboxFailure;
     }
   }
 
   private boolean isFinalizedNew(ChainHeads now) {
-    return told == null || !told.finalized().ref().equals(now.finalized().ref());
+    return lastReadHeads == null || !lastReadHeads.finalized().ref().equals(now.finalized().ref());
   }
 
   private void readOutbox(BlockHead finalized) throws ChainUnavailableException {
@@ -190,7 +192,7 @@ public final class LinkFollower {
           return;
         }
         case OutboxRead.FinalityBroken broken -> {
-          breakFinality(broken.expected(), broken.found());
+          haltForReorg(broken.expected(), broken.found());
           return;
         }
       }
@@ -220,7 +222,7 @@ public final class LinkFollower {
     }
   }
 
-  private void breakFinality(BlockRef expected, BlockRef found) {
+  private void haltForReorg(BlockRef expected, BlockRef found) {
     if (isCursorInitial) {
       cursor = null;
     }
@@ -243,7 +245,7 @@ public final class LinkFollower {
    * block was the latest block at an earlier poll.
    */
   private InboxState finalizedInbox(BlockRef finalized) throws ChainUnavailableException {
-    InboxState known = seen.get(finalized);
+    InboxState known = inboxByBlock.get(finalized);
     return known == null ? chain.inbox(outgoing.reverse(), finalized) : known;
   }
 
@@ -261,7 +263,7 @@ public final class LinkFollower {
           latest.at().equals(now.finalized().ref())
               ? latest
               : finalizedInbox(now.finalized().ref());
-      seen.put(latest.at(), latest);
+      inboxByBlock.put(latest.at(), latest);
       readEpoch(finalized);
     } catch (ChainUnavailableException e) {
       long head = latest.at().number();
@@ -273,8 +275,8 @@ public final class LinkFollower {
       if (lag < PRUNED_LAG_BLOCKS_MIN) {
         throw e;
       }
-      seen.put(latest.at(), latest);
-      newest.read(latest, head, listener.isAwaitingEvents(), listener::onInboxEvents);
+      inboxByBlock.put(latest.at(), latest);
+      latestEvents.read(latest, head, listener.isAwaitingEvents(), listener::onInboxEvents);
       return false;
     }
     finalized = confirm(latest, finalized);
@@ -295,10 +297,10 @@ public final class LinkFollower {
       throws ChainUnavailableException {
     try {
       InboxState confirmed = chain.confirmInbox(outgoing.reverse(), finalized);
-      seen.put(confirmed.at(), confirmed);
+      inboxByBlock.put(confirmed.at(), confirmed);
       return confirmed;
     } catch (ChainUnavailableException e) {
-      seen.remove(finalized.at());
+      inboxByBlock.remove(finalized.at());
       lastLatest = null;
       listener.onUnconfirmedInbox(latest);
       throw e;
@@ -325,8 +327,8 @@ public final class LinkFollower {
       throws ChainUnavailableException {
     boolean isAnyAwaited = listener.isAwaitingEvents();
     long head = latest.at().number();
-    if (settled.isAt(newest)) {
-      settled.read(
+    if (finalizedEvents.isAt(latestEvents)) {
+      finalizedEvents.read(
           finalized,
           head,
           isAnyAwaited,
@@ -334,10 +336,10 @@ public final class LinkFollower {
             listener.onInboxEvents(events);
             listener.onFinalEvents(events);
           });
-      newest.moveTo(settled);
+      latestEvents.moveTo(finalizedEvents);
     } else {
-      settled.read(finalized, head, isAnyAwaited, listener::onFinalEvents);
+      finalizedEvents.read(finalized, head, isAnyAwaited, listener::onFinalEvents);
     }
-    newest.read(latest, head, isAnyAwaited, listener::onInboxEvents);
+    latestEvents.read(latest, head, isAnyAwaited, listener::onInboxEvents);
   }
 }

@@ -43,7 +43,7 @@ public interface LinkListener {
    * Called with the remote validator set that the Inbox trusts at the finalized block ([EPOCH-6]):
    * after the first read, and whenever the Inbox adopts another set.
    */
-  void onInboxEpoch(BelievedTable believed);
+  void onInboxEpoch(BelievedTable trustedSet);
 
   /**
    * Called with the Inbox's state at the latest block while its state at the finalized block cannot

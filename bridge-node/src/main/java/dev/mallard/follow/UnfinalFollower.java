@@ -66,14 +66,14 @@ public final class UnfinalFollower {
       }
       read.forEach(this::keep);
       last = latest;
-    } catch (ChainUnavailableException away) {
-      LOG.debug("{}", away.getMessage());
+    } catch (ChainUnavailableException e) {
+      LOG.debug("{}", e.getMessage());
       last = null;
     }
     while (!seen.isEmpty() && seen.getFirst().block().number() < oldest) {
       dropOldest();
     }
-    index.onUnfinal(List.copyOf(seen));
+    index.onUnfinalized(List.copyOf(seen));
   }
 
   private void keep(UnfinalEntries sent) {

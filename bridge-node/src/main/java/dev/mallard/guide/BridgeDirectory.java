@@ -44,12 +44,13 @@ public record BridgeDirectory(
    * @param home the token's origin chain and its address there, which is zero for a native token
    * @param at the token's address on every chain where it exists, beginning with the origin chain
    */
-  public record Token(String symbol, String name, int decimals, Place home, List<Place> at) {
+  public record Token(
+      String symbol, String name, int decimals, ChainAddress home, List<ChainAddress> at) {
     public Token {
       at = List.copyOf(at);
     }
   }
 
   /** An address on a chain. */
-  public record Place(RsmId chain, BridgeAddress address) {}
+  public record ChainAddress(RsmId chain, BridgeAddress address) {}
 }

@@ -50,7 +50,7 @@ public record Governance(String version, List<Notice> notices) {
     }
 
     /** Returns the lower-case name that JSON and metrics use. */
-    public String word() {
+    public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
   }

@@ -53,7 +53,7 @@ public record Quote(
     public static final String STREAM_HALTED = "stream-halted";
 
     /** The warning code for a node that fails a health check. */
-    public static final String NODE_UNWELL = "node-unwell";
+    public static final String NODE_UNHEALTHY = "node-unwell";
 
     /**
      * Returns a warning that a new message would queue behind an overdue message.

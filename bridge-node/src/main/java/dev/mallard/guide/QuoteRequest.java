@@ -52,7 +52,7 @@ public sealed interface QuoteRequest {
       Optional<BridgeAddress> recipient)
       implements QuoteRequest {
     /** Returns whether the native token is sent. */
-    public boolean isCoin() {
+    public boolean isNativeToken() {
       return token.equals(BridgeAddress.ZERO);
     }
 

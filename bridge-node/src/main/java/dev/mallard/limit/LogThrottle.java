@@ -22,9 +22,9 @@ public final class LogThrottle<S> {
   private static final int SUBJECTS_MAX = 1024;
 
   private static final class Line {
-    private long atMillis;
+    private long loggedAtMillis;
     private long pauseMillis = PAUSE_MILLIS;
-    private long silent;
+    private long suppressed;
   }
 
   private final Map<S, Line> lines = BoundedMap.fifo(SUBJECTS_MAX);
@@ -35,21 +35,22 @@ public final class LogThrottle<S> {
    * @return the number of events since the last log line, including this one, or 0 if this event
    *     should not be logged
    */
-  public synchronized long due(S subject, long nowMillis) {
+  public synchronized long recordEvent(S subject, long nowMillis) {
     Line line = lines.get(subject);
     if (line == null) {
       line = new Line();
       lines.put(subject, line);
-    } else if (nowMillis - line.atMillis < line.pauseMillis) {
-      line.silent++;
+    } else if (nowMillis - line.loggedAtMillis < line.pauseMillis) {
+      line.suppressed++;
       return 0;
     } else {
-      boolean isOver = nowMillis - line.atMillis >= 2 * line.pauseMillis;
-      line.pauseMillis = isOver ? PAUSE_MILLIS : Math.min(PAUSE_MILLIS_MAX, 2 * line.pauseMillis);
+      boolean hasSubsided = nowMillis - line.loggedAtMillis >= 2 * line.pauseMillis;
+      line.pauseMillis =
+          hasSubsided ? PAUSE_MILLIS : Math.min(PAUSE_MILLIS_MAX, 2 * line.pauseMillis);
     }
-    long events = line.silent + 1;
-    line.atMillis = nowMillis;
-    line.silent = 0;
+    long events = line.suppressed + 1;
+    line.loggedAtMillis = nowMillis;
+    line.suppressed = 0;
     return events;
   }
 }

@@ -11,7 +11,7 @@ public final class TokenBucket {
   private final int perSecond;
   private final int burst;
   private final long fillNanos;
-  private long left;
+  private long available;
   private long filledNanos;
 
   /**
@@ -22,17 +22,17 @@ public final class TokenBucket {
     this.perSecond = perSecond;
     this.burst = burst;
     this.fillNanos = NANOS * burst / perSecond;
-    this.left = burst;
+    this.available = burst;
     this.filledNanos = nowNanos;
   }
 
   /** Takes the tokens if the bucket holds enough, and returns whether it did. */
-  public boolean isWithin(int tokens, long nowNanos) {
-    fill(nowNanos);
-    if (tokens > left) {
+  public boolean tryAcquire(int tokens, long nowNanos) {
+    refill(nowNanos);
+    if (tokens > available) {
       return false;
     }
-    left -= tokens;
+    available -= tokens;
     return true;
   }
 
@@ -40,21 +40,21 @@ public final class TokenBucket {
    * Takes the tokens even if the bucket goes into debt. Returns how long the caller should wait for
    * the debt to be repaid, or 0 if there is no debt.
    */
-  public long takeNanos(int tokens, long nowNanos) {
-    fill(nowNanos);
-    left -= tokens;
-    return left >= 0 ? 0 : -left * NANOS / perSecond;
+  public long reserveNanos(int tokens, long nowNanos) {
+    refill(nowNanos);
+    available -= tokens;
+    return available >= 0 ? 0 : -available * NANOS / perSecond;
   }
 
-  private void fill(long nowNanos) {
-    long passed = nowNanos - filledNanos;
-    if (passed >= fillNanos) {
-      left = Math.min(burst, left + burst);
+  private void refill(long nowNanos) {
+    long elapsedNanos = nowNanos - filledNanos;
+    if (elapsedNanos >= fillNanos) {
+      available = Math.min(burst, available + burst);
       filledNanos = nowNanos;
     } else {
-      long more = passed * perSecond / NANOS;
-      left = Math.min(burst, left + more);
-      filledNanos += more * NANOS / perSecond;
+      long added = elapsedNanos * perSecond / NANOS;
+      available = Math.min(burst, available + added);
+      filledNanos += added * NANOS / perSecond;
     }
   }
 }

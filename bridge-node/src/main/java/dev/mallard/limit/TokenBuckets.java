@@ -22,11 +22,11 @@ public final class TokenBuckets<K> {
   }
 
   /** Takes one token from the key's bucket. Returns false if the bucket is empty. */
-  public boolean isWithin(K key) {
+  public boolean tryAcquire(K key) {
     long now = nanoClock.getAsLong();
     return buckets
         .computeIfAbsent(key, _ -> new TokenBucket(perSecond, burst, now))
-        .isWithin(1, now);
+        .tryAcquire(1, now);
   }
 
   /** Returns the number of keys that currently have a bucket. */

@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
  */
 public record EmptyBlocksMetric(BooleanSupplier hasEmptyBlocks) implements MetricSource {
   @Override
-  public void writeTo(Samples text) {
-    text.gauge(
+  public void writeTo(Samples samples) {
+    samples.gauge(
         "mallard_chain_empty_blocks",
         "0 if the chain produces blocks only for transactions, else 1.",
         hasEmptyBlocks.getAsBoolean() ? 1 : 0);

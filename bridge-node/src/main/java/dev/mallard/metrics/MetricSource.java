@@ -7,5 +7,5 @@ package dev.mallard.metrics;
 @FunctionalInterface
 public interface MetricSource {
   /** Adds this source's samples to a scrape. No other source may use the same metric names. */
-  void writeTo(Samples text);
+  void writeTo(Samples samples);
 }

@@ -14,26 +14,26 @@ final class ProcessMetrics {
    * The Linux file that lists the process's memory use in pages. Its second field is the resident
    * set size.
    */
-  private static final Path PAGES = Path.of("/proc/self/statm");
+  private static final Path STATM_FILE = Path.of("/proc/self/statm");
 
   private static final long PAGE_BYTES = 4_096;
 
   private ProcessMetrics() {}
 
-  static void write(Samples text) {
+  static void write(Samples samples) {
     long resident = residentBytes();
     if (resident > 0) {
-      text.gauge("mallard_process_resident_memory_bytes", "Memory of the process.", resident);
+      samples.gauge("mallard_process_resident_memory_bytes", "Memory of the process.", resident);
     }
-    text.counter("mallard_process_cpu_seconds_total", "Processor time used.", cpuSeconds());
+    samples.counter("mallard_process_cpu_seconds_total", "Processor time used.", cpuSeconds());
     Runtime runtime = Runtime.getRuntime();
-    text.gauge(
+    samples.gauge(
         "mallard_jvm_heap_used_bytes",
         "Java heap in use.",
         runtime.totalMemory() - runtime.freeMemory());
-    text.gauge("mallard_jvm_heap_max_bytes", "Limit of the Java heap.", runtime.maxMemory());
-    text.counter("mallard_jvm_gc_seconds_total", "Time spent collecting garbage.", gcSeconds());
-    text.gauge(
+    samples.gauge("mallard_jvm_heap_max_bytes", "Limit of the Java heap.", runtime.maxMemory());
+    samples.counter("mallard_jvm_gc_seconds_total", "Time spent collecting garbage.", gcSeconds());
+    samples.gauge(
         "mallard_jvm_threads", "Threads.", ManagementFactory.getThreadMXBean().getThreadCount());
   }
 
@@ -52,7 +52,7 @@ final class ProcessMetrics {
 
   private static long residentBytes() {
     try {
-      String[] pages = Files.readString(PAGES, StandardCharsets.US_ASCII).split(" ", -1);
+      String[] pages = Files.readString(STATM_FILE, StandardCharsets.US_ASCII).split(" ", -1);
       return Long.parseLong(pages[1]) * PAGE_BYTES;
     } catch (IOException | NumberFormatException notLinux) {
       return 0;

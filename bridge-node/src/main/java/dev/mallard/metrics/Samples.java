@@ -45,8 +45,9 @@ public final class Samples {
     return add(name, !name.endsWith(TOTAL), help, value, labels);
   }
 
-  private Samples add(String name, boolean isOfType, String help, Number value, String... labels) {
-    if (!isOfType || !name.startsWith("mallard_")) {
+  private Samples add(
+      String name, boolean hasValidSuffix, String help, Number value, String... labels) {
+    if (!hasValidSuffix || !name.startsWith("mallard_")) {
       throw new IllegalArgumentException("no name for a metric of this type: " + name);
     }
     if (count++ < SAMPLES_MAX) {
@@ -62,7 +63,8 @@ public final class Samples {
       var counter = CounterSnapshot.builder().name(base).help(family.help());
       family
           .values()
-          .forEach((at, n) -> counter.dataPoint(new CounterDataPointSnapshot(n, at, null, 0)));
+          .forEach(
+              (labels, n) -> counter.dataPoint(new CounterDataPointSnapshot(n, labels, null, 0)));
       return counter.build();
     }
     if (name.endsWith(INFO)) {

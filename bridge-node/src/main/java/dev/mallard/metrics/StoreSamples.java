@@ -7,8 +7,9 @@ import dev.mallard.store.kv.StoreMetrics.Counter;
 public record StoreSamples(StoreMetrics store) implements MetricSource {
 
   @Override
-  public void writeTo(Samples text) {
-    text.counter("mallard_store_commits_total", "Commits made durable.", store.get(Counter.COMMITS))
+  public void writeTo(Samples samples) {
+    samples
+        .counter("mallard_store_commits_total", "Commits made durable.", store.get(Counter.COMMITS))
         .counter(
             "mallard_store_syncs_total",
             "Synced writes that carried them.",

@@ -6,21 +6,22 @@ import java.util.function.Supplier;
 /** Exports the counters of the traffic with all peers. */
 public record TrafficMetrics(Supplier<PeerTraffic> traffic) implements MetricSource {
   @Override
-  public void writeTo(Samples text) {
+  public void writeTo(Samples samples) {
     PeerTraffic now = traffic.get();
     now.received()
         .forEach((kind, count) ->
-            text.counter(
+            samples.counter(
                 "mallard_peers_received_messages_total",
                 "Messages received from peers.",
                 count.longValue(),
                 "kind",
                 kind));
-    text.counter("mallard_peers_handshakes_total", "Completed TLS handshakes.", now.handshakes());
-    text.counter(
+    samples.counter(
+        "mallard_peers_handshakes_total", "Completed TLS handshakes.", now.handshakes());
+    samples.counter(
         "mallard_peers_throttled_total",
         "Times that a rate limit paused reading from a peer.",
         now.throttled());
-    text.counter("mallard_peers_bans_total", "Times that a peer was banned.", now.bans());
+    samples.counter("mallard_peers_bans_total", "Times that a peer was banned.", now.bans());
   }
 }

@@ -17,11 +17,11 @@ final class WarningMetrics {
    * Writes the metrics of overdue streams. {@code mallard_stream_overdue} has no label for the
    * cause, so that a changing cause does not restart an alert.
    */
-  static void writeOverdue(Samples to, NodeStatus status, List<Overdue> overdue) {
+  static void writeOverdue(Samples samples, NodeStatus status, List<Overdue> overdue) {
     Set<StreamId> late = new HashSet<>();
     for (Overdue warning : overdue) {
       late.add(warning.stream());
-      to.gauge(
+      samples.gauge(
           "mallard_stream_overdue_seconds",
           "How long an overdue message has waited, by cause and by the chain that it waits for.",
           warning.waitedMillis() / 1e3,
@@ -36,7 +36,7 @@ final class WarningMetrics {
     status.sources().forEach(source -> streams.add(source.stream()));
     status.destinations().forEach(destination -> streams.add(destination.stream()));
     for (StreamId stream : streams) {
-      to.gauge(
+      samples.gauge(
           "mallard_stream_overdue",
           "1 while a message of the stream is overdue by a minute or more.",
           late.contains(stream) ? 1 : 0,
@@ -49,11 +49,11 @@ final class WarningMetrics {
    * Writes the state of each RPC endpoint. The {@code index} label distinguishes URLs that differ
    * only in their credentials.
    */
-  static void writeEndpoints(Samples to, List<EndpointStatus> endpoints) {
+  static void writeEndpoints(Samples samples, List<EndpointStatus> endpoints) {
     for (int i = 0; i < endpoints.size(); i++) {
       EndpointStatus rpc = endpoints.get(i);
       String index = Integer.toString(i);
-      to.gauge(
+      samples.gauge(
           "mallard_chain_endpoint_in_use",
           "1 for the RPC URL that reads go to first.",
           rpc.isInUse() ? 1 : 0,
@@ -63,7 +63,7 @@ final class WarningMetrics {
           index);
       for (EndpointStatus.State state : EndpointStatus.State.values()) {
         String[] labels = {"url", rpc.url(), "index", index, "state", label(state)};
-        to.gauge(
+        samples.gauge(
             "mallard_chain_endpoint_state",
             "1 for the current state of an RPC URL, and 0 for its other states.",
             rpc.state() == state ? 1 : 0,

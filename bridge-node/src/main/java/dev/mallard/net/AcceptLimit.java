@@ -40,18 +40,20 @@ final class AcceptLimit extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext context, Object accepted) {
     if (accepted instanceof Channel socket) {
       open++;
-      readOn(context.channel());
-      socket.closeFuture().addListener(closed -> context.executor().execute(() -> leave(context)));
+      updateAutoRead(context.channel());
+      socket
+          .closeFuture()
+          .addListener(closed -> context.executor().execute(() -> onSocketClosed(context)));
     }
     context.fireChannelRead(accepted);
   }
 
-  private void leave(ChannelHandlerContext context) {
+  private void onSocketClosed(ChannelHandlerContext context) {
     open--;
-    readOn(context.channel());
+    updateAutoRead(context.channel());
   }
 
-  private void readOn(Channel listening) {
+  private void updateAutoRead(Channel listening) {
     if (listening.isOpen()) {
       listening.config().setAutoRead(open < socketsMax.getAsInt());
     }

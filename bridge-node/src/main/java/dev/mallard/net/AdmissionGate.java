@@ -21,16 +21,16 @@ import java.util.concurrent.TimeUnit;
  */
 final class AdmissionGate {
   /** The maximum number of unknown addresses that have their own rate limiter. */
-  private static final int STRANGERS_MAX = 4096;
+  private static final int UNKNOWN_ADDRESSES_MAX = 4096;
 
   /** One unknown address may use the rate of all unknown addresses divided by this number. */
-  private static final int STRANGERS_SHARES = 10;
+  private static final int UNKNOWN_RATE_SHARES = 10;
 
   /**
    * A source of connections: either one address of a known peer, or all unknown addresses together.
    */
   private static final class Origin {
-    private int visitors;
+    private int pendingCount;
 
     /**
      * The time from which one connection from this address is admitted even if the shared rate is
@@ -49,82 +49,87 @@ final class AdmissionGate {
    * The connections that are still in their handshake, oldest first. Each is identified by the
    * callback that closes it.
    */
-  private final Map<Runnable, Origin> visitors = new LinkedHashMap<>();
+  private final Map<Runnable, Origin> pending = new LinkedHashMap<>();
 
   /** The address from which each peer last connected. */
-  private final Map<ReplicaId, String> met = new HashMap<>();
+  private final Map<ReplicaId, String> peerAddresses = new HashMap<>();
 
-  private final Map<String, List<String>> hosts = new HashMap<>();
+  private final Map<String, List<String>> hostAddresses = new HashMap<>();
 
-  private final Map<String, Origin> homes = new HashMap<>();
-  private final TokenBucket homesPace;
+  private final Map<String, Origin> knownOrigins = new HashMap<>();
+  private final TokenBucket knownRate;
 
-  private final Origin strangers;
-  private final TokenBucket strangersPace;
-  private final Map<String, TokenBucket> strangersPaces = BoundedMap.lru(STRANGERS_MAX);
+  private final Origin unknownOrigin;
+  private final TokenBucket unknownRate;
+  private final Map<String, TokenBucket> unknownRateByAddress =
+      BoundedMap.lru(UNKNOWN_ADDRESSES_MAX);
 
   AdmissionGate(NetLimits.Admission limits, long nowNanos) {
     this.limits = limits;
-    this.homesPace = pace(limits.perSecond(), nowNanos);
-    this.strangers = new Origin(nowNanos);
-    this.strangersPace = pace(limits.perSecond(), nowNanos);
+    this.knownRate = newRateLimiter(limits.perSecond(), nowNanos);
+    this.unknownOrigin = new Origin(nowNanos);
+    this.unknownRate = newRateLimiter(limits.perSecond(), nowNanos);
   }
 
   /**
    * Records the address from which an authenticated peer connected, replacing its previous address.
    */
-  synchronized void onPeerMet(ReplicaId peer, String address, long nowNanos) {
-    if (!address.equals(met.put(peer, address))) {
-      updateHomes(nowNanos);
+  synchronized void onPeerAuthenticated(ReplicaId peer, String address, long nowNanos) {
+    if (!address.equals(peerAddresses.put(peer, address))) {
+      updateKnownOrigins(nowNanos);
     }
   }
 
   /** Forgets the address of a replica that is no longer a peer. */
-  synchronized void onPeerForgotten(ReplicaId peer, long nowNanos) {
-    if (met.remove(peer) != null) {
-      updateHomes(nowNanos);
+  synchronized void onPeerRemoved(ReplicaId peer, long nowNanos) {
+    if (peerAddresses.remove(peer) != null) {
+      updateKnownOrigins(nowNanos);
     }
   }
 
   /** Replaces the addresses of a host that a peer advertises. An empty list removes the host. */
-  synchronized void onHostFound(String host, List<String> addresses, long nowNanos) {
-    List<String> before = addresses.isEmpty() ? hosts.remove(host) : hosts.put(host, addresses);
+  synchronized void onHostResolved(String host, List<String> addresses, long nowNanos) {
+    List<String> before =
+        addresses.isEmpty() ? hostAddresses.remove(host) : hostAddresses.put(host, addresses);
     if (!addresses.equals(before)) {
-      updateHomes(nowNanos);
+      updateKnownOrigins(nowNanos);
     }
   }
 
-  private void updateHomes(long nowNanos) {
-    Set<String> present = new HashSet<>(met.values());
-    hosts.values().forEach(present::addAll);
-    homes.keySet().retainAll(present);
-    present.forEach(address -> homes.computeIfAbsent(address, ignored -> new Origin(nowNanos)));
+  private void updateKnownOrigins(long nowNanos) {
+    Set<String> present = new HashSet<>(peerAddresses.values());
+    hostAddresses.values().forEach(present::addAll);
+    knownOrigins.keySet().retainAll(present);
+    present.forEach(
+        address -> knownOrigins.computeIfAbsent(address, ignored -> new Origin(nowNanos)));
   }
 
   /**
    * Returns whether a new connection is admitted. The caller must call {@link #leave} for every
    * admitted connection.
    *
-   * @param end closes the connection if it is evicted; must not block
+   * @param close closes the connection if it is evicted; must not block
    */
-  synchronized boolean tryEnter(String address, Runnable end, long nowNanos) {
-    Origin home = homes.get(address);
-    if (home == null ? !mayStranger(address, nowNanos) : !mayCome(home, nowNanos)) {
+  synchronized boolean tryEnter(String address, Runnable close, long nowNanos) {
+    Origin known = knownOrigins.get(address);
+    if (known == null ? !tryAdmitUnknown(address, nowNanos) : !tryAdmitKnown(known, nowNanos)) {
       return false;
     }
-    if (visitors.size() == limits.placesMax()) {
-      makeRoom();
+    if (pending.size() == limits.placesMax()) {
+      evictOne();
     }
-    Origin origin = home == null ? strangers : home;
-    origin.visitors++;
-    visitors.put(end, origin);
+    Origin origin = known == null ? unknownOrigin : known;
+    origin.pendingCount++;
+    pending.put(close, origin);
     return true;
   }
 
-  private boolean mayStranger(String address, long nowNanos) {
-    int share = Math.max(1, limits.perSecond() / STRANGERS_SHARES);
-    return strangersPaces.computeIfAbsent(address, a -> pace(share, nowNanos)).isWithin(1, nowNanos)
-        && strangersPace.isWithin(1, nowNanos);
+  private boolean tryAdmitUnknown(String address, long nowNanos) {
+    int share = Math.max(1, limits.perSecond() / UNKNOWN_RATE_SHARES);
+    return unknownRateByAddress
+            .computeIfAbsent(address, a -> newRateLimiter(share, nowNanos))
+            .tryAcquire(1, nowNanos)
+        && unknownRate.tryAcquire(1, nowNanos);
   }
 
   /**
@@ -132,22 +137,23 @@ final class AdmissionGate {
    * rate, first come, first served. Each is also guaranteed one connection per round, and a round
    * lasts as long as the rate needs to serve every address once.
    */
-  private boolean mayCome(Origin home, long nowNanos) {
-    if (nowNanos - home.turnNanos >= 0) {
-      var _ = homesPace.takeNanos(1, nowNanos);
-    } else if (!homesPace.isWithin(1, nowNanos)) {
+  private boolean tryAdmitKnown(Origin known, long nowNanos) {
+    if (nowNanos - known.turnNanos >= 0) {
+      var _ = knownRate.reserveNanos(1, nowNanos);
+    } else if (!knownRate.tryAcquire(1, nowNanos)) {
       return false;
     }
-    home.turnNanos = nowNanos + homes.size() * TimeUnit.SECONDS.toNanos(1) / limits.perSecond();
+    known.turnNanos =
+        nowNanos + knownOrigins.size() * TimeUnit.SECONDS.toNanos(1) / limits.perSecond();
     return true;
   }
 
-  private void makeRoom() {
-    Collection<Origin> origins = visitors.values();
-    int most = origins.stream().mapToInt(origin -> origin.visitors).max().orElseThrow();
+  private void evictOne() {
+    Collection<Origin> origins = pending.values();
+    int most = origins.stream().mapToInt(origin -> origin.pendingCount).max().orElseThrow();
     Runnable oldest =
-        visitors.entrySet().stream()
-            .filter(visitor -> visitor.getValue().visitors == most)
+        pending.entrySet().stream()
+            .filter(entry -> entry.getValue().pendingCount == most)
             .findFirst()
             .orElseThrow()
             .getKey();
@@ -156,14 +162,14 @@ final class AdmissionGate {
   }
 
   /** Frees the slot of a connection that has authenticated or closed. */
-  synchronized void leave(Runnable visitor) {
-    Origin origin = visitors.remove(visitor);
+  synchronized void leave(Runnable close) {
+    Origin origin = pending.remove(close);
     if (origin != null) {
-      origin.visitors--;
+      origin.pendingCount--;
     }
   }
 
-  private static TokenBucket pace(int perSecond, long nowNanos) {
+  private static TokenBucket newRateLimiter(int perSecond, long nowNanos) {
     return new TokenBucket(perSecond, 2 * perSecond, nowNanos);
   }
 }

@@ -4,17 +4,17 @@ import java.util.function.Consumer;
 
 /** The services, limits and memory budgets that all peers and connections of a node share. */
 record ConnectionContext(
-    Greeting greeting,
+    Handshake handshake,
     PeerTable peers,
-    ContactBook contacts,
+    AddressBook contacts,
     ContactGossip gossip,
     Consumer<Runnable> blocking,
-    Consumer<PeerLink> onVisit,
+    Consumer<KnownPeer> onVisit,
     NetLimits limits,
     PeerListener listener,
     TrafficCounter traffic,
-    GlobalRateLimit presentRate,
-    GlobalRateLimit formerRate,
-    SendBudget unsent,
-    ReceiveBudget unprocessed,
-    UnfinishedFrames unfinished) {}
+    GlobalRateLimit currentValidatorRate,
+    GlobalRateLimit formerValidatorRate,
+    SendBudget sendBudget,
+    ReceiveBudget receiveBudget,
+    PartialFrameBudget partialFrames) {}

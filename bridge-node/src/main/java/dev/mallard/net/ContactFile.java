@@ -38,14 +38,14 @@ final class ContactFile {
   List<SignedContact> read() throws IOException {
     try {
       return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-          .flatMap(line -> contact(line).stream())
+          .flatMap(line -> parse(line).stream())
           .toList();
-    } catch (NoSuchFileException first) {
+    } catch (NoSuchFileException absent) {
       return List.of();
     }
   }
 
-  private static Optional<SignedContact> contact(String line) {
+  private static Optional<SignedContact> parse(String line) {
     String[] fields = line.split(" ", -1);
     Optional<Endpoint> endpoint =
         fields.length == FIELDS ? Endpoint.parse(fields[2]) : Optional.empty();
@@ -58,19 +58,27 @@ final class ContactFile {
           new SignedContact(
               new Contact(replica, endpoint.get(), Long.parseLong(fields[3])),
               new Signature(Bytes.fromHexString(fields[4]))));
-    } catch (IllegalArgumentException garbled) {
+    } catch (IllegalArgumentException malformed) {
       return Optional.empty();
     }
   }
 
   void write(List<SignedContact> contacts) throws IOException {
-    AtomicFile.write(file, contacts.stream().map(ContactFile::line).collect(Collectors.joining()));
+    AtomicFile.write(
+        file, contacts.stream().map(ContactFile::format).collect(Collectors.joining()));
   }
 
-  private static String line(SignedContact signed) {
+  private static String format(SignedContact signed) {
     Contact contact = signed.contact();
-    String who = contact.replica().rsm() + " " + contact.replica().key();
+    String replica = contact.replica().rsm() + " " + contact.replica().key();
     String signature = signed.signature().compact().toHexString();
-    return who + " " + contact.endpoint() + " " + contact.writtenMillis() + " " + signature + "\n";
+    return replica
+        + " "
+        + contact.endpoint()
+        + " "
+        + contact.writtenMillis()
+        + " "
+        + signature
+        + "\n";
   }
 }

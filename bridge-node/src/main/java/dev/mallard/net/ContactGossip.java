@@ -29,10 +29,10 @@ final class ContactGossip {
   private static final int BOOKS_PER_SECOND = 1;
 
   private final ReplicaId self;
-  private final ContactBook book;
+  private final AddressBook book;
   private final BiConsumer<ReplicaId, PeerMessage> send;
   private final RandomGenerator random;
-  private final TokenBucket books;
+  private final TokenBucket fullBookRate;
 
   /** The connected peers that have not been sent every contact. */
   private final Set<ReplicaId> behind = new HashSet<>();
@@ -41,7 +41,7 @@ final class ContactGossip {
 
   ContactGossip(
       ReplicaId self,
-      ContactBook book,
+      AddressBook book,
       BiConsumer<ReplicaId, PeerMessage> send,
       RandomGenerator random,
       long nowNanos) {
@@ -49,7 +49,7 @@ final class ContactGossip {
     this.book = book;
     this.send = send;
     this.random = random;
-    this.books = new TokenBucket(BOOKS_PER_SECOND, FAN_OUT, nowNanos);
+    this.fullBookRate = new TokenBucket(BOOKS_PER_SECOND, FAN_OUT, nowNanos);
     this.caughtUpNanos = nowNanos;
   }
 
@@ -58,12 +58,12 @@ final class ContactGossip {
    * only this node's contact.
    */
   synchronized void onConnected(ReplicaId peer, long nowNanos) {
-    if (books.isWithin(1, nowNanos)) {
+    if (fullBookRate.tryAcquire(1, nowNanos)) {
       behind.remove(peer);
-      tell(peer, book.all());
+      sendAll(peer, book.allMessages());
     } else {
       behind.add(peer);
-      tell(peer, book.messages(List.of(self)));
+      sendAll(peer, book.messages(List.of(self)));
     }
   }
 
@@ -73,12 +73,12 @@ final class ContactGossip {
    */
   synchronized void onSweep(List<ReplicaId> moved, List<ReplicaId> connected, long nowNanos) {
     if (!moved.isEmpty()) {
-      List<PeerMessage> news = book.messages(moved);
+      List<PeerMessage> updates = book.messages(moved);
       List<PeerMessage> own = moved.contains(self) ? book.messages(List.of(self)) : List.of();
       List<ReplicaId> peers = new ArrayList<>(connected);
       Collections.shuffle(peers, random);
       for (int i = 0; i < peers.size(); i++) {
-        tell(peers.get(i), i < FAN_OUT ? news : own);
+        sendAll(peers.get(i), i < FAN_OUT ? updates : own);
       }
       behind.addAll(peers.subList(Math.min(FAN_OUT, peers.size()), peers.size()));
     }
@@ -88,12 +88,12 @@ final class ContactGossip {
       if (!behind.isEmpty()) {
         ReplicaId peer = List.copyOf(behind).get(random.nextInt(behind.size()));
         behind.remove(peer);
-        tell(peer, book.all());
+        sendAll(peer, book.allMessages());
       }
     }
   }
 
-  private void tell(ReplicaId peer, List<PeerMessage> messages) {
+  private void sendAll(ReplicaId peer, List<PeerMessage> messages) {
     messages.forEach(message -> send.accept(peer, message));
   }
 }

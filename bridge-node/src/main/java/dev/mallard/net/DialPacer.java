@@ -16,7 +16,7 @@ final class DialPacer {
   static final long PAUSE_MILLIS_MAX = 2_000;
 
   /** The timer delay that is normal on an idle machine, and is not counted as load. */
-  private static final long PUNCTUAL_MILLIS = 2;
+  private static final long IDLE_DELAY_MILLIS = 2;
 
   /**
    * The number of peers at which the pause between dials equals the timer's excess delay. The pause
@@ -56,7 +56,7 @@ final class DialPacer {
     Runnable dial = waiting.poll();
     isPausing = dial != null;
     if (dial != null) {
-      long wanted = (lateMillis - PUNCTUAL_MILLIS) * peers.getAsInt() / PEERS_PER_DELAY;
+      long wanted = (lateMillis - IDLE_DELAY_MILLIS) * peers.getAsInt() / PEERS_PER_DELAY;
       long pause = Math.clamp(wanted, 1, PAUSE_MILLIS_MAX);
       long dueNanos = nanoClock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(pause);
       timer.after(

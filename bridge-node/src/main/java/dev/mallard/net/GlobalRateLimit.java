@@ -40,8 +40,8 @@ final class GlobalRateLimit {
    * Charges the work that a peer's messages cause. Returns how long reading from that peer should
    * pause, or 0 if the group is within its limit.
    */
-  synchronized long takeNanos(int work, long nowNanos) {
-    return rate.takeNanos(work, nowNanos) == 0
+  synchronized long reserveNanos(int work, long nowNanos) {
+    return rate.reserveNanos(work, nowNanos) == 0
         ? 0
         : work * TimeUnit.SECONDS.toNanos(peers.getAsInt()) / perSecond;
   }

@@ -71,6 +71,6 @@ final class InboundPressure {
   }
 
   void close() {
-    budget.forget(onRelieved);
+    budget.unregister(onRelieved);
   }
 }

@@ -10,19 +10,19 @@ import java.util.List;
  */
 final class InboundWork {
   /** The number of bytes that cost about as much to read and decrypt as one signature check. */
-  private static final int BYTES_LIKE_A_MESSAGE = 16 << 10;
+  private static final int BYTES_PER_UNIT = 16 << 10;
 
   /**
    * The number of connector message bytes per unit of work. They are cheaper because they are
    * neither hashed with keccak nor signed. The default rate limit allows 262 MB/s.
    */
-  private static final int CONNECTOR_BYTES_LIKE_A_MESSAGE = 128 << 10;
+  private static final int CONNECTOR_BYTES_PER_UNIT = 128 << 10;
 
   /**
    * The number of contacts that are decoded for one unit of work. The caller charges separately for
    * the signature check of each new contact.
    */
-  private static final int CONTACTS_LIKE_A_MESSAGE = 16;
+  private static final int CONTACTS_PER_UNIT = 16;
 
   private InboundWork() {}
 
@@ -40,14 +40,14 @@ final class InboundWork {
         work += conflict.statements().size();
       } else if (message instanceof PeerMessage.QuackMessage quack) {
         work += quack.proof().acks().size();
-      } else if (message instanceof PeerMessage.ContactsMessage(var told)) {
-        work += told.size() / CONTACTS_LIKE_A_MESSAGE;
+      } else if (message instanceof PeerMessage.ContactsMessage(var contacts)) {
+        work += contacts.size() / CONTACTS_PER_UNIT;
       } else if (message instanceof PeerMessage.ConnectorMessage(var content)) {
         connectorBytes += content.size();
       }
     }
     return work
-        + (sizeBytes - connectorBytes) / BYTES_LIKE_A_MESSAGE
-        + connectorBytes / CONNECTOR_BYTES_LIKE_A_MESSAGE;
+        + (sizeBytes - connectorBytes) / BYTES_PER_UNIT
+        + connectorBytes / CONNECTOR_BYTES_PER_UNIT;
   }
 }

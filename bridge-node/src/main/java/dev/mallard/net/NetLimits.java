@@ -78,7 +78,7 @@ public record NetLimits(
    * Returns a copy in which all send queues together, and all unprocessed messages together, are
    * each limited to at most the given number of bytes.
    */
-  public NetLimits within(long bytes) {
+  public NetLimits withMemoryLimit(long bytes) {
     return new NetLimits(
         wire,
         deadlines,

@@ -84,7 +84,7 @@ final class OutboundQueue {
   }
 
   private void release(Collection<Waiting> messages) {
-    messages.forEach(one -> budget.release(one.message, one.sizeBytes));
+    messages.forEach(queued -> budget.release(queued.message, queued.sizeBytes));
     messages.clear();
   }
 
@@ -103,7 +103,7 @@ final class OutboundQueue {
    * Closes the connection if it has been writing its current frame since the given time or longer.
    * The caller must hold the budget's monitor.
    */
-  void giveWayIfStalled(long sinceNanos) {
+  void disconnectIfStalled(long sinceNanos) {
     if (onStalled != null && !writing.isEmpty() && writingSinceNanos - sinceNanos <= 0) {
       writingSinceNanos = System.nanoTime();
       onStalled.run();
@@ -129,13 +129,13 @@ final class OutboundQueue {
    */
   int close() {
     synchronized (budget) {
-      int forgotten = waiting.size();
+      int discarded = waiting.size();
       release(waiting);
       release(writing);
       queuedBytes = 0;
       onStalled = null;
       budget.leave(this);
-      return forgotten;
+      return discarded;
     }
   }
 

@@ -16,14 +16,15 @@ import org.slf4j.LoggerFactory;
 final class PeerAcceptor {
   private static final Logger LOG = LoggerFactory.getLogger(PeerAcceptor.class);
 
-  private final PeerConnections connections;
+  private final ConnectionRegistry connections;
   private final TlsSockets tls;
   private final AdmissionGate gate;
   private final AcceptLimit limit;
   private final AtomicLong refused = new AtomicLong();
   private final AtomicLong overLimit = new AtomicLong();
 
-  PeerAcceptor(PeerConnections connections, TlsSockets tls, AdmissionGate gate, AcceptLimit limit) {
+  PeerAcceptor(
+      ConnectionRegistry connections, TlsSockets tls, AdmissionGate gate, AcceptLimit limit) {
     this.connections = connections;
     this.tls = tls;
     this.gate = gate;
@@ -41,15 +42,15 @@ final class PeerAcceptor {
       // The socket is already closed, so no close handler would run to free its admission slot.
       return;
     }
-    Visit visit = new Visit(socket);
-    if (!gate.tryEnter(visit.source, visit, System.nanoTime())) {
+    InboundSocket inbound = new InboundSocket(socket);
+    if (!gate.tryEnter(inbound.source, inbound, System.nanoTime())) {
       overLimit.incrementAndGet();
       refuse(socket, "too many connections from there");
       return;
     }
-    socket.exceptionHandler(visit::onError);
-    socket.closeHandler(ignored -> visit.onClosed());
-    tls.secure(socket, /* isAccepted= */ true, visit::onSecured, visit::onError);
+    socket.exceptionHandler(inbound::onError);
+    socket.closeHandler(ignored -> inbound.onClosed());
+    tls.secure(socket, /* isAccepted= */ true, inbound::onSecured, inbound::onError);
   }
 
   /**
@@ -77,13 +78,13 @@ final class PeerAcceptor {
   /**
    * The handler of one accepted socket. The admission gate calls {@code run} to evict the socket.
    */
-  private final class Visit implements Runnable {
+  private final class InboundSocket implements Runnable {
     private final NetSocket socket;
     private final String source;
     private final AtomicBoolean isRefused = new AtomicBoolean();
     private @Nullable PeerConnection connection;
 
-    Visit(NetSocket socket) {
+    InboundSocket(NetSocket socket) {
       this.socket = socket;
       this.source = socket.remoteAddress().hostAddress();
     }
@@ -101,7 +102,7 @@ final class PeerAcceptor {
     }
 
     void onSecured(Hash32 tlsKey) {
-      connection = connections.accepted(socket, tlsKey, this::onGreeted);
+      connection = connections.accepted(socket, tlsKey, this::onAuthenticated);
     }
 
     void onError(Throwable cause) {
@@ -116,14 +117,14 @@ final class PeerAcceptor {
       gate.leave(this);
       if (connection != null) {
         connections.onSocketClosed(connection);
-        if (connection.isStranger()) {
+        if (connection.isUnauthenticated()) {
           refused.incrementAndGet();
         }
       }
     }
 
-    private void onGreeted(ReplicaId peer) {
-      gate.onPeerMet(peer, source, System.nanoTime());
+    private void onAuthenticated(ReplicaId peer) {
+      gate.onPeerAuthenticated(peer, source, System.nanoTime());
       gate.leave(this);
     }
   }

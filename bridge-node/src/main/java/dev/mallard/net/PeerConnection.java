@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * TLS key. Confined to the socket's event loop, except for the methods that allow any thread, such
  * as {@link #sendSoon} and {@link #closeSoon}.
  */
-final class PeerConnection implements FrameIntake.Sink {
+final class PeerConnection implements FrameReader.Sink {
   private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
   /** How long a closing connection waits for the peer to read the remaining data. */
@@ -45,7 +45,7 @@ final class PeerConnection implements FrameIntake.Sink {
    * The number of TLS records that cost as much as one signature check. Correct peers send full
    * records, so this charge only slows peers that send tiny records.
    */
-  static final int RECORDS_LIKE_A_MESSAGE = 64;
+  static final int RECORDS_PER_WORK_UNIT = 64;
 
   /** The phases of a connection. A connection never returns to an earlier phase. */
   private enum State {
@@ -62,89 +62,90 @@ final class PeerConnection implements FrameIntake.Sink {
   private final NetSocket socket;
   private final EventLoop loop;
   private final Hash32 tlsKey;
-  private final ConnectionContext setting;
+  private final ConnectionContext context;
   private FrameCodec codec;
   private final RecordMeter meter = new RecordMeter();
-  private final FrameIntake intake = new FrameIntake(this);
-  private final FrameOutlet outlet;
+  private final FrameReader reader = new FrameReader(this);
+  private final FrameWriter writer;
   private final InboundPressure pressure;
   private final long startNanos = System.nanoTime();
-  private final Consumer<ReplicaId> onGreeted;
+  private final Consumer<ReplicaId> onAuthenticated;
   private State state = State.GREETING;
 
   /** The peer that was dialed or that the Hello identified, or null while the peer is unknown. */
-  private @Nullable PeerLink peer;
+  private @Nullable KnownPeer peer;
 
-  private boolean hasSaidHello;
+  private boolean hasSentHello;
 
   /** Whether this node dialed only to exchange contacts, without expecting a particular peer. */
   private boolean isVisiting;
 
-  private boolean isSomebodyElse;
+  private boolean isWrongPeer;
   private long readNanos = startNanos;
 
-  /** The size of the current partial frame, as last reported to {@link UnfinishedFrames}. */
-  private int unfinishedBytes;
+  /** The size of the current partial frame, as last reported to {@link PartialFrameBudget}. */
+  private int partialBytes;
 
   /** The number of TLS records that were read and not yet charged to the peer's rate limit. */
   private int records;
 
   /** The time until which reading pauses because the peer exceeded its rate limit. */
-  private long quietUntilNanos = startNanos;
+  private long throttledUntilNanos = startNanos;
 
   /**
    * The earliest time at which a deadline can expire. Reading and sending only postpone deadlines,
    * so no check is needed before then.
    */
-  private volatile long nextLookNanos = startNanos;
+  private volatile long nextCheckNanos = startNanos;
 
   /**
    * Takes over a socket whose TLS handshake is complete.
    *
    * @param tlsKey the hash of the other side's TLS key
-   * @param called the expected peer, if this node dialed a particular peer
-   * @param onGreeted receives the peer's id once its Hello is accepted and the connection is up
+   * @param expectedPeer the expected peer, if this node dialed a particular peer
+   * @param onAuthenticated receives the peer's id once its Hello is accepted and the connection is
+   *     up
    */
   PeerConnection(
       NetSocket socket,
       Hash32 tlsKey,
-      ConnectionContext setting,
-      Optional<PeerLink> called,
-      Consumer<ReplicaId> onGreeted) {
+      ConnectionContext context,
+      Optional<KnownPeer> expectedPeer,
+      Consumer<ReplicaId> onAuthenticated) {
     this.socket = socket;
     this.loop = VertxInternals.netty(socket).channel().eventLoop();
     this.tlsKey = tlsKey;
-    this.setting = setting;
-    this.peer = called.orElse(null);
-    this.onGreeted = onGreeted;
-    NetLimits limits = setting.limits();
-    codec = new FrameCodec(limits.wire().withSigners(setting.peers().largestChain()));
-    IntSupplier inFlight = () -> limits.inFlightBytes(setting.peers().size());
-    outlet = new FrameOutlet(socket, codec, limits.outbound(), inFlight);
-    int bytesMax = limits.inboundBytes(setting.peers().size());
-    pressure = new InboundPressure(bytesMax, setting.unprocessed(), this::resumeSoon);
+    this.context = context;
+    this.peer = expectedPeer.orElse(null);
+    this.onAuthenticated = onAuthenticated;
+    NetLimits limits = context.limits();
+    codec = new FrameCodec(limits.wire().withSigners(context.peers().largestSetSize()));
+    IntSupplier inFlight = () -> limits.inFlightBytes(context.peers().size());
+    writer = new FrameWriter(socket, codec, limits.outbound(), inFlight);
+    int bytesMax = limits.inboundBytes(context.peers().size());
+    pressure = new InboundPressure(bytesMax, context.receiveBudget(), this::resumeSoon);
   }
 
   void start() {
-    setting.traffic().onHandshake();
+    context.traffic().onHandshake();
     VertxInternals.netty(socket).pipeline().addFirst(meter);
     VertxInternals.onMessage(socket, this::onSocketMessage);
   }
 
-  void sayHello(PeerMessage.Hello hello) {
-    hasSaidHello = true;
+  void sendHello(PeerMessage.Hello hello) {
+    hasSentHello = true;
     isVisiting = peer == null;
-    outlet.sendFirst(List.of(hello));
+    writer.sendDirectly(List.of(hello));
   }
 
   /** Returns the peer. Must not be called before the peer is known. */
-  private PeerLink link() {
+  private KnownPeer knownPeer() {
     return Objects.requireNonNull(peer);
   }
 
   /** Schedules a write of the messages queued for the peer. May be called on any thread. */
   void sendSoon() {
-    outlet.sendSoon();
+    writer.sendSoon();
   }
 
   /** Closes the connection asynchronously. May be called on any thread. */
@@ -161,7 +162,7 @@ final class PeerConnection implements FrameIntake.Sink {
    * Returns whether the other side has not been identified as a known peer. Must be called on the
    * event loop.
    */
-  boolean isStranger() {
+  boolean isUnauthenticated() {
     return peer == null;
   }
 
@@ -169,13 +170,13 @@ final class PeerConnection implements FrameIntake.Sink {
    * Returns whether the Hello came from an unknown node, or from a peer other than the dialed peer.
    * Must be called on the event loop.
    */
-  boolean isSomebodyElse() {
-    return isSomebodyElse;
+  boolean isWrongPeer() {
+    return isWrongPeer;
   }
 
   /** Schedules a check of the deadlines if one may have expired. May be called on any thread. */
   void onSweep() {
-    if (System.nanoTime() - nextLookNanos >= 0) {
+    if (System.nanoTime() - nextCheckNanos >= 0) {
       loop.execute(() -> checkDeadlines(System.nanoTime()));
     }
   }
@@ -197,7 +198,7 @@ final class PeerConnection implements FrameIntake.Sink {
   }
 
   private void checkDeadlines(long nowNanos) {
-    NetLimits.Deadlines deadlines = setting.limits().deadlines();
+    NetLimits.Deadlines deadlines = context.limits().deadlines();
     if (state == State.CLOSED) {
       return;
     }
@@ -206,14 +207,14 @@ final class PeerConnection implements FrameIntake.Sink {
           state == State.VISIT
               ? "its visit took too long"
               : "no Hello within " + deadlines.helloMillis() + " ms");
-    } else if (isLonger(intake.partialNanos(nowNanos), deadlines.partialFrameMillis())) {
+    } else if (isLonger(reader.partialNanos(nowNanos), deadlines.partialFrameMillis())) {
       close("a frame took longer than " + deadlines.partialFrameMillis() + " ms");
-    } else if (!intake.isPaused() && isLonger(nowNanos - readNanos, deadlines.silenceMillis())) {
+    } else if (!reader.isPaused() && isLonger(nowNanos - readNanos, deadlines.silenceMillis())) {
       close("silent for " + deadlines.silenceMillis() + " ms");
-    } else if (state == State.UP && isLonger(outlet.idleNanos(nowNanos), deadlines.pingMillis())) {
-      link().send(new PeerMessage.Ping());
+    } else if (state == State.UP && isLonger(writer.idleNanos(nowNanos), deadlines.pingMillis())) {
+      knownPeer().send(new PeerMessage.Ping());
     }
-    nextLookNanos = nowNanos + untilNextNanos(nowNanos);
+    nextCheckNanos = nowNanos + untilNextNanos(nowNanos);
   }
 
   /**
@@ -221,16 +222,18 @@ final class PeerConnection implements FrameIntake.Sink {
    * frame may begin to arrive at any moment.
    */
   private long untilNextNanos(long nowNanos) {
-    NetLimits.Deadlines deadlines = setting.limits().deadlines();
-    long greeting =
-        state != State.UP ? left(deadlines.helloMillis(), nowNanos - startNanos) : Long.MAX_VALUE;
-    long frame = left(deadlines.partialFrameMillis(), intake.partialNanos(nowNanos));
-    long silence = left(deadlines.silenceMillis(), nowNanos - readNanos);
-    long ping = left(deadlines.pingMillis(), outlet.idleNanos(nowNanos));
-    return Math.min(Math.min(greeting, frame), Math.min(silence, ping));
+    NetLimits.Deadlines deadlines = context.limits().deadlines();
+    long hello =
+        state != State.UP
+            ? remainingNanos(deadlines.helloMillis(), nowNanos - startNanos)
+            : Long.MAX_VALUE;
+    long frame = remainingNanos(deadlines.partialFrameMillis(), reader.partialNanos(nowNanos));
+    long silence = remainingNanos(deadlines.silenceMillis(), nowNanos - readNanos);
+    long ping = remainingNanos(deadlines.pingMillis(), writer.idleNanos(nowNanos));
+    return Math.min(Math.min(hello, frame), Math.min(silence, ping));
   }
 
-  private static long left(int millis, long passedNanos) {
+  private static long remainingNanos(int millis, long passedNanos) {
     return TimeUnit.MILLISECONDS.toNanos(millis) - passedNanos;
   }
 
@@ -241,35 +244,36 @@ final class PeerConnection implements FrameIntake.Sink {
   private void onSocketMessage(Object message) {
     if (state != State.CLOSED && message instanceof ByteBuf bytes) {
       readNanos = System.nanoTime();
-      records += meter.recordsWith(bytes.readableBytes());
-      if (state == State.UP && records >= RECORDS_LIKE_A_MESSAGE && !intake.isPaused()) {
-        quietUntilNanos = readNanos + link().takeNanos(records / RECORDS_LIKE_A_MESSAGE, readNanos);
-        records %= RECORDS_LIKE_A_MESSAGE;
+      records += meter.countNewRecords(bytes.readableBytes());
+      if (state == State.UP && records >= RECORDS_PER_WORK_UNIT && !reader.isPaused()) {
+        throttledUntilNanos =
+            readNanos + knownPeer().reserveNanos(records / RECORDS_PER_WORK_UNIT, readNanos);
+        records %= RECORDS_PER_WORK_UNIT;
         pauseIfBusy();
       }
-      if (state == State.UP && !intake.isPaused() && pressure.isHigh(unfinishedBytes)) {
+      if (state == State.UP && !reader.isPaused() && pressure.isHigh(partialBytes)) {
         pause();
       }
-      intake.onBytes(bytes, readNanos);
-      tellUnfinished();
+      reader.onBytes(bytes, readNanos);
+      reportPartialFrame();
     } else {
       ReferenceCountUtil.release(message);
     }
   }
 
-  private void tellUnfinished() {
-    int bytes = state == State.CLOSED ? 0 : intake.unfinishedBytes();
-    if (bytes != unfinishedBytes) {
-      unfinishedBytes = bytes;
-      setting.unfinished().onSize(this, bytes);
+  private void reportPartialFrame() {
+    int bytes = state == State.CLOSED ? 0 : reader.partialBytes();
+    if (bytes != partialBytes) {
+      partialBytes = bytes;
+      context.partialFrames().onSize(this, bytes);
     }
   }
 
   @Override
   public int frameBytesMax() {
     return state == State.GREETING
-        ? setting.limits().wire().helloFrameBytesMax()
-        : setting.limits().wire().frameBytesMax();
+        ? context.limits().wire().helloFrameBytesMax()
+        : context.limits().wire().frameBytesMax();
   }
 
   @Override
@@ -279,26 +283,26 @@ final class PeerConnection implements FrameIntake.Sink {
 
   @Override
   public void onFrame(Bytes content) {
-    codec = codec.forSigners(setting.peers().largestChain()); // Validators may have joined.
+    codec = codec.forSigners(context.peers().largestSetSize()); // Validators may have joined.
     switch (codec.decode(content)) {
       case DecodedFrame.Malformed(String reason) -> fault(PeerFault.BAD_FRAME, reason);
       case DecodedFrame.Decoded(List<PeerMessage> messages) -> {
-        setting.traffic().onReceived(messages);
+        context.traffic().onReceived(messages);
         switch (state) {
-          case GREETING -> onGreeting(messages);
-          case VISIT -> onVisited(messages);
+          case GREETING -> onHandshakeFrame(messages);
+          case VISIT -> onVisitFrame(messages);
           default -> onMessages(messages, content.size());
         }
       }
     }
   }
 
-  private void onGreeting(List<PeerMessage> messages) {
+  private void onHandshakeFrame(List<PeerMessage> messages) {
     switch (messages.getFirst()) {
       case PeerMessage.Hello hello when messages.size() == 1 -> onHello(hello);
       case PeerMessage.ForeignHello(int protocol) -> {
-        if (!hasSaidHello) { // Every wire version understands this message.
-          outlet.sendFirst(List.of(new PeerMessage.ForeignHello(WireFormat.VERSION_MIN)));
+        if (!hasSentHello) { // Every wire version understands this message.
+          writer.sendDirectly(List.of(new PeerMessage.ForeignHello(WireFormat.VERSION_MIN)));
         }
         close(
             "it speaks protocol "
@@ -316,41 +320,43 @@ final class PeerConnection implements FrameIntake.Sink {
    * connection with the peer is not affected until the Hello has passed all checks.
    */
   private void onHello(PeerMessage.Hello hello) {
-    Greeting greeting = setting.greeting();
-    Introduction said = hello.said();
-    Optional<PeerLink> speaker = greeting.speaker(hello, tlsKey).flatMap(setting.peers()::find);
-    if (speaker.isEmpty() || (peer != null && peer != speaker.get())) {
-      isSomebodyElse = true;
+    Handshake handshake = context.handshake();
+    Introduction introduction = hello.said();
+    Optional<KnownPeer> sender =
+        handshake.recoverSender(hello, tlsKey).flatMap(context.peers()::find);
+    if (sender.isEmpty() || (peer != null && peer != sender.get())) {
+      isWrongPeer = true;
       close(
           "another node is there: "
-              + speaker
-                  .map(PeerLink::name)
-                  .orElse("no validator of chain " + said.rsm() + " that this node knows"));
+              + sender
+                  .map(KnownPeer::name)
+                  .orElse("no validator of chain " + introduction.rsm() + " that this node knows"));
       return;
     }
-    peer = speaker.get();
-    link().onIntroduced(said);
-    boolean isVisit = isVisit(said);
-    Optional<String> problem = isVisit ? Optional.empty() : greeting.problem(said, link().id());
-    if (!hasSaidHello) {
+    peer = sender.get();
+    knownPeer().onIntroduced(introduction);
+    boolean isVisit = isVisit(introduction);
+    Optional<String> problem =
+        isVisit ? Optional.empty() : handshake.incompatibility(introduction, knownPeer().id());
+    if (!hasSentHello) {
       // Only connections meant for this node count against the peer's limit. The peer may have
       // dialed here because another validator advertised this address.
-      if (problem.isEmpty() && !link().mayConnect()) {
+      if (problem.isEmpty() && !knownPeer().mayConnect()) {
         close("it connects too often, or broke the rules a moment ago");
         return;
       }
       // Also answer an incompatible Hello, so that both sides log the reason.
-      sayHello(link().hello());
+      sendHello(knownPeer().hello());
     }
     if (problem.isPresent()) {
       close(problem.get());
     } else if (isVisit) {
       state = State.VISIT;
-      link().onSeen();
-      outlet.sendFirst(setting.contacts().all());
-      setting.onVisit().accept(link());
+      knownPeer().onSeen();
+      writer.sendDirectly(context.contacts().allMessages());
+      context.onVisit().accept(knownPeer());
     } else {
-      onUp(greeting.agreed(said));
+      onUp(handshake.agreedChains(introduction));
     }
   }
 
@@ -359,47 +365,49 @@ final class PeerConnection implements FrameIntake.Sink {
    * visit, or if the node with the larger id dialed: only the node with the smaller id opens the
    * lasting connection. Both sides reach the same result.
    */
-  private boolean isVisit(Introduction said) {
-    boolean isCaller = hasSaidHello;
-    ReplicaId self = setting.greeting().self();
-    return isVisiting || said.isVisit() || isCaller == (link().id().compareTo(self) < 0);
+  private boolean isVisit(Introduction introduction) {
+    boolean isDialer = hasSentHello;
+    ReplicaId self = context.handshake().self();
+    return isVisiting
+        || introduction.isDiscovery()
+        || isDialer == (knownPeer().id().compareTo(self) < 0);
   }
 
-  private void onVisited(List<PeerMessage> messages) {
+  private void onVisitFrame(List<PeerMessage> messages) {
     List<SignedContact> contacts = new ArrayList<>();
     for (PeerMessage message : messages) {
-      if (!(message instanceof PeerMessage.ContactsMessage(var told))) {
+      if (!(message instanceof PeerMessage.ContactsMessage(var received))) {
         fault(PeerFault.BAD_FRAME, "a visitor spoke of something else than where others are");
         return;
       }
-      contacts.addAll(told);
+      contacts.addAll(received);
     }
-    take(setting.contacts().newest(contacts), () -> {});
+    importContacts(context.contacts().selectNewer(contacts), () -> {});
     close("");
   }
 
   private void onUp(Set<RsmId> agreed) {
     state = State.UP;
-    outlet.sendFirst(List.of(PeerMessage.VersionOffer.own()));
-    outlet.open(link().queue());
-    link().onSeen();
-    onGreeted.accept(link().id());
-    link().onUp(this, agreed);
-    setting.gossip().onConnected(link().id(), readNanos);
-    quietUntilNanos = readNanos + link().takeNanos(0, readNanos);
+    writer.sendDirectly(List.of(PeerMessage.VersionOffer.own()));
+    writer.open(knownPeer().queue());
+    knownPeer().onSeen();
+    onAuthenticated.accept(knownPeer().id());
+    knownPeer().onUp(this, agreed);
+    context.gossip().onConnected(knownPeer().id(), readNanos);
+    throttledUntilNanos = readNanos + knownPeer().reserveNanos(0, readNanos);
     pauseIfBusy();
   }
 
-  private void take(List<SignedContact> contacts, Runnable processed) {
+  private void importContacts(List<SignedContact> contacts, Runnable processed) {
     if (contacts.isEmpty()) {
       processed.run();
       return;
     }
-    PeerLink from = link();
-    setting
+    KnownPeer from = knownPeer();
+    context
         .blocking()
         .accept(() -> {
-          if (!setting.contacts().take(contacts)) {
+          if (!context.contacts().verifyAndAdd(contacts)) {
             from.onFault(
                 PeerFault.BAD_SIGNATURE, "it told where others are, and they did not sign it");
           }
@@ -412,43 +420,43 @@ final class PeerConnection implements FrameIntake.Sink {
       fault(PeerFault.BAD_FRAME, "a second Hello");
       return;
     }
-    link().onSeen();
+    knownPeer().onSeen();
     int work = InboundWork.of(messages, sizeBytes);
     List<PeerMessage> content = new ArrayList<>(messages.size());
     for (PeerMessage message : messages) {
       switch (message) {
         case PeerMessage.Ping ping -> {}
         case PeerMessage.VersionOffer offer -> {
-          Optional<String> problem = link().onOffer(this, offer);
+          Optional<String> problem = knownPeer().onOffer(this, offer);
           if (problem.isPresent()) {
             close(problem.get());
             return;
           }
         }
-        case PeerMessage.ContactsMessage(var told) -> {
-          List<SignedContact> news = setting.contacts().newest(told);
-          work += news.size();
-          take(news, pressure.add(MessageSize.bytes(message), news.size()));
+        case PeerMessage.ContactsMessage(var received) -> {
+          List<SignedContact> newer = context.contacts().selectNewer(received);
+          work += newer.size();
+          importContacts(newer, pressure.add(MessageSize.bytes(message), newer.size()));
         }
         default -> content.add(message);
       }
     }
-    quietUntilNanos = readNanos + link().takeNanos(work, readNanos);
+    throttledUntilNanos = readNanos + knownPeer().reserveNanos(work, readNanos);
     if (!content.isEmpty()) {
-      handOver(content, sizeBytes);
+      dispatch(content, sizeBytes);
     }
     pauseIfBusy();
   }
 
   private void pauseIfBusy() {
-    if (quietUntilNanos != readNanos || pressure.isHigh(intake.unfinishedBytes())) {
+    if (throttledUntilNanos != readNanos || pressure.isHigh(reader.partialBytes())) {
       pause();
-      var _ = loop.schedule(this::resume, quietUntilNanos - readNanos, TimeUnit.NANOSECONDS);
+      var _ = loop.schedule(this::resume, throttledUntilNanos - readNanos, TimeUnit.NANOSECONDS);
     }
   }
 
   private void pause() {
-    intake.pause();
+    reader.pause();
     socket.pause();
   }
 
@@ -456,14 +464,14 @@ final class PeerConnection implements FrameIntake.Sink {
     return message instanceof PeerMessage.Hello || message instanceof PeerMessage.ForeignHello;
   }
 
-  private void handOver(List<PeerMessage> messages, int sizeBytes) {
+  private void dispatch(List<PeerMessage> messages, int sizeBytes) {
     Runnable processed = pressure.add(sizeBytes, messages.size());
     try {
-      link().onMessages(messages, processed);
+      knownPeer().onMessages(messages, processed);
     } catch (RuntimeException e) {
       LOG.error(
           "messages of peer {} were lost to a bug; the protocol asks for them again. Report this with the log",
-          link().name(),
+          knownPeer().name(),
           e);
       processed.run();
     }
@@ -476,15 +484,15 @@ final class PeerConnection implements FrameIntake.Sink {
   private void resume() {
     long nowNanos = System.nanoTime();
     if (state == State.CLOSED
-        || !intake.isPaused()
-        || nowNanos - quietUntilNanos < 0
-        || !pressure.isRelieved(unfinishedBytes)) {
+        || !reader.isPaused()
+        || nowNanos - throttledUntilNanos < 0
+        || !pressure.isRelieved(partialBytes)) {
       return;
     }
     readNanos = nowNanos;
-    intake.resume(readNanos);
-    tellUnfinished();
-    if (!intake.isPaused() && state != State.CLOSED) {
+    reader.resume(readNanos);
+    reportPartialFrame();
+    if (!reader.isPaused() && state != State.CLOSED) {
       socket.resume();
     }
   }
@@ -502,10 +510,10 @@ final class PeerConnection implements FrameIntake.Sink {
       return;
     }
     state = State.CLOSED;
-    intake.close();
-    outlet.close();
+    reader.close();
+    writer.close();
     pressure.close();
-    setting.unfinished().onSize(this, 0);
+    context.partialFrames().onSize(this, 0);
     if (peer != null) {
       peer.onDown(this);
       if (!reason.isEmpty()) {

@@ -18,7 +18,7 @@ final class PeerLog {
   /**
    * How long a peer must be disconnected before that is logged. It is longer than a restart takes.
    */
-  static final long AWAY_MILLIS = 10_000;
+  static final long OUTAGE_MILLIS_MIN = 10_000;
 
   /** The maximum number of distinct reasons logged for one outage. */
   private static final int REASONS_MAX = 3;
@@ -34,10 +34,10 @@ final class PeerLog {
   private final LogThrottle<PeerFault> faults = new LogThrottle<>();
 
   /** The reasons already logged for the current outage; empty while the peer is connected. */
-  private final Set<String> reasonsTold = new HashSet<>();
+  private final Set<String> loggedReasons = new HashSet<>();
 
-  private boolean wasThere;
-  private long goneAtMillis;
+  private boolean wasEverConnected;
+  private long disconnectedAtMillis;
   private long hourAtMillis;
   private int lines;
 
@@ -46,35 +46,37 @@ final class PeerLog {
   }
 
   synchronized void onUp(long nowMillis) {
-    if (!reasonsTold.isEmpty()) {
+    if (!loggedReasons.isEmpty()) {
       LOG.info(
-          "peer {} is connected again after {} s", name.get(), (nowMillis - goneAtMillis) / 1000);
-    } else if (!wasThere) {
+          "peer {} is connected again after {} s",
+          name.get(),
+          (nowMillis - disconnectedAtMillis) / 1000);
+    } else if (!wasEverConnected) {
       LOG.info("peer {} is connected", name.get());
     }
-    wasThere = true;
-    reasonsTold.clear();
+    wasEverConnected = true;
+    loggedReasons.clear();
   }
 
   synchronized void onDown(long nowMillis) {
-    goneAtMillis = nowMillis;
+    disconnectedAtMillis = nowMillis;
   }
 
   /**
    * Logs that the peer is still unreachable, if the outage is long enough, the reason is new and
    * the limits allow another line.
    */
-  synchronized void onAway(String reason, long nowMillis) {
-    if (nowMillis - goneAtMillis >= AWAY_MILLIS
-        && reasonsTold.size() < REASONS_MAX
-        && !reasonsTold.contains(reason)
-        && isRoom(nowMillis)) {
-      reasonsTold.add(reason);
+  synchronized void onStillDisconnected(String reason, long nowMillis) {
+    if (nowMillis - disconnectedAtMillis >= OUTAGE_MILLIS_MIN
+        && loggedReasons.size() < REASONS_MAX
+        && !loggedReasons.contains(reason)
+        && tryCountLine(nowMillis)) {
+      loggedReasons.add(reason);
       LOG.info("peer {} is unreachable, other replicas take over: {}", name.get(), reason);
     }
   }
 
-  private boolean isRoom(long nowMillis) {
+  private boolean tryCountLine(long nowMillis) {
     if (nowMillis - hourAtMillis >= HOUR_MILLIS) {
       hourAtMillis = nowMillis;
       lines = 0;
@@ -85,7 +87,7 @@ final class PeerLog {
 
   /** Logs a protocol violation by the peer, throttled for each kind of fault. */
   void onFault(PeerFault fault, String reason, long nowMillis) {
-    long times = faults.due(fault, nowMillis);
+    long times = faults.recordEvent(fault, nowMillis);
     if (times > 0) {
       LOG.warn(
           "peer {} broke the rules, {}: {}. Times: {}. If it keeps at it, it is left alone for a while",

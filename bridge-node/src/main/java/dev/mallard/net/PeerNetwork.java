@@ -52,20 +52,20 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private final ReplicaId self;
   private final SignatureScheme scheme = SignatureSchemes.fastest();
   private final TlsEngine engine;
-  private final Greeting greeting;
+  private final Handshake handshake;
   private final PeerTable peers = new PeerTable();
   private final TrafficCounter traffic = new TrafficCounter();
   private final ContactFile contactFile;
-  private final ContactBook contacts;
+  private final AddressBook contacts;
   private final ContactGossip gossip;
-  private final ConnectionContext shared;
-  private final PeerConnections connections;
-  private final Map<ReplicaId, PeerDialer> dialers = new ConcurrentHashMap<>();
-  private final PeerCaller caller;
-  private final PeerVisits visits;
+  private final ConnectionContext connectionContext;
+  private final ConnectionRegistry connections;
+  private final Map<ReplicaId, PeerReconnector> reconnectors = new ConcurrentHashMap<>();
+  private final EndpointDialer dialer;
+  private final PeerDiscovery discovery;
   private final AdmissionGate gate;
   private final PeerAcceptor acceptor;
-  private final HostFinder hosts;
+  private final HostResolver hosts;
   private final NetServer server;
   private final NetClient client;
   private volatile boolean isListening;
@@ -97,8 +97,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     this.self = options.self();
     NetLimits limits = options.limits();
     TlsIdentity identity = TlsIdentity.generate(new SecureRandom());
-    greeting =
-        new Greeting(
+    handshake =
+        new Handshake(
             self,
             options.key(),
             options.protection().isEncrypted() ? identity.publicKeyHash() : Hash32.ZERO,
@@ -106,7 +106,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
             scheme);
     long nowNanos = System.nanoTime();
     contactFile = new ContactFile(options.contactsFile());
-    contacts = new ContactBook(self, options.key(), scheme, id -> peers.find(id).isPresent());
+    contacts = new AddressBook(self, options.key(), scheme, id -> peers.find(id).isPresent());
     gossip = new ContactGossip(self, contacts, this::send, new SplittableRandom(), nowNanos);
     TlsSockets tls =
         new TlsSockets(
@@ -116,38 +116,38 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
                 : Optional.empty(),
             onSocket);
     NetLimits.Inbound inbound = limits.inbound();
-    shared =
+    connectionContext =
         new ConnectionContext(
-            greeting,
+            handshake,
             peers,
             contacts,
             gossip,
             this::runBlocking,
-            this::callNow,
+            this::dialNow,
             limits,
             listener,
             traffic,
             new GlobalRateLimit(
-                inbound, GlobalRateLimit.PEERS_AT_ONCE, peers::presentSize, nowNanos),
+                inbound, GlobalRateLimit.PEERS_AT_ONCE, peers::currentValidatorCount, nowNanos),
             new GlobalRateLimit(
-                inbound, GlobalRateLimit.FORMER_AT_ONCE, peers::formerSize, nowNanos),
+                inbound, GlobalRateLimit.FORMER_AT_ONCE, peers::formerValidatorCount, nowNanos),
             new SendBudget(limits.outbound().totalBytesMax(), STALL_NANOS),
             new ReceiveBudget(inbound.totalBytesMax(), peers::size),
-            new UnfinishedFrames(inbound.totalBytesMax() / 2));
-    connections = new PeerConnections(shared);
+            new PartialFrameBudget(inbound.totalBytesMax() / 2));
+    connections = new ConnectionRegistry(connectionContext);
     gate = new AdmissionGate(limits.admission(), nowNanos);
     hosts =
-        new HostFinder(
+        new HostResolver(
             vertx,
             this::isPeerAt,
-            (host, addresses) -> gate.onHostFound(host, addresses, System.nanoTime()));
+            (host, addresses) -> gate.onHostResolved(host, addresses, System.nanoTime()));
     client = vertx.createNetClient(clientOptions());
-    caller = new PeerCaller(client, tls, connections, newPacer());
-    visits = new PeerVisits(self, peers, caller, VertxInternals.newEventLoopContext(vertx));
+    dialer = new EndpointDialer(client, tls, connections, newPacer());
+    discovery = new PeerDiscovery(self, peers, dialer, VertxInternals.newEventLoopContext(vertx));
     AcceptLimit limit = new AcceptLimit(() -> limits.socketsMax(peers.size()));
     acceptor = new PeerAcceptor(connections, tls, gate, limit);
     server = vertx.createNetServer(serverOptions()).connectHandler(acceptor::onSocket);
-    expect(options.validators());
+    addPeers(options.validators());
   }
 
   private DialPacer newPacer() {
@@ -175,53 +175,55 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   // --- Peers and their addresses ---
 
   @Override
-  public synchronized void expect(StakeTable validators) {
+  public synchronized void addPeers(StakeTable validators) {
     options.protection().requireFor(validators);
     peers.onTable(validators);
     for (ReplicaId id : validators.replicas()) {
       if (!id.equals(self) && peers.find(id).isEmpty()) {
-        add(new PeerLink(id, shared));
+        add(new KnownPeer(id, connectionContext));
       }
     }
-    peers.removeForgotten().forEach(this::forget);
+    peers.removeExpired().forEach(this::removePeer);
   }
 
   /**
    * Releases all state of a former peer. Otherwise a validator that keeps rejoining with new keys
    * would exhaust the memory.
    */
-  private void forget(PeerLink link) {
-    PeerDialer dialer = dialers.remove(link.id());
-    if (dialer != null) {
-      dialer.close();
+  private void removePeer(KnownPeer knownPeer) {
+    PeerReconnector reconnector = reconnectors.remove(knownPeer.id());
+    if (reconnector != null) {
+      reconnector.close();
     }
-    link.close();
-    contacts.forget(link.id());
-    gate.onPeerForgotten(link.id(), System.nanoTime());
+    knownPeer.close();
+    contacts.remove(knownPeer.id());
+    gate.onPeerRemoved(knownPeer.id(), System.nanoTime());
   }
 
-  private void add(PeerLink link) {
-    if (self.compareTo(link.id()) < 0) {
+  private void add(KnownPeer knownPeer) {
+    if (self.compareTo(knownPeer.id()) < 0) {
       Context context = VertxInternals.newEventLoopContext(vertx);
-      dialers.put(link.id(), new PeerDialer(link, caller, context, options.limits().retry()));
+      reconnectors.put(
+          knownPeer.id(),
+          new PeerReconnector(knownPeer, dialer, context, options.limits().retry()));
     }
-    peers.add(link);
+    peers.add(knownPeer);
     if (isListening) {
-      link.onStart();
+      knownPeer.onStart();
     }
-    contacts.find(link.id()).ifPresent(known -> onMoved(link));
+    contacts.find(knownPeer.id()).ifPresent(known -> onContactUpdated(knownPeer));
   }
 
   /**
    * Adopts the endpoints listed in a stake registry. A validator's own signed contact takes
    * precedence.
    */
-  public void suggest(Registry registry) {
+  public void addRegistryEndpoints(Registry registry) {
     for (RegistryEntry entry : registry.entries()) {
       ReplicaId id = new ReplicaId(registry.table().rsm(), entry.validator().key());
       Optional<Endpoint> endpoint = entry.address();
       if (endpoint.isPresent() && contacts.find(id).isEmpty()) {
-        peers.find(id).ifPresent(link -> onEndpoint(link, endpoint.get()));
+        peers.find(id).ifPresent(knownPeer -> onEndpoint(knownPeer, endpoint.get()));
       }
     }
   }
@@ -230,41 +232,41 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
    * Sets the bootstrap addresses of a chain. The nodes at these addresses are asked for the
    * contacts of all its validators.
    */
-  public void seek(RsmId rsm, List<Endpoint> endpoints) {
-    visits.begin(rsm, endpoints, greeting.hello(Introduction.anybody(rsm)));
+  public void bootstrap(RsmId rsm, List<Endpoint> endpoints) {
+    discovery.bootstrap(rsm, endpoints, handshake.hello(Introduction.anyValidator(rsm)));
   }
 
   /**
    * Returns whether discovery is still needed for a chain: none of its peers is connected, or the
    * address of some peer is unknown.
    */
-  public boolean isSought(RsmId rsm) {
-    return peers.isSought(rsm);
+  public boolean needsDiscovery(RsmId rsm) {
+    return peers.needsDiscovery(rsm);
   }
 
-  private void onMoved(PeerLink link) {
-    contacts.find(link.id()).ifPresent(contact -> onEndpoint(link, contact.endpoint()));
+  private void onContactUpdated(KnownPeer knownPeer) {
+    contacts.find(knownPeer.id()).ifPresent(contact -> onEndpoint(knownPeer, contact.endpoint()));
   }
 
-  private void onEndpoint(PeerLink link, Endpoint endpoint) {
-    if (!link.endpoint().equals(Optional.of(endpoint))) {
-      link.onEndpoint(endpoint);
-      hosts.find(endpoint.host());
-      callNow(link);
+  private void onEndpoint(KnownPeer knownPeer, Endpoint endpoint) {
+    if (!knownPeer.endpoint().equals(Optional.of(endpoint))) {
+      knownPeer.onEndpoint(endpoint);
+      hosts.track(endpoint.host());
+      dialNow(knownPeer);
     }
   }
 
   private boolean isPeerAt(String host) {
     return peers.all().stream()
-        .flatMap(link -> link.endpoint().stream())
+        .flatMap(knownPeer -> knownPeer.endpoint().stream())
         .anyMatch(endpoint -> endpoint.host().equals(host));
   }
 
   /** Dials the peer immediately, if this node is the dialing side of the pair and has started. */
-  private void callNow(PeerLink link) {
-    PeerDialer dialer = dialers.get(link.id());
-    if (dialer != null && isListening) {
-      dialer.callNow();
+  private void dialNow(KnownPeer knownPeer) {
+    PeerReconnector reconnector = reconnectors.get(knownPeer.id());
+    if (reconnector != null && isListening) {
+      reconnector.dialNow();
     }
   }
 
@@ -278,14 +280,14 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
    */
   public Future<Void> start() {
     try {
-      contacts.remember(contactFile.read());
+      contacts.restore(contactFile.read());
     } catch (IOException unreadable) {
       LOG.warn(
           "the last known peer addresses are unavailable and will be rediscovered: {}",
           unreadable.getMessage());
     }
-    options.endpoint().ifPresent(contacts::writeOwn);
-    peers.all().forEach(this::onMoved);
+    options.endpoint().ifPresent(contacts::signOwn);
+    peers.all().forEach(this::onContactUpdated);
     return server
         .listen()
         .<Void>mapEmpty()
@@ -295,10 +297,10 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
   private void onListening() {
     isListening = true;
-    peers.all().forEach(PeerLink::onStart);
+    peers.all().forEach(KnownPeer::onStart);
     sweepTimer =
         vertx.setPeriodic(options.limits().deadlines().sweepMillis(), ignored -> onSweep());
-    dialers.values().forEach(PeerDialer::callNow);
+    reconnectors.values().forEach(PeerReconnector::dialNow);
     LOG.atInfo()
         .addKeyValue("address", options.listenHost() + ":" + port())
         .addKeyValue("tls", engine)
@@ -307,21 +309,21 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
   private void onSweep() {
     connections.onSweep();
-    peers.all().forEach(PeerLink::onSweep);
-    visits.onSweep();
-    List<ReplicaId> moved = contacts.takeNews(System.nanoTime());
+    peers.all().forEach(KnownPeer::onSweep);
+    discovery.onSweep();
+    List<ReplicaId> moved = contacts.takeDueUpdates(System.nanoTime());
     if (!moved.isEmpty()) {
-      moved.forEach(id -> peers.find(id).ifPresent(this::onMoved));
-      runBlocking(this::keepContacts);
+      moved.forEach(id -> peers.find(id).ifPresent(this::onContactUpdated));
+      runBlocking(this::saveContacts);
     }
     List<ReplicaId> connected =
-        peers.all().stream().filter(PeerLink::isConnected).map(PeerLink::id).toList();
+        peers.all().stream().filter(KnownPeer::isConnected).map(KnownPeer::id).toList();
     gossip.onSweep(moved, connected, System.nanoTime());
   }
 
-  private synchronized void keepContacts() {
+  private synchronized void saveContacts() {
     try {
-      contactFile.write(contacts.toKeep());
+      contactFile.write(contacts.snapshot());
     } catch (IOException unwritable) {
       LOG.debug("where peers are is not written down: {}", unwritable.getMessage());
     }
@@ -366,44 +368,44 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
   @Override
   public boolean send(ReplicaId to, PeerMessage message) {
-    return peers.find(to).filter(link -> link.send(message)).isPresent();
+    return peers.find(to).filter(knownPeer -> knownPeer.send(message)).isPresent();
   }
 
   @Override
   public boolean isConnected(ReplicaId peer) {
-    return peers.find(peer).filter(PeerLink::isConnected).isPresent();
+    return peers.find(peer).filter(KnownPeer::isConnected).isPresent();
   }
 
   @Override
   public int wireVersion(ReplicaId peer) {
-    return peers.find(peer).map(PeerLink::wireVersion).orElse(WireFormat.VERSION_MIN);
+    return peers.find(peer).map(KnownPeer::wireVersion).orElse(WireFormat.VERSION_MIN);
   }
 
   @Override
   public void onFault(ReplicaId peer, PeerFault fault) {
-    peers.find(peer).ifPresent(link -> link.onFault(fault, "what it said was refused"));
+    peers.find(peer).ifPresent(knownPeer -> knownPeer.onFault(fault, "what it said was refused"));
   }
 
   @Override
   public boolean isDependable(ReplicaId peer) {
-    return peers.find(peer).filter(PeerLink::isDependable).isPresent();
+    return peers.find(peer).filter(KnownPeer::isDependable).isPresent();
   }
 
   @Override
-  public boolean isHeard(ReplicaId peer) {
-    return peers.find(peer).filter(link -> link.penaltyMillis() == 0).isPresent();
+  public boolean acceptsMessagesFrom(ReplicaId peer) {
+    return peers.find(peer).filter(knownPeer -> knownPeer.banRemainingMillis() == 0).isPresent();
   }
 
   @Override
   public String name(ReplicaId replica) {
     return replica.equals(self)
         ? "this node"
-        : peers.find(replica).map(PeerLink::name).orElseGet(replica::toString);
+        : peers.find(replica).map(KnownPeer::name).orElseGet(replica::toString);
   }
 
   /** Returns the status of every peer, ordered by chain and then by key. */
   public List<PeerStatus> statuses() {
-    return peers.all().stream().map(PeerLink::status).toList();
+    return peers.all().stream().map(KnownPeer::status).toList();
   }
 
   /**
@@ -414,8 +416,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   public void close() {
     isListening = false;
     vertx.cancelTimer(sweepTimer);
-    dialers.values().forEach(PeerDialer::close);
-    caller.close();
+    reconnectors.values().forEach(PeerReconnector::close);
+    dialer.close();
     hosts.close();
     connections.closeAll();
     Future<Void> closed = Future.all(server.close(), client.close()).mapEmpty();

@@ -34,7 +34,7 @@ public final class PeerProbe {
 
   private final TlsIdentity identity = TlsIdentity.generate(new SecureRandom());
   private final FrameCodec codec = new FrameCodec(WireLimits.defaults());
-  private final Greeting greeting;
+  private final Handshake handshake;
 
   /**
    * Creates a probe that introduces itself as the given node.
@@ -43,8 +43,8 @@ public final class PeerProbe {
    * @param signsFor the signing domains that the node is configured with
    */
   public PeerProbe(BridgeSigner key, RsmId rsm, List<SigningDomain> signsFor) {
-    this.greeting =
-        new Greeting(
+    this.handshake =
+        new Handshake(
             new ReplicaId(rsm, key.address()),
             key,
             identity.publicKeyHash(),
@@ -55,10 +55,10 @@ public final class PeerProbe {
   /**
    * The identity of the node that answered a probe.
    *
-   * @param isUnderstood whether that node signs for the same Inboxes as this node, on both its own
+   * @param isCompatible whether that node signs for the same Inboxes as this node, on both its own
    *     chain and this node's chain
    */
-  public record Answer(ReplicaId replica, List<SigningDomain> signsFor, boolean isUnderstood) {}
+  public record Answer(ReplicaId replica, List<SigningDomain> signsFor, boolean isCompatible) {}
 
   /**
    * Connects to the endpoint, exchanges Hellos and returns the identity of the node that answers.
@@ -66,7 +66,7 @@ public final class PeerProbe {
    * @param rsm the chain whose validator is expected at the endpoint
    * @throws IOException if the endpoint does not answer, or does not answer as a bridge node
    */
-  public Answer ask(Endpoint endpoint, RsmId rsm) throws IOException {
+  public Answer probe(Endpoint endpoint, RsmId rsm) throws IOException {
     try (Socket plain = new Socket()) {
       plain.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), TIMEOUT_MILLIS);
       plain.setSoTimeout(TIMEOUT_MILLIS);
@@ -78,10 +78,10 @@ public final class PeerProbe {
                   .createSocket(plain, endpoint.host(), endpoint.port(), true)) {
         socket.startHandshake();
         for (byte[] part :
-            codec.encode(List.of(greeting.hello(Introduction.anybody(rsm)))).parts()) {
+            codec.encode(List.of(handshake.hello(Introduction.anyValidator(rsm)))).parts()) {
           socket.getOutputStream().write(part);
         }
-        return answer(socket);
+        return readAnswer(socket);
       }
     } catch (UnknownHostException unknown) {
       throw new IOException("its host name does not resolve", unknown);
@@ -92,7 +92,7 @@ public final class PeerProbe {
     }
   }
 
-  private Answer answer(SSLSocket socket) throws IOException {
+  private Answer readAnswer(SSLSocket socket) throws IOException {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     int length = in.readInt();
     if (length < 0 || length > codec.limits().helloFrameBytesMax()) {
@@ -107,14 +107,14 @@ public final class PeerProbe {
     return switch (messages.getFirst()) {
       case PeerMessage.Hello hello -> {
         ReplicaId replica =
-            greeting
-                .speaker(hello, TlsIdentity.publicKeyHash(x509))
+            handshake
+                .recoverSender(hello, TlsIdentity.publicKeyHash(x509))
                 .orElseThrow(() -> new IOException("its Hello has no genuine signature"));
-        boolean isUnderstood =
-            greeting
-                .agreed(hello.said())
-                .containsAll(List.of(greeting.self().rsm(), replica.rsm()));
-        yield new Answer(replica, hello.said().signsFor(), isUnderstood);
+        boolean isCompatible =
+            handshake
+                .agreedChains(hello.said())
+                .containsAll(List.of(handshake.self().rsm(), replica.rsm()));
+        yield new Answer(replica, hello.said().signsFor(), isCompatible);
       }
       case PeerMessage.ForeignHello(int protocol) ->
           throw new IOException(

@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class PeerTable {
-  private final Map<ReplicaId, PeerLink> links = new ConcurrentSkipListMap<>();
+  private final Map<ReplicaId, KnownPeer> peers = new ConcurrentSkipListMap<>();
 
   /**
-   * A hash index over the same peers as {@code links}, because every message and every tick looks
+   * A hash index over the same peers as {@code peers}, because every message and every tick looks
    * peers up.
    */
-  private final Map<ReplicaId, PeerLink> index = new ConcurrentHashMap<>();
+  private final Map<ReplicaId, KnownPeer> index = new ConcurrentHashMap<>();
 
   /** The most recent validator sets of each chain, by epoch. No inner map is empty. */
   private final Map<RsmId, ConcurrentSkipListMap<Epoch, StakeTable>> tables =
@@ -59,21 +59,21 @@ final class PeerTable {
   }
 
   /** Returns whether the peer is in the newest validator set of its chain. */
-  boolean isPresent(ReplicaId peer) {
+  boolean isCurrentValidator(ReplicaId peer) {
     StakeTable table = newest(peer.rsm());
     return table != null && table.indexOf(peer).isPresent();
   }
 
   /** Removes and returns the peers that are in none of the retained validator sets. */
-  List<PeerLink> removeForgotten() {
-    List<PeerLink> forgotten =
-        links.values().stream().filter(link -> !isRemembered(link.id())).toList();
-    forgotten.forEach(link -> links.remove(link.id()));
-    forgotten.forEach(link -> index.remove(link.id()));
-    return forgotten;
+  List<KnownPeer> removeExpired() {
+    List<KnownPeer> expired =
+        peers.values().stream().filter(knownPeer -> !isInRetainedSet(knownPeer.id())).toList();
+    expired.forEach(link -> peers.remove(link.id()));
+    expired.forEach(link -> index.remove(link.id()));
+    return expired;
   }
 
-  private boolean isRemembered(ReplicaId peer) {
+  private boolean isInRetainedSet(ReplicaId peer) {
     var known = tables.get(peer.rsm());
     return known != null
         && known.values().stream().anyMatch(table -> table.indexOf(peer).isPresent());
@@ -85,54 +85,57 @@ final class PeerTable {
    */
   String nameOf(ReplicaId peer) {
     StakeTable table = newest(peer.rsm());
-    OptionalInt place = table == null ? OptionalInt.empty() : table.indexOf(peer);
-    return table == null || place.isEmpty() ? peer.toString() : table.nameOf(place.getAsInt());
+    OptionalInt position = table == null ? OptionalInt.empty() : table.indexOf(peer);
+    return table == null || position.isEmpty()
+        ? peer.toString()
+        : table.nameOf(position.getAsInt());
   }
 
-  void add(PeerLink link) {
-    index.put(link.id(), link);
-    links.put(link.id(), link);
+  void add(KnownPeer knownPeer) {
+    index.put(knownPeer.id(), knownPeer);
+    peers.put(knownPeer.id(), knownPeer);
   }
 
-  Optional<PeerLink> find(ReplicaId id) {
+  Optional<KnownPeer> find(ReplicaId id) {
     return Optional.ofNullable(index.get(id));
   }
 
   /** Returns all peers, ordered by id. */
-  Collection<PeerLink> all() {
-    return links.values();
+  Collection<KnownPeer> all() {
+    return peers.values();
   }
 
   /**
    * Returns whether discovery is still needed for a chain: none of its peers is connected, or the
    * address of some peer is unknown.
    */
-  boolean isSought(RsmId rsm) {
-    List<PeerLink> there = links.values().stream().filter(l -> l.id().rsm().equals(rsm)).toList();
-    return there.stream().noneMatch(PeerLink::isConnected)
-        || there.stream().anyMatch(link -> link.endpoint().isEmpty());
+  boolean needsDiscovery(RsmId rsm) {
+    List<KnownPeer> chainPeers =
+        peers.values().stream().filter(l -> l.id().rsm().equals(rsm)).toList();
+    return chainPeers.stream().noneMatch(KnownPeer::isConnected)
+        || chainPeers.stream().anyMatch(knownPeer -> knownPeer.endpoint().isEmpty());
   }
 
   /** Returns the number of peers, but at least 1, because callers divide budgets by it. */
   int size() {
-    return Math.max(1, links.size());
+    return Math.max(1, peers.size());
   }
 
   /** Returns the number of current validators of all chains, including this node. */
-  int presentSize() {
+  int currentValidatorCount() {
     return tables.values().stream().mapToInt(known -> known.lastEntry().getValue().size()).sum();
   }
 
   /** Returns the approximate number of peers that are former validators, and at least 1. */
-  int formerSize() {
-    return Math.max(1, links.size() - presentSize());
+  int formerValidatorCount() {
+    return Math.max(1, peers.size() - currentValidatorCount());
   }
 
   /**
    * Returns the size of the largest validator set seen in any epoch. This bounds the signatures of
    * a certificate, including those of past epochs, which may still arrive.
    */
-  int largestChain() {
+  int largestSetSize() {
     return largest.get();
   }
 }

@@ -44,7 +44,7 @@ public interface PeerTransport {
   }
 
   /** Adds the given validators as peers. Signs a Hello for each new peer, which may be slow. */
-  default void expect(StakeTable validators) {}
+  default void addPeers(StakeTable validators) {}
 
   /**
    * Returns whether a connection to the peer is up. Returns false for a replica that is not yet a
@@ -78,7 +78,7 @@ public interface PeerTransport {
    * Returns whether the peer's messages should be processed. Returns false while the peer is
    * banned, so that messages it sent earlier are discarded unverified.
    */
-  default boolean isHeard(ReplicaId peer) {
+  default boolean acceptsMessagesFrom(ReplicaId peer) {
     return true;
   }
 }

@@ -20,7 +20,7 @@ final class Penalty {
    * The number of ordinary faults that one Byzantine fault counts as. A peer may thus commit 30 in
    * a burst, and one per second.
    */
-  static final int LIE_WEIGHT = 100;
+  static final int MISBEHAVIOUR_PENALTY = 100;
 
   /**
    * How long a peer stays suspected after a Byzantine fault. Failure detection does not wait for a
@@ -30,15 +30,15 @@ final class Penalty {
 
   private final long nanosMin;
   private final long nanosMax;
-  private final TokenBucket forgiven;
-  private long nanos;
+  private final TokenBucket faultAllowance;
+  private long banNanos;
   private long startNanos;
   private volatile long suspectUntilNanos;
 
   Penalty(NetLimits.Retry limits, long nowNanos) {
     this.nanosMin = TimeUnit.MILLISECONDS.toNanos(limits.penaltyMillisMin());
     this.nanosMax = TimeUnit.MILLISECONDS.toNanos(limits.penaltyMillisMax());
-    this.forgiven = new TokenBucket(FAULTS_PER_SECOND, FAULTS_MAX, nowNanos);
+    this.faultAllowance = new TokenBucket(FAULTS_PER_SECOND, FAULTS_MAX, nowNanos);
     this.suspectUntilNanos = nowNanos;
   }
 
@@ -50,12 +50,13 @@ final class Penalty {
     if (fault.isLie()) {
       suspectUntilNanos = nowNanos + SUSPECT_NANOS;
     }
-    int weight = fault == PeerFault.BAD_FRAME ? FAULTS_MAX + 1 : fault.isLie() ? LIE_WEIGHT : 1;
-    if (leftNanos(nowNanos) > 0 || forgiven.isWithin(weight, nowNanos)) {
+    int weight =
+        fault == PeerFault.BAD_FRAME ? FAULTS_MAX + 1 : fault.isLie() ? MISBEHAVIOUR_PENALTY : 1;
+    if (remainingNanos(nowNanos) > 0 || faultAllowance.tryAcquire(weight, nowNanos)) {
       return false;
     }
-    boolean forgotten = nanos == 0 || nowNanos - startNanos > nanos + nanosMax;
-    nanos = forgotten ? nanosMin : Math.min(nanosMax, 2 * nanos);
+    boolean isReset = banNanos == 0 || nowNanos - startNanos > banNanos + nanosMax;
+    banNanos = isReset ? nanosMin : Math.min(nanosMax, 2 * banNanos);
     startNanos = nowNanos;
     return true;
   }
@@ -67,7 +68,7 @@ final class Penalty {
     return suspectUntilNanos - nowNanos > 0;
   }
 
-  long leftNanos(long nowNanos) {
-    return nanos == 0 ? 0 : Math.max(0, nanos - (nowNanos - startNanos));
+  long remainingNanos(long nowNanos) {
+    return banNanos == 0 ? 0 : Math.max(0, banNanos - (nowNanos - startNanos));
   }
 }

@@ -37,8 +37,8 @@ final class ReceiveBudget {
     return false;
   }
 
-  synchronized void take(long more) {
-    bytes += more;
+  synchronized void take(long addedBytes) {
+    bytes += addedBytes;
   }
 
   /**
@@ -56,7 +56,7 @@ final class ReceiveBudget {
   }
 
   /** Unregisters the callback of a closed connection. */
-  synchronized void forget(Runnable resume) {
+  synchronized void unregister(Runnable resume) {
     paused.remove(resume);
   }
 }

@@ -11,15 +11,15 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
  */
 final class RecordMeter extends ChannelInboundHandlerAdapter {
   /** The overhead of a TLS 1.3 record: header, content type and authentication tag. */
-  private static final int RECORD_BYTES = 5 + 1 + 16;
+  private static final int RECORD_OVERHEAD_BYTES = 5 + 1 + 16;
 
-  private long addedBytes;
+  private long overheadBytes;
   private long counted;
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (message instanceof ByteBuf encrypted) {
-      addedBytes += encrypted.readableBytes();
+      overheadBytes += encrypted.readableBytes();
     }
     context.fireChannelRead(message);
   }
@@ -29,10 +29,10 @@ final class RecordMeter extends ChannelInboundHandlerAdapter {
    * call. An incomplete record may be counted early as many records; later calls then return
    * correspondingly fewer.
    */
-  int recordsWith(int contentBytes) {
-    addedBytes -= contentBytes;
-    long more = Math.max(0, addedBytes / RECORD_BYTES - counted);
-    counted += more;
-    return (int) more;
+  int countNewRecords(int contentBytes) {
+    overheadBytes -= contentBytes;
+    long newRecords = Math.max(0, overheadBytes / RECORD_OVERHEAD_BYTES - counted);
+    counted += newRecords;
+    return (int) newRecords;
   }
 }

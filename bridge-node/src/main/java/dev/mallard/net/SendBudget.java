@@ -48,9 +48,9 @@ final class SendBudget {
    * Charges a message to the budget, evicting messages from longer queues if necessary. Returns
    * false if the message does not fit.
    */
-  synchronized boolean take(OutboundQueue taker, PeerMessage message, int sizeBytes) {
+  synchronized boolean take(OutboundQueue requester, PeerMessage message, int sizeBytes) {
     if (!references.containsKey(message)) {
-      if (taker.queuedBytes() + sizeBytes > RESERVE_BYTES && !makeRoom(taker, sizeBytes)) {
+      if (requester.queuedBytes() + sizeBytes > RESERVE_BYTES && !tryFree(requester, sizeBytes)) {
         return false;
       }
       bytes += sizeBytes;
@@ -66,13 +66,13 @@ final class SendBudget {
     }
   }
 
-  private boolean makeRoom(OutboundQueue taker, int sizeBytes) {
+  private boolean tryFree(OutboundQueue requester, int sizeBytes) {
     while (bytes + sizeBytes > bytesMax) {
       OutboundQueue longest =
           Collections.max(queues, Comparator.comparingLong(OutboundQueue::queuedBytes));
-      if (longest.queuedBytes() <= Math.max(RESERVE_BYTES, taker.queuedBytes())) {
+      if (longest.queuedBytes() <= Math.max(RESERVE_BYTES, requester.queuedBytes())) {
         long stalledSince = System.nanoTime() - stallNanos;
-        queues.forEach(queue -> queue.giveWayIfStalled(stalledSince));
+        queues.forEach(queue -> queue.disconnectIfStalled(stalledSince));
         return false;
       }
       longest.dropNewest();

@@ -15,12 +15,12 @@ final class TlsFailure {
   private TlsFailure() {}
 
   static String reason(Throwable error) {
-    Throwable at = error;
-    for (int depth = 0; at != null && depth < DEPTH_MAX; depth++) {
-      if (at instanceof CertificateException) {
-        return text(at);
+    Throwable cause = error;
+    for (int depth = 0; cause != null && depth < DEPTH_MAX; depth++) {
+      if (cause instanceof CertificateException) {
+        return text(cause);
       }
-      at = at.getCause();
+      cause = cause.getCause();
     }
     if (error instanceof SSLException) {
       return "TLS failed, so perhaps that is no bridge node: " + text(error);

@@ -42,7 +42,7 @@ public final class TlsIdentity {
   private static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
   /** A placeholder password, which Java requires even for a key store that is never written. */
-  private static final char[] IN_MEMORY_ONLY = {'-'};
+  private static final char[] KEY_STORE_PASSWORD = {'-'};
 
   private final X509Certificate certificate;
   private final PrivateKey privateKey;
@@ -109,10 +109,10 @@ public final class TlsIdentity {
       KeyStore store = KeyStore.getInstance("PKCS12");
       store.load(null, null);
       Certificate[] chain = {certificate};
-      store.setKeyEntry("key", privateKey, IN_MEMORY_ONLY, chain);
+      store.setKeyEntry("key", privateKey, KEY_STORE_PASSWORD, chain);
       KeyManagerFactory keys =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keys.init(store, IN_MEMORY_ONLY);
+      keys.init(store, KEY_STORE_PASSWORD);
       SSLContext context = SSLContext.getInstance("TLSv1.3");
       context.init(
           keys.getKeyManagers(), InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);

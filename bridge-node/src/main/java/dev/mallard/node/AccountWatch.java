@@ -16,11 +16,11 @@ import org.slf4j.LoggerFactory;
  */
 final class AccountWatch {
   /** The number of blocks between two polls, which keeps the RPC load of an idle node low. */
-  static final int BLOCKS = 16;
+  static final int POLL_BLOCKS = 16;
 
   /**
-   * The longest time between two polls, because an idle chain may never produce {@link #BLOCKS}
-   * further blocks.
+   * The longest time between two polls, because an idle chain may never produce {@link
+   * #POLL_BLOCKS} further blocks.
    */
   static final long POLL_MILLIS_MAX = 30_000;
 
@@ -50,13 +50,13 @@ final class AccountWatch {
    *
    * @param block the number of the newest block
    */
-  void onLook(long block, long nowMillis) {
+  void onChainPolled(long block, long nowMillis) {
     if (block < nextBlock
-        && block > nextBlock - 2 * BLOCKS
+        && block > nextBlock - 2 * POLL_BLOCKS
         && nowMillis - polledAtMillis < POLL_MILLIS_MAX) {
       return;
     }
-    nextBlock = block + BLOCKS;
+    nextBlock = block + POLL_BLOCKS;
     polledAtMillis = nowMillis;
     try {
       chain.funds(account, Math.max(1, sources.size())).ifPresent(chainStatus::onFunds);

@@ -17,13 +17,13 @@ import dev.mallard.stake.StreamId;
 record ChainLink(
     Topology topology, SigningDomain inbox, BridgeReplica replica, ThreadWorkers delivery)
     implements AutoCloseable {
-  RsmId other() {
+  RsmId remoteChain() {
     return validators().rsm();
   }
 
   /** Returns whether the given stream leads to or from this link's remote chain. */
-  boolean isOn(StreamId stream) {
-    return stream.source().equals(other()) || stream.destination().equals(other());
+  boolean carries(StreamId stream) {
+    return stream.source().equals(remoteChain()) || stream.destination().equals(remoteChain());
   }
 
   /** Returns the remote chain's current validator set. */
@@ -37,7 +37,7 @@ record ChainLink(
   }
 
   /** Returns the number of tasks queued on the event loops of both streams, for metrics. */
-  int waiting() {
+  int queuedTasks() {
     return replica.source().waiting() + replica.destination().waiting();
   }
 

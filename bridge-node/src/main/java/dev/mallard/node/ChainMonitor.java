@@ -169,10 +169,10 @@ public final class ChainMonitor implements ChainListener {
   }
 
   @Override
-  public void onAnswered() {
-    status.onAnswered();
+  public void onPollSucceeded() {
+    status.onPollSucceeded();
     ChainHeads heads = status.heads().orElseThrow();
-    accounts.onLook(heads.latest().ref().number(), clock.nowMillis());
+    accounts.onChainPolled(heads.latest().ref().number(), clock.nowMillis());
     finalizedListeners.forEach(listener -> listener.accept(heads.finalized().ref()));
     afterPoll();
   }
@@ -199,17 +199,17 @@ public final class ChainMonitor implements ChainListener {
    * also measures how long messages wait.
    */
   public List<Health> health() {
-    List<Health> rows = new ArrayList<>();
-    rows.add(status.health(clock.nowMillis()));
-    status.endpointNotice().ifPresent(rows::add);
-    status.fundsHealth().ifPresent(rows::add);
+    List<Health> checks = new ArrayList<>();
+    checks.add(status.health(clock.nowMillis()));
+    status.endpointNotice().ifPresent(checks::add);
+    status.fundsHealth().ifPresent(checks::add);
     chain
         .sendingProblem()
         .ifPresent(problem ->
-            rows.add(Health.failing("transactions", problem.detail(), problem.remedy())));
-    links.forEach(link -> rows.addAll(link.rows(clock)));
-    overdue().forEach(overdue -> rows.add(overdue.notice()));
-    return rows;
+            checks.add(Health.failing("transactions", problem.detail(), problem.remedy())));
+    links.forEach(link -> checks.addAll(link.healthChecks(clock)));
+    overdue().forEach(overdue -> checks.add(overdue.notice()));
+    return checks;
   }
 
   /** Returns a warning for each stream in which a message is overdue. */

@@ -41,7 +41,7 @@ final class ChainStatus {
    * The head age may exceed its limit by the limit divided by this number, so that a chain whose
    * block interval equals the limit stays healthy.
    */
-  private static final int HEAD_AGE_GRACE_PART = 6;
+  private static final int HEAD_AGE_GRACE_DIVISOR = 6;
 
   private static final int FINALITY_LAGS_MAX = 9;
 
@@ -49,7 +49,7 @@ final class ChainStatus {
    * The remaining trusting period below which the health check fails. Each new epoch extends the
    * period.
    */
-  static final Duration BELIEF_LEFT_MIN = Duration.ofDays(7);
+  static final Duration TRUST_LEFT_MIN = Duration.ofDays(7);
 
   /**
    * The wall clock is suspected to be wrong if newly arriving blocks have timestamps this far
@@ -82,7 +82,7 @@ final class ChainStatus {
 
   private volatile @Nullable BlockRef readTo;
   private volatile @Nullable Funds funds;
-  private volatile boolean isShort;
+  private volatile boolean isLowOnFunds;
   private final Map<StreamId, Long> reported = new ConcurrentHashMap<>();
   private final Map<StreamId, Long> receipted = new ConcurrentHashMap<>();
   private final Map<RsmId, Instant> trustedUntil = new ConcurrentHashMap<>();
@@ -152,7 +152,7 @@ final class ChainStatus {
    * recover, so that the health check does not flap.
    */
   void onFunds(Funds now) {
-    isShort = !now.isEnoughFor(isShort ? Funds.DELIVERIES_ENOUGH : Funds.DELIVERIES_MIN);
+    isLowOnFunds = !now.isEnoughFor(isLowOnFunds ? Funds.DELIVERIES_ENOUGH : Funds.DELIVERIES_MIN);
     funds = now;
   }
 
@@ -178,36 +178,36 @@ final class ChainStatus {
   }
 
   /** Records when the trusting period of a remote validator set ends at the local Inbox. */
-  void onBelieved(RsmId other, Instant end) {
-    trustedUntil.put(other, end);
+  void onTrustedUntil(RsmId remote, Instant end) {
+    trustedUntil.put(remote, end);
   }
 
   /**
    * Returns a failing check if the remote validator set's trusting period is ending. That is the
    * {@link #clockHealth} check if the wall clock appears to be wrong, and otherwise the {@link
-   * #beliefHealth} check.
+   * #trustingPeriodHealth} check.
    */
-  Optional<Health> trustHealth(RsmId other, NodeClock clock) {
-    return clockHealth(other, clock)
-        .or(() -> beliefHealth(other, Instant.ofEpochMilli(clock.wallMillis())));
+  Optional<Health> trustHealth(RsmId remote, NodeClock clock) {
+    return clockHealth(remote, clock)
+        .or(() -> trustingPeriodHealth(remote, Instant.ofEpochMilli(clock.wallMillis())));
   }
 
   /**
    * Returns a failing check if the trusting period is ending by the wall clock but not by the
    * chain's time, which suggests that the wall clock is wrong.
    */
-  Optional<Health> clockHealth(RsmId other, NodeClock clock) {
+  Optional<Health> clockHealth(RsmId remote, NodeClock clock) {
     ChainHeads now = heads;
     Instant wall = Instant.ofEpochMilli(clock.wallMillis());
     // An idle chain's last block says nothing about the time, unless this node saw it arrive.
     boolean isTimeKnown = hasSeenBlockArrive || hasEmptyBlocks.getAsBoolean();
-    if (now == null || !isTimeKnown || beliefHealth(other, wall).isEmpty()) {
+    if (now == null || !isTimeKnown || trustingPeriodHealth(remote, wall).isEmpty()) {
       return Optional.empty();
     }
     long seconds = Math.min(now.latest().timestampSeconds(), wall.getEpochSecond());
     Instant chainTime = Instant.ofEpochSecond(seconds).plusMillis(clock.nowMillis() - seenMillis);
     if (chainTime.plus(CLOCK_SKEW_MAX).isAfter(wall)
-        || beliefHealth(other, chainTime).isPresent()) {
+        || trustingPeriodHealth(remote, chainTime).isPresent()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -218,9 +218,9 @@ final class ChainStatus {
                 + " and the newest block "
                 + Instant.ofEpochSecond(seconds)
                 + "; the node stops trusting the validators of chain "
-                + other
+                + remote
                 + " when its clock passes "
-                + trustedUntil.get(other),
+                + trustedUntil.get(remote),
             "correct the clock, or wait if the chain node is syncing; the bridge node goes on by itself"));
   }
 
@@ -228,14 +228,14 @@ final class ChainStatus {
    * Returns a failing check if the trusting period ends soon or has ended, and no newer validator
    * set has arrived ([EPOCH-5]). Returns empty while enough time is left.
    */
-  Optional<Health> beliefHealth(RsmId other, Instant now) {
-    return Optional.ofNullable(trustedUntil.get(other))
-        .filter(end -> end.isBefore(now.plus(BELIEF_LEFT_MIN)))
+  Optional<Health> trustingPeriodHealth(RsmId remote, Instant now) {
+    return Optional.ofNullable(trustedUntil.get(remote))
+        .filter(end -> end.isBefore(now.plus(TRUST_LEFT_MIN)))
         .map(end ->
             Health.failing(
-                "validators " + other,
+                "validators " + remote,
                 "the Inbox trusts the validators of chain "
-                    + other
+                    + remote
                     + " until "
                     + end
                     + ", and knows no newer ones; this machine's clock says "
@@ -244,7 +244,7 @@ final class ChainStatus {
                     ? "ask operators of that chain why its epoch does not end, and see whether messages arrive"
                     : "this chain's validators name the present ones: `mallard council propose"
                         + " Inbox.renewTable "
-                        + other
+                        + remote
                         + "`"));
   }
 
@@ -253,7 +253,7 @@ final class ChainStatus {
    * funds are unknown, or if deliveries cost nothing.
    */
   Optional<Health> fundsHealth() {
-    boolean isBad = isShort;
+    boolean isBad = isLowOnFunds;
     return Optional.ofNullable(funds)
         .map(now -> new Health("coins", !isBad, now.describe(), isBad ? now.remedy() : ""));
   }
@@ -263,7 +263,7 @@ final class ChainStatus {
   }
 
   /** Records that a whole poll succeeded, whether or not the chain has advanced. */
-  void onAnswered() {
+  void onPollSucceeded() {
     unavailable.onSuccess();
   }
 
@@ -312,7 +312,7 @@ final class ChainStatus {
     ChainHeads now = heads;
     return now != null
         && now.finalized().ref().number() - readBlock <= CURRENT_BLOCKS_MAX
-        && obstacle(nowMillis).isEmpty();
+        && readFault(nowMillis).isEmpty();
   }
 
   /**
@@ -336,12 +336,12 @@ final class ChainStatus {
   }
 
   /** Returns the chain's section of the node status. */
-  NodeStatus.Chain status(ChainHealth rows) {
+  NodeStatus.Chain status(ChainHealth connectorHealth) {
     ChainHeads now = heads;
     Optional<BlockHead> latest = Optional.ofNullable(now).map(ChainHeads::latest);
     Optional<BlockHead> finalized = Optional.ofNullable(now).map(ChainHeads::finalized);
     return new NodeStatus.Chain(
-        latest, finalized, seenWallMillis, rows, Optional.ofNullable(funds));
+        latest, finalized, seenWallMillis, connectorHealth, Optional.ofNullable(funds));
   }
 
   /**
@@ -363,7 +363,7 @@ final class ChainStatus {
    * Returns the fault that keeps the node from seeing the chain's current state, if any. This
    * includes reading from a faulty endpoint, which does not by itself make the node unready.
    */
-  Optional<Fault> obstacle(long nowMillis) {
+  Optional<Fault> readFault(long nowMillis) {
     EndpointHealth rpc = new EndpointHealth(endpoints.get());
     Optional<Fault> fault = fault(nowMillis);
     return rpc.isReadingFromFaulty() && fault.filter(it -> it.cause() == Cause.RPC).isEmpty()
@@ -397,14 +397,14 @@ final class ChainStatus {
             suspects.values().stream()
                 .flatMap(suspect -> suspect.lasting(nowMillis).stream())
                 .findFirst()
-                .flatMap(why ->
+                .flatMap(reason ->
                     rpcFault(
-                        why,
+                        reason,
                         "the RPC drops logs or is behind; use another or a second one in chain.rpc-urls")));
   }
 
   private boolean isHeadOld(long nowMillis) {
-    long secondsMax = (long) headAgeSecondsMax + headAgeSecondsMax / HEAD_AGE_GRACE_PART;
+    long secondsMax = (long) headAgeSecondsMax + headAgeSecondsMax / HEAD_AGE_GRACE_DIVISOR;
     return (nowMillis - seenMillis) / 1000 > secondsMax && hasEmptyBlocks.getAsBoolean();
   }
 

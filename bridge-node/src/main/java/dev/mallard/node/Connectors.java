@@ -1,7 +1,7 @@
 package dev.mallard.node;
 
 import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.SignerAwayException;
+import dev.mallard.certify.SignerUnavailableException;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.ValidatorList;
@@ -20,7 +20,7 @@ public final class Connectors {
    * Opens the connector of the local chain. An unreachable chain does not make this method fail.
    */
   public static ChainConnector open(NodeConfig config, BridgeSigner key) throws IOException {
-    return config.chain().place().open(context(config, key));
+    return config.chain().familyConfig().open(context(config, key));
   }
 
   /** Opens a read-only source of the local chain's validator sets, which needs no bridge key. */
@@ -29,7 +29,7 @@ public final class Connectors {
         _ -> {
           throw new ChainUnavailableException("a list of validators has no key to sign with");
         };
-    return config.chain().place().validators(context(config, BridgeAddress.ZERO, none));
+    return config.chain().familyConfig().validators(context(config, BridgeAddress.ZERO, none));
   }
 
   static NodeContext context(NodeConfig config, BridgeSigner key) {
@@ -53,7 +53,7 @@ public final class Connectors {
   private static Bytes sign(BridgeSigner key, byte[] text) throws ChainUnavailableException {
     try {
       return key.sign(text).compact();
-    } catch (SignerAwayException unreachable) {
+    } catch (SignerUnavailableException unreachable) {
       throw new ChainUnavailableException(String.valueOf(unreachable.getMessage()), unreachable);
     }
   }

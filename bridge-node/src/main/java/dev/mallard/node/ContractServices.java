@@ -41,7 +41,7 @@ public interface ContractServices {
   }
 
   /** A blocking reader of one chain's governance state. */
-  interface Reading {
+  interface GovernanceFeedReader {
     /** Reads the governance state at the newest block. */
     Governance read() throws IOException;
   }
@@ -49,14 +49,14 @@ public interface ContractServices {
   /**
    * The governance reader of one chain. A single thread uses it, and runs {@code closer} when done.
    */
-  record GovernanceFeed(RsmId id, Reading reading, Runnable closer) {}
+  record GovernanceFeed(RsmId id, GovernanceFeedReader reader, Runnable closer) {}
 
   /** A blocking reader that compares the fees of one stream's deliveries with their cost. */
-  interface FeeReading {
+  interface FeeFeedReader {
     /** Returns the comparison for the newest deliveries. */
     FeeReport read() throws IOException;
   }
 
   /** The fee reader of one stream. A single thread uses it, and runs {@code closer} when done. */
-  record FeeFeed(StreamId stream, FeeReading reading, Runnable closer) {}
+  record FeeFeed(StreamId stream, FeeFeedReader reader, Runnable closer) {}
 }

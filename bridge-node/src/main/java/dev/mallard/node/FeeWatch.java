@@ -63,7 +63,7 @@ final class FeeWatch implements AutoCloseable {
     for (int i = 0; i < feeds.size(); i++) {
       FeeReport last = states.get(i).report();
       try {
-        FeeReport report = feeds.get(i).reading().read();
+        FeeReport report = feeds.get(i).reader().read();
         if (report.isLoss() && !last.isLoss()) {
           warn.accept("stream " + feeds.get(i).stream() + ": " + report.text());
         }
@@ -76,11 +76,11 @@ final class FeeWatch implements AutoCloseable {
 
   /** Returns a health check for each incoming stream. None of them fails. */
   List<Health> health() {
-    List<Health> rows = new ArrayList<>();
+    List<Health> checks = new ArrayList<>();
     for (int i = 0; i < feeds.size(); i++) {
       State state = states.get(i);
       boolean isLoss = state.report().isLoss();
-      rows.add(
+      checks.add(
           new Health(
               "fees " + feeds.get(i).stream(),
               true,
@@ -88,7 +88,7 @@ final class FeeWatch implements AutoCloseable {
               isLoss ? REMEDY : "",
               isLoss));
     }
-    return rows;
+    return checks;
   }
 
   /** Stops polling, without waiting for a poll in progress. */

@@ -19,11 +19,11 @@ final class FollowerThread implements AutoCloseable {
   private final ChainConnector chain;
   private final ChainFollower follower;
   private final ChainListener listener;
-  private final Semaphore hints = new Semaphore(0);
-  private final LogThrottle<String> bugs = new LogThrottle<>();
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final LogThrottle<String> errorThrottle = new LogThrottle<>();
   private final Thread thread;
   private volatile boolean closed;
-  private volatile boolean hinted;
+  private volatile boolean hasNewHead;
 
   /** Creates the thread without starting it. */
   FollowerThread(ChainConnector chain, ChainFollower follower, ChainListener listener) {
@@ -34,12 +34,12 @@ final class FollowerThread implements AutoCloseable {
   }
 
   void start() {
-    chain.onHeadHint(this::onHint);
+    chain.onHeadHint(this::onNewHead);
     thread.start();
   }
 
-  private void onHint() {
-    hinted = true;
+  private void onNewHead() {
+    hasNewHead = true;
     wake();
   }
 
@@ -48,24 +48,25 @@ final class FollowerThread implements AutoCloseable {
    * again.
    */
   void wake() {
-    if (hints.availablePermits() == 0) {
-      hints.release();
+    if (wakeUps.availablePermits() == 0) {
+      wakeUps.release();
     }
   }
 
   private void run() {
     while (!closed) {
-      boolean asked = hinted;
-      hinted = false;
-      awaitHint(look(asked));
+      boolean wasNotified = hasNewHead;
+      hasNewHead = false;
+      awaitWakeUp(poll(wasNotified));
     }
   }
 
-  private int look(boolean asked) {
+  private int poll(boolean wasNotified) {
     try {
-      return follower.look(asked);
+      return follower.poll(wasNotified);
     } catch (RuntimeException | Error e) {
-      if (bugs.due(e.toString(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())) > 0) {
+      if (errorThrottle.recordEvent(e.toString(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
+          > 0) {
         LOG.error(
             "chain {}: reading it met a bug and is tried again. Report this with the log",
             chain.rsm(),
@@ -76,10 +77,10 @@ final class FollowerThread implements AutoCloseable {
     }
   }
 
-  private void awaitHint(long millis) {
+  private void awaitWakeUp(long millis) {
     try {
-      if (hints.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
-        hints.drainPermits();
+      if (wakeUps.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
+        wakeUps.drainPermits();
       }
     } catch (InterruptedException e) {
       closed = true;

@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
  */
 final class FreeMessages {
 
-  private static final long ASK_MILLIS = 10_000;
+  private static final long QUERY_INTERVAL_MILLIS = 10_000;
 
   /**
    * The age above which a message is not tracked, because the remote nodes may have dropped it from
@@ -33,7 +33,7 @@ final class FreeMessages {
    */
   private long awaited;
 
-  private long askAtMillis = Long.MIN_VALUE;
+  private long nextQueryMillis = Long.MIN_VALUE;
 
   FreeMessages(StreamId outgoing, RemoteStatusQuery remote) {
     this.outgoing = outgoing;
@@ -58,12 +58,12 @@ final class FreeMessages {
   }
 
   void onPoll(long nowMillis) {
-    if (newest > executed() && nowMillis >= askAtMillis) {
-      askAtMillis = nowMillis + ASK_MILLIS;
+    if (newest > executed() && nowMillis >= nextQueryMillis) {
+      nextQueryMillis = nowMillis + QUERY_INTERVAL_MILLIS;
       awaited = awaited > executed() ? awaited : newest;
       LongStream.of(awaited, newest)
           .distinct()
-          .forEach(index -> remote.ask(new MessageId(outgoing, index)));
+          .forEach(index -> remote.request(new MessageId(outgoing, index)));
     }
   }
 

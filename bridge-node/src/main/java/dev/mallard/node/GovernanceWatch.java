@@ -2,7 +2,7 @@ package dev.mallard.node;
 
 import dev.mallard.guide.Governance;
 import dev.mallard.node.ContractServices.GovernanceFeed;
-import dev.mallard.node.ContractServices.Reading;
+import dev.mallard.node.ContractServices.GovernanceFeedReader;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.GovernanceStatus;
@@ -53,7 +53,7 @@ final class GovernanceWatch implements AutoCloseable {
     try {
       do {
         for (int i = 0; i < sources.size(); i++) {
-          statuses.set(i, poll(statuses.get(i), sources.get(i).reading(), LOG::warn));
+          statuses.set(i, poll(statuses.get(i), sources.get(i).reader(), LOG::warn));
         }
       } while (!stop.tryAcquire(POLL.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException stopped) {
@@ -67,17 +67,18 @@ final class GovernanceWatch implements AutoCloseable {
    * Polls one chain, warns of each new notice and returns the new status. A failed poll keeps the
    * last notices.
    */
-  static GovernanceStatus poll(GovernanceStatus last, Reading reading, Consumer<String> warn) {
+  static GovernanceStatus poll(
+      GovernanceStatus last, GovernanceFeedReader reader, Consumer<String> warn) {
     RsmId chain = last.chain();
     try {
-      Governance read = reading.read();
+      Governance read = reader.read();
       read.notices().stream()
           .filter(notice -> !last.notices().contains(notice))
           .forEach(notice -> warn.accept("chain " + chain + ": " + notice.text()));
       return new GovernanceStatus(chain, Optional.of(read), System.currentTimeMillis(), "");
     } catch (IOException | RuntimeException failed) {
-      String why = "the last poll failed: " + failed.getMessage();
-      return new GovernanceStatus(chain, last.governance(), last.readMillis(), why);
+      String failure = "the last poll failed: " + failed.getMessage();
+      return new GovernanceStatus(chain, last.governance(), last.readMillis(), failure);
     }
   }
 
@@ -127,12 +128,12 @@ final class GovernanceWatch implements AutoCloseable {
     }
     String remedy =
         "see `mallard price`, and ask the administrator of chain " + status.chain() + " why";
-    List<NodeStatus.Health> rows = new ArrayList<>();
+    List<NodeStatus.Health> checks = new ArrayList<>();
     texts.forEach((remote, text) ->
-        rows.add(
+        checks.add(
             new NodeStatus.Health(
                 "price " + new StreamId(status.chain(), remote), true, text, remedy, true)));
-    return rows;
+    return checks;
   }
 
   /** Stops polling, without waiting for a poll in progress. */

@@ -16,21 +16,23 @@ final class HealthLog {
   private static final Logger LOG = LoggerFactory.getLogger(HealthLog.class);
 
   /** The number of consecutive polls in which each failing check has failed, by component. */
-  private final Map<String, Integer> bad = new TreeMap<>();
+  private final Map<String, Integer> consecutiveFailures = new TreeMap<>();
 
   /** Processes the results of one poll of all health checks. */
-  void onLook(List<NodeStatus.Health> rows) {
-    bad.keySet()
+  void onPoll(List<NodeStatus.Health> checks) {
+    consecutiveFailures
+        .keySet()
         .removeIf(component -> {
-          boolean isOver = rows.stream().noneMatch(r -> !r.ok() && r.component().equals(component));
-          if (isOver && bad.getOrDefault(component, 0) > 1) {
+          boolean hasRecovered =
+              checks.stream().noneMatch(r -> !r.ok() && r.component().equals(component));
+          if (hasRecovered && consecutiveFailures.getOrDefault(component, 0) > 1) {
             LOG.info("health: {} has recovered", component);
           }
-          return isOver;
+          return hasRecovered;
         });
-    for (NodeStatus.Health row : rows) {
-      if (!row.ok() && bad.merge(row.component(), 1, Integer::sum) == 2) {
-        LOG.warn("health: {}: {}. To do: {}", row.component(), row.detail(), row.remedy());
+    for (NodeStatus.Health check : checks) {
+      if (!check.ok() && consecutiveFailures.merge(check.component(), 1, Integer::sum) == 2) {
+        LOG.warn("health: {}: {}. To do: {}", check.component(), check.detail(), check.remedy());
       }
     }
   }

@@ -27,9 +27,9 @@ final class HeapTrimmer {
   static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   /** The minimum time between collections, as a multiple of the last collection's duration. */
-  static final int REST_FACTOR = 25;
+  static final int COOLDOWN_FACTOR = 25;
 
-  private static final int GROWTH_PART = 4;
+  private static final int GROWTH_DIVISOR = 4;
   private static final AtomicBoolean IS_STARTED = new AtomicBoolean();
 
   private final LongSupplier heapBytes;
@@ -37,7 +37,7 @@ final class HeapTrimmer {
   private final Runnable collect;
   private long trimmedBytes;
   private long trimmedNanos;
-  private long restNanos;
+  private long cooldownNanos;
 
   HeapTrimmer(LongSupplier heapBytes, LongSupplier nanoClock, Runnable collect) {
     this.heapBytes = heapBytes;
@@ -47,14 +47,14 @@ final class HeapTrimmer {
   }
 
   /** Starts the JVM's single trimmer, if {@link #PROPERTY} enables it. */
-  static void startIfWanted() {
+  static void startIfEnabled() {
     if (Boolean.getBoolean(PROPERTY) && IS_STARTED.compareAndSet(false, true)) {
       Runtime jvm = Runtime.getRuntime();
       HeapTrimmer trimmer = new HeapTrimmer(jvm::totalMemory, System::nanoTime, jvm::gc);
       var _ =
           Executors.newSingleThreadScheduledExecutor(
                   Thread.ofPlatform().daemon().name("heap-trimmer").factory())
-              .scheduleWithFixedDelay(trimmer::look, 1, 1, TimeUnit.SECONDS);
+              .scheduleWithFixedDelay(trimmer::trimIfDue, 1, 1, TimeUnit.SECONDS);
     }
   }
 
@@ -62,16 +62,16 @@ final class HeapTrimmer {
    * Requests a collection if a large heap has grown by a quarter, or has not been trimmed for
    * {@link #PERIOD_NANOS}.
    */
-  void look() {
+  void trimIfDue() {
     long bytes = heapBytes.getAsLong();
     long began = nanoClock.getAsLong();
     long since = began - trimmedNanos;
-    boolean isDue = bytes > trimmedBytes + trimmedBytes / GROWTH_PART || since >= PERIOD_NANOS;
-    if (bytes > SMALL_BYTES && isDue && since >= restNanos) {
+    boolean isDue = bytes > trimmedBytes + trimmedBytes / GROWTH_DIVISOR || since >= PERIOD_NANOS;
+    if (bytes > SMALL_BYTES && isDue && since >= cooldownNanos) {
       collect.run();
       trimmedBytes = heapBytes.getAsLong();
       trimmedNanos = nanoClock.getAsLong();
-      restNanos = REST_FACTOR * (trimmedNanos - began);
+      cooldownNanos = COOLDOWN_FACTOR * (trimmedNanos - began);
     }
   }
 }

@@ -16,7 +16,7 @@ final class InactivityTimer {
    * @return the milliseconds since the counter was first seen with this value, or empty if it has
    *     not changed since the first observation
    */
-  synchronized OptionalLong quiet(long count, long nowMillis) {
+  synchronized OptionalLong observe(long count, long nowMillis) {
     if (count != last) {
       isChangeSeen = last != UNSEEN;
       last = count;

@@ -33,7 +33,7 @@ final class LedgerLinkWatch {
   private final boolean isRemoteLedger;
   private final StreamId outgoing;
   private boolean isWithdrawalChecked;
-  private @Nullable BlockRef seen;
+  private @Nullable BlockRef lastHead;
   private long receipted;
   private long executed = UNKNOWN;
 
@@ -70,14 +70,14 @@ final class LedgerLinkWatch {
    *
    * @param head the head that the poll read at its start
    */
-  void onLook(BlockRef head) {
+  void onPoll(BlockRef head) {
     checkWithdrawal();
     try {
-      if (!head.equals(seen)) {
+      if (!head.equals(lastHead)) {
         receipted = chain.receipted(outgoing, head);
         eraser.ifPresent(bodies -> bodies.onReceipted(outgoing, receipted));
         executed = chain.inbox(outgoing.reverse(), head).sequence();
-        seen = head;
+        lastHead = head;
       }
       store.contradiction().ifPresent(restores::onLocalSymptom);
       checkInbox(replica.destination().status());

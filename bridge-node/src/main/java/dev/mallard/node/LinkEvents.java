@@ -40,7 +40,7 @@ final class LinkEvents implements LinkListener {
   private final DestinationStream destination;
   private final DelayedTransfers delays;
   private final DelayedTransfers finalDelays;
-  private final RetryableMessages kept;
+  private final RetryableMessages retryable;
 
   /**
    * Loads the delayed transfers and retryable messages from the message index. Blocks.
@@ -68,7 +68,7 @@ final class LinkEvents implements LinkListener {
     List<StreamId> both = List.of(outgoing, incoming);
     this.delays = new DelayedTransfers(index, both, /* isFinal= */ false);
     this.finalDelays = new DelayedTransfers(index, both, /* isFinal= */ true);
-    this.kept = new RetryableMessages(index, incoming, clock.wallMillis());
+    this.retryable = new RetryableMessages(index, incoming, clock.wallMillis());
   }
 
   @Override
@@ -135,12 +135,12 @@ final class LinkEvents implements LinkListener {
   }
 
   @Override
-  public void onInboxEpoch(BelievedTable believed) {
-    believed
+  public void onInboxEpoch(BelievedTable trusted) {
+    trusted
         .untilMillis()
-        .ifPresent(end -> chainStatus.onBelieved(incoming.source(), Instant.ofEpochMilli(end)));
-    destination.onInboxEpoch(believed);
-    onTrusted.accept(believed);
+        .ifPresent(end -> chainStatus.onTrustedUntil(incoming.source(), Instant.ofEpochMilli(end)));
+    destination.onInboxEpoch(trusted);
+    onTrusted.accept(trusted);
   }
 
   /**
@@ -149,7 +149,7 @@ final class LinkEvents implements LinkListener {
    */
   @Override
   public boolean isAwaitingEvents() {
-    return delays.isAnyOpen() || finalDelays.isAnyOpen() || kept.isAnyOpen(clock.wallMillis());
+    return delays.isAnyOpen() || finalDelays.isAnyOpen() || retryable.isAnyOpen(clock.wallMillis());
   }
 
   @Override
@@ -157,21 +157,21 @@ final class LinkEvents implements LinkListener {
     long wall = clock.wallMillis();
     for (InboxEvent event : events) {
       switch (event) {
-        case InboxEvent.Delivered done -> {
-          destination.onDelivered(done.sequence(), done.submitter());
+        case InboxEvent.Delivered delivered -> {
+          destination.onDelivered(delivered.sequence(), delivered.submitter());
           index.onOutcomes(
               incoming,
-              done.firstIndex(),
-              done.outcomes(),
+              delivered.firstIndex(),
+              delivered.outcomes(),
               MessageStage.EXECUTED,
-              done.transaction(),
+              delivered.transaction(),
               wall);
         }
         case InboxEvent.EntryFailed failed -> {
           index.onFailure(incoming, failed.index(), failed.reason());
-          kept.onFailed(failed.index(), wall);
+          retryable.onFailed(failed.index(), wall);
         }
-        case InboxEvent.Retried again -> onRetried(again, /* isFinal= */ false);
+        case InboxEvent.Retried retry -> onRetried(retry, /* isFinal= */ false);
         case InboxEvent.ReceiptReceived receipt -> {
           chainStatus.onReceipt(outgoing, receipt.firstIndex() + receipt.outcomes().size() - 1);
           index.onOutcomes(
@@ -192,9 +192,9 @@ final class LinkEvents implements LinkListener {
             index.onFailure(outgoing, answer.index(), answer.answer());
           }
           if (answer.handled()) {
-            kept.onTaken(answer.index(), answer.entry());
+            retryable.onAnswerHandled(answer.index(), answer.entry());
           } else {
-            kept.onUntaken(answer.index(), answer.entry(), wall);
+            retryable.onAnswerUnhandled(answer.index(), answer.entry(), wall);
           }
           index.onOutcomes(
               outgoing,
@@ -223,13 +223,18 @@ final class LinkEvents implements LinkListener {
   public void onFinalEvents(List<InboxEvent> events) {
     for (InboxEvent event : events) {
       switch (event) {
-        case InboxEvent.Delivered done ->
-            onFinal(incoming, done.firstIndex(), done.outcomes(), MessageStage.EXECUTED, done);
+        case InboxEvent.Delivered delivered ->
+            onFinal(
+                incoming,
+                delivered.firstIndex(),
+                delivered.outcomes(),
+                MessageStage.EXECUTED,
+                delivered);
         case InboxEvent.EntryFailed failed ->
             index.onFailure(incoming, failed.index(), failed.reason());
-        case InboxEvent.Retried again -> {
-          onRetried(again, /* isFinal= */ true);
-          kept.onRetriedFinally(again.index());
+        case InboxEvent.Retried retry -> {
+          onRetried(retry, /* isFinal= */ true);
+          retryable.onRetryFinalized(retry.index());
         }
         case InboxEvent.ReceiptReceived receipt ->
             onFinal(
@@ -238,8 +243,8 @@ final class LinkEvents implements LinkListener {
           onFinal(
               outgoing, answer.index(), List.of(answer.outcome()), MessageStage.RECEIPT, answer);
           if (answer.handled()) {
-            kept.onTaken(answer.index(), answer.entry());
-            kept.onRetriedFinally(answer.entry());
+            retryable.onAnswerHandled(answer.index(), answer.entry());
+            retryable.onRetryFinalized(answer.entry());
           }
         }
         case InboxEvent.TransferDelayed delayed ->
@@ -258,7 +263,7 @@ final class LinkEvents implements LinkListener {
     return TimeUnit.SECONDS.toMillis(event.block().timestampSeconds());
   }
 
-  private void onRetried(InboxEvent.Retried again, boolean isFinal) {
-    index.onRetried(incoming, again.index(), again.transaction(), chainMillis(again), isFinal);
+  private void onRetried(InboxEvent.Retried retry, boolean isFinal) {
+    index.onRetried(incoming, retry.index(), retry.transaction(), chainMillis(retry), isFinal);
   }
 }

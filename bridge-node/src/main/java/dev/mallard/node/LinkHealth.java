@@ -46,20 +46,20 @@ final class LinkHealth {
    * message's sender can query only the source chain's nodes.
    */
   Health source(SourceStatus stream, long nowMillis) {
-    long unheld = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
-    long unreported =
+    long unackedMillis = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
+    long unreportedMillis =
         reported.waited(stream.count(), chainStatus.reported(stream.stream()), nowMillis);
-    if (stream.halted().isEmpty() && acknowledged.isTooLong(unheld)) {
+    if (stream.halted().isEmpty() && acknowledged.isTooLong(unackedMillis)) {
       String remedy =
           stream.certified() < stream.built()
               ? "start the nodes of this chain that it names"
               : "the other chain's nodes do not acknowledge: see /v1/peers, and ask their operators";
-      return waiting(stream.stream(), unheld, stream.waitsOn(), remedy);
+      return waiting(stream.stream(), unackedMillis, stream.waitsOn(), remedy);
     }
-    if (stream.halted().isEmpty() && reported.isTooLong(unreported)) {
+    if (stream.halted().isEmpty() && reported.isTooLong(unreportedMillis)) {
       return waiting(
           stream.stream(),
-          unreported,
+          unreportedMillis,
           "message "
               + (chainStatus.reported(stream.stream()) + 1)
               + " or a later one is held by the other chain's validators, and no receipt says that it"
@@ -73,7 +73,7 @@ final class LinkHealth {
 
   Health destination(DestinationStatus stream, long nowMillis) {
     // Health is polled regularly, which keeps this timer current.
-    var _ = deliveries.quiet(stream.executedCount(), nowMillis);
+    var _ = deliveries.observe(stream.executedCount(), nowMillis);
     long waited = waited(stream, nowMillis);
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
       String remedy =
@@ -134,11 +134,11 @@ final class LinkHealth {
 
   /** Returns how long the oldest outgoing message has waited for its next stage. */
   NodeView.StreamWait wait(SourceStatus stream, long nowMillis) {
-    long unheld = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
-    long unreported =
+    long unackedMillis = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
+    long unreportedMillis =
         reported.waited(stream.count(), chainStatus.reported(stream.stream()), nowMillis);
     return new NodeView.StreamWait(
-        stream.stream(), Math.max(unheld, unreported), OptionalLong.empty());
+        stream.stream(), Math.max(unackedMillis, unreportedMillis), OptionalLong.empty());
   }
 
   /**
@@ -149,7 +149,7 @@ final class LinkHealth {
     return new NodeView.StreamWait(
         stream.stream(),
         waited(stream, nowMillis),
-        deliveries.quiet(stream.executedCount(), nowMillis));
+        deliveries.observe(stream.executedCount(), nowMillis));
   }
 
   private long waited(DestinationStatus stream, long nowMillis) {

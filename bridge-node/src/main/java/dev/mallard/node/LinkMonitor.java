@@ -41,7 +41,7 @@ final class LinkMonitor {
     this.chainStatus = chainStatus;
     this.health = new LinkHealth(chainStatus, waitSecondsMax);
     this.pruning = pruning;
-    this.free = new FreeMessages(replica.source().stream(), replica.facts());
+    this.free = new FreeMessages(replica.source().stream(), replica.remoteStatus());
     this.overdue = new OverdueWatch(chainStatus, replica, free);
     this.isBetweenLedgers = isBetweenLedgers;
   }
@@ -69,17 +69,17 @@ final class LinkMonitor {
   /** Sends the status queries that are due. Called on the follower's thread after each poll. */
   void onPoll(long nowMillis) {
     free.onPoll(nowMillis);
-    replica.facts().onLook();
+    replica.remoteStatus().retryDue();
   }
 
-  List<Health> rows(NodeClock clock) {
+  List<Health> healthChecks(NodeClock clock) {
     long now = clock.nowMillis();
     SourceStatus source = replica.source().status();
     DestinationStream destination = replica.destination();
-    List<Health> rows = new ArrayList<>();
-    chainStatus.trustHealth(source.stream().destination(), clock).ifPresent(rows::add);
-    Optional<Health> history = pruning.row(now);
-    history.ifPresent(rows::add);
+    List<Health> checks = new ArrayList<>();
+    chainStatus.trustHealth(source.stream().destination(), clock).ifPresent(checks::add);
+    Optional<Health> history = pruning.check(now);
+    history.ifPresent(checks::add);
     if (!isBetweenLedgers) { // Between ledgers, LedgerLinkWatch reports these symptoms.
       boolean isCurrent =
           pruning.isReading()
@@ -91,25 +91,25 @@ final class LinkMonitor {
       health
           .forgedOutgoing(
               source, isCurrent, waited -> chainStatus.isFinalizedAfter(wall - waited), now)
-          .ifPresent(rows::add);
+          .ifPresent(checks::add);
       LinkHealth.forgedIncoming(destination.stream(), destination.inbox().divergence())
-          .ifPresent(rows::add);
+          .ifPresent(checks::add);
     }
-    rows.add(health.source(source, now));
-    rows.add(health.destination(destination.status(), now));
-    return rows;
+    checks.add(health.source(source, now));
+    checks.add(health.destination(destination.status(), now));
+    return checks;
   }
 
   List<Overdue> overdue(Optional<SendingProblem> sending, NodeClock clock) {
     long now = clock.nowMillis();
     Optional<ChainStatus.Fault> reading =
         chainStatus
-            .obstacle(now)
+            .readFault(now)
             .or(() ->
                 pruning
-                    .row(now)
-                    .map(row ->
-                        new ChainStatus.Fault(Overdue.Cause.RPC, row.detail(), row.remedy())));
+                    .check(now)
+                    .map(check ->
+                        new ChainStatus.Fault(Overdue.Cause.RPC, check.detail(), check.remedy())));
     Optional<Health> wrongClock =
         chainStatus.clockHealth(replica.source().stream().destination(), clock);
     return overdue.find(new OverdueWatch.Findings(reading, wrongClock, sending), now);

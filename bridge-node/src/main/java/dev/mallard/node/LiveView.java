@@ -98,12 +98,12 @@ final class LiveView implements NodeView {
   }
 
   /** Records why a remote chain cannot be served yet. */
-  void onWaiting(RsmId other, String reason) {
-    unconnected.put(other, reason);
+  void onWaiting(RsmId remote, String reason) {
+    unconnected.put(remote, reason);
   }
 
-  void onConnected(RsmId other) {
-    unconnected.remove(other);
+  void onConnected(RsmId remote) {
+    unconnected.remove(remote);
   }
 
   @Override
@@ -132,11 +132,11 @@ final class LiveView implements NodeView {
 
   private List<Health> health(RunningNode node) {
     List<Health> health = new ArrayList<>(List.of(storeHealth()));
-    health.addAll(runningHealth.rows(node));
+    health.addAll(runningHealth.checks(node));
     String remedy =
         "fix the reported error; the node retries automatically, and other chains are unaffected";
-    unconnected.forEach((other, reason) ->
-        health.add(Health.failing("chain " + other, "not served yet: " + reason, remedy)));
+    unconnected.forEach((remote, reason) ->
+        health.add(Health.failing("chain " + remote, "not served yet: " + reason, remedy)));
     governance().forEach(status -> health.add(GovernanceWatch.health(status)));
     governance().forEach(status -> health.addAll(GovernanceWatch.priceHealth(status)));
     health.addAll(fees.health());
@@ -225,28 +225,28 @@ final class LiveView implements NodeView {
       return waitsFor;
     }
     Optional<ChainLink> link =
-        node.links().stream().filter(served -> served.isOn(message.stream())).findFirst();
+        node.links().stream().filter(served -> served.carries(message.stream())).findFirst();
     return link.map(served -> waitsOn(message, served)).orElse("its chain is not served yet");
   }
 
   private static String waitsOn(MessageRecord message, ChainLink link) {
-    MessageOutcome fate = message.fate();
-    if (message.waitsAt().isPresent()) {
-      return fate.delay().map(LiveView::waitsOn).orElse("");
+    MessageOutcome outcome = message.status();
+    if (message.delayedOn().isPresent()) {
+      return outcome.delay().map(LiveView::waitsOn).orElse("");
     }
-    if (fate.has(MessageStage.RECEIPT)) {
+    if (outcome.has(MessageStage.RECEIPT)) {
       return "";
     }
-    if (fate.has(MessageStage.EXECUTED)) {
+    if (outcome.has(MessageStage.EXECUTED)) {
       return message.isAnswered() ? "it was delivered; it waits for the receipt" : "";
     }
-    if (message.stream().source().equals(link.other())) {
+    if (message.stream().source().equals(link.remoteChain())) {
       return link.replica().destination().status().waitsOn();
     }
-    if (!fate.has(MessageStage.FINALIZED)) {
+    if (!outcome.has(MessageStage.FINALIZED)) {
       return "its block is not final yet";
     }
-    return fate.has(MessageStage.QUACKED)
+    return outcome.has(MessageStage.QUACKED)
         ? "the destination holds it; it waits for execution there"
         : link.replica().source().status().waitsOn();
   }

@@ -64,7 +64,7 @@ public final class MallardNode implements AutoCloseable {
   private final ApiServer api;
   private final ValidatorSetLoader loader;
   private final List<NodeConfig.Remote> unconnected;
-  private final Thread loaderThread = new Thread(this::keepUp, "upkeep");
+  private final Thread upkeepThread = new Thread(this::runUpkeep, "upkeep");
   private final Semaphore wake = new Semaphore(0);
   private volatile @Nullable RunningNode running;
   private volatile boolean closed;
@@ -78,23 +78,19 @@ public final class MallardNode implements AutoCloseable {
     this.environment = environment;
     this.key = environment.key(config, scheme);
     this.unconnected = new ArrayList<>(config.remotes());
-    List<StreamId> streams = new ArrayList<>();
-    for (NodeConfig.Remote remote : config.remotes()) {
-      StreamId outgoing = new StreamId(config.chain().id(), remote.id());
-      streams.addAll(List.of(outgoing, outgoing.reverse()));
-    }
     this.store =
         BridgeStore.open(
             config.dataFolder(),
-            new StoreIdentity(config.chain().id(), key.address(), streams),
+            new StoreIdentity(config.chain().id(), key.address(), streams(config)),
             MemoryBudget.ofThisJvm().store(),
             environment::journalDisk,
             config.tokenBridges(),
             config.remoteInboxes());
     try {
-      keepProtection(config);
+      requireSameProtection(config);
       this.chain = environment.chain(config, key);
-      this.services = config.chain().place().services(chain, Connectors.context(config, key));
+      this.services =
+          config.chain().familyConfig().services(chain, Connectors.context(config, key));
     } catch (IOException e) {
       store.close();
       throw e;
@@ -109,7 +105,7 @@ public final class MallardNode implements AutoCloseable {
             RunningNode.settings(config, key),
             chain::hasEmptyBlocks,
             chain::endpoints,
-            config.chain().place().isLedger()
+            config.chain().familyConfig().isLedger()
                 ? new RestoreDiagnosis(Optional.of(config.chain().id()))
                 : RestoreDiagnosis.NONE);
     this.vertx =
@@ -140,14 +136,25 @@ public final class MallardNode implements AutoCloseable {
                 new EmptyBlocksMetric(chain::hasEmptyBlocks),
                 new TrafficMetrics(this::traffic),
                 new StoreSamples(store.metrics()),
-                text ->
-                    text.gauge(
-                        "mallard_queue_length", "Work waiting in loops and workers", waiting())),
+                samples ->
+                    samples.gauge(
+                        "mallard_queue_length",
+                        "Work waiting in loops and workers",
+                        queuedTasks())),
             System::currentTimeMillis);
     this.api = new ApiServer(config.api(), view, metrics::scrape, guide);
     HealthLog healthLog = new HealthLog();
-    long _ = vertx.setPeriodic(HEALTH_MILLIS, timer -> log(healthLog));
-    HeapTrimmer.startIfWanted();
+    long _ = vertx.setPeriodic(HEALTH_MILLIS, timer -> logHealth(healthLog));
+    HeapTrimmer.startIfEnabled();
+  }
+
+  private static List<StreamId> streams(NodeConfig config) {
+    List<StreamId> streams = new ArrayList<>();
+    for (NodeConfig.Remote remote : config.remotes()) {
+      StreamId outgoing = new StreamId(config.chain().id(), remote.id());
+      streams.addAll(List.of(outgoing, outgoing.reverse()));
+    }
+    return streams;
   }
 
   /**
@@ -155,8 +162,8 @@ public final class MallardNode implements AutoCloseable {
    * has since switched between the two. Peers that use the other mode would permanently refuse the
    * stored certificates.
    */
-  private static void keepProtection(NodeConfig config) throws IOException {
-    if (!config.chain().place().isLedger()) {
+  private static void requireSameProtection(NodeConfig config) throws IOException {
+    if (!config.chain().familyConfig().isLedger()) {
       return;
     }
     boolean isSigned = config.net().protection().isSigned();
@@ -164,7 +171,7 @@ public final class MallardNode implements AutoCloseable {
     if (Files.exists(config.dataFolder().resolve(other))) {
       throw new IOException(
           "net.protection is \""
-              + config.net().protection().word()
+              + config.net().protection().configName()
               + "\", but what "
               + config.dataFolder()
               + " holds is "
@@ -195,10 +202,10 @@ public final class MallardNode implements AutoCloseable {
       throw e;
     }
     node.services.forEach(NodeService::start);
-    node.loaderThread.start();
+    node.upkeepThread.start();
     node.governance.start();
     node.fees.start();
-    long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.watch());
+    long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.checkSignerAndRewinds());
     return node;
   }
 
@@ -216,15 +223,15 @@ public final class MallardNode implements AutoCloseable {
   /**
    * Logs changes in health, except during start-up and shutdown, when failing checks are expected.
    */
-  private void log(HealthLog healthLog) {
+  private void logHealth(HealthLog healthLog) {
     if (!closed && !view.isStarting()) {
-      healthLog.onLook(view.status().health());
+      healthLog.onPoll(view.status().health());
     }
   }
 
-  private long waiting() {
+  private long queuedTasks() {
     RunningNode node = running;
-    return node == null ? 0 : node.waiting();
+    return node == null ? 0 : node.queuedTasks();
   }
 
   /**
@@ -232,10 +239,10 @@ public final class MallardNode implements AutoCloseable {
    * every remote chain is served; no remote chain waits for another. After that it periodically
    * performs the validator's duties and looks for missing peers.
    */
-  private void keepUp() {
+  private void runUpkeep() {
     int pause = RETRY_MILLIS_MIN;
     while (!closed) {
-      boolean isComplete = keepUpOnce();
+      boolean isComplete = runUpkeepRound();
       try {
         if (wake.tryAcquire(isComplete ? UPKEEP_MILLIS : pause, TimeUnit.MILLISECONDS)) {
           wake.drainPermits();
@@ -252,7 +259,7 @@ public final class MallardNode implements AutoCloseable {
   /**
    * Runs one round of upkeep. Returns whether every remote chain is served and its peers are found.
    */
-  private boolean keepUpOnce() {
+  private boolean runUpkeepRound() {
     RunningNode node = running;
     if (node != null && loader.isRewindDue(node)) {
       // All in-memory state may stem from the forgery: peers, validator sets and frontiers.
@@ -280,12 +287,12 @@ public final class MallardNode implements AutoCloseable {
       }
     }
     loader.performDuties(node.validators());
-    loader.findValidators(node);
+    loader.refreshValidatorsIfUncertified(node);
     loader.findPeers(node);
     boolean isFound = true;
     for (NodeConfig.Remote remote : config.remotes()) {
       loader.findPeers(node, remote);
-      isFound &= !node.network().isSought(remote.id());
+      isFound &= !node.network().needsDiscovery(remote.id());
     }
     return unconnected.isEmpty() && isFound;
   }
@@ -310,10 +317,10 @@ public final class MallardNode implements AutoCloseable {
     }
   }
 
-  private void watch() {
+  private void checkSignerAndRewinds() {
     RunningNode node = running;
     if (node != null) {
-      node.tryKey();
+      node.probeSigner();
       if (node.links().stream().anyMatch(ChainLink::isRewindLikely)) {
         wake.release();
       }
@@ -339,7 +346,7 @@ public final class MallardNode implements AutoCloseable {
     governance.close();
     fees.close();
     try {
-      loaderThread.join(TimeUnit.SECONDS.toMillis(10));
+      upkeepThread.join(TimeUnit.SECONDS.toMillis(10));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

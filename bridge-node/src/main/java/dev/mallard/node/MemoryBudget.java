@@ -39,12 +39,12 @@ record MemoryBudget(long bytes) {
    * 2 more follow for partial frames.
    */
   NetLimits net() {
-    return NetLimits.defaults().within(parts(4));
+    return NetLimits.defaults().withMemoryLimit(parts(4));
   }
 
   /** Returns the store limits, with 5 parts for the journal's queue. */
   StoreLimits store() {
-    return StoreLimits.defaults().within(parts(5));
+    return StoreLimits.defaults().withQueueBytesAtMost(parts(5));
   }
 
   /**

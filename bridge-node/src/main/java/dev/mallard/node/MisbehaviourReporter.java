@@ -36,15 +36,15 @@ final class MisbehaviourReporter {
   private final InstantSource clock;
 
   /** The pending report for each piece of unsettled evidence. */
-  private final Map<StoreWrite.Evidence, Open> open = new HashMap<>();
+  private final Map<StoreWrite.Evidence, PendingReport> pending = new HashMap<>();
 
   /** A pending report, with its back-off after failures. */
-  private static final class Open {
+  private static final class PendingReport {
     private final LieReport report;
     private long pauseSeconds = PAUSE_SECONDS_MIN;
     private long notBefore;
 
-    Open(LieReport report) {
+    PendingReport(LieReport report) {
       this.report = report;
     }
   }
@@ -66,49 +66,49 @@ final class MisbehaviourReporter {
    * Advances the report of each piece of unsettled evidence. Blocks; a failed step is retried
    * later.
    *
-   * @param before the number of validators whose turn to report comes before this node's
+   * @param turnsAhead the number of validators whose turn to report comes before this node's
    */
-  void proceed(int before) {
+  void proceed(int turnsAhead) {
     List<StoreWrite.Evidence> unsettled = new ArrayList<>();
     try {
       for (StreamId stream : outgoing) {
         unsettled.addAll(store.readEvidence(stream));
       }
-    } catch (StoreException sick) { // The store's health check reports this.
-      LOG.debug("no evidence can be read: {}", sick.getMessage());
+    } catch (StoreException unreadable) { // The store's health check reports this.
+      LOG.debug("no evidence can be read: {}", unreadable.getMessage());
       return;
     }
     unsettled.removeIf(StoreWrite.Evidence::isSettled);
-    open.keySet().retainAll(unsettled);
-    unsettled.forEach(evidence -> proceed(evidence, before));
+    pending.keySet().retainAll(unsettled);
+    unsettled.forEach(evidence -> proceed(evidence, turnsAhead));
   }
 
-  private void proceed(StoreWrite.Evidence evidence, int before) {
-    Open now = open.computeIfAbsent(evidence, this::open);
+  private void proceed(StoreWrite.Evidence evidence, int turnsAhead) {
+    PendingReport entry = pending.computeIfAbsent(evidence, this::pending);
     long seconds = clock.instant().getEpochSecond();
-    if (seconds < now.notBefore) {
+    if (seconds < entry.notBefore) {
       return;
     }
     try {
-      LieReport.Stage stage = now.report.proceed(before);
-      now.pauseSeconds = PAUSE_SECONDS_MIN;
+      LieReport.Stage stage = entry.report.proceed(turnsAhead);
+      entry.pauseSeconds = PAUSE_SECONDS_MIN;
       if (stage != LieReport.Stage.OPEN) {
         settle(evidence, stage);
       }
     } catch (IOException | RuntimeException failed) { // An RPC response may be malformed.
-      now.notBefore = seconds + now.pauseSeconds;
+      entry.notBefore = seconds + entry.pauseSeconds;
       LOG.warn(
           "stream {}: validator {} contradicted itself, and the chain can't be told now: {}. Next try in {} s",
           evidence.stream(),
           evidence.replica().key(),
           failed.getMessage(),
-          now.pauseSeconds);
-      now.pauseSeconds = Math.min(PAUSE_SECONDS_MAX, 2 * now.pauseSeconds);
+          entry.pauseSeconds);
+      entry.pauseSeconds = Math.min(PAUSE_SECONDS_MAX, 2 * entry.pauseSeconds);
     }
   }
 
-  private Open open(StoreWrite.Evidence evidence) {
-    return new Open(
+  private PendingReport pending(StoreWrite.Evidence evidence) {
+    return new PendingReport(
         chain.report(
             evidence.replica().key(),
             Stream.of(evidence.one(), evidence.other())
@@ -117,14 +117,14 @@ final class MisbehaviourReporter {
   }
 
   private static SignedStatement statement(SignedAttestation signed) {
-    Attestation said = signed.attestation();
+    Attestation attestation = signed.attestation();
     return new SignedStatement(
-        said.stream(),
-        said.epoch(),
-        said.sequence(),
-        said.count(),
-        said.acc(),
-        said.header(),
+        attestation.stream(),
+        attestation.epoch(),
+        attestation.sequence(),
+        attestation.count(),
+        attestation.acc(),
+        attestation.header(),
         signed.signature().compact());
   }
 

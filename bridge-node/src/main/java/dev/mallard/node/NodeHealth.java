@@ -21,22 +21,22 @@ final class NodeHealth {
     this.chainStatus = chainStatus;
   }
 
-  List<Health> rows(RunningNode node) {
-    List<Health> rows = new ArrayList<>(node.monitor().health());
+  List<Health> checks(RunningNode node) {
+    List<Health> checks = new ArrayList<>(node.monitor().health());
 
     node.key()
-        .trouble()
-        .ifPresent(why ->
-            rows.add(
+        .failureReason()
+        .ifPresent(reason ->
+            checks.add(
                 Health.failing(
                     "signer",
-                    why,
+                    reason,
                     "start it, or correct identity.signer and restart; until then this node signs nothing")));
-    rows.add(peers(node, node.validators(), true));
-    node.links().forEach(link -> rows.add(peers(node, link)));
+    checks.add(peers(node, node.validators(), true));
+    node.links().forEach(link -> checks.add(peers(node, link)));
 
-    rows.addAll(services.health());
-    return chainStatus.restores().applyTo(rows);
+    checks.addAll(services.health());
+    return chainStatus.restores().applyTo(checks);
   }
 
   /**
@@ -46,8 +46,8 @@ final class NodeHealth {
   private static Health peers(RunningNode node, ChainLink link) {
     List<PeerStatus> peers = node.network().statuses();
     Optional<Health> wrongInbox =
-        RemoteInbox.problem(link.inbox(), link.validators(), peers)
-            .or(() -> RemoteInbox.problem(link.inbox(), node.validators(), peers));
+        RemoteInboxCheck.problem(link.inbox(), link.validators(), peers)
+            .or(() -> RemoteInboxCheck.problem(link.inbox(), node.validators(), peers));
     return wrongInbox.orElseGet(() -> peers(node, link.validators(), false));
   }
 
@@ -58,13 +58,13 @@ final class NodeHealth {
   private static Health peers(RunningNode node, StakeTable table, boolean isLocal) {
     Quorum quorum = new Quorum(table);
     StakeTally tally = quorum.newTally();
-    List<ReplicaId> away = new ArrayList<>();
+    List<ReplicaId> unreachable = new ArrayList<>();
     for (int i = 0; i < table.size(); i++) {
       ReplicaId replica = table.replica(i);
       if (replica.equals(node.self()) || node.network().isConnected(replica)) {
         tally.add(i);
       } else {
-        away.add(replica);
+        unreachable.add(replica);
       }
     }
     Stake needed = isLocal ? quorum.certificate() : quorum.quack();
@@ -75,7 +75,7 @@ final class NodeHealth {
         ? Health.passing(component, detail)
         : Health.failing(
             component,
-            detail + ", unreachable: " + node.network().names(away),
+            detail + ", unreachable: " + node.network().names(unreachable),
             "/v1/peers says why: start the nodes that are offline, or correct their endpoints");
   }
 }

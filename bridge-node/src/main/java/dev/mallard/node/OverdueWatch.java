@@ -95,12 +95,14 @@ final class OverdueWatch {
       found.add(
           overdue(source.stream(), waited, local(local, source.halted(), findings).orElse(stage)));
     }
-    blocked.ifPresent(why -> found.add(overdue(destination.stream(), arriving.getAsLong(), why)));
+    blocked.ifPresent(
+        reason -> found.add(overdue(destination.stream(), arriving.getAsLong(), reason)));
     return found;
   }
 
-  private static Overdue overdue(StreamId stream, long waitedMillis, Reason why) {
-    return new Overdue(stream, waitedMillis, why.cause(), why.chain(), why.detail(), why.remedy());
+  private static Overdue overdue(StreamId stream, long waitedMillis, Reason reason) {
+    return new Overdue(
+        stream, waitedMillis, reason.cause(), reason.chain(), reason.detail(), reason.remedy());
   }
 
   /**
@@ -117,7 +119,7 @@ final class OverdueWatch {
         .or(() ->
             findings
                 .clock()
-                .map(row -> new Reason(Cause.CLOCK, local, row.detail(), row.remedy())));
+                .map(check -> new Reason(Cause.CLOCK, local, check.detail(), check.remedy())));
   }
 
   private static Reason incoming(DestinationStatus stream, Findings findings) {

@@ -40,12 +40,12 @@ final class PruningHealth {
   /**
    * Returns a failing check if state or logs have been missing for a while, and otherwise empty.
    */
-  Optional<Health> row(long nowMillis) {
+  Optional<Health> check(long nowMillis) {
     String state = missingState.lasting(nowMillis).orElse("");
     if (!state.isEmpty()) {
 
       return Optional.of(
-          bad(
+          failing(
               "the finalized block's state is unreadable, so this node delivers but signs no new bundle: "
                   + state,
               STATE_REMEDY));
@@ -54,14 +54,14 @@ final class PruningHealth {
         .filter(sync -> sync.stalledMillis() >= LastingFault.MILLIS_MIN)
         .flatMap(CheckpointSync::problem)
         .map(problem ->
-            bad(
+            failing(
                 problem,
                 "add an RPC that still has these logs to chain.rpc-urls, or have an up-to-date node of chain "
                     + outgoing.destination()
                     + " connect (see /v1/peers); keep the data folder"));
   }
 
-  private Health bad(String detail, String remedy) {
+  private Health failing(String detail, String remedy) {
     return Health.failing("history " + outgoing, detail, remedy);
   }
 }

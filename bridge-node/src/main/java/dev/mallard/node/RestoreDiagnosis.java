@@ -74,13 +74,13 @@ final class RestoreDiagnosis {
    * Returns the given checks, with each finding replacing the check of the same name. Findings
    * without such a check are appended.
    */
-  synchronized List<Health> applyTo(List<Health> rows) {
-    Map<String, Health> left = new LinkedHashMap<>(findings);
+  synchronized List<Health> applyTo(List<Health> checks) {
+    Map<String, Health> remaining = new LinkedHashMap<>(findings);
     List<Health> all = new ArrayList<>();
-    for (Health row : rows) {
-      all.add(Optional.ofNullable(left.remove(row.component())).orElse(row));
+    for (Health check : checks) {
+      all.add(Optional.ofNullable(remaining.remove(check.component())).orElse(check));
     }
-    all.addAll(left.values());
+    all.addAll(remaining.values());
     return all;
   }
 }

@@ -37,7 +37,7 @@ final class RetryableMessages {
     this.index = index;
     this.stream = stream;
     index
-        .untaken(stream.reverse())
+        .untakenAnswers(stream.reverse())
         .values()
         .forEach(answer -> open.put(answer, nowMillis + WATCHED_MILLIS));
   }
@@ -49,7 +49,7 @@ final class RetryableMessages {
 
   void onFailed(long message, long nowMillis) {
     try {
-      if (index.mayRunAgain(stream, message)) {
+      if (index.isRetryable(stream, message)) {
         open.put(message, nowMillis + WATCHED_MILLIS);
       }
     } catch (StoreException unreadable) {
@@ -62,20 +62,20 @@ final class RetryableMessages {
    *
    * @param answer the index of the entry that carried the answer
    */
-  void onUntaken(long message, long answer, long nowMillis) {
+  void onAnswerUnhandled(long message, long answer, long nowMillis) {
     open.put(answer, nowMillis + WATCHED_MILLIS);
     index.onAnswer(stream.reverse(), message, answer);
   }
 
   /** Records that the sender of a message handled its answer, possibly after a retry. */
-  void onTaken(long message, long answer) {
+  void onAnswerHandled(long message, long answer) {
     if (open.containsKey(answer)) {
       index.onAnswer(stream.reverse(), message, 0);
     }
   }
 
   /** Stops tracking an entry once its retry is finalized. */
-  void onRetriedFinally(long entry) {
+  void onRetryFinalized(long entry) {
     open.remove(entry);
   }
 }

@@ -2,7 +2,7 @@ package dev.mallard.node;
 
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.Claimant;
+import dev.mallard.certify.PlaceholderSigner;
 import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SigningDomain;
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
 final class RunningNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
 
-  private static final int ENTRIES_OF_A_DELIVERY_MAX = 128;
+  private static final int DELIVERY_ENTRIES_MAX = 128;
   private static final int OFFERED_MAX = 16_384;
   private static final int WORK_MAX = 8_192;
   private static final int WORKER_THREADS = 2;
@@ -144,9 +144,9 @@ final class RunningNode implements AutoCloseable {
             environment::onPeerSocket);
     this.transport = environment.transport(network);
     router.bind(network);
-    network.suggest(local);
+    network.addRegistryEndpoints(local);
 
-    store.messages().tellReadsTo(this::onRead);
+    store.messages().setReadListener(this::onRead);
     this.unfinal = new UnfinalFollower(chain, store.messages());
     this.monitor =
         new ChainMonitor(
@@ -168,8 +168,8 @@ final class RunningNode implements AutoCloseable {
   }
 
   private static Optional<Endpoint> endpoint(Registry local, BridgeAddress key) {
-    OptionalInt place = local.table().indexOf(key);
-    return place.isEmpty() ? Optional.empty() : local.entry(place.getAsInt()).address();
+    OptionalInt position = local.table().indexOf(key);
+    return position.isEmpty() ? Optional.empty() : local.entry(position.getAsInt()).address();
   }
 
   /**
@@ -178,8 +178,8 @@ final class RunningNode implements AutoCloseable {
    */
   private void onRead(MessageRecord message) {
     for (ChainLink link : links) {
-      if (link.isOn(message.stream())) {
-        link.replica().facts().onRead(message);
+      if (link.carries(message.stream())) {
+        link.replica().remoteStatus().onRead(message);
       }
     }
   }
@@ -213,13 +213,13 @@ final class RunningNode implements AutoCloseable {
    * message arrives too early.
    *
    * @param origin the parameters that were fixed when the chains were connected
-   * @param present the remote validator set that the Inbox currently trusts
+   * @param trustedSet the remote validator set that the Inbox currently trusts
    * @param registry the local chain's registry, against which checkpoints are verified
    */
   void connect(
       NodeConfig.Remote remote,
       FinalizedState.Origin origin,
-      BelievedTable present,
+      BelievedTable trustedSet,
       ValidatorList registry,
       boolean wereAcksWithdrawn)
       throws StoreException {
@@ -227,10 +227,10 @@ final class RunningNode implements AutoCloseable {
     ReplicaValues values =
         new ReplicaValues(
             new Topology(
-                new EpochTables(first), new EpochTables(present.start().table()), key.address()),
+                new EpochTables(first), new EpochTables(trustedSet.start().table()), key.address()),
             config.c3b(),
             new DeliveryLimits(
-                ENTRIES_OF_A_DELIVERY_MAX,
+                DELIVERY_ENTRIES_MAX,
                 DeliveryLimits.TURN_BUNDLES,
                 config.delivery().takeoverBlocks()),
             config.chain().inbox(),
@@ -240,14 +240,14 @@ final class RunningNode implements AutoCloseable {
             origin.outboxes(),
             Routing.ALL_TO_ALL_MAX);
     long rewoundAt = store.finalizedState().replaced(remote.id()).eventsFrom();
-    LoopLimits pace = pace(config.c3b());
-    network.expect(first); // Former validators may still need this node's messages.
-    network.expect(present.start().table());
+    LoopLimits loopLimits = loopLimits(config.c3b());
+    network.addPeers(first); // Former validators may still need this node's messages.
+    network.addPeers(trustedSet.start().table());
     ThreadWorkers delivery = new ThreadWorkers("deliver-" + remote.id(), 1, DELIVERY_WORK_MAX);
     boolean isSigned = config.net().protection().isSigned();
     ReplicaPorts ports =
         new ReplicaPorts(
-            name -> new ThreadLoop(name, pace),
+            name -> new ThreadLoop(name, loopLimits),
             workers,
             signing,
             delivery,
@@ -255,8 +255,8 @@ final class RunningNode implements AutoCloseable {
             store,
             store.messages(),
             chain.submitter(values.incoming()),
-            isSigned ? key : new Claimant(key.address()),
-            isSigned ? scheme : Claimant.BELIEVED,
+            isSigned ? key : new PlaceholderSigner(key.address()),
+            isSigned ? scheme : PlaceholderSigner.UNVERIFIED_RECOVERY,
             followerThread::wake,
             memory);
     BridgeReplica replica;
@@ -265,11 +265,11 @@ final class RunningNode implements AutoCloseable {
       if (wereAcksWithdrawn) {
         replica.source().onAcksWithdrawn();
       }
-      values.topology().remotes().settle(present);
+      values.topology().remotes().settle(trustedSet);
       values.topology().remotes().onTime(System.currentTimeMillis());
-      boolean isBetweenLedgers = isBetweenLedgers(remote, present);
+      boolean isBetweenLedgers = isBetweenLedgers(remote, trustedSet);
       Optional<ValidatorList> checkpoints =
-          Optional.of(registry).filter(_ -> config.chain().place().hasCheckpoints());
+          Optional.of(registry).filter(_ -> config.chain().familyConfig().hasCheckpoints());
       monitor.add(
           new ChainMonitor.Link(
               replica, checkpoints, rewoundAt, isBetweenLedgers, this::saveTrusted));
@@ -281,21 +281,24 @@ final class RunningNode implements AutoCloseable {
     links.add(
         new ChainLink(
             values.topology(),
-            config.net().protection().named(new SigningDomain(remote.id(), remote.inbox())),
+            config
+                .net()
+                .protection()
+                .handshakeDomain(new SigningDomain(remote.id(), remote.inbox())),
             replica,
             delivery));
     router.add(replica);
 
     followerThread.wake();
     if (!remote.contacts().isEmpty()) {
-      network.seek(remote.id(), remote.contacts());
+      network.bootstrap(remote.id(), remote.contacts());
     }
   }
 
-  private boolean isBetweenLedgers(NodeConfig.Remote remote, BelievedTable present) {
-    return config.chain().place().isLedger()
+  private boolean isBetweenLedgers(NodeConfig.Remote remote, BelievedTable trustedSet) {
+    return config.chain().familyConfig().isLedger()
         && !hasContracts(remote)
-        && present.start().table().faultModel().r().isZero();
+        && trustedSet.start().table().faultModel().r().isZero();
   }
 
   private static boolean hasContracts(NodeConfig.Remote remote) {
@@ -305,7 +308,7 @@ final class RunningNode implements AutoCloseable {
   /** Watches a link for signs of a restore, if the local chain is a ledger. */
   private void watchLedger(
       NodeConfig.Remote remote, BridgeReplica replica, boolean isBetweenLedgers) {
-    if (!config.chain().place().isLedger()) {
+    if (!config.chain().familyConfig().isLedger()) {
       return;
     }
 
@@ -317,14 +320,14 @@ final class RunningNode implements AutoCloseable {
     LedgerLinkWatch watch =
         new LedgerLinkWatch(chain, replica, store, chainStatus.restores(), isBetweenLedgers);
     ledgerWatches.add(watch);
-    monitor.onEachPoll(watch::onLook);
+    monitor.onEachPoll(watch::onPoll);
   }
 
   /**
    * Returns the limits of a stream's event loop. An idle loop ticks only often enough to send its
    * heartbeats.
    */
-  private static LoopLimits pace(C3bParameters c3b) {
+  private static LoopLimits loopLimits(C3bParameters c3b) {
     int idle = Math.min(IDLE_TICK_MILLIS_MAX, c3b.heartbeatMillis() / 3);
     return new LoopLimits(OFFERED_MAX, c3b.tickMillis(), Math.max(c3b.tickMillis(), idle));
   }
@@ -341,8 +344,8 @@ final class RunningNode implements AutoCloseable {
   /**
    * Probes the signer in the background, so that even an idle node notices when it is unreachable.
    */
-  void tryKey() {
-    signing.offer(key::tryOut);
+  void probeSigner() {
+    signing.offer(key::probe);
   }
 
   /** Returns the newest known validator set of the local chain. */
@@ -368,10 +371,10 @@ final class RunningNode implements AutoCloseable {
   }
 
   /** Returns the number of tasks queued on the event loops and workers, for metrics. */
-  int waiting() {
-    return workers.waiting()
-        + signing.waiting()
-        + links.stream().mapToInt(ChainLink::waiting).sum();
+  int queuedTasks() {
+    return workers.queuedTasks()
+        + signing.queuedTasks()
+        + links.stream().mapToInt(ChainLink::queuedTasks).sum();
   }
 
   @Override

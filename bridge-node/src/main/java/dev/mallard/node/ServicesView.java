@@ -14,17 +14,18 @@ record ServicesView(List<NodeService> services) implements MetricSource {
   List<NodeStatus.Health> health() {
     return services.stream()
         .flatMap(service -> service.health().stream())
-        .map(row -> new NodeStatus.Health(row.component(), row.ok(), row.detail(), row.remedy()))
+        .map(check ->
+            new NodeStatus.Health(check.component(), check.ok(), check.detail(), check.remedy()))
         .toList();
   }
 
   @Override
-  public void writeTo(Samples text) {
+  public void writeTo(Samples samples) {
     for (NodeService service : services) {
       for (NodeService.Gauge gauge : service.metrics()) {
         String name =
             gauge.name().startsWith("mallard_") ? gauge.name() : "mallard_" + gauge.name();
-        text.gauge(name, gauge.help(), gauge.value(), gauge.labels().toArray(String[]::new));
+        samples.gauge(name, gauge.help(), gauge.value(), gauge.labels().toArray(String[]::new));
       }
     }
   }

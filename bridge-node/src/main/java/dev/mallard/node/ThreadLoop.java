@@ -31,7 +31,7 @@ public final class ThreadLoop implements StreamLoop {
   private final AtomicReference<@Nullable Throwable> haltCause = new AtomicReference<>();
   private final Thread thread;
   private volatile boolean closed;
-  private @Nullable Driven driven;
+  private @Nullable Handler driven;
 
   /**
    * A task for the loop.
@@ -49,7 +49,7 @@ public final class ThreadLoop implements StreamLoop {
   }
 
   @Override
-  public void start(Driven toDrive) {
+  public void start(Handler toDrive) {
     driven = toDrive;
     thread.start();
   }
@@ -73,12 +73,12 @@ public final class ThreadLoop implements StreamLoop {
       offered.decrementAndGet();
       return false;
     }
-    Runnable leave =
+    Runnable onDone =
         () -> {
           offered.decrementAndGet();
           done.run();
         };
-    if (!queue.offer(new Work(work, leave))) {
+    if (!queue.offer(new Work(work, onDone))) {
       offered.decrementAndGet();
       return false;
     }
@@ -91,7 +91,7 @@ public final class ThreadLoop implements StreamLoop {
     if (isEnded()) {
       return;
     }
-    if (!queue.offer(new Work(completion, ThreadLoop::nothing))) {
+    if (!queue.offer(new Work(completion, ThreadLoop::noOp))) {
       halt(new IllegalStateException("more than " + QUEUE_MAX + " completions wait"));
     }
     drainIfEnded();
@@ -103,12 +103,12 @@ public final class ThreadLoop implements StreamLoop {
   }
 
   private void run() {
-    Driven drives = Objects.requireNonNull(driven);
+    Handler drives = Objects.requireNonNull(driven);
     try {
-      @Nullable Work handedOver =
+      @Nullable Work first =
           queue.poll(); // The stream's recovered state must precede its first tick.
-      if (handedOver != null) {
-        run(handedOver);
+      if (first != null) {
+        run(first);
       }
       long lastTick = isEnded() ? nowMillis() : tick(drives);
       while (!isEnded()) {
@@ -129,20 +129,20 @@ public final class ThreadLoop implements StreamLoop {
       halt(e);
     }
     drainIfEnded();
-    tellHalt(drives);
+    notifyHalt(drives);
   }
 
-  private long tick(Driven drives) {
+  private long tick(Handler drives) {
     long now = nowMillis();
     drives.onTick(now);
     return now;
   }
 
-  private int tickMillis(Driven drives) {
+  private int tickMillis(Handler drives) {
     return drives.isIdle() ? limits.idleTickMillis() : limits.tickMillis();
   }
 
-  private static void nothing() {}
+  private static void noOp() {}
 
   private static void run(Work work) {
     try {
@@ -161,12 +161,12 @@ public final class ThreadLoop implements StreamLoop {
           name,
           cause);
       drainIfEnded();
-      boolean isWoken = queue.offer(new Work(ThreadLoop::nothing, ThreadLoop::nothing));
+      boolean isWoken = queue.offer(new Work(ThreadLoop::noOp, ThreadLoop::noOp));
       LOG.debug("stream loop {} ends, woken {}", name, isWoken);
     }
   }
 
-  private void tellHalt(Driven drives) {
+  private void notifyHalt(Handler drives) {
     @Nullable Throwable cause = haltCause.get();
     if (cause != null) {
       drives.onHalt(cause);

@@ -1,6 +1,6 @@
 package dev.mallard.node;
 
-import dev.mallard.certify.SignerAwayException;
+import dev.mallard.certify.SignerUnavailableException;
 import dev.mallard.replica.Workers;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -37,7 +37,7 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
 
   @Override
   public boolean offer(Runnable work, Runnable failed) {
-    if (waiting() >= queueMax) {
+    if (queuedTasks() >= queueMax) {
       return false;
     }
     post(work, failed);
@@ -58,7 +58,7 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
   private static void run(Runnable work, Runnable failed) {
     try {
       work.run();
-    } catch (SignerAwayException away) { // The signer's health check reports this.
+    } catch (SignerUnavailableException unreachable) { // The signer's health check reports this.
       failed.run();
     } catch (RuntimeException | Error bug) {
       LOG.error("a worker met a bug; others go on. Report this with the log", bug);
@@ -67,7 +67,7 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
   }
 
   /** Returns the number of queued tasks, for metrics. */
-  int waiting() {
+  int queuedTasks() {
     return pool.getQueue().size();
   }
 

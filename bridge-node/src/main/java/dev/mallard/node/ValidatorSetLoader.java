@@ -5,8 +5,8 @@ import dev.mallard.chain.Mistake;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.replica.Rewinds;
 import dev.mallard.replica.SourceStream;
+import dev.mallard.replica.StoreRewinder;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -41,7 +41,7 @@ final class ValidatorSetLoader {
   private final BridgeStore store;
   private final List<StreamId> outgoing;
   private final StartupState state;
-  private final Rewinds rewinds;
+  private final StoreRewinder rewinds;
   private final ValidatorDuties duties;
   private final MisbehaviourReporter reports;
 
@@ -61,7 +61,7 @@ final class ValidatorSetLoader {
             ? own
             : shared.isPresent() ? shared.get() : Connectors.localValidators(config);
     this.state = new StartupState(chain, registry, store);
-    this.rewinds = new Rewinds(chain, store);
+    this.rewinds = new StoreRewinder(chain, store);
     this.duties = chain.duties();
     this.store = store;
     this.outgoing =
@@ -96,16 +96,16 @@ final class ValidatorSetLoader {
 
   /** Starts serving a remote chain. Fails unless the local Inbox knows that chain. */
   void connect(RunningNode node, NodeConfig.Remote remote) throws IOException {
-    requireRightContracts(remote.id());
-    Optional<Rewinds.Replacement> replacement = rewinds.pending(remote.id());
+    requireCorrectContracts(remote.id());
+    Optional<StoreRewinder.Replacement> replacement = rewinds.pending(remote.id());
     if (replacement.isPresent()) {
       rewinds.apply(replacement.get());
     }
     // Read the Inbox first: once it knows the remote chain, the Outbox knows the stream's first
     // epoch.
-    BelievedTable present = state.trusted(remote.id());
+    BelievedTable trusted = state.trusted(remote.id());
     FinalizedState.Origin origin = state.origin(remote.id());
-    node.connect(remote, origin, present, registry, withdrawn.contains(remote.id()));
+    node.connect(remote, origin, trusted, registry, withdrawn.contains(remote.id()));
     LOG.info("chain {} is connected", remote.id());
   }
 
@@ -114,7 +114,7 @@ final class ValidatorSetLoader {
     try {
       for (ChainLink link : node.links()) {
         if (link.replica().source().withdrawnTo().isPresent()
-            || rewinds.pending(link.other()).isPresent()) {
+            || rewinds.pending(link.remoteChain()).isPresent()) {
           return true;
         }
       }
@@ -132,7 +132,7 @@ final class ValidatorSetLoader {
       SourceStream source = link.replica().source();
       try {
         if (source.withdrawnTo().isPresent()) {
-          withdrawn.add(link.other());
+          withdrawn.add(link.remoteChain());
           rewinds.resendAfter(source.stream(), source.withdrawnTo().getAsLong());
         }
       } catch (IOException e) {
@@ -146,11 +146,11 @@ final class ValidatorSetLoader {
    * Fails if the configured contracts are wrong. It runs before they are read, because a wrong
    * contract's responses would be blamed on the RPC.
    */
-  private void requireRightContracts(RsmId remote) throws IOException {
-    List<Mistake> mistakes = chain.mistakes(new StreamId(config.chain().id(), remote));
-    if (!mistakes.isEmpty()) {
+  private void requireCorrectContracts(RsmId remote) throws IOException {
+    List<Mistake> errors = chain.mistakes(new StreamId(config.chain().id(), remote));
+    if (!errors.isEmpty()) {
       throw new IOException(
-          mistakes.stream().map(mistake -> "chain." + mistake).collect(Collectors.joining("; ")));
+          errors.stream().map(error -> "chain." + error).collect(Collectors.joining("; ")));
     }
   }
 
@@ -159,15 +159,15 @@ final class ValidatorSetLoader {
    * misbehaviour reports. Failed steps are retried in a later call.
    */
   void performDuties(StakeTable validators) {
-    OptionalInt place = validators.indexOf(key);
-    int turn = Math.floorMod(place.orElse(0) - validators.epoch().number(), validators.size());
-    int before = place.isPresent() ? turn : validators.size();
+    OptionalInt position = validators.indexOf(key);
+    int turn = Math.floorMod(position.orElse(0) - validators.epoch().number(), validators.size());
+    int turnsAhead = position.isPresent() ? turn : validators.size();
     try {
-      duties.perform(before);
+      duties.perform(turnsAhead);
     } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
       LOG.debug("the StakeRegistry is called later: {}", e.getMessage());
     }
-    reports.proceed(before);
+    reports.proceed(turnsAhead);
   }
 
   /**
@@ -175,11 +175,11 @@ final class ValidatorSetLoader {
    * uncertified. If too few validators of its epoch are left, the current validators then certify
    * it ([EPOCH-8]).
    */
-  void findValidators(RunningNode node) {
+  void refreshValidatorsIfUncertified(RunningNode node) {
     if (node.links().stream().anyMatch(link -> link.replica().source().isUncertified())) {
       try {
-        StakeTable present = registry.read().table();
-        node.links().forEach(link -> link.replica().source().onRegistry(present));
+        StakeTable current = registry.read().table();
+        node.links().forEach(link -> link.replica().source().onRegistry(current));
       } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
         LOG.debug("looking for present validators later: {}", e.getMessage());
       }
@@ -191,9 +191,9 @@ final class ValidatorSetLoader {
    * own.
    */
   void findPeers(RunningNode node) {
-    if (node.network().isSought(config.chain().id())) {
+    if (node.network().needsDiscovery(config.chain().id())) {
       try {
-        node.network().suggest(registry.read());
+        node.network().addRegistryEndpoints(registry.read());
       } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
         LOG.debug("looking for peers later: {}", e.getMessage());
       }
@@ -205,10 +205,10 @@ final class ValidatorSetLoader {
    * discovery is still needed.
    */
   void findPeers(RunningNode node, NodeConfig.Remote remote) {
-    if (remote.registry().isPresent() && node.network().isSought(remote.id())) {
+    if (remote.registry().isPresent() && node.network().needsDiscovery(remote.id())) {
       try {
         node.network()
-            .suggest(
+            .addRegistryEndpoints(
                 ContractServices.installed().remoteRegistry(remote.id(), remote.registry().get()));
       } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
         LOG.debug("chain {}: looking for peers later: {}", remote.id(), e.getMessage());

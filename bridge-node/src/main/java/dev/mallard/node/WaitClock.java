@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
  */
 final class WaitClock {
   private static final int MARKS_MAX = 64;
-  private static final int MARKS_OF_A_WAIT = 30;
+  private static final int MARKS_PER_WAIT = 30;
 
   private final long waitMillisMax;
   private final ArrayDeque<Mark> marks = new ArrayDeque<>();
@@ -50,7 +50,7 @@ final class WaitClock {
     return marks.isEmpty()
         || (marks.size() < MARKS_MAX
             && known > marks.getLast().last()
-            && nowMillis - marks.getLast().atMillis() >= waitMillisMax / MARKS_OF_A_WAIT);
+            && nowMillis - marks.getLast().atMillis() >= waitMillisMax / MARKS_PER_WAIT);
   }
 
   boolean isTooLong(long waitedMillis) {

@@ -45,19 +45,19 @@ public final class EtcdLedgerProvider implements LedgerProvider {
   }
 
   @Override
-  public Optional<Recipient> recipient(LedgerDesk desk) {
-    return etcd(desk).map(etcd -> new Applier(etcd, desk));
+  public Optional<Recipient> recipient(LedgerDesk client) {
+    return etcd(client).map(etcd -> new Applier(etcd, client));
   }
 
   @Override
-  public List<NodeService> services(URI url, LedgerDesk desk, NodeContext node) {
-    return etcd(desk).stream()
-        .map(etcd -> new Clerk(etcd, desk, node.key(), node.endpoint().orElseThrow()))
+  public List<NodeService> services(URI url, LedgerDesk client, NodeContext node) {
+    return etcd(client).stream()
+        .map(etcd -> new Clerk(etcd, client, node.key(), node.endpoint().orElseThrow()))
         .<NodeService>map(EtcdSyncService::new)
         .toList();
   }
 
-  private static Optional<EtcdLedger> etcd(LedgerDesk desk) {
-    return desk.ledger() instanceof EtcdLedger etcd ? Optional.of(etcd) : Optional.empty();
+  private static Optional<EtcdLedger> etcd(LedgerDesk client) {
+    return client.ledger() instanceof EtcdLedger etcd ? Optional.of(etcd) : Optional.empty();
   }
 }

@@ -8,33 +8,35 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Synchronizes the keys that an etcd cluster shares, and reports their health and metrics. */
-record EtcdSyncService(Clerk clerk) implements NodeService {
+record EtcdSyncService(Clerk leader) implements NodeService {
   @Override
   public void start() {
-    clerk.start();
+    leader.start();
   }
 
   @Override
   public List<HealthCheck> health() {
-    List<HealthCheck> rows = new ArrayList<>();
+    List<HealthCheck> checks = new ArrayList<>();
     String remedy = "look at the member in chain.ledger; the node tries again by itself";
-    clerk.failure().ifPresent(why -> rows.add(new HealthCheck("etcd", false, why, remedy)));
-    for (SharingStatus status : clerk.statuses()) {
+    leader
+        .failure()
+        .ifPresent(reason -> checks.add(new HealthCheck("etcd", false, reason, remedy)));
+    for (SharingStatus status : leader.statuses()) {
       String component = "keys " + status.other();
-      rows.add(
+      checks.add(
           status
               .trouble()
-              .map(trouble -> new HealthCheck(component, false, trouble.what(), trouble.remedy()))
+              .map(problem -> new HealthCheck(component, false, problem.what(), problem.remedy()))
               .orElseGet(
                   () -> new HealthCheck(component, true, "shares " + status.rules().shares(), "")));
     }
-    return rows;
+    return checks;
   }
 
   @Override
   public List<Gauge> metrics() {
     List<Gauge> gauges = new ArrayList<>();
-    for (SharingStatus status : clerk.statuses()) {
+    for (SharingStatus status : leader.statuses()) {
       List<String> labels = List.of("chain", status.other().toString());
       gauges.add(
           new Gauge(
@@ -56,6 +58,6 @@ record EtcdSyncService(Clerk clerk) implements NodeService {
 
   @Override
   public void close() {
-    clerk.close();
+    leader.close();
   }
 }

@@ -53,7 +53,7 @@ public record EvmChain(
 
   /** Returns a node's chain as an EVM chain, or empty if it belongs to another family. */
   public static Optional<EvmChain> of(NodeConfig.Chain chain) {
-    return chain.place() instanceof EvmChain evm ? Optional.of(evm) : Optional.empty();
+    return chain.familyConfig() instanceof EvmChain evm ? Optional.of(evm) : Optional.empty();
   }
 
   /**
@@ -62,8 +62,8 @@ public record EvmChain(
    * @throws IOException if the chain belongs to another family
    */
   public static EvmChain require(NodeConfig.Chain chain) throws IOException {
-    String none = "chain " + chain.id() + " has no contracts: there this can't be done";
-    return of(chain).orElseThrow(() -> new IOException(none));
+    String message = "chain " + chain.id() + " has no contracts: there this can't be done";
+    return of(chain).orElseThrow(() -> new IOException(message));
   }
 
   @Override

@@ -49,11 +49,11 @@ public final class EvmProvider implements ConnectorProvider {
     Optional<BridgeAddress> registry = fields.address("registry");
     Optional<BridgeAddress> bridge =
         fields.has("bridge") ? fields.address("bridge") : Optional.empty();
-    noteRepeat(fields, "inbox", inbox, "outbox", outbox);
-    noteRepeat(fields, "registry", registry, "outbox", outbox);
-    noteRepeat(fields, "registry", registry, "inbox", inbox);
-    noteRepeat(fields, "bridge", bridge, "outbox", outbox);
-    noteRepeat(fields, "bridge", bridge, "inbox", inbox);
+    reportDuplicateAddress(fields, "inbox", inbox, "outbox", outbox);
+    reportDuplicateAddress(fields, "registry", registry, "outbox", outbox);
+    reportDuplicateAddress(fields, "registry", registry, "inbox", inbox);
+    reportDuplicateAddress(fields, "bridge", bridge, "outbox", outbox);
+    reportDuplicateAddress(fields, "bridge", bridge, "inbox", inbox);
     Optional<Long> deploymentBlock = fields.number("deployment-block", 0, Long.MAX_VALUE);
     int quorum = rpcQuorum(fields, rpcUrls);
     Optional<LightClientOptions> proofs = new ProofsReader(fields).read();
@@ -103,8 +103,8 @@ public final class EvmProvider implements ConnectorProvider {
    */
   private static String target(URI url) {
     String path = String.valueOf(url.getRawPath()).replaceAll("/+$", "");
-    int usualPort = "https".equals(url.getScheme()) ? 443 : 80;
-    int port = url.getPort() < 0 ? usualPort : url.getPort();
+    int defaultPort = "https".equals(url.getScheme()) ? 443 : 80;
+    int port = url.getPort() < 0 ? defaultPort : url.getPort();
     return url.getHost().toLowerCase(Locale.ROOT) + ":" + port + path + "?" + url.getRawQuery();
   }
 
@@ -120,7 +120,7 @@ public final class EvmProvider implements ConnectorProvider {
         : value;
   }
 
-  private static void noteRepeat(
+  private static void reportDuplicateAddress(
       ChainSettings fields,
       String key,
       Optional<BridgeAddress> address,

@@ -20,12 +20,12 @@ public record LedgerChain(URI url) implements ConfiguredChain {
   public LedgerConnector open(NodeContext node) throws IOException {
     PayloadStore payloads =
         new PayloadStore(node.dataFolder().resolve("payloads"), node.key(), node.isSigned());
-    LedgerDesk desk =
+    LedgerDesk client =
         new LedgerDesk(
             node.chain(), Ledgers.open(url), InstantSource.system(), Optional.of(payloads));
     return new LedgerConnector(
-        desk,
-        Ledgers.provider(url.getScheme()).recipient(desk),
+        client,
+        Ledgers.provider(url.getScheme()).recipient(client),
         node.key(),
         node.poll(),
         node.headAgeMax().dividedBy(3));

@@ -2,7 +2,7 @@ package dev.mallard.provider;
 
 import dev.mallard.chain.ledger.Ledger;
 import dev.mallard.chain.spi.LedgerProvider;
-import dev.mallard.config.Pasted;
+import dev.mallard.config.PastedText;
 import dev.mallard.config.Plugins;
 import java.io.IOException;
 import java.net.URI;
@@ -29,7 +29,7 @@ public final class Ledgers {
    *     which may hold credentials
    */
   public static URI parse(String text) throws IOException {
-    String url = Pasted.trim(text);
+    String url = PastedText.trim(text);
     LedgerProvider provider = provider(url.substring(0, Math.max(0, url.indexOf(':'))));
     Optional<URI> parsed;
     try {

@@ -20,7 +20,7 @@ record ProofsReader(ChainSettings fields) {
   /** The name of the file in the data folder that holds the newest verified block. */
   static final String PROVEN_BLOCK = "proven-block";
 
-  private static final int TRUSTING_DAYS_USUAL = 14;
+  private static final int TRUSTING_DAYS_DEFAULT = 14;
   private static final int TRUSTING_DAYS_MAX = 365;
   static final String NODE = "node";
   static final String INSTANT = "instant";
@@ -34,8 +34,8 @@ record ProofsReader(ChainSettings fields) {
     int trustingDays = trustingDays();
     Optional<String> finality = finality();
     if (finality.filter(word -> !word.equals(VERIFIED)).isPresent()) {
-      noteUseless(COMET_URLS);
-      noteUseless(TRUSTED_BLOCK);
+      reportUnusedKey(COMET_URLS);
+      reportUnusedKey(TRUSTED_BLOCK);
     }
     return finality.equals(Optional.of(VERIFIED))
         ? proofs(COMET_URLS, trustingDays)
@@ -51,7 +51,7 @@ record ProofsReader(ChainSettings fields) {
   }
 
   private int trustingDays() {
-    return fields.integer(TRUSTING_DAYS, 1, TRUSTING_DAYS_MAX, TRUSTING_DAYS_USUAL);
+    return fields.integer(TRUSTING_DAYS, 1, TRUSTING_DAYS_MAX, TRUSTING_DAYS_DEFAULT);
   }
 
   private Optional<LightClientOptions> proofs(String urlsKey, int trustingDays) {
@@ -77,7 +77,7 @@ record ProofsReader(ChainSettings fields) {
         : Optional.of(NODE);
   }
 
-  private void noteUseless(String key) {
+  private void reportUnusedKey(String key) {
     if (fields.has(key)) {
       fields.note(
           key, "set chain.finality to \"verified\", or remove this key: it proves nothing alone");

@@ -16,7 +16,7 @@ public final class BridgeReplica implements AutoCloseable {
   private final RecoveredSource recovered;
   private final SourceStream source;
   private final DestinationStream destination;
-  private final RemoteStatusQuery facts;
+  private final RemoteStatusQuery remoteStatus;
   private final CheckpointExchange checkpoints;
 
   /**
@@ -44,7 +44,7 @@ public final class BridgeReplica implements AutoCloseable {
     this.source = new SourceStream(values, ports, machines, recovered);
     this.destination = new DestinationStream(values, ports, machines, held);
     StreamLoop loop = source.loop();
-    this.facts =
+    this.remoteStatus =
         new RemoteStatusQuery(
             topology, ports.index(), ports.peers(), ports.workers(), loop::nowMillis);
     this.checkpoints =
@@ -87,8 +87,8 @@ public final class BridgeReplica implements AutoCloseable {
   /**
    * Returns the service that asks the remote chain's nodes for message status that only they know.
    */
-  public RemoteStatusQuery facts() {
-    return facts;
+  public RemoteStatusQuery remoteStatus() {
+    return remoteStatus;
   }
 
   /** Returns the outgoing stream's stored state, which says where reading the chain resumes. */

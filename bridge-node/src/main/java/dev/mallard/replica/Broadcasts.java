@@ -23,7 +23,7 @@ import java.util.TreeSet;
  */
 final class Broadcasts {
   /** The maximum back-off for a peer that accepts no bundles. Each attempt costs a disk read. */
-  private static final int PAUSE_TICKS_MAX = 64;
+  private static final int BACKOFF_TICKS_MAX = 64;
 
   private final StreamId stream;
   private final PeerTransport peers;
@@ -31,22 +31,22 @@ final class Broadcasts {
   private final Workers workers;
   private final StreamLoop loop;
 
-  private final Map<ReplicaId, Late> late = new HashMap<>();
+  private final Map<ReplicaId, Backlog> backlogs = new HashMap<>();
 
   /**
    * The bundles that remain to be sent to one connected peer, and the back-off for retrying them.
    */
-  private static final class Late {
+  private static final class Backlog {
     private final NavigableSet<Long> sequences = new TreeSet<>();
-    private boolean isUnderWay;
-    private int pauseTicks = 1;
+    private boolean isInFlight;
+    private int backoffTicks = 1;
     private int ticksLeft;
 
-    void onShown(List<Long> shown) {
-      shown.forEach(sequences::remove);
-      pauseTicks = shown.isEmpty() ? Math.min(2 * pauseTicks, PAUSE_TICKS_MAX) : 1;
-      ticksLeft = pauseTicks;
-      isUnderWay = false;
+    void onSent(List<Long> sent) {
+      sent.forEach(sequences::remove);
+      backoffTicks = sent.isEmpty() ? Math.min(2 * backoffTicks, BACKOFF_TICKS_MAX) : 1;
+      ticksLeft = backoffTicks;
+      isInFlight = false;
     }
   }
 
@@ -69,27 +69,27 @@ final class Broadcasts {
    * Sends a locally durable bundle to the given peers, and adds it to the backlog of each connected
    * peer that cannot accept it now.
    */
-  void show(CertifiedBundle bundle, List<ReplicaId> localPeers) {
+  void send(CertifiedBundle bundle, List<ReplicaId> localPeers) {
     PeerMessage message = message(bundle);
     for (ReplicaId peer : localPeers) {
-      boolean isShown = !late.containsKey(peer) && peers.send(peer, message);
-      if (!isShown && peers.isConnected(peer)) {
-        late.computeIfAbsent(peer, any -> new Late()).sequences.add(bundle.sequence());
+      boolean isSent = !backlogs.containsKey(peer) && peers.send(peer, message);
+      if (!isSent && peers.isConnected(peer)) {
+        backlogs.computeIfAbsent(peer, any -> new Backlog()).sequences.add(bundle.sequence());
       }
     }
   }
 
   /** Removes a bundle from a peer's backlog, because the peer has sent that bundle itself. */
-  void onShownBy(ReplicaId peer, long sequence) {
-    Late waiting = late.get(peer);
-    if (waiting != null) {
-      waiting.sequences.remove(sequence);
+  void onReceivedFrom(ReplicaId peer, long sequence) {
+    Backlog backlog = backlogs.get(peer);
+    if (backlog != null) {
+      backlog.sequences.remove(sequence);
     }
   }
 
   /** Returns whether no peer has a backlog. */
   boolean isDone() {
-    return late.isEmpty();
+    return backlogs.isEmpty();
   }
 
   /**
@@ -99,37 +99,38 @@ final class Broadcasts {
    *     dropped, so the window bounds each backlog
    */
   void onTick(long executed) {
-    late.values().forEach(waiting -> waiting.sequences.headSet(executed, true).clear());
-    late.entrySet()
+    backlogs.values().forEach(backlog -> backlog.sequences.headSet(executed, true).clear());
+    backlogs
+        .entrySet()
         .removeIf(
             entry -> entry.getValue().sequences.isEmpty() || !peers.isConnected(entry.getKey()));
-    late.forEach((peer, waiting) -> {
-      if (!waiting.isUnderWay && --waiting.ticksLeft <= 0) {
+    backlogs.forEach((peer, waiting) -> {
+      if (!waiting.isInFlight && --waiting.ticksLeft <= 0) {
         List<Long> sequences = List.copyOf(waiting.sequences);
-        waiting.isUnderWay =
-            workers.offer(() -> show(peer, sequences), () -> onShown(peer, List.of()));
+        waiting.isInFlight =
+            workers.offer(() -> send(peer, sequences), () -> onShown(peer, List.of()));
       }
     });
   }
 
   /** Sends stored bundles to a peer until its send queue is full. Runs on a worker. */
-  private void show(ReplicaId peer, List<Long> sequences) {
-    int shown = 0;
+  private void send(ReplicaId peer, List<Long> sequences) {
+    int sent = 0;
     try {
-      while (shown < sequences.size() && isShown(peer, sequences.get(shown))) {
-        shown++;
+      while (sent < sequences.size() && trySend(peer, sequences.get(sent))) {
+        sent++;
       }
     } catch (StoreException unreadable) {
-      shown = sequences.size(); // The peer will fetch these bundles, possibly from other replicas.
+      sent = sequences.size(); // The peer will fetch these bundles, possibly from other replicas.
     }
-    onShown(peer, sequences.subList(0, shown));
+    onShown(peer, sequences.subList(0, sent));
   }
 
   private void onShown(ReplicaId peer, List<Long> sequences) {
     loop.post(() -> {
-      Late waiting = late.get(peer);
-      if (waiting != null) {
-        waiting.onShown(sequences);
+      Backlog backlog = backlogs.get(peer);
+      if (backlog != null) {
+        backlog.onSent(sequences);
       }
     });
   }
@@ -138,7 +139,7 @@ final class Broadcasts {
    * Sends one stored bundle, and returns whether it can leave the backlog. That includes a bundle
    * that is no longer stored.
    */
-  private boolean isShown(ReplicaId peer, long sequence) throws StoreException {
+  private boolean trySend(ReplicaId peer, long sequence) throws StoreException {
     Optional<CertifiedBundle> bundle = journal.readInbound(stream, sequence);
     return bundle.isEmpty() || peers.send(peer, message(bundle.get()));
   }

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Builds bundles from verified Outbox reads, together with the writes that must be durable before
  * the bundles are attested: cursor, bundle and high-water mark in one batch ([CERT-1]). Confined to
- * the stream's event loop, except for {@link #hasRoom} and {@link #onHandedOver}.
+ * the stream's event loop, except for {@link #hasCapacity} and {@link #onReadQueued}.
  */
 final class BundleIntake {
   /**
@@ -37,7 +37,7 @@ final class BundleIntake {
   /**
    * The maximum number of Outbox reads that the follower has queued and the loop has not yet built.
    */
-  private static final int HANDED_OVER_MAX = 4;
+  private static final int QUEUED_READS_MAX = 4;
 
   private final StreamId stream;
 
@@ -45,7 +45,7 @@ final class BundleIntake {
   private BundleBuilder builder;
 
   private final int windowBundles;
-  private final AtomicInteger handedOver = new AtomicInteger();
+  private final AtomicInteger queuedReads = new AtomicInteger();
   private Hash32 acc;
   private long durableBlock;
 
@@ -53,7 +53,7 @@ final class BundleIntake {
    * The trailing entries of a partly read block, held back until the end of their bundle is known.
    * They amount to one bundle at most.
    */
-  private Optional<BlockEntries> open = Optional.empty();
+  private Optional<BlockEntries> heldBack = Optional.empty();
 
   private volatile long lastSequence;
   private volatile long count;
@@ -76,32 +76,32 @@ final class BundleIntake {
    *
    * @param commits the commits to make durable, in this order; empty if nothing needs to be written
    */
-  record Built(List<BuiltBundle> bundles, List<Durable> commits) {}
+  record Built(List<BuiltBundle> bundles, List<Commit> commits) {}
 
   /**
    * One atomic commit to the journal.
    *
    * @param bundles the bundles that may be signed once the commit is durable
    */
-  record Durable(List<StoreWrite> writes, List<BuiltBundle> bundles) {}
+  record Commit(List<StoreWrite> writes, List<BuiltBundle> bundles) {}
 
   /**
    * Returns whether the follower may read more: the unquacked bundles are within the window
    * ([SEND-2]), and the queue of reads is not full.
    */
-  boolean hasRoom(long quacked) {
-    return lastSequence - quacked < windowBundles && handedOver.get() < HANDED_OVER_MAX;
+  boolean hasCapacity(long quacked) {
+    return lastSequence - quacked < windowBundles && queuedReads.get() < QUEUED_READS_MAX;
   }
 
-  void onHandedOver() {
-    handedOver.incrementAndGet();
+  void onReadQueued() {
+    queuedReads.incrementAndGet();
   }
 
   /**
    * Returns whether the queue of reads is full, which pauses the follower regardless of the window.
    */
-  boolean isFullOfReadings() {
-    return handedOver.get() >= HANDED_OVER_MAX;
+  boolean isReadQueueFull() {
+    return queuedReads.get() >= QUEUED_READS_MAX;
   }
 
   /**
@@ -110,14 +110,14 @@ final class BundleIntake {
    * it ends.
    */
   Built build(OutboxRead.Progress progress) {
-    handedOver.decrementAndGet();
+    queuedReads.decrementAndGet();
     if (progress.passedBundles() > 0) {
       // Acks will advance the quack frontier past the skipped bundles.
       lastSequence = progress.passedBundles();
       acc = progress.next().acc();
       count = progress.next().count();
     }
-    List<BuiltBundle> bundles = builder.build(lastSequence, acc, withOpen(progress.blocks()));
+    List<BuiltBundle> bundles = builder.build(lastSequence, acc, withHeldBack(progress.blocks()));
     OutboxCursor next = progress.next();
     Hash32 end = bundles.isEmpty() ? acc : bundles.getLast().header().accAfter();
     if (!end.equals(next.acc())) {
@@ -127,13 +127,14 @@ final class BundleIntake {
               + " lead to another accumulator than the Outbox at "
               + next.block());
     }
-    open = progress.isLastOpen() ? Optional.of(entriesOf(bundles.removeLast())) : Optional.empty();
+    heldBack =
+        progress.isLastOpen() ? Optional.of(entriesOf(bundles.removeLast())) : Optional.empty();
     if (!bundles.isEmpty()) {
       BundleHeader last = bundles.getLast().header();
       lastSequence = last.sequence();
       acc = last.accAfter();
       count = last.lastIndex();
-      builder = builder.in(bundles.getLast().epochAfter());
+      builder = builder.withEpoch(bundles.getLast().epochAfter());
     }
     readBlock = next.block().number();
     return new Built(bundles, commits(bundles, new OutboxCursor(next.block(), count, acc)));
@@ -156,8 +157,8 @@ final class BundleIntake {
               + ", built here up to entry "
               + count);
     }
-    builder = builder.in(checkpoint.validators().epoch());
-    open = Optional.empty();
+    builder = builder.withEpoch(checkpoint.validators().epoch());
+    heldBack = Optional.empty();
     lastSequence = header.sequence();
     count = header.lastIndex();
     acc = header.accAfter();
@@ -166,11 +167,11 @@ final class BundleIntake {
     return new StoreWrite.Cursor(stream, cursor, lastSequence);
   }
 
-  private List<BlockEntries> withOpen(List<BlockEntries> read) {
-    if (open.isEmpty()) {
+  private List<BlockEntries> withHeldBack(List<BlockEntries> read) {
+    if (heldBack.isEmpty()) {
       return read;
     }
-    BlockEntries first = open.get();
+    BlockEntries first = heldBack.get();
     List<BlockEntries> all = new ArrayList<>(read);
     if (!read.isEmpty() && read.getFirst().block().equals(first.block())) {
       first = first.and(all.removeFirst());
@@ -188,15 +189,15 @@ final class BundleIntake {
    * of a commit. Only the last commit moves the cursor: after a crash between commits, the same
    * blocks yield the same bundles again.
    */
-  private List<Durable> commits(List<BuiltBundle> bundles, OutboxCursor next) {
-    List<Durable> commits = new ArrayList<>();
+  private List<Commit> commits(List<BuiltBundle> bundles, OutboxCursor next) {
+    List<Commit> commits = new ArrayList<>();
     List<StoreWrite> writes = new ArrayList<>();
     List<BuiltBundle> written = new ArrayList<>();
     long bytes = 0;
     for (BuiltBundle bundle : bundles) {
       long bundleBytes = bundle.body().sizeBytes();
       if (!written.isEmpty() && bytes + bundleBytes > COMMIT_BYTES_MAX) {
-        commits.add(new Durable(List.copyOf(writes), List.copyOf(written)));
+        commits.add(new Commit(List.copyOf(writes), List.copyOf(written)));
         writes.clear();
         written.clear();
         bytes = 0;
@@ -212,7 +213,7 @@ final class BundleIntake {
       durableBlock = next.block().number();
     }
     if (!writes.isEmpty()) {
-      commits.add(new Durable(writes, written));
+      commits.add(new Commit(writes, written));
     }
     return commits;
   }

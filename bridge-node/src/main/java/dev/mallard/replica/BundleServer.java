@@ -17,21 +17,21 @@ final class BundleServer {
   private final StreamId stream;
   private final StreamLoop loop;
   private final PeerTransport peers;
-  private final Shelf shelf;
-  private final LogThrottle<StreamId> unread = new LogThrottle<>();
+  private final BundleReader reader;
+  private final LogThrottle<StreamId> readErrorLog = new LogThrottle<>();
 
   /** The storage from which bundles are served. */
   @FunctionalInterface
-  interface Shelf {
+  interface BundleReader {
     /** Returns a bundle, or empty if it is not stored. */
     Optional<CertifiedBundle> read(StreamId stream, long sequence) throws StoreException;
   }
 
-  BundleServer(StreamId stream, StreamLoop loop, PeerTransport peers, Shelf shelf) {
+  BundleServer(StreamId stream, StreamLoop loop, PeerTransport peers, BundleReader reader) {
     this.stream = stream;
     this.loop = loop;
     this.peers = peers;
-    this.shelf = shelf;
+    this.reader = reader;
   }
 
   /**
@@ -40,13 +40,13 @@ final class BundleServer {
   void serve(Effect.ServeBundles serve) {
     try {
       for (long sequence = serve.from(); sequence < serve.from() + serve.count(); sequence++) {
-        Optional<CertifiedBundle> bundle = shelf.read(stream, sequence);
+        Optional<CertifiedBundle> bundle = reader.read(stream, sequence);
         if (bundle.isPresent() && !peers.send(serve.peer(), Broadcasts.message(bundle.get()))) {
           return;
         }
       }
     } catch (StoreException e) {
-      if (unread.due(stream, loop.nowMillis()) > 0) {
+      if (readErrorLog.recordEvent(stream, loop.nowMillis()) > 0) {
         LOG.error(
             "stream {}: peer {} misses bundles that this node's store cannot read, and asks others. Check the disk: {}",
             stream,

@@ -13,8 +13,8 @@ import dev.mallard.certify.CertifyEffect;
 import dev.mallard.certify.CertifyInput;
 import dev.mallard.certify.EquivocationEvidence;
 import dev.mallard.certify.SignedAttestation;
-import dev.mallard.certify.SignerAwayException;
 import dev.mallard.certify.SignerCheck;
+import dev.mallard.certify.SignerUnavailableException;
 import dev.mallard.limit.LogThrottle;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.ReplicaId;
@@ -93,7 +93,7 @@ final class Certification {
 
   boolean onAttestation(ReplicaId replica, SignedAttestation signed, Runnable done) {
     CertifyInput input = new CertifyInput.AttestationArrived(replica, signed);
-    return check(
+    return verifyAsync(
         replica,
         () -> isSignedBy(replica, signed) ? Optional.of(input) : Optional.empty(),
         PeerFault.BAD_SIGNATURE,
@@ -101,8 +101,8 @@ final class Certification {
   }
 
   boolean onCertificate(ReplicaId replica, Certificate certificate, Runnable done) {
-    return certificates.isJudged(certificate.attestation())
-        && check(
+    return certificates.hasTrustedSigners(certificate.attestation())
+        && verifyAsync(
             replica,
             () ->
                 certificates
@@ -119,7 +119,7 @@ final class Certification {
   boolean onConflict(ReplicaId replica, PeerMessage.ConflictMessage conflict, Runnable done) {
     ReplicaId signer = new ReplicaId(replica.rsm(), conflict.signer());
     CertifyInput input = new CertifyInput.ConflictArrived(signer, conflict.statements());
-    return check(
+    return verifyAsync(
         replica,
         () ->
             conflict.statements().stream().allMatch(signed -> isSignedBy(signer, signed))
@@ -139,13 +139,13 @@ final class Certification {
    *
    * @return whether a worker accepted the task; if so, {@code done} runs whatever the outcome
    */
-  private boolean check(
+  private boolean verifyAsync(
       ReplicaId peer, Supplier<Optional<CertifyInput>> verified, PeerFault fault, Runnable done) {
     return workers.offer(
         () -> {
-          boolean heard = peers.isHeard(peer);
-          Optional<CertifyInput> input = heard ? verified.get() : Optional.empty();
-          if (heard && input.isEmpty()) {
+          boolean isAccepted = peers.acceptsMessagesFrom(peer);
+          Optional<CertifyInput> input = isAccepted ? verified.get() : Optional.empty();
+          if (isAccepted && input.isEmpty()) {
             peers.onFault(peer, fault);
           }
           if (input.isEmpty() || !loop.offer(() -> step(input.get()), done)) {
@@ -194,15 +194,15 @@ final class Certification {
   }
 
   /** Returns the number of bundles for which the certifier holds state. */
-  int remembered() {
-    return certifier.remembered();
+  int trackedBundles() {
+    return certifier.trackedBundles();
   }
 
   private void step(CertifyInput input) {
-    certifier.step(loop.nowMillis(), input, this::carryOut);
+    certifier.step(loop.nowMillis(), input, this::execute);
   }
 
-  private void carryOut(CertifyEffect effect) {
+  private void execute(CertifyEffect effect) {
     switch (effect) {
       case CertifyEffect.Sign sign -> sign(sign.attestation());
       case CertifyEffect.SendAttestation send ->
@@ -213,20 +213,20 @@ final class Certification {
           peers.send(
               send.replica(),
               new PeerMessage.ConflictMessage(send.signer().key(), send.statements()));
-      case CertifyEffect.BundleCertified made -> {
-        certificates.remember(made.bundle().proof());
-        certified.onCertified(made.bundle(), made.isNew());
+      case CertifyEffect.BundleCertified result -> {
+        certificates.remember(result.bundle().proof());
+        certified.onCertified(result.bundle(), result.isNew());
       }
-      case CertifyEffect.EquivocationFound found -> keep(found.evidence());
-      case CertifyEffect.Disagreement differs -> {
-        long times = disagreements.due(differs.replica(), loop.nowMillis());
+      case CertifyEffect.EquivocationFound found -> recordEvidence(found.evidence());
+      case CertifyEffect.Disagreement disagreement -> {
+        long times = disagreements.recordEvent(disagreement.replica(), loop.nowMillis());
         if (times > 0) {
           LOG.warn(
               "stream {}: peer {} attests another bundle {} than was built here; it is not counted. If more do, compare the"
                   + " chain nodes. Times: {}",
               stream,
-              peers.name(differs.replica()),
-              differs.own().sequence(),
+              peers.name(disagreement.replica()),
+              disagreement.own().sequence(),
               times);
         }
       }
@@ -248,14 +248,14 @@ final class Certification {
             SignedAttestation signed =
                 new SignedAttestation(attestation, key.sign(digests.text(attestation)));
             loop.post(() -> step(new CertifyInput.Signed(signed)));
-          } catch (SignerAwayException away) {
+          } catch (SignerUnavailableException unavailable) {
             sign(attestation);
           }
         },
         () -> loop.halt(new IllegalStateException("signing met a bug, see the log")));
   }
 
-  private void keep(EquivocationEvidence found) {
+  private void recordEvidence(EquivocationEvidence found) {
     ReplicaId signer = found.replica();
     peers.onFault(signer, PeerFault.EQUIVOCATION);
     LOG.error(

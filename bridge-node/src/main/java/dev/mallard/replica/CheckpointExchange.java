@@ -77,8 +77,8 @@ final class CheckpointExchange {
       servedUntilMillis = now + SERVE_MILLIS;
     }
     if (served.add(peer)) {
-      Effect.ServeBundles one = new Effect.ServeBundles(peer, message.index() - REQUEST_BASE, 1);
-      boolean _ = ports.workers().offer(() -> server.serve(one));
+      Effect.ServeBundles serve = new Effect.ServeBundles(peer, message.index() - REQUEST_BASE, 1);
+      boolean _ = ports.workers().offer(() -> server.serve(serve));
     }
     return false;
   }
@@ -129,11 +129,12 @@ final class CheckpointExchange {
     verifier
         .consistentEntries(bundle)
         .ifPresentOrElse(
-            entries -> keep(new Offer(peer, header, bundle.proof(), EpochEnd.of(header, entries))),
+            entries ->
+                addOffer(new Offer(peer, header, bundle.proof(), EpochEnd.of(header, entries))),
             () -> ports.peers().onFault(peer, PeerFault.BROKEN_HASH_CHAIN));
   }
 
-  private synchronized void keep(Offer offer) {
+  private synchronized void addOffer(Offer offer) {
     if (offer.header().sequence() == requested) {
       offers.put(offer.peer(), offer);
     }

@@ -152,6 +152,6 @@ public final class CheckpointSync implements OutboxRecovery {
     // An idle chain's last block is old, and the local clock may be slow, so the later time is
     // used.
     long seconds = Math.max(loop.wallMillis() / 1000, finalized.timestampSeconds());
-    return trust.choose(offers, Instant.ofEpochSecond(seconds), why -> obstacle = why);
+    return trust.choose(offers, Instant.ofEpochSecond(seconds), reason -> obstacle = reason);
   }
 }

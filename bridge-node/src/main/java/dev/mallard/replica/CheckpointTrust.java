@@ -37,18 +37,18 @@ final class CheckpointTrust {
     Epoch current = registry.read().table().epoch();
     for (CheckpointExchange.Offer offer : offers) {
       BundleHeader header = offer.header();
-      Optional<String> objection = objection(offer, offers, current, now);
-      if (objection.isEmpty()) {
+      Optional<String> rejection = rejectionReason(offer, offers, current, now);
+      if (rejection.isEmpty()) {
         StakeTable next =
             offer.next().isPresent() ? offer.next().get().table() : registry.table(header.epoch());
         return Optional.of(new Checkpoint(header, next));
       }
-      onRefusal.accept("bundle " + header.sequence() + " was refused: " + objection.get());
+      onRefusal.accept("bundle " + header.sequence() + " was refused: " + rejection.get());
     }
     return Optional.empty();
   }
 
-  private Optional<String> objection(
+  private Optional<String> rejectionReason(
       CheckpointExchange.Offer offer,
       List<CheckpointExchange.Offer> offers,
       Epoch current,

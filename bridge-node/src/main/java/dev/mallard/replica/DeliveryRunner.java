@@ -39,7 +39,7 @@ final class DeliveryRunner {
    * The maximum interval between checks of a pending transaction. It is also checked at every
    * block.
    */
-  private static final long WATCH_MILLIS_MAX = 5_000;
+  private static final long CHECK_INTERVAL_MILLIS_MAX = 5_000;
 
   /** The maximum number of bundles in a transaction, unless the chain has shown a lower limit. */
   private static final int BUNDLES_MAX = 64;
@@ -48,13 +48,13 @@ final class DeliveryRunner {
   private final StreamLoop loop;
   private final DeliveryPlan plan;
   private final DeliveryLimits limits;
-  private final Renewal renewal;
+  private final CertificateRenewal renewal;
   private final DeliverySubmitter submitter;
   private final Journal journal;
   private final Workers workers;
 
   /** The transactions that were sent and are not yet known to be mined, oldest first. */
-  private final Deque<Flight> underWay = new ArrayDeque<>();
+  private final Deque<PendingDelivery> inFlight = new ArrayDeque<>();
 
   private boolean isChecking;
   private int bundlesMax = BUNDLES_MAX;
@@ -67,33 +67,33 @@ final class DeliveryRunner {
   private long executedCount;
 
   /** The epoch of the validator set that the Inbox trusts. */
-  private Epoch believed = Epoch.FIRST;
+  private Epoch trustedEpoch = Epoch.FIRST;
 
   private long submitted;
   private long failed;
-  private String trouble = "";
+  private String lastError = "";
 
   /** Whether a delivery failure has been logged, and no recovery since. */
-  private boolean isTroubleTold;
+  private boolean isFailureLogged;
 
-  private final SubmissionFailures unsent = new SubmissionFailures();
+  private final SubmissionFailures submissionFailures = new SubmissionFailures();
 
   /** A pending transaction, and the last bundle that it carries. */
-  private record Flight(Submission.Sent sent, long to) {}
+  private record PendingDelivery(Submission.Sent sent, long to) {}
 
   /** The result of an attempt to submit a delivery. */
-  private sealed interface Answered {
+  private sealed interface SubmitResult {
     /** No bundle is left to deliver. */
-    record Nothing() implements Answered {}
+    record Nothing() implements SubmitResult {}
 
     /** The Inbox no longer trusts the validator set that certified the last bundle ([EPOCH-8]). */
-    record Unbelieved(DeliveryAssembly assembly, CertifiedBundle last) implements Answered {}
+    record Untrusted(DeliveryAssembly assembly, CertifiedBundle last) implements SubmitResult {}
 
     /**
      * The chain's response to a delivery of {@code bundles} bundles, of which the last is {@code
      * to}.
      */
-    record Submitted(Submission submission, long to, int bundles) implements Answered {}
+    record Submitted(Submission submission, long to, int bundles) implements SubmitResult {}
   }
 
   DeliveryRunner(
@@ -101,7 +101,7 @@ final class DeliveryRunner {
       StreamLoop loop,
       DeliveryPlan plan,
       DeliveryLimits limits,
-      Renewal renewal,
+      CertificateRenewal renewal,
       DeliverySubmitter submitter,
       Journal journal,
       Workers workers) {
@@ -124,13 +124,13 @@ final class DeliveryRunner {
 
   void onInbox(InboxState latest) {
     if (latest.sequence() > executed) {
-      trouble = ""; // The Inbox has advanced, so this replica's last error is obsolete.
+      lastError = ""; // The Inbox has advanced, so this replica's last error is obsolete.
     }
     executed = latest.sequence();
     executedCount = latest.count();
-    believed = latest.epoch();
+    trustedEpoch = latest.epoch();
     plan.onInbox(latest.sequence(), latest.at().number());
-    checkFirst();
+    checkOldest();
     submitIfDue();
   }
 
@@ -161,11 +161,11 @@ final class DeliveryRunner {
     if (plan.onTick(nowMillis, submitter.hasEmptyBlocks())) {
       submitIfDue();
     }
-    if (nowMillis - checkedAtMillis >= WATCH_MILLIS_MAX) {
-      checkFirst();
+    if (nowMillis - checkedAtMillis >= CHECK_INTERVAL_MILLIS_MAX) {
+      checkOldest();
     }
-    if (unsent.isProbeDue(nowMillis) && isTaken(this::probe, this::onProbed)) {
-      unsent.onProbeStarted();
+    if (submissionFailures.isProbeDue(nowMillis) && tryRunOnWorker(this::probe, this::onProbed)) {
+      submissionFailures.onProbeStarted();
     }
   }
 
@@ -183,8 +183,8 @@ final class DeliveryRunner {
 
   private void onProbed(Optional<String> failure) {
     failure.ifPresentOrElse(
-        reason -> unsent.onProbeFailed(reason, loop.nowMillis()),
-        () -> unsent.onProbePassed(loop.nowMillis()));
+        reason -> submissionFailures.onProbeFailed(reason, loop.nowMillis()),
+        () -> submissionFailures.onProbePassed(loop.nowMillis()));
   }
 
   // --- Submitting ---
@@ -193,13 +193,13 @@ final class DeliveryRunner {
     plan.next()
         .ifPresent(range -> {
           long last = Math.min(range.to(), range.from() + bundlesMax - 1);
-          Epoch epoch = believed;
+          Epoch epoch = trustedEpoch;
           prepare(() -> submit(assemble(range.from(), last), epoch));
         });
   }
 
-  private void prepare(Callable<Answered> submission) {
-    if (!isTaken(submission, this::onAnswered)) {
+  private void prepare(Callable<SubmitResult> submission) {
+    if (!tryRunOnWorker(submission, this::onSubmitResult)) {
       failToSend("the workers are busy");
     }
   }
@@ -210,24 +210,25 @@ final class DeliveryRunner {
    *
    * @param epoch the epoch of the validator set that the Inbox trusts
    */
-  private Answered submit(DeliveryAssembly assembly, Epoch epoch) throws ChainUnavailableException {
+  private SubmitResult submit(DeliveryAssembly assembly, Epoch epoch)
+      throws ChainUnavailableException {
     if (assembly.last().isEmpty()) {
-      return new Answered.Nothing(); // The bundles were executed and pruned from the store.
+      return new SubmitResult.Nothing(); // The bundles were executed and pruned from the store.
     }
     CertifiedBundle last = assembly.last().get();
     // The Inbox will trust that epoch once the earlier bundles arrive.
-    boolean isBelieved =
+    boolean isTrusted =
         last.proof().attestation().epoch().equals(epoch)
             || last.header().epoch().compareTo(epoch) > 0;
-    return isBelieved
+    return isTrusted
         ? submit(assembly.delivery(last.proof()))
-        : new Answered.Unbelieved(assembly, last);
+        : new SubmitResult.Untrusted(assembly, last);
   }
 
-  private Answered submit(Delivery delivery) throws ChainUnavailableException {
+  private SubmitResult submit(Delivery delivery) throws ChainUnavailableException {
     int bundles = (int) (delivery.sequence() - delivery.previousSequence());
     bundlesTried = bundles;
-    return new Answered.Submitted(submitter.submit(delivery), delivery.sequence(), bundles);
+    return new SubmitResult.Submitted(submitter.submit(delivery), delivery.sequence(), bundles);
   }
 
   private DeliveryAssembly assemble(long from, long to) throws StoreException {
@@ -241,21 +242,24 @@ final class DeliveryRunner {
     return assembly;
   }
 
-  private void onAnswered(Answered answered) {
-    switch (answered) {
-      case Answered.Nothing nothing -> onNothingToDo();
-      case Answered.Unbelieved unbelieved -> onUnbelieved(unbelieved);
-      case Answered.Submitted submitted -> onSubmitted(submitted);
+  private void onSubmitResult(SubmitResult result) {
+    switch (result) {
+      case SubmitResult.Nothing nothing -> onNothingToDo();
+      case SubmitResult.Untrusted untrusted -> onUntrusted(untrusted);
+      case SubmitResult.Submitted submitted -> onSubmitted(submitted);
     }
   }
 
-  private void onUnbelieved(Answered.Unbelieved unbelieved) {
-    CertifiedBundle last = unbelieved.last();
-    Optional<Certificate> renewed = renewal.certificate(believed, last.sequence());
+  private void onUntrusted(SubmitResult.Untrusted untrusted) {
+    CertifiedBundle last = untrusted.last();
+    Optional<Certificate> renewed = renewal.certificate(trustedEpoch, last.sequence());
     if (renewed.isEmpty()) {
       onNothingToDo();
-    } else if (renewed.get().attestation().equals(last.proof().attestation().in(believed))) {
-      prepare(() -> submit(unbelieved.assembly().delivery(renewed.get())));
+    } else if (renewed
+        .get()
+        .attestation()
+        .equals(last.proof().attestation().withEpoch(trustedEpoch))) {
+      prepare(() -> submit(untrusted.assembly().delivery(renewed.get())));
     } else {
       failToSend(
           "bundle "
@@ -265,42 +269,43 @@ final class DeliveryRunner {
     }
   }
 
-  private void onSubmitted(Answered.Submitted answered) {
-    switch (answered.submission()) {
-      case Submission.Sent sent -> onSent(new Flight(sent, answered.to()));
+  private void onSubmitted(SubmitResult.Submitted result) {
+    switch (result.submission()) {
+      case Submission.Sent sent -> onSent(new PendingDelivery(sent, result.to()));
       case Submission.AlreadyDelivered done -> onNothingToDo();
       case Submission.NotYet later -> onNothingToDo();
       case Submission.TooLarge large ->
-          sendLess(
-              answered.bundles(),
+          retryWithFewerBundles(
+              result.bundles(),
               "a bundle needs "
                   + large.gasNeeded()
                   + " gas, and a transaction may have "
                   + large.gasMax()
                   + ": raise delivery.gas-max, chain.transaction-gas-max or the block gas limit, whichever is lowest");
       case Submission.Refused refused -> failToSend("the Inbox refuses it: " + refused.reason());
-      case Submission.CannotPay broke -> sendLess(answered.bundles(), broke.reason());
+      case Submission.CannotPay cannotPay ->
+          retryWithFewerBundles(result.bundles(), cannotPay.reason());
     }
   }
 
-  private void onSent(Flight flight) {
+  private void onSent(PendingDelivery transaction) {
     LOG.info(
         "stream {}: bundles up to {} sent to the Inbox in transaction {}",
         stream,
-        flight.to(),
-        flight.sent().transaction().toHex());
+        transaction.to(),
+        transaction.sent().transaction().toHex());
     submitted++;
-    unsent.onSent();
-    trouble = "";
+    submissionFailures.onSent();
+    lastError = "";
     bundlesMax = Math.min(BUNDLES_MAX, bundlesMax + 1);
     checkedAtMillis = loop.nowMillis();
-    underWay.add(flight);
-    plan.onSent(flight.to());
+    inFlight.add(transaction);
+    plan.onSent(transaction.to());
     submitIfDue();
   }
 
   private void onNothingToDo() {
-    trouble = "";
+    lastError = "";
     plan.onNothingSent();
   }
 
@@ -308,7 +313,7 @@ final class DeliveryRunner {
    * Retries with half as many bundles, which need less gas and a lower balance. Fails if the
    * delivery had only one bundle.
    */
-  private void sendLess(int bundles, String reason) {
+  private void retryWithFewerBundles(int bundles, String reason) {
     if (bundles == 1) {
       failToSend(reason);
       return;
@@ -320,12 +325,12 @@ final class DeliveryRunner {
 
   // --- Tracking pending transactions ---
 
-  private void checkFirst() {
-    Flight first = underWay.peek();
+  private void checkOldest() {
+    PendingDelivery first = inFlight.peek();
     if (!isChecking && first != null) {
       // If the workers are busy, the check waits: forgetting the transaction could send a
       // duplicate.
-      isChecking = isTaken(() -> check(first), status -> onChecked(first, status));
+      isChecking = tryRunOnWorker(() -> check(first), status -> onChecked(first, status));
     }
   }
 
@@ -333,53 +338,53 @@ final class DeliveryRunner {
    * Returns a transaction's status, which counts as pending while the RPC is unreachable. Runs on a
    * worker.
    */
-  private SubmissionStatus check(Flight flight) {
+  private SubmissionStatus check(PendingDelivery transaction) {
     try {
-      return submitter.check(flight.sent());
+      return submitter.check(transaction.sent());
     } catch (ChainUnavailableException e) {
       LOG.debug("stream {}: transaction not checked: {}", stream, e.getMessage());
-      return new SubmissionStatus.Pending(flight.sent());
+      return new SubmissionStatus.Pending(transaction.sent());
     }
   }
 
-  private void onChecked(Flight flight, SubmissionStatus status) {
+  private void onChecked(PendingDelivery transaction, SubmissionStatus status) {
     isChecking = false;
     checkedAtMillis = loop.nowMillis();
-    if (!flight.equals(underWay.peek())) {
+    if (!transaction.equals(inFlight.peek())) {
       return; // The transaction was abandoned during the check.
     }
     switch (status) {
       case SubmissionStatus.Pending pending -> {
-        underWay.remove();
-        underWay.addFirst(new Flight(pending.current(), flight.to()));
+        inFlight.remove();
+        inFlight.addFirst(new PendingDelivery(pending.current(), transaction.to()));
       }
-      case SubmissionStatus.Mined mined -> onMined(flight, mined);
+      case SubmissionStatus.Mined mined -> onMined(transaction, mined);
       case SubmissionStatus.Dropped dropped -> fail("the transaction was dropped");
     }
   }
 
-  private void onMined(Flight flight, SubmissionStatus.Mined mined) {
+  private void onMined(PendingDelivery transaction, SubmissionStatus.Mined mined) {
     if (mined.success()) {
-      if (isTroubleTold) {
-        isTroubleTold = false;
+      if (isFailureLogged) {
+        isFailureLogged = false;
         LOG.info("stream {}: this node delivers again", stream);
       }
-      underWay.remove();
+      inFlight.remove();
       plan.onMined();
-    } else if (flight.to() <= executed) {
+    } else if (transaction.to() <= executed) {
       LOG.info(
           "stream {}: another node was faster than transaction {}, nothing was lost but its fee",
           stream,
           mined.transaction().toHex());
       failed++;
-      underWay.remove();
-      plan.onBeaten();
+      inFlight.remove();
+      plan.onPreempted();
     } else {
       failed++;
       fail("transaction " + mined.transaction().toHex() + " reverted");
       return;
     }
-    checkFirst();
+    checkOldest();
     submitIfDue();
   }
 
@@ -390,17 +395,17 @@ final class DeliveryRunner {
    * an earlier one has failed.
    */
   private void fail(String reason) {
-    if (isTroubleTold) {
+    if (isFailureLogged) {
       LOG.debug("stream {}: a delivery failed again: {}", stream, reason);
     } else {
-      isTroubleTold = true;
+      isFailureLogged = true;
       LOG.warn(
           "stream {}: this node's delivery failed, and is tried again after a longer pause each time: {}",
           stream,
           reason);
     }
-    underWay.clear();
-    trouble = reason;
+    inFlight.clear();
+    lastError = reason;
     plan.onFailed();
   }
 
@@ -409,17 +414,17 @@ final class DeliveryRunner {
    * the cause; if there are none, the next attempt follows a back-off.
    */
   private void failToSend(String reason) {
-    if (underWay.isEmpty()) {
+    if (inFlight.isEmpty()) {
       plan.onNotSent();
       fail(reason);
     } else {
       plan.onNothingSent();
-      trouble = reason;
+      lastError = reason;
     }
   }
 
-  private void failUnsent(String reason) {
-    unsent.onFailure(reason, loop.nowMillis());
+  private void onChainUnavailable(String reason) {
+    submissionFailures.onFailure(reason, loop.nowMillis());
     // The chain node may have timed out while simulating so large a delivery.
     bundlesMax = Math.max(1, Math.min(bundlesMax, bundlesTried) / 2);
     failToSend("the chain does not take it: " + reason);
@@ -429,14 +434,14 @@ final class DeliveryRunner {
    * Runs a blocking call on a worker, and then handles its result or failure on the loop. Returns
    * false if the workers' queue is full.
    */
-  private <T> boolean isTaken(Callable<T> blocking, Consumer<T> then) {
-    Runnable bug = () -> loop.post(this::onBug);
-    return workers.offer(() -> run(blocking, then), bug);
+  private <T> boolean tryRunOnWorker(Callable<T> blocking, Consumer<T> then) {
+    Runnable onError = () -> loop.post(this::onInternalError);
+    return workers.offer(() -> run(blocking, then), onError);
   }
 
-  private void onBug() {
+  private void onInternalError() {
     isChecking = false;
-    unsent.onProbeFailed("", loop.nowMillis());
+    submissionFailures.onProbeFailed("", loop.nowMillis());
     plan.onNotSent();
     fail("an internal error, see the log");
   }
@@ -446,7 +451,7 @@ final class DeliveryRunner {
       T result = blocking.call();
       loop.post(() -> then.accept(result));
     } catch (ChainUnavailableException e) {
-      loop.post(() -> failUnsent(String.valueOf(e.getMessage())));
+      loop.post(() -> onChainUnavailable(String.valueOf(e.getMessage())));
     } catch (StoreException e) {
       loop.post(() -> failToSend("the store cannot be read: " + e.getMessage()));
     } catch (Exception e) {
@@ -474,19 +479,19 @@ final class DeliveryRunner {
 
   /** Returns the replica whose turn it is to submit, or empty if no delivery is due. */
   Optional<ReplicaId> turn() {
-    return plan.turn();
+    return plan.currentSubmitter();
   }
 
   /**
    * Returns why this replica's submissions keep failing, whether or not it has the turn; empty if
    * they do not.
    */
-  String unable() {
-    return unsent.lastingReason();
+  String persistentError() {
+    return submissionFailures.persistentReason();
   }
 
   /** Returns why this replica's latest delivery attempt failed; empty if no failure is current. */
-  String trouble() {
-    return trouble;
+  String lastError() {
+    return lastError;
   }
 }

@@ -32,5 +32,5 @@ public record DestinationStatus(
    * The marker in {@code waitsOn} that precedes the chain node's error for this node's own
    * deliveries. The text after it is for this node's operator only.
    */
-  public static final String OWN_TROUBLE = "; here: ";
+  public static final String LOCAL_ERROR_MARKER = "; here: ";
 }

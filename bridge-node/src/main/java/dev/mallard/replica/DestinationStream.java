@@ -33,14 +33,14 @@ import java.util.Optional;
  * delivers bundles. Drives {@link StreamReceiver} on the stream's event loop and executes its
  * effects; signature and disk work runs on workers and the journal's thread.
  */
-public final class DestinationStream implements AutoCloseable, StreamLoop.Driven {
+public final class DestinationStream implements AutoCloseable, StreamLoop.Handler {
   private final StreamId stream;
   private final StreamReceiver core;
   private final StreamLoop loop;
   private final CertificateVerifier verifier;
   private final AckSigner acks;
   private final DeliveryRunner delivery;
-  private final Renewal renewal;
+  private final CertificateRenewal renewal;
   private final Broadcasts broadcasts;
   private final PeerTransport peers;
   private final Journal journal;
@@ -50,15 +50,15 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   private final Workers signing;
   private final Topology topology;
   private final EpochTransitions epochs;
-  private final TableWatch tables;
-  private final PeerWatch watch;
-  private final RouteWatch routes;
+  private final ValidatorSetMonitor tables;
+  private final PeerFailureDetector failureDetector;
+  private final AckRouteMonitor routes;
   private final int retentionBundles;
   private final BundleServer server;
 
   private final InboxCheck inbox;
   private final SharedBytes.Account memory;
-  private final Retreat retreat = new Retreat();
+  private final RollbackDetector rollbackDetector = new RollbackDetector();
   private final VerificationQueue unverified = new VerificationQueue(this::verify);
   private boolean isProbing;
   private long crossed;
@@ -82,10 +82,11 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     this.verifier = machines.verifier(values, ports.scheme());
     this.acks =
         new AckSigner(stream, topology.locals(), machines.ackDigest(stream.source()), ports.key());
-    this.routes = new RouteWatch(topology::remoteTable, values, peers);
+    this.routes = new AckRouteMonitor(topology::remoteTable, values, peers);
     AttestationDigest digests = machines.incomingDigest(values);
     SignerCheck signers = new SignerCheck(ports.scheme());
-    this.renewal = new Renewal(stream, topology.remotes(), digests, signers, peers, workers, loop);
+    this.renewal =
+        new CertificateRenewal(stream, topology.remotes(), digests, signers, peers, workers, loop);
     this.delivery =
         new DeliveryRunner(
             stream,
@@ -101,8 +102,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     this.epochs = new EpochTransitions(stream, topology.remotes(), ports);
     this.inbox = new InboxCheck(held.held());
     this.memory = ports.memory().incoming().open();
-    this.tables = new TableWatch(topology);
-    this.watch = new PeerWatch(topology, peers);
+    this.tables = new ValidatorSetMonitor(topology);
+    this.failureDetector = new PeerFailureDetector(topology, peers);
     // The last executed bundle is always kept, to serve as a checkpoint.
     this.retentionBundles = Math.max(1, values.retentionBundles());
     this.server = new BundleServer(stream, loop, peers, journal::readInbound);
@@ -141,15 +142,16 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   boolean onBundle(ReplicaId from, PeerMessage.BundleMessage message, Runnable done) {
     return loop.offer(
         () -> {
-          if (hasCrossed(from)) {
+          if (isFromSource(from)) {
             // The announcement comes first, because it moves the window that the bundle must fit.
             announce(from, message.top(), message.quacked());
           } else {
-            broadcasts.onShownBy(from, message.bundle().header().sequence());
+            broadcasts.onReceivedFrom(from, message.bundle().header().sequence());
           }
           probe(message.bundle());
           long bytes = message.bundle().body().sizeBytes();
-          if (memory.hasRoom(bytes) && journal.hasRoom(bytes + BundleIntake.COMMIT_BYTES_MAX)) {
+          if (memory.hasCapacity(bytes)
+              && journal.hasCapacity(bytes + BundleIntake.COMMIT_BYTES_MAX)) {
             step(new Input.BundleOffered(from, message.bundle()));
           }
         },
@@ -161,7 +163,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   }
 
   boolean onFetch(ReplicaId replica, long from, int count, Runnable done) {
-    return loop.offer(() -> step(new Input.FetchAsked(replica, from, count)), done);
+    return loop.offer(() -> step(new Input.FetchRequested(replica, from, count)), done);
   }
 
   /**
@@ -212,7 +214,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   // --- Called on the event loop ---
 
   private void announce(ReplicaId replica, long top, long quacked) {
-    retreat.onReport(replica, top, loop.nowMillis());
+    rollbackDetector.onReport(replica, top, loop.nowMillis());
     step(new Input.Announced(replica, top, quacked));
   }
 
@@ -239,23 +241,23 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   }
 
   private void step(Input.Receiver input) {
-    core.step(loop.nowMillis(), input, this::carryOut);
+    core.step(loop.nowMillis(), input, this::execute);
     memory.set(core.unverifiedBytes());
   }
 
   @Override
   public void onTick(long nowMillis) {
     topology.remotes().onTime(loop.wallMillis());
-    lookAtTables(nowMillis);
+    pollValidatorSets(nowMillis);
     long unheld = status.announced() > core.held() ? status.announced() : 0;
-    if (retreat.look(topology.remoteTable(), unheld, nowMillis).isPresent()) {
-      core.step(nowMillis, new Input.SourceRewound(), this::carryOut);
+    if (rollbackDetector.poll(topology.remoteTable(), unheld, nowMillis).isPresent()) {
+      core.step(nowMillis, new Input.SourceRewound(), this::execute);
     }
-    routes.look().ifPresent(changed -> core.step(nowMillis, changed, this::carryOut));
-    core.step(nowMillis, new Input.Tick(), this::carryOut);
+    routes.poll().ifPresent(changed -> core.step(nowMillis, changed, this::execute));
+    core.step(nowMillis, new Input.Tick(), this::execute);
     broadcasts.onTick(core.executed());
-    if (watch.isNews(nowMillis)) {
-      delivery.onDown(watch.down());
+    if (failureDetector.poll(nowMillis)) {
+      delivery.onDown(failureDetector.down());
     }
     delivery.onTick(nowMillis);
     if (nowMillis >= statusDueAt || isIdle()) {
@@ -269,11 +271,12 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     return core.isIdle() && broadcasts.isDone();
   }
 
-  private void carryOut(Effect.Receiver effect) {
+  private void execute(Effect.Receiver effect) {
     switch (effect) {
       case Effect.VerifyBundle verify -> unverified.add(verify);
-      case Effect.JournalBundle made -> journalBundle(made.bundle());
-      case Effect.BroadcastBundle made -> broadcasts.show(made.bundle(), topology.localPeers());
+      case Effect.JournalBundle result -> journalBundle(result.bundle());
+      case Effect.BroadcastBundle created ->
+          broadcasts.send(created.bundle(), topology.localPeers());
       case Effect.SendAck ack ->
           signing.offer(() ->
               peers.send(ack.receiver(), acks.ack(ack.cumulative(), ack.phi(), ack.crossing())));
@@ -283,7 +286,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
       case Effect.ServeBundles serve -> workers.offer(() -> server.serve(serve));
       case Effect.HeldAdvanced held -> delivery.onHeld(held.sequence());
       case Effect.InboundExecuted made -> recordExecuted(made.sequence());
-      case Effect.PeerFaulted fault -> blame(fault);
+      case Effect.PeerFaulted fault -> reportFault(fault);
     }
   }
 
@@ -291,7 +294,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
    * Reports a peer's fault, except for broken continuity after a forgery, when the genuine bundles
    * are the ones that do not fit ([EPOCH-9]).
    */
-  private void blame(Effect.PeerFaulted fault) {
+  private void reportFault(Effect.PeerFaulted fault) {
     if (fault.fault() != PeerFault.BROKEN_CONTINUITY || inbox.divergence().isEmpty()) {
       peers.onFault(fault.peer(), fault.fault());
     }
@@ -331,7 +334,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   }
 
   private void check(Effect.VerifyBundle verify) {
-    if (!peers.isHeard(verify.from())) {
+    if (!peers.acceptsMessagesFrom(verify.from())) {
       refuse(verify, PeerFault.FLOOD);
       return;
     }
@@ -339,9 +342,9 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
       case BundleVerdict.Verified(var bundle, var entries) -> {
         index.onEntries(
             stream, bundle.sequence(), bundle.header().epoch().number(), entries, List.of());
-        stage(bundle, MessageStage.CROSSED);
+        recordStage(bundle, MessageStage.CROSSED);
         onVerdict(() -> {
-          if (hasCrossed(verify.from())) {
+          if (isFromSource(verify.from())) {
             crossed++;
           }
           EpochEnd.of(bundle.header(), entries)
@@ -349,7 +352,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
           step(new Input.BundleVerified(verify.from(), bundle));
         });
       }
-      case BundleVerdict.Unbelieved unbelieved -> onVerdict(() -> renew(verify));
+      case BundleVerdict.Untrusted untrusted -> onVerdict(() -> renew(verify));
       case BundleVerdict.Refused(PeerFault fault) -> refuse(verify, fault);
     }
   }
@@ -358,28 +361,28 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
    * Frees a slot of the verification queue and applies the verdict, on the loop. Called exactly
    * once for each bundle given to a worker.
    */
-  private void onVerdict(Runnable consequence) {
+  private void onVerdict(Runnable action) {
     loop.post(() -> {
       unverified.onDone();
-      consequence.run();
+      action.run();
     });
   }
 
-  private void onEpoch(EpochStart next, boolean isNews) {
-    if (isNews) {
+  private void onEpoch(EpochStart next, boolean isNew) {
+    if (isNew) {
       disk.commit(List.of(new StoreWrite.Stakes(stream, next)), () -> {});
-      lookAtTables(loop.nowMillis());
+      pollValidatorSets(loop.nowMillis());
     }
   }
 
-  private void lookAtTables(long nowMillis) {
-    if (tables.isNews()) {
-      core.step(nowMillis, new Input.TablesChanged(), this::carryOut);
+  private void pollValidatorSets(long nowMillis) {
+    if (tables.poll()) {
+      core.step(nowMillis, new Input.TablesChanged(), this::execute);
       delivery.onTablesChanged();
     }
   }
 
-  private void stage(CertifiedBundle bundle, MessageStage stage) {
+  private void recordStage(CertifiedBundle bundle, MessageStage stage) {
     index.onStage(
         stream,
         bundle.header().firstIndex(),
@@ -393,7 +396,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     disk.commit(
         List.of(new StoreWrite.Inbound(bundle)),
         () -> {
-          stage(bundle, MessageStage.HELD);
+          recordStage(bundle, MessageStage.HELD);
           step(new Input.BundlesJournaled(List.of(bundle)));
         });
   }
@@ -411,7 +414,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   }
 
   /** Returns whether a replica belongs to the stream's source chain. */
-  private boolean hasCrossed(ReplicaId from) {
+  private boolean isFromSource(ReplicaId from) {
     return from.rsm().equals(stream.source());
   }
 
@@ -433,7 +436,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
         crossed,
         delivery.submitted(),
         delivery.failed(),
-        delivery.unable(),
+        delivery.persistentError(),
         waitsOn(announced),
         halted);
   }
@@ -441,8 +444,10 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   /** Describes what the oldest unexecuted bundle is waiting for. */
   private String waitsOn(long announced) {
     if (core.held() > delivery.executed()) {
-      String mine =
-          delivery.trouble().isEmpty() ? "" : DestinationStatus.OWN_TROUBLE + delivery.trouble();
+      String localError =
+          delivery.lastError().isEmpty()
+              ? ""
+              : DestinationStatus.LOCAL_ERROR_MARKER + delivery.lastError();
       return delivery
           .turn()
           .map(turn ->
@@ -451,7 +456,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
                   + " waits for "
                   + peers.name(turn)
                   + " to submit it"
-                  + mine)
+                  + localError)
           .orElse("");
     }
     if (announced > core.held()) {

@@ -1,6 +1,6 @@
 package dev.mallard.replica;
 
-import dev.mallard.certify.SignerAwayException;
+import dev.mallard.certify.SignerUnavailableException;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.EpochTables;
@@ -33,22 +33,22 @@ final class EpochTransitions {
 
   /** Adopts a validator set announced in the stream, and returns whether it was new. */
   boolean onStream(EpochStart next) {
-    return told(next, tables.add(next));
+    return announceIfNew(next, tables.add(next));
   }
 
   /** Adopts the validator set that the local Inbox trusts, and returns whether it was new. */
   boolean onChain(BelievedTable trusted) {
-    return told(trusted.start(), tables.settle(trusted));
+    return announceIfNew(trusted.start(), tables.settle(trusted));
   }
 
   /**
    * Adopts a validator set from the local chain's registry if the stream has not reached that epoch
    * yet.
    */
-  void onRegistry(StakeTable present) {
-    if (present.epoch().compareTo(tables.newest().epoch()) > 0) {
-      EpochStart next = new EpochStart(present, EpochStart.TO_COME);
-      told(next, tables.add(next));
+  void onRegistry(StakeTable current) {
+    if (current.epoch().compareTo(tables.newest().epoch()) > 0) {
+      EpochStart next = new EpochStart(current, EpochStart.TO_COME);
+      announceIfNew(next, tables.add(next));
     }
   }
 
@@ -60,28 +60,28 @@ final class EpochTransitions {
             oldest -> disk.commit(List.of(new StoreWrite.StakesDropped(stream, oldest)), () -> {}));
   }
 
-  private boolean told(EpochStart next, boolean isNews) {
-    if (isNews) {
+  private boolean announceIfNew(EpochStart next, boolean isNew) {
+    if (isNew) {
       String from = next.bundle() == EpochStart.TO_COME ? "some bundle" : "bundle " + next.bundle();
       LOG.info("stream {}: from {} on {} certify", stream, from, next.table());
-      greet(next);
+      registerPeers(next);
     }
-    return isNews;
+    return isNew;
   }
 
   /**
    * Registers a set's validators as peers. The handshake with each new peer needs a signature, so
    * this runs on the signing pool and is retried while the signer is unreachable.
    */
-  private void greet(EpochStart next) {
+  private void registerPeers(EpochStart next) {
     ports
         .signing()
         .post(
             () -> {
               try {
-                ports.peers().expect(next.table());
-              } catch (SignerAwayException away) {
-                greet(next);
+                ports.peers().addPeers(next.table());
+              } catch (SignerUnavailableException unavailable) {
+                registerPeers(next);
               }
             },
             () -> LOG.error("stream {}: newcomers of {} are not greeted", stream, next.table()));

@@ -40,8 +40,8 @@ final class GatedTransport implements PeerTransport {
   }
 
   @Override
-  public void expect(StakeTable validators) {
-    peers.expect(validators);
+  public void addPeers(StakeTable validators) {
+    peers.addPeers(validators);
   }
 
   @Override
@@ -65,7 +65,7 @@ final class GatedTransport implements PeerTransport {
   }
 
   @Override
-  public boolean isHeard(ReplicaId peer) {
-    return peers.isHeard(peer);
+  public boolean acceptsMessagesFrom(ReplicaId peer) {
+    return peers.acceptsMessagesFrom(peer);
   }
 }

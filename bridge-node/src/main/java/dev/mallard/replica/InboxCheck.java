@@ -33,11 +33,11 @@ public final class InboxCheck {
   }
 
   /** Records the Inbox's finalized state, and returns false if it contradicts a held bundle. */
-  boolean onFinalized(InboxState now) {
+  boolean onFinalized(InboxState state) {
     InboxState before = inbox;
-    isRewound |= before != null && now.count() < before.count();
-    inbox = now;
-    long sequence = now.sequence();
+    isRewound |= before != null && state.count() < before.count();
+    inbox = state;
+    long sequence = state.sequence();
     Optional<BundleHeader> contradicted =
         Stream.of(headers.floorEntry(sequence), headers.higherEntry(sequence))
             .filter(Objects::nonNull)
@@ -45,7 +45,7 @@ public final class InboxCheck {
             .filter(this::contradicts)
             .findFirst();
     contradicted.ifPresent(this::onCertified);
-    boolean hasMoved = before != null && before.count() != now.count();
+    boolean hasMoved = before != null && before.count() != state.count();
     if (contradicted.isEmpty() && hasMoved && headers.containsKey(sequence)) {
       divergence = "";
     }
@@ -61,13 +61,13 @@ public final class InboxCheck {
 
   /** Records a divergence if a bundle with a valid certificate contradicts the Inbox. */
   void onCertified(BundleHeader header) {
-    InboxState now = inbox;
-    if (now != null && contradicts(header)) {
+    InboxState state = inbox;
+    if (state != null && contradicts(header)) {
       divergence =
           "its state after bundle "
-              + now.sequence()
+              + state.sequence()
               + " (entry "
-              + now.count()
+              + state.count()
               + ") contradicts the certified bundle "
               + header.sequence();
     }
@@ -75,18 +75,18 @@ public final class InboxCheck {
 
   /** Returns whether the header and the Inbox's state cannot both belong to the same stream. */
   boolean contradicts(BundleHeader header) {
-    InboxState now = inbox;
-    if (now == null || now.acc().equals(Hash32.ZERO)) {
+    InboxState state = inbox;
+    if (state == null || state.acc().equals(Hash32.ZERO)) {
       return false; // The Inbox is empty, or is a log without an accumulator.
     }
-    long ahead = header.sequence() - now.sequence();
+    long ahead = header.sequence() - state.sequence();
     if (ahead == 0) {
-      return header.lastIndex() != now.count() || !header.accAfter().equals(now.acc());
+      return header.lastIndex() != state.count() || !header.accAfter().equals(state.acc());
     }
     if (ahead == 1) {
-      return header.firstIndex() != now.count() + 1 || !header.accBefore().equals(now.acc());
+      return header.firstIndex() != state.count() + 1 || !header.accBefore().equals(state.acc());
     }
-    return ahead > 0 ? header.firstIndex() <= now.count() : header.lastIndex() >= now.count();
+    return ahead > 0 ? header.firstIndex() <= state.count() : header.lastIndex() >= state.count();
   }
 
   /** Describes how the Inbox differs from the stream; empty if no difference is known. */

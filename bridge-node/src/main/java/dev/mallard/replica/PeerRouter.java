@@ -63,10 +63,10 @@ public final class PeerRouter implements PeerListener {
 
   @Override
   public void onMessages(ReplicaId from, List<PeerMessage> messages, Runnable processed) {
-    AtomicInteger open = new AtomicInteger(messages.size() + 1);
+    AtomicInteger pending = new AtomicInteger(messages.size() + 1);
     Runnable done =
         () -> {
-          if (open.decrementAndGet() == 0) {
+          if (pending.decrementAndGet() == 0) {
             processed.run();
           }
         };
@@ -90,12 +90,12 @@ public final class PeerRouter implements PeerListener {
     if (stream == null) {
       return false; // A ping belongs to no stream.
     }
-    RsmId other = stream.source().equals(local) ? stream.destination() : stream.source();
+    RsmId remote = stream.source().equals(local) ? stream.destination() : stream.source();
     boolean isFromLocal = from.rsm().equals(local);
-    if (!served.contains(other) || !(isFromLocal || from.rsm().equals(other))) {
+    if (!served.contains(remote) || !(isFromLocal || from.rsm().equals(remote))) {
       return refuse(from);
     }
-    BridgeReplica replica = replicas.get(other);
+    BridgeReplica replica = replicas.get(remote);
     if (replica == null) {
       return false;
     }
@@ -139,8 +139,9 @@ public final class PeerRouter implements PeerListener {
       case PeerMessage.AskMessage m
           when !isFromLocal && !isOutgoing && CheckpointExchange.isRequest(m) ->
           replica.checkpoints().onRequest(from, m);
-      case PeerMessage.AskMessage m when !isFromLocal -> replica.facts().onQuestion(from, m);
-      case PeerMessage.FactMessage m when !isFromLocal -> replica.facts().onAnswer(from, m);
+      case PeerMessage.AskMessage m when !isFromLocal -> replica.remoteStatus().onRequest(from, m);
+      case PeerMessage.FactMessage m when !isFromLocal ->
+          replica.remoteStatus().onResponse(from, m);
       default -> refuse(from);
     };
   }

@@ -96,7 +96,7 @@ final class QuackExchange {
     }
     if (!message.epoch().equals(table.epoch())
         || withdrawn.equals(Optional.of(table.epoch()))
-        || !peers.isHeard(peer)) {
+        || !peers.acceptsMessagesFrom(peer)) {
       return Optional.empty();
     }
     if (!proof.isValid(table, digests, ports.scheme())) {

@@ -31,19 +31,19 @@ import java.util.function.LongSupplier;
  */
 public final class RemoteStatusQuery {
   /** The maximum number of pending requests; the newest are kept ([G-4]). */
-  static final int OPEN_MAX = 32;
+  static final int PENDING_MAX = 32;
 
   /**
    * The maximum number of requests sent per second, however many clients read. Each goes to all
    * remote replicas.
    */
-  static final int ASKED_PER_SECOND_MAX = 8;
+  static final int REQUESTS_PER_SECOND_MAX = 8;
 
   /**
    * The maximum number of requests served per second for each replica. It exceeds the sending rate
    * because delayed requests may arrive together.
    */
-  static final int ANSWERED_PER_SECOND_MAX = 2 * ASKED_PER_SECOND_MAX;
+  static final int RESPONSES_PER_SECOND_MAX = 2 * REQUESTS_PER_SECOND_MAX;
 
   /** The initial timeout before an unanswered request is repeated. It doubles with each attempt. */
   static final int TIMEOUT_MILLIS = 2_000;
@@ -60,7 +60,7 @@ public final class RemoteStatusQuery {
    * How long a request stays pending after a client last read its message. This is long enough for
    * chains that take 15 minutes to finalize.
    */
-  static final int FORGOTTEN_MILLIS = 30 * 60_000;
+  static final int EXPIRY_MILLIS = 30 * 60_000;
 
   private static final int SECOND_MILLIS = 1_000;
 
@@ -79,13 +79,13 @@ public final class RemoteStatusQuery {
   private final Workers workers;
   private final LongSupplier clockMillis;
 
-  private final Map<MessageId, Asked> open = BoundedMap.fifo(OPEN_MAX);
+  private final Map<MessageId, Request> pending = BoundedMap.fifo(PENDING_MAX);
 
   /**
    * The requests that have been answered. They may be repeated, because the status can still
    * change: tokens may be delayed, or a receipt outstanding.
    */
-  private final Map<MessageId, Asked> answered = BoundedMap.fifo(ANSWERED_MAX);
+  private final Map<MessageId, Request> answered = BoundedMap.fifo(ANSWERED_MAX);
 
   /**
    * The number of requests from each replica in the current second, including those that this
@@ -101,10 +101,10 @@ public final class RemoteStatusQuery {
    * A request and each replica's latest response to it. A lagging replica agrees with the others a
    * little later, so a newer response replaces its earlier one.
    */
-  private static final class Asked {
-    private final Map<ReplicaId, List<EntryFact>> answers = new HashMap<>();
+  private static final class Request {
+    private final Map<ReplicaId, List<EntryFact>> responses = new HashMap<>();
     private long readAtMillis;
-    private long againAtMillis = Long.MIN_VALUE;
+    private long retryAtMillis = Long.MIN_VALUE;
     private int timeoutMillis = TIMEOUT_MILLIS;
   }
 
@@ -129,16 +129,16 @@ public final class RemoteStatusQuery {
    * more about it. The message must belong to this pair of chains.
    */
   public void onRead(MessageRecord message) {
-    if (isMoreToKnow(message)) {
-      ask(new MessageId(message.stream(), message.index()));
+    if (isIncomplete(message)) {
+      request(new MessageId(message.stream(), message.index()));
     }
   }
 
   /**
    * Requests a message's status from the remote chain's nodes, unless it was requested recently.
    */
-  public void ask(MessageId message) {
-    ask(onWanted(message));
+  public void request(MessageId message) {
+    request(register(message));
   }
 
   /**
@@ -149,73 +149,73 @@ public final class RemoteStatusQuery {
     return executedTo;
   }
 
-  private boolean isMoreToKnow(MessageRecord message) {
-    RsmId other = topology.remoteTable().rsm();
-    MessageOutcome fate = message.fate();
-    boolean isChanging = message.waitsAt().equals(Optional.of(other));
-    return message.stream().destination().equals(other)
-        ? (fate.has(MessageStage.QUACKED) || fate.has(MessageStage.RECEIPT))
-            && (fate.deliveryTransaction().isEmpty() || message.mayRunAgain() || isChanging)
+  private boolean isIncomplete(MessageRecord message) {
+    RsmId remote = topology.remoteTable().rsm();
+    MessageOutcome outcome = message.status();
+    boolean isChanging = message.delayedOn().equals(Optional.of(remote));
+    return message.stream().destination().equals(remote)
+        ? (outcome.has(MessageStage.QUACKED) || outcome.has(MessageStage.RECEIPT))
+            && (outcome.deliveryTransaction().isEmpty() || message.isRetryable() || isChanging)
         : message.sourceTransaction().isEmpty()
             || isChanging
-            || (fate.has(MessageStage.EXECUTED)
+            || (outcome.has(MessageStage.EXECUTED)
                 && message.isAnswered()
-                && !fate.has(MessageStage.RECEIPT));
+                && !outcome.has(MessageStage.RECEIPT));
   }
 
   /**
    * Repeats the unanswered requests that are due, because a client may be watching their messages.
    * Call periodically.
    */
-  public void onLook() {
-    ask(due());
+  public void retryDue() {
+    request(due());
   }
 
   /**
    * Sends the requests. Must be called without this object's lock, because the transport has its
    * own.
    */
-  private void ask(Map<MessageId, List<ReplicaId>> questions) {
-    questions.forEach((message, replicas) -> {
-      PeerMessage question = new PeerMessage.AskMessage(message.stream(), message.index());
-      replicas.forEach(replica -> peers.send(replica, question));
+  private void request(Map<MessageId, List<ReplicaId>> requests) {
+    requests.forEach((message, replicas) -> {
+      PeerMessage request = new PeerMessage.AskMessage(message.stream(), message.index());
+      replicas.forEach(replica -> peers.send(replica, request));
     });
   }
 
-  private synchronized Map<MessageId, List<ReplicaId>> onWanted(MessageId message) {
+  private synchronized Map<MessageId, List<ReplicaId>> register(MessageId message) {
     long now = clockMillis.getAsLong();
-    Asked before = answered.get(message);
-    Asked asked = before == null ? open.getOrDefault(message, new Asked()) : before;
-    asked.readAtMillis = now;
+    Request before = answered.get(message);
+    Request request = before == null ? pending.getOrDefault(message, new Request()) : before;
+    request.readAtMillis = now;
     if (before == null) {
-      asked.timeoutMillis = TIMEOUT_MILLIS;
+      request.timeoutMillis = TIMEOUT_MILLIS;
     }
-    List<ReplicaId> replicas = toAsk(asked, now);
+    List<ReplicaId> replicas = recipientsIfDue(request, now);
     if (!replicas.isEmpty()) {
       answered.remove(message);
-      open.put(message, asked);
+      pending.put(message, request);
     }
     return Map.of(message, replicas);
   }
 
   private synchronized Map<MessageId, List<ReplicaId>> due() {
     long now = clockMillis.getAsLong();
-    open.values().removeIf(asked -> now - asked.readAtMillis > FORGOTTEN_MILLIS);
-    Map<MessageId, List<ReplicaId>> questions = new LinkedHashMap<>();
-    open.forEach((message, asked) -> questions.put(message, toAsk(asked, now)));
-    return questions;
+    pending.values().removeIf(request -> now - request.readAtMillis > EXPIRY_MILLIS);
+    Map<MessageId, List<ReplicaId>> requests = new LinkedHashMap<>();
+    pending.forEach((message, requested) -> requests.put(message, recipientsIfDue(requested, now)));
+    return requests;
   }
 
   /**
    * Returns all remote replicas and backs off the request if it is due and within the rate limit;
    * otherwise returns none.
    */
-  private List<ReplicaId> toAsk(Asked asked, long now) {
-    if (now < asked.againAtMillis || !isWithin(topology.self(), ASKED_PER_SECOND_MAX, now)) {
+  private List<ReplicaId> recipientsIfDue(Request request, long now) {
+    if (now < request.retryAtMillis || !tryAcquire(topology.self(), REQUESTS_PER_SECOND_MAX, now)) {
       return List.of();
     }
-    asked.againAtMillis = now + asked.timeoutMillis;
-    asked.timeoutMillis = Math.min(2 * asked.timeoutMillis, TIMEOUT_MILLIS_MAX);
+    request.retryAtMillis = now + request.timeoutMillis;
+    request.timeoutMillis = Math.min(2 * request.timeoutMillis, TIMEOUT_MILLIS_MAX);
     return topology.remoteTable().replicas();
   }
 
@@ -223,51 +223,51 @@ public final class RemoteStatusQuery {
    * Records a response, and indexes its facts once enough stake agrees. Ignores a response that
    * matches no pending request. Always returns false, because no processing remains.
    */
-  synchronized boolean onAnswer(ReplicaId from, PeerMessage.FactMessage told) {
-    MessageId message = new MessageId(told.stream(), told.index());
+  synchronized boolean onResponse(ReplicaId from, PeerMessage.FactMessage response) {
+    MessageId message = new MessageId(response.stream(), response.index());
     List<MessageStage> stages =
-        told.stream().destination().equals(from.rsm()) ? AT_DESTINATION : AT_SOURCE;
-    Asked asked = open.get(message);
-    if (asked != null && isSensible(told.facts(), stages)) {
-      asked.answers.put(from, told.facts());
-      if (isCorroborated(told.facts(), asked)) {
-        asked.answers.clear();
-        open.remove(message);
-        answered.put(message, asked);
+        response.stream().destination().equals(from.rsm()) ? AT_DESTINATION : AT_SOURCE;
+    Request request = pending.get(message);
+    if (request != null && isWellFormed(response.facts(), stages)) {
+      request.responses.put(from, response.facts());
+      if (isCorroborated(response.facts(), request)) {
+        request.responses.clear();
+        pending.remove(message);
+        answered.put(message, request);
         if (stages.equals(AT_DESTINATION)) {
-          executedTo = Math.max(executedTo, told.index());
+          executedTo = Math.max(executedTo, response.index());
         }
-        for (int i = 0; i < told.facts().size(); i++) {
-          index.onFact(told.stream(), told.index(), stages.get(i), told.facts().get(i));
+        for (int i = 0; i < response.facts().size(); i++) {
+          index.onFact(response.stream(), response.index(), stages.get(i), response.facts().get(i));
         }
       }
     }
     return false;
   }
 
-  private static boolean isSensible(List<EntryFact> facts, List<MessageStage> stages) {
+  private static boolean isWellFormed(List<EntryFact> facts, List<MessageStage> stages) {
     boolean isDestination = stages.equals(AT_DESTINATION);
     return !facts.isEmpty()
         && facts.size() <= stages.size()
         && facts.stream()
-            .allMatch(fact -> fact.outcome().isPresent() == isDestination && isDated(fact));
+            .allMatch(fact -> fact.outcome().isPresent() == isDestination && hasValidTimes(fact));
   }
 
   /**
    * Returns whether a fact's times are no later than the year 9999, since not every display can
    * format later years.
    */
-  private static boolean isDated(EntryFact fact) {
+  private static boolean hasValidTimes(EntryFact fact) {
     long seconds =
         fact.delay().map(delay -> TimeUnit.MILLISECONDS.toSeconds(delay.untilMillis())).orElse(0L);
     return Math.max(fact.seconds(), seconds) <= SECONDS_MAX;
   }
 
-  private boolean isCorroborated(List<EntryFact> facts, Asked asked) {
+  private boolean isCorroborated(List<EntryFact> facts, Request request) {
     StakeTable table = topology.remoteTable();
     StakeTally tally = new StakeTally(table);
-    asked.answers.forEach((replica, said) -> {
-      if (said.equals(facts)) {
+    request.responses.forEach((replica, reported) -> {
+      if (reported.equals(facts)) {
         table.indexOf(replica).ifPresent(tally::add);
       }
     });
@@ -280,29 +280,29 @@ public final class RemoteStatusQuery {
    * Responds to a request if the index has finalized facts about the message, subject to the rate
    * limit. Always returns false, because the connection need not wait for the response.
    */
-  synchronized boolean onQuestion(ReplicaId from, PeerMessage.AskMessage asked) {
-    if (isWithin(from, ANSWERED_PER_SECOND_MAX, clockMillis.getAsLong())) {
-      boolean _ = workers.offer(() -> answer(from, asked));
+  synchronized boolean onRequest(ReplicaId from, PeerMessage.AskMessage request) {
+    if (tryAcquire(from, RESPONSES_PER_SECOND_MAX, clockMillis.getAsLong())) {
+      boolean _ = workers.offer(() -> respond(from, request));
     }
     return false;
   }
 
-  private void answer(ReplicaId from, PeerMessage.AskMessage asked) {
+  private void respond(ReplicaId from, PeerMessage.AskMessage request) {
     try {
-      List<EntryFact> facts = index.facts(asked.stream(), asked.index());
+      List<EntryFact> facts = index.facts(request.stream(), request.index());
       if (!facts.isEmpty()) {
-        peers.send(from, new PeerMessage.FactMessage(asked.stream(), asked.index(), facts));
+        peers.send(from, new PeerMessage.FactMessage(request.stream(), request.index(), facts));
       }
     } catch (StoreException unreadable) {
       // REST reports the failure to the operator, and other replicas respond to the peer.
     }
   }
 
-  private boolean isWithin(ReplicaId who, int perSecondMax, long now) {
+  private boolean tryAcquire(ReplicaId replica, int perSecondMax, long now) {
     if (now >= secondEndsAtMillis) {
       counts.clear();
       secondEndsAtMillis = now + SECOND_MILLIS;
     }
-    return counts.merge(who, 1, Integer::sum) <= perSecondMax;
+    return counts.merge(replica, 1, Integer::sum) <= perSecondMax;
   }
 }

@@ -26,13 +26,13 @@ final class RenewalServer {
    * The size of the signature cache, which is cleared when full. It helps because all destination
    * replicas request the same bundles.
    */
-  private static final int REMEMBERED_MAX = 256;
+  private static final int CACHE_SIZE_MAX = 256;
 
   private final StreamId stream;
   private final AttestationDigest digests;
   private final ReplicaPorts ports;
   private final Map<Attestation, SignedAttestation> signed = new ConcurrentHashMap<>();
-  private final LogThrottle<StreamId> unread = new LogThrottle<>();
+  private final LogThrottle<StreamId> readErrorLog = new LogThrottle<>();
 
   RenewalServer(StreamId stream, AttestationDigest digests, ReplicaPorts ports) {
     this.stream = stream;
@@ -44,40 +44,40 @@ final class RenewalServer {
    * Re-signs a bundle that the local chain has sent, unless the requested epoch precedes the
    * bundle's own. The epoch may be later than any that the stream has announced so far.
    */
-  void serve(Effect.AttestAgain asked, long nowMillis) {
+  void serve(Effect.AttestAgain request, long nowMillis) {
     try {
       ports
           .journal()
-          .readAttested(stream, asked.sequence())
-          .filter(said -> asked.epoch().compareTo(said.epoch()) >= 0)
-          .ifPresent(said -> answer(asked.peer(), said.in(asked.epoch())));
+          .readAttested(stream, request.sequence())
+          .filter(attestation -> request.epoch().compareTo(attestation.epoch()) >= 0)
+          .ifPresent(reported -> respond(request.peer(), reported.withEpoch(request.epoch())));
     } catch (StoreException e) {
-      if (unread.due(stream, nowMillis) > 0) {
+      if (readErrorLog.recordEvent(stream, nowMillis) > 0) {
         LOG.error(
             "stream {}: bundle {} waits for this node's signature, and its store cannot be read. Check the disk: {}",
             stream,
-            asked.sequence(),
+            request.sequence(),
             e.getMessage());
       }
     }
   }
 
-  private void answer(ReplicaId peer, Attestation said) {
-    SignedAttestation known = signed.get(said);
-    if (known != null) {
-      ports.peers().send(peer, new PeerMessage.AttestationMessage(known));
+  private void respond(ReplicaId peer, Attestation attestation) {
+    SignedAttestation cached = signed.get(attestation);
+    if (cached != null) {
+      ports.peers().send(peer, new PeerMessage.AttestationMessage(cached));
       return;
     }
     ports
         .signing()
         .offer(() -> {
-          SignedAttestation made =
-              new SignedAttestation(said, ports.key().sign(digests.text(said)));
-          if (signed.size() >= REMEMBERED_MAX) {
+          SignedAttestation fresh =
+              new SignedAttestation(attestation, ports.key().sign(digests.text(attestation)));
+          if (signed.size() >= CACHE_SIZE_MAX) {
             signed.clear();
           }
-          signed.put(said, made);
-          ports.peers().send(peer, new PeerMessage.AttestationMessage(made));
+          signed.put(attestation, fresh);
+          ports.peers().send(peer, new PeerMessage.AttestationMessage(fresh));
         });
   }
 }

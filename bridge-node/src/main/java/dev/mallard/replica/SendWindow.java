@@ -21,7 +21,7 @@ final class SendWindow {
    * Returns whether there is capacity for another Outbox read. That read may overshoot the limits.
    */
   boolean isOpen() {
-    return unquacked.get() < bytesMax && shared.hasRoom(1);
+    return unquacked.get() < bytesMax && shared.hasCapacity(1);
   }
 
   /** Adds the bytes of built bundles; a negative value releases the bytes of quacked bundles. */

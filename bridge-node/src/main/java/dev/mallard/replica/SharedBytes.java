@@ -38,7 +38,7 @@ public final class SharedBytes {
      * Returns whether the stream may use {@code bytes} more. A stream that holds nothing may always
      * take one bundle of any size.
      */
-    public boolean hasRoom(long bytes) {
+    public boolean hasCapacity(long bytes) {
       synchronized (SharedBytes.this) {
         long more = loan(held + bytes) - loan(held);
         return held == 0 || more == 0 || borrowed + more <= poolBytes;

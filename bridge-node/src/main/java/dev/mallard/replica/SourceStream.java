@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * the destination, and collects acks into quacks. Drives {@link Certification} and {@link
  * StreamSender} on the stream's event loop.
  */
-public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
+public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   private static final Logger LOG = LoggerFactory.getLogger(SourceStream.class);
 
   private final StreamId stream;
@@ -45,16 +45,16 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private final StreamLoop loop;
   private final BundleIntake intake;
   private final Certification certification;
-  private final AckCheck ackCheck;
+  private final AckVerifier ackVerifier;
   private final QuackExchange quacks;
-  private final RouteWatch routes;
+  private final AckRouteMonitor routes;
   private final ReplicaPorts ports;
   private final GatedTransport peers;
   private final StreamJournal disk;
   private final EpochTransitions epochs;
   private final Topology topology;
-  private final TableWatch tables;
-  private final PeerWatch watch;
+  private final ValidatorSetMonitor tables;
+  private final PeerFailureDetector failureDetector;
   private final BundleServer server;
 
   /**
@@ -66,7 +66,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private final SendWindow window;
   private final RenewalServer renewals;
 
-  private final Retreat retreat = new Retreat();
+  private final RollbackDetector rollbackDetector = new RollbackDetector();
   private volatile OptionalLong withdrawnTo = OptionalLong.empty();
   private volatile long quacked;
   private long crossings;
@@ -102,14 +102,14 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     this.certification =
         new Certification(
             values, ports, machines, loop, recovered.quacked(), signers, this::onCertified);
-    this.ackCheck = new AckCheck(signers, machines.ackDigest(stream.source()), ports);
+    this.ackVerifier = new AckVerifier(signers, machines.ackDigest(stream.source()), ports);
     this.quacks = new QuackExchange(stream, topology, machines.ackDigest(stream.source()), ports);
-    this.routes = new RouteWatch(topology::localTable, values, peers);
+    this.routes = new AckRouteMonitor(topology::localTable, values, peers);
     this.disk = new StreamJournal(ports.journal(), loop);
     this.epochs = new EpochTransitions(stream, topology.locals(), ports);
     this.renewals = new RenewalServer(stream, machines.outgoingDigest(values), ports);
-    this.tables = new TableWatch(topology);
-    this.watch = new PeerWatch(topology, peers);
+    this.tables = new ValidatorSetMonitor(topology);
+    this.failureDetector = new PeerFailureDetector(topology, peers);
     this.window = new SendWindow(values.c3b().windowBytes(), ports.memory().outgoing().open());
     this.server = new BundleServer(stream, loop, peers, ports.journal()::readOutbound);
     this.quacked = core.quacked();
@@ -120,7 +120,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   public void start(RecoveredSource recovered) {
     loop.post(() -> {
       for (RecoveredSource.Outbound bundle : recovered.outbound()) {
-        keep(bundle.header(), bundle.body());
+        trackUnquacked(bundle.header(), bundle.body());
         certification.onRecovered(bundle);
       }
     });
@@ -146,8 +146,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   public boolean isReadWanted() {
     return halted.isEmpty()
         && window.isOpen()
-        && intake.hasRoom(quacked)
-        && ports.journal().hasRoom(BundleIntake.COMMIT_BYTES_MAX);
+        && intake.hasCapacity(quacked)
+        && ports.journal().hasCapacity(BundleIntake.COMMIT_BYTES_MAX);
   }
 
   /**
@@ -176,8 +176,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   /**
    * Supplies the current local validator set, as read from the StakeRegistry at a finalized block.
    */
-  public void onRegistry(StakeTable present) {
-    epochs.onRegistry(present);
+  public void onRegistry(StakeTable current) {
+    epochs.onRegistry(current);
   }
 
   /**
@@ -185,7 +185,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
    * has returned true.
    */
   public void onOutbox(OutboxRead.Progress progress) {
-    intake.onHandedOver();
+    intake.onReadQueued();
     window.onRead(progress);
     loop.post(() -> build(progress));
   }
@@ -203,14 +203,14 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   /** Handles an ack from a remote peer. */
   boolean onAck(ReplicaId replica, PeerMessage.AckMessage message, Runnable done) {
     SignedAck ack = message.ack();
-    return ackCheck.check(
+    return ackVerifier.check(
         replica,
         ack,
-        passed -> {
+        isValid -> {
           Input.AckArrived arrived =
               new Input.AckArrived(
                   replica, ack.cumulative(), message.phi(), message.crossing(), ack);
-          if (!passed || !loop.offer(() -> onAck(arrived), done)) {
+          if (!isValid || !loop.offer(() -> onAck(arrived), done)) {
             done.run(); // Peers repeat acks, so an ack may be dropped under backpressure.
           }
         });
@@ -239,16 +239,16 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
 
   /** Handles a remote peer's request for bundles that no replica of its chain still has. */
   boolean onFetch(ReplicaId replica, long from, int count, Runnable done) {
-    return loop.offer(() -> step(new Input.FetchAsked(replica, from, count)), done);
+    return loop.offer(() -> step(new Input.FetchRequested(replica, from, count)), done);
   }
 
   /**
    * Handles a request to re-sign a bundle whose certifying validator set the remote chain no longer
    * trusts.
    */
-  boolean onRenewal(ReplicaId replica, PeerMessage.RenewMessage asked, Runnable done) {
+  boolean onRenewal(ReplicaId replica, PeerMessage.RenewMessage request, Runnable done) {
     return loop.offer(
-        () -> step(new Input.RenewalAsked(replica, asked.epoch(), asked.sequence())), done);
+        () -> step(new Input.RenewalRequested(replica, request.epoch(), request.sequence())), done);
   }
 
   void onLocalPeerConnected(ReplicaId replica) {
@@ -272,12 +272,12 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   // --- Called on the event loop ---
 
   private void onAck(Input.AckArrived ack) {
-    retreat.onReport(ack.replica(), ack.cumulative(), loop.nowMillis());
+    rollbackDetector.onReport(ack.replica(), ack.cumulative(), loop.nowMillis());
     step(ack);
   }
 
   private void build(OutboxRead.Progress progress) {
-    boolean isReaderPaused = intake.isFullOfReadings();
+    boolean isReaderPaused = intake.isReadQueueFull();
     BundleIntake.Built built = intake.build(progress);
     window.onBuilt(progress);
     if (isReaderPaused) {
@@ -291,17 +291,17 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
       ports
           .index()
           .onEntries(stream, header.sequence(), epoch, bundle.entries(), bundle.transactions());
-      stage(header, MessageStage.SENT, 1000 * bundle.block().timestampSeconds());
-      stage(header, MessageStage.FINALIZED, wall);
+      recordStage(header, MessageStage.SENT, 1000 * bundle.block().timestampSeconds());
+      recordStage(header, MessageStage.FINALIZED, wall);
       if (header.sequence() > core.quacked()) {
-        keep(header, bundle.body());
+        trackUnquacked(header, bundle.body());
       } else {
         // Other replicas got the bundle quacked before this replica built it.
-        stage(header, MessageStage.QUACKED, wall);
+        recordStage(header, MessageStage.QUACKED, wall);
       }
     }
-    for (BundleIntake.Durable durable : built.commits()) {
-      disk.commit(durable.writes(), () -> certification.onBuilt(durable.bundles()));
+    for (BundleIntake.Commit commit : built.commits()) {
+      disk.commit(commit.writes(), () -> certification.onBuilt(commit.bundles()));
     }
   }
 
@@ -331,37 +331,37 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
                 header.lastIndex()));
   }
 
-  private void keep(BundleHeader header, EncodedEntries body) {
+  private void trackUnquacked(BundleHeader header, EncodedEntries body) {
     Unquacked before = unquacked.put(header.sequence(), new Unquacked(header, body.sizeBytes()));
     window.add(body.sizeBytes() - (before == null ? 0 : before.bytes()));
   }
 
-  private void onCertified(CertifiedBundle bundle, boolean fresh) {
-    stage(bundle.header(), MessageStage.CERTIFIED, loop.wallMillis());
-    if (fresh) {
+  private void onCertified(CertifiedBundle bundle, boolean isNew) {
+    recordStage(bundle.header(), MessageStage.CERTIFIED, loop.wallMillis());
+    if (isNew) {
       disk.commit(List.of(new StoreWrite.OutboundCertified(bundle.proof())), () -> {});
     }
     step(new Input.BundleCertified(bundle));
   }
 
   private void step(Input.Sender input) {
-    core.step(loop.nowMillis(), input, this::carryOut);
+    core.step(loop.nowMillis(), input, this::execute);
   }
 
   @Override
   public void onTick(long nowMillis) {
-    if (tables.isNews()) {
-      core.step(nowMillis, new Input.TablesChanged(), this::carryOut);
+    if (tables.poll()) {
+      core.step(nowMillis, new Input.TablesChanged(), this::execute);
     }
-    if (watch.isNews(nowMillis)) {
-      core.step(nowMillis, new Input.PeersChanged(watch.down()), this::carryOut);
+    if (failureDetector.poll(nowMillis)) {
+      core.step(nowMillis, new Input.PeersChanged(failureDetector.down()), this::execute);
     }
-    routes.look().ifPresent(changed -> core.step(nowMillis, changed, this::carryOut));
-    core.step(nowMillis, new Input.Tick(), this::carryOut);
+    routes.poll().ifPresent(changed -> core.step(nowMillis, changed, this::execute));
+    core.step(nowMillis, new Input.Tick(), this::execute);
     certification.onTick();
     StakeTable remote = topology.remoteTable();
     if (withdrawnTo.isEmpty() && topology.remotes().isBelieved(remote.epoch())) {
-      withdrawnTo = retreat.look(remote, quacked, nowMillis);
+      withdrawnTo = rollbackDetector.poll(remote, quacked, nowMillis);
     }
     if (nowMillis >= statusDueAt || isIdle()) {
       status = snapshot();
@@ -374,7 +374,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     return core.isIdle() && certification.isIdle();
   }
 
-  private void carryOut(Effect.Sender effect) {
+  private void execute(Effect.Sender effect) {
     switch (effect) {
       case Effect.SendBundle send -> sendBundle(send);
       case Effect.SendAnnounce announce ->
@@ -382,14 +382,14 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
               announce.receiver(),
               new PeerMessage.AnnounceMessage(stream, announce.top(), announce.quacked()));
       case Effect.ServeBundles serve -> ports.workers().offer(() -> server.serve(serve));
-      case Effect.AttestAgain asked ->
-          ports.workers().offer(() -> renewals.serve(asked, loop.nowMillis()));
+      case Effect.AttestAgain request ->
+          ports.workers().offer(() -> renewals.serve(request, loop.nowMillis()));
       case Effect.QuackAdvanced quack -> onQuacked(quack.quacked(), quack.proofs());
       case Effect.ShareQuack quack -> quacks.share(quack);
       case Effect.BundleQuacked quacked -> {
         Unquacked bundle = unquacked.get(quacked.sequence());
         if (bundle != null) {
-          stage(bundle.header(), MessageStage.QUACKED, loop.wallMillis());
+          recordStage(bundle.header(), MessageStage.QUACKED, loop.wallMillis());
         }
       }
       case Effect.RoundOpened round ->
@@ -405,7 +405,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     CertifiedBundle bundle = send.bundle();
     if (send.round() == 0) {
       crossings++;
-      stage(bundle.header(), MessageStage.CROSSED, loop.wallMillis());
+      recordStage(bundle.header(), MessageStage.CROSSED, loop.wallMillis());
     } else {
       resends++;
     }
@@ -423,7 +423,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     NavigableMap<Long, Unquacked> done = unquacked.headMap(frontier, true);
     long bytes = 0;
     for (Unquacked bundle : done.values()) {
-      stage(bundle.header(), MessageStage.QUACKED, wall);
+      recordStage(bundle.header(), MessageStage.QUACKED, wall);
       bytes += bundle.bytes();
     }
     done.clear();
@@ -434,7 +434,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     ports.wakeReader().run();
   }
 
-  private void stage(BundleHeader header, MessageStage stage, long wallMillis) {
+  private void recordStage(BundleHeader header, MessageStage stage, long wallMillis) {
     ports.index().onStage(stream, header.firstIndex(), header.lastIndex(), stage, wallMillis);
   }
 
@@ -493,7 +493,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
 
   /** Returns the number of bundles for which certification holds state ([G-4]). */
   public int attestedBundles() {
-    return certification.remembered();
+    return certification.trackedBundles();
   }
 
   @Override

@@ -14,7 +14,7 @@ final class StreamJournal {
   private final Journal journal;
   private final StreamLoop loop;
   private List<StoreWrite> newest = List.of();
-  private boolean isNewestUnderWay;
+  private boolean isNewestInFlight;
 
   StreamJournal(Journal journal, StreamLoop loop) {
     this.journal = journal;
@@ -42,7 +42,7 @@ final class StreamJournal {
    */
   void commitNewest(List<StoreWrite> writes) {
     newest = writes;
-    if (!isNewestUnderWay) {
+    if (!isNewestInFlight) {
       commitNewest();
     }
   }
@@ -50,8 +50,8 @@ final class StreamJournal {
   private void commitNewest() {
     List<StoreWrite> writes = newest;
     newest = List.of();
-    isNewestUnderWay = !writes.isEmpty();
-    if (isNewestUnderWay) {
+    isNewestInFlight = !writes.isEmpty();
+    if (isNewestInFlight) {
       commit(writes, this::commitNewest);
     }
   }

@@ -17,7 +17,7 @@ public interface StreamLoop extends AutoCloseable {
   int STATUS_MILLIS = 100;
 
   /** The component that a loop drives. Its methods run on the loop. */
-  interface Driven {
+  interface Handler {
     /** Handles a timer tick. */
     void onTick(long nowMillis);
 
@@ -38,7 +38,7 @@ public interface StreamLoop extends AutoCloseable {
   }
 
   /** Starts the loop. Work submitted earlier waits until this call. Call only once. */
-  void start(Driven driven);
+  void start(Handler handler);
 
   /**
    * Returns the time of a monotonic clock, in milliseconds. Every input of this loop is stamped

@@ -10,7 +10,7 @@ final class SubmissionFailures {
   /**
    * The number of consecutive failures from which they count as persistent rather than transient.
    */
-  private static final int LASTING_COUNT = 3;
+  private static final int PERSISTENT_COUNT = 3;
 
   private static final long PROBE_MILLIS = 10_000;
 
@@ -23,9 +23,9 @@ final class SubmissionFailures {
     count = 0;
   }
 
-  void onFailure(String why, long nowMillis) {
-    count = Math.min(LASTING_COUNT, count + 1);
-    reason = why;
+  void onFailure(String cause, long nowMillis) {
+    count = Math.min(PERSISTENT_COUNT, count + 1);
+    reason = cause;
     probeAtMillis = nowMillis + PROBE_MILLIS;
   }
 
@@ -47,10 +47,10 @@ final class SubmissionFailures {
     }
   }
 
-  /** Records a failed probe; {@code why} is empty if the probe could not determine the cause. */
-  void onProbeFailed(String why, long nowMillis) {
+  /** Records a failed probe; {@code cause} is empty if the probe could not determine the cause. */
+  void onProbeFailed(String cause, long nowMillis) {
     isProbing = false;
-    reason = why.isEmpty() ? reason : why;
+    reason = cause.isEmpty() ? reason : cause;
     probeAtMillis = nowMillis + PROBE_MILLIS;
   }
 
@@ -58,7 +58,7 @@ final class SubmissionFailures {
    * Returns why this replica cannot submit; empty if it can, or if the failures may still be
    * transient.
    */
-  String lastingReason() {
-    return count < LASTING_COUNT ? "" : reason;
+  String persistentReason() {
+    return count < PERSISTENT_COUNT ? "" : reason;
   }
 }

@@ -19,7 +19,7 @@ final class VerificationQueue {
 
   private final Consumer<Effect.VerifyBundle> start;
   private final Queue<Effect.VerifyBundle> waiting =
-      new PriorityQueue<>(Comparator.comparingLong(one -> one.bundle().header().sequence()));
+      new PriorityQueue<>(Comparator.comparingLong(verify -> verify.bundle().header().sequence()));
   private int running;
 
   /**

@@ -33,10 +33,10 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
   private static final String REMEDY = "have `mallard ledger describe` write the file again";
 
   /** Returns the description of a ledger's current state. */
-  public static LedgerFile of(LedgerDesk desk) throws IOException {
+  public static LedgerFile of(LedgerDesk client) throws IOException {
     return new LedgerFile(
-        desk.table(),
-        desk.validators().read().entries().stream()
+        client.table(),
+        client.validators().read().entries().stream()
             .flatMap(entry -> entry.address().stream())
             .toList());
   }
@@ -52,18 +52,18 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
    * @throws IOException if the file is an invalid ledger file; the message lists all errors
    */
   public static Optional<LedgerFile> read(Path file) throws IOException {
-    List<Mistake> mistakes = new ArrayList<>();
+    List<Mistake> errors = new ArrayList<>();
     String text = Files.exists(file) ? TextFile.read(file) : "";
     Optional<TomlFields> found =
-        TomlText.parse(text, mistakes, UnaryOperator.identity())
-            .map(toml -> new TomlFields(toml, "", mistakes))
+        TomlText.parse(text, errors, UnaryOperator.identity())
+            .map(toml -> new TomlFields(toml, "", errors))
             .filter(fields -> fields.has("validators"));
     if (found.isEmpty()) {
       return Optional.empty();
     }
     TomlFields fields = found.get();
     if (!ChainFileVersion.isReadable(fields)) {
-      throw invalid(file, mistakes);
+      throw invalid(file, errors);
     }
     Optional<NamedTable> validators =
         fields
@@ -75,15 +75,15 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
                     hex -> NamedTable.read(new RsmId(id), Bytes.fromHexString(hex))));
     Optional<List<Endpoint>> contacts = fields.text("contacts", REMEDY, LedgerFile::endpoints);
     fields.noteUnknownKeys(Set.of(ChainFileVersion.KEY, "id", "validators", "contacts"));
-    if (!mistakes.isEmpty()) {
-      throw invalid(file, mistakes);
+    if (!errors.isEmpty()) {
+      throw invalid(file, errors);
     }
     return Optional.of(new LedgerFile(validators.orElseThrow(), contacts.orElseThrow()));
   }
 
-  private static IOException invalid(Path file, List<Mistake> mistakes) {
+  private static IOException invalid(Path file, List<Mistake> errors) {
     return new IOException(
-        file + ": " + mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
+        file + ": " + errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
   }
 
   /** Parses {@code host:port,host:port}, and returns empty if any endpoint is invalid. */

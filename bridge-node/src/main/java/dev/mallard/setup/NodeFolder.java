@@ -188,7 +188,7 @@ public final class NodeFolder {
             endpoint,
             listenHost,
             endpoint.port(),
-            protection.word(),
+            protection.configName(),
             apiPort)
         + remotes;
   }

@@ -40,7 +40,7 @@ public enum MessageState {
    * How long a message stays non-final while it awaits status that only the remote chain's nodes
    * know.
    */
-  private static final long HEARSAY_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
+  private static final long REMOTE_STATUS_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
 
   /**
    * How long a message stays non-final while it awaits only a detail: the transaction that
@@ -67,14 +67,14 @@ public enum MessageState {
     return state == this
         || (state == RECEIPT
             && (this == FAILED || this == EXPIRED)
-            && message.fate().outcome().map(MessageState::of).equals(Optional.of(this)));
+            && message.status().outcome().map(MessageState::of).equals(Optional.of(this)));
   }
 
   /** Returns a message's current state. */
   public static MessageState of(MessageRecord message) {
-    MessageOutcome fate = message.fate();
-    if (fate.isExecuted() && fate.delay().isPresent()) {
-      switch (fate.delay().get().state()) {
+    MessageOutcome progress = message.status();
+    if (progress.isExecuted() && progress.delay().isPresent()) {
+      switch (progress.delay().get().state()) {
         case LIMIT, PAUSE -> {
           return DELAYED;
         }
@@ -85,7 +85,7 @@ public enum MessageState {
       }
     }
     MessageStage last =
-        fate.times().keySet().stream().max(Comparator.naturalOrder()).orElse(MessageStage.SENT);
+        progress.times().keySet().stream().max(Comparator.naturalOrder()).orElse(MessageStage.SENT);
     return switch (last) {
       case SENT -> SENT;
       case FINALIZED -> FINALIZED;
@@ -93,7 +93,7 @@ public enum MessageState {
       case CROSSED -> CROSSED;
       case HELD -> HELD;
       case QUACKED -> QUACKED;
-      case EXECUTED -> fate.outcome().map(MessageState::of).orElse(EXECUTED);
+      case EXECUTED -> progress.outcome().map(MessageState::of).orElse(EXECUTED);
       case RECEIPT -> RECEIPT;
     };
   }
@@ -105,24 +105,24 @@ public enum MessageState {
    * the remote nodes prune old messages too.
    */
   public static boolean isFinal(MessageRecord message) {
-    MessageOutcome fate = message.fate();
-    if (message.mayRunAgain()
-        || message.waitsAt().isPresent()
-        || fate.untakenAnswer().isPresent()) {
+    MessageOutcome progress = message.status();
+    if (message.isRetryable()
+        || message.delayedOn().isPresent()
+        || progress.untakenAnswer().isPresent()) {
       return false;
     }
-    boolean isReported = fate.has(MessageStage.RECEIPT) || !message.isAnswered();
-    boolean isAtSource = fate.has(MessageStage.FINALIZED);
-    if (fate.has(MessageStage.EXECUTED)) {
-      return isReported || (!isAtSource && isOlder(fate, HEARSAY_MILLIS_MAX));
+    boolean isReported = progress.has(MessageStage.RECEIPT) || !message.isAnswered();
+    boolean isAtSource = progress.has(MessageStage.FINALIZED);
+    if (progress.has(MessageStage.EXECUTED)) {
+      return isReported || (!isAtSource && isOlder(progress, REMOTE_STATUS_MILLIS_MAX));
     }
-    boolean mayWait = message.transfer().isPresent() && fate.isExecuted();
-    return fate.has(MessageStage.RECEIPT)
-        && isOlder(fate, mayWait ? HEARSAY_MILLIS_MAX : DETAILS_MILLIS_MAX);
+    boolean mayWait = message.transfer().isPresent() && progress.isExecuted();
+    return progress.has(MessageStage.RECEIPT)
+        && isOlder(progress, mayWait ? REMOTE_STATUS_MILLIS_MAX : DETAILS_MILLIS_MAX);
   }
 
-  private static boolean isOlder(MessageOutcome fate, long millis) {
-    long newest = fate.times().values().stream().mapToLong(Long::longValue).max().orElse(0);
+  private static boolean isOlder(MessageOutcome progress, long millis) {
+    long newest = progress.times().values().stream().mapToLong(Long::longValue).max().orElse(0);
     return System.currentTimeMillis() - newest > millis;
   }
 

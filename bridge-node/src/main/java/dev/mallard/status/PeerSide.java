@@ -53,7 +53,7 @@ public record PeerSide(
   }
 
   /** Whether they can certify what leaves their chain ([CERT-2]). */
-  public boolean isEnough() {
+  public boolean hasQuorum() {
     return !stake.isZero() && connectedStake.isAtLeast(quorum);
   }
 

@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
  * their network addresses, RPC URLs and this node's own delivery errors.
  */
 public record RedactedView(NodeView view) implements NodeView {
-  private static final Pattern PLACE = Pattern.compile(" \\([^ ()]*:[0-9]{1,5}\\)");
+  private static final Pattern HOST_AND_PORT = Pattern.compile(" \\([^ ()]*:[0-9]{1,5}\\)");
   private static final Pattern URL = Pattern.compile("[a-z]+://[^ ,;()]+");
 
   /**
    * Matches the chain node's error for this node's own deliveries, which may reveal its balance.
    */
-  private static final Pattern OWN_TROUBLE =
-      Pattern.compile(Pattern.quote(DestinationStatus.OWN_TROUBLE) + ".*", Pattern.DOTALL);
+  private static final Pattern LOCAL_ERROR =
+      Pattern.compile(Pattern.quote(DestinationStatus.LOCAL_ERROR_MARKER) + ".*", Pattern.DOTALL);
 
   @Override
   public NodeStatus status() {
@@ -77,7 +77,7 @@ public record RedactedView(NodeView view) implements NodeView {
 
   @Override
   public String waitsOn(MessageRecord message) {
-    String text = OWN_TROUBLE.matcher(view.waitsOn(message)).replaceAll("");
-    return URL.matcher(PLACE.matcher(text).replaceAll("")).replaceAll("a chain's node");
+    String text = LOCAL_ERROR.matcher(view.waitsOn(message)).replaceAll("");
+    return URL.matcher(HOST_AND_PORT.matcher(text).replaceAll("")).replaceAll("a chain's node");
   }
 }

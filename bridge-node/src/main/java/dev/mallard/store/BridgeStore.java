@@ -182,8 +182,8 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
   }
 
   @Override
-  public boolean hasRoom(long bytes) {
-    return journal.hasRoom(bytes);
+  public boolean hasCapacity(long bytes) {
+    return journal.hasCapacity(bytes);
   }
 
   @Override

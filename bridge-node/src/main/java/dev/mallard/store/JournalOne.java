@@ -71,14 +71,14 @@ final class JournalOne {
     RecordReader in = original.reader(family, key, record);
     if (family == JournalColumns.FRONTIER) {
       JournalColumns.FRONTIER.put(
-          batch, out, in.whole(VERSION, r -> frontier(StoreKeys.streamOf(key), r)));
+          batch, out, in.decodeAll(VERSION, r -> frontier(StoreKeys.streamOf(key), r)));
     } else if (family == JournalColumns.EVIDENCE) {
       JournalColumns.EVIDENCE.put(
-          batch, out, in.whole(VERSION, r -> evidence(StoreKeys.streamOf(key), r)));
+          batch, out, in.decodeAll(VERSION, r -> evidence(StoreKeys.streamOf(key), r)));
     } else if (family == JournalColumns.STAKES) {
       convertStakes(ByteBuffer.wrap(key), in, batch);
     } else if (family == IndexColumns.MESSAGE) {
-      in.whole(VERSION, r -> JournalOneMessage.read(key, r)).write(out, batch);
+      in.decodeAll(VERSION, r -> JournalOneMessage.read(key, r)).write(out, batch);
     } else if (family instanceof Column<?>
         || (family == JournalColumns.META && Arrays.equals(key, StoreFolder.IDENTITY_KEY))) {
       batch.put(family, key, renumbered(record, in));
@@ -92,7 +92,7 @@ final class JournalOne {
    * journals.
    */
   private static byte[] renumbered(byte[] record, RecordReader in) throws StoreException {
-    byte[] next = in.head(VERSION, r -> record.clone());
+    byte[] next = in.decodePrefix(VERSION, r -> record.clone());
     next[0] = NEXT_VERSION;
     return next;
   }
@@ -153,7 +153,7 @@ final class JournalOne {
   private void convertStakes(ByteBuffer key, RecordReader in, RecordBatch batch)
       throws StoreException {
     StakeTable table =
-        in.whole(
+        in.decodeAll(
             VERSION, r -> StakesCodec.table(new RsmId(key.getLong()), new Epoch(key.getLong()), r));
     for (StreamId stream : owner.streams()) {
       if (stream.source().equals(table.rsm())) {

@@ -59,7 +59,7 @@ final class StoreFolder {
    */
   private static final String LOST_AND_FOUND = "lost+found";
 
-  private static final String RUN_ITS_VERSION = "Run the version that wrote it";
+  private static final String REMEDY_OTHER_VERSION = "Run the version that wrote it";
   private static final int NAMES_SHOWN_MAX = 5;
   private static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.UTF_8);
   static final byte[] IDENTITY_KEY = "identity".getBytes(StandardCharsets.UTF_8);
@@ -98,7 +98,7 @@ final class StoreFolder {
       throw StoreFailures.of(folder, "create or read it", e);
     }
     Set<String> families = families();
-    if (families.equals(titles(JournalOne.FAMILIES))) {
+    if (families.equals(familyNames(JournalOne.FAMILIES))) {
       migration.run(old -> new JournalOne(old, checkOwner(old, JournalOne.VERSION), inboxes));
     } else {
       checkFamilies(families);
@@ -122,16 +122,16 @@ final class StoreFolder {
       return;
     }
     try (Stream<Path> files = Files.list(folder)) {
-      List<String> strangers =
+      List<String> unknownFiles =
           files
               .map(file -> file.getFileName().toString())
               .filter(name -> !List.of(UNFINISHED, NATIVE, LOST_AND_FOUND).contains(name))
               .sorted()
               .limit(NAMES_SHOWN_MAX)
               .toList();
-      if (!strangers.isEmpty()) {
+      if (!unknownFiles.isEmpty()) {
         throw refused(
-            "holds files that are not a store's (" + String.join(", ", strangers) + ")",
+            "holds files that are not a store's (" + String.join(", ", unknownFiles) + ")",
             "Choose an absent or empty folder, or move them away");
       }
     }
@@ -215,21 +215,21 @@ final class StoreFolder {
     return found;
   }
 
-  private static Set<String> titles(List<Family> families) {
+  private static Set<String> familyNames(List<Family> families) {
     return new TreeSet<>(families.stream().map(Family::title).toList());
   }
 
   private void checkFamilies(Set<String> found) throws StoreException {
-    Set<String> expected = titles(BridgeStore.FAMILIES);
+    Set<String> expected = familyNames(BridgeStore.FAMILIES);
     List<String> unknown = found.stream().filter(title -> !expected.contains(title)).toList();
     if (!unknown.isEmpty()) {
-      throw StoreFailures.newer("store " + folder, "it has the column families " + unknown);
+      throw StoreFailures.newerVersion("store " + folder, "it has the column families " + unknown);
     }
     if (!found.equals(expected)) {
       String difference =
           "it has the column families " + found + ", this version knows " + expected;
       throw refused(
-          "was written by another version of this program: " + difference, RUN_ITS_VERSION);
+          "was written by another version of this program: " + difference, REMEDY_OTHER_VERSION);
     }
   }
 
@@ -272,29 +272,30 @@ final class StoreFolder {
         database.get(JournalColumns.META, FORMAT_KEY).orElseThrow(() -> missing("format version"));
     int found = format.length == 1 ? format[0] & 0xff : -1;
     if (found > FORMAT) {
-      throw StoreFailures.newer(
+      throw StoreFailures.newerVersion(
           "store " + folder, "format version " + found + ", this program reads " + FORMAT);
     }
     if (found != FORMAT) {
       String version = found < 0 ? "unknown" : Integer.toString(found);
       throw refused(
-          "has format version " + version + ", this program reads " + FORMAT, RUN_ITS_VERSION);
+          "has format version " + version + ", this program reads " + FORMAT, REMEDY_OTHER_VERSION);
     }
     byte[] record =
         database.get(JournalColumns.META, IDENTITY_KEY).orElseThrow(() -> missing("identity"));
     StoreIdentity owner = decode(record, database, journal);
     if (!owner.rsm().equals(identity.rsm())) {
-      throw foreign("RSM " + owner.rsm(), "RSM " + identity.rsm());
+      throw wrongOwner("RSM " + owner.rsm(), "RSM " + identity.rsm());
     }
     if (!owner.key().equals(identity.key())) {
-      throw foreign("the replica with key " + owner.key(), "the one with key " + identity.key());
+      throw wrongOwner("the replica with key " + owner.key(), "the one with key " + identity.key());
     }
     return owner;
   }
 
-  private StoreException foreign(String owner, String here) {
+  private StoreException wrongOwner(String owner, String current) {
     return refused(
-        "belongs to " + owner + ", but this node is " + here, "Point each node to its own folder");
+        "belongs to " + owner + ", but this node is " + current,
+        "Point each node to its own folder");
   }
 
   private StoreException refused(String finding, String remedy) {
@@ -321,7 +322,7 @@ final class StoreFolder {
       throws StoreException {
     return database
         .reader(JournalColumns.META, IDENTITY_KEY, record)
-        .whole(
+        .decodeAll(
             journal,
             r -> {
               RsmId rsm = new RsmId(r.u64());

@@ -131,8 +131,8 @@ final class StoreMigration {
     return Files.exists(folder.resolve(name));
   }
 
-  private StoreException refused(String why) {
+  private StoreException refused(String reason) {
     return new StoreException(
-        "store " + folder + " cannot be migrated. " + why + "; nothing was changed");
+        "store " + folder + " cannot be migrated. " + reason + "; nothing was changed");
   }
 }

@@ -12,18 +12,19 @@ import java.util.List;
 public final class TextTable {
   private static final String GAP = "  ";
 
-  private final List<String> head;
+  private final List<String> titles;
   private final List<List<String>> rows = new ArrayList<>();
 
   /** Creates an empty table with the given column titles. */
-  public TextTable(List<String> head) {
-    this.head = List.copyOf(head);
+  public TextTable(List<String> titles) {
+    this.titles = List.copyOf(titles);
   }
 
   /** Adds a row, which must have one cell for each column. */
   public TextTable row(List<String> cells) {
-    if (cells.size() != head.size()) {
-      throw new IllegalArgumentException(cells.size() + " cells below " + head.size() + " titles");
+    if (cells.size() != titles.size()) {
+      throw new IllegalArgumentException(
+          cells.size() + " cells below " + titles.size() + " titles");
     }
     rows.add(List.copyOf(cells));
     return this;
@@ -38,10 +39,10 @@ public final class TextTable {
 
   /** Returns the formatted title line and rows, without trailing spaces. */
   public List<String> lines() {
-    int[] widths = new int[head.size()];
-    boolean[] numeric = new boolean[head.size()];
-    for (int column = 0; column < head.size(); column++) {
-      widths[column] = head.get(column).length();
+    int[] widths = new int[titles.size()];
+    boolean[] numeric = new boolean[titles.size()];
+    for (int column = 0; column < titles.size(); column++) {
+      widths[column] = titles.get(column).length();
       numeric[column] = !rows.isEmpty();
       for (List<String> row : rows) {
         widths[column] = Math.max(widths[column], row.get(column).length());
@@ -49,7 +50,7 @@ public final class TextTable {
       }
     }
     List<String> lines = new ArrayList<>();
-    lines.add(line(head, widths, numeric));
+    lines.add(line(titles, widths, numeric));
     rows.forEach(row -> lines.add(line(row, widths, numeric)));
     return lines;
   }

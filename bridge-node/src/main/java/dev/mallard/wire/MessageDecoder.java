@@ -41,7 +41,7 @@ final class MessageDecoder {
 
   PeerMessage read(WireReader frame) throws MalformedException {
     int type = frame.u8();
-    WireReader in = frame.part(frame.size("message length", 0, frame.remaining()));
+    WireReader in = frame.slice(frame.size("message length", 0, frame.remaining()));
     PeerMessage message = readContent(type, in);
     in.checkEnd("a message of type " + type);
     return message;
@@ -111,8 +111,8 @@ final class MessageDecoder {
     }
     RsmId rsm = in.rsm();
     ReplicaId called = new ReplicaId(in.rsm(), in.address());
-    Introduction said = new Introduction(rsm, called, readDomains(in));
-    return new PeerMessage.Hello(said, AttestationLayout.readSignature(in));
+    Introduction introduction = new Introduction(rsm, called, readDomains(in));
+    return new PeerMessage.Hello(introduction, AttestationLayout.readSignature(in));
   }
 
   private static List<SigningDomain> readDomains(WireReader in) throws MalformedException {

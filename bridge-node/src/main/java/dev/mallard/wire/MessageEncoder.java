@@ -60,11 +60,13 @@ final class MessageEncoder {
   }
 
   private static void writeHello(PeerMessage.Hello hello, WireWriter out) {
-    Introduction said = hello.said();
+    Introduction introduction = hello.said();
     out.i32(WireFormat.MAGIC).u8(WireFormat.VERSION_MIN);
-    out.rsm(said.rsm()).rsm(said.called().rsm()).address(said.called().key());
-    out.u8(said.signsFor().size());
-    said.signsFor().forEach(domain -> out.rsm(domain.chain()).address(domain.inbox()));
+    out.rsm(introduction.rsm())
+        .rsm(introduction.called().rsm())
+        .address(introduction.called().key());
+    out.u8(introduction.signsFor().size());
+    introduction.signsFor().forEach(domain -> out.rsm(domain.chain()).address(domain.inbox()));
     out.bytes(hello.signature().compact());
   }
 

@@ -15,16 +15,18 @@ public final class MessageSize {
       WireFormat.MESSAGE_PREFIX_BYTES + Integer.BYTES + 1;
 
   /** The size of a chain id followed by an address. */
-  private static final int PLACE_BYTES = Long.BYTES + BridgeAddress.ADDRESS_BYTES;
+  private static final int CHAIN_ADDRESS_BYTES = Long.BYTES + BridgeAddress.ADDRESS_BYTES;
 
   /** The size of a Hello without its signing domains. */
   private static final int HELLO_FIXED_BYTES =
-      FOREIGN_HELLO_BYTES + Long.BYTES + PLACE_BYTES + 1 + Signature.BYTES;
+      FOREIGN_HELLO_BYTES + Long.BYTES + CHAIN_ADDRESS_BYTES + 1 + Signature.BYTES;
 
-  static final int HELLO_BYTES_MAX = HELLO_FIXED_BYTES + Introduction.DOMAINS_MAX * PLACE_BYTES;
+  static final int HELLO_BYTES_MAX =
+      HELLO_FIXED_BYTES + Introduction.DOMAINS_MAX * CHAIN_ADDRESS_BYTES;
 
   /** The size of a contact without its endpoint. */
-  private static final int CONTACT_FIXED_BYTES = PLACE_BYTES + 2 + Long.BYTES + Signature.BYTES;
+  private static final int CONTACT_FIXED_BYTES =
+      CHAIN_ADDRESS_BYTES + 2 + Long.BYTES + Signature.BYTES;
 
   /** The size of a bundle message without its certificate and entries. */
   static final int BUNDLE_FIXED_BYTES =
@@ -47,7 +49,7 @@ public final class MessageSize {
   public static int bytes(PeerMessage message) {
     return switch (message) {
       case PeerMessage.Hello hello ->
-          HELLO_FIXED_BYTES + hello.said().signsFor().size() * PLACE_BYTES;
+          HELLO_FIXED_BYTES + hello.said().signsFor().size() * CHAIN_ADDRESS_BYTES;
       case PeerMessage.ForeignHello hello -> FOREIGN_HELLO_BYTES;
       case PeerMessage.AttestationMessage attestation ->
           WireFormat.MESSAGE_PREFIX_BYTES + AttestationLayout.BYTES + Signature.BYTES;
@@ -70,11 +72,11 @@ public final class MessageSize {
           WireFormat.MESSAGE_PREFIX_BYTES + 3 * Long.BYTES + Integer.BYTES;
       case PeerMessage.RenewMessage renew -> WireFormat.MESSAGE_PREFIX_BYTES + 4 * Long.BYTES;
       case PeerMessage.AskMessage ask -> WireFormat.MESSAGE_PREFIX_BYTES + 3 * Long.BYTES;
-      case PeerMessage.FactMessage told ->
+      case PeerMessage.FactMessage response ->
           WireFormat.MESSAGE_PREFIX_BYTES
               + 3 * Long.BYTES
               + 1
-              + told.facts().stream().mapToInt(MessageSize::bytes).sum();
+              + response.facts().stream().mapToInt(MessageSize::bytes).sum();
       case PeerMessage.ContactsMessage(var contacts) ->
           WireFormat.MESSAGE_PREFIX_BYTES
               + 2

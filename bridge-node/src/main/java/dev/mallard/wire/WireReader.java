@@ -20,7 +20,7 @@ final class WireReader {
 
   private final byte[] bytes;
   private final int end;
-  private int at;
+  private int position;
 
   WireReader(byte[] bytes) {
     this(bytes, 0, bytes.length);
@@ -28,18 +28,18 @@ final class WireReader {
 
   private WireReader(byte[] bytes, int from, int end) {
     this.bytes = bytes;
-    this.at = from;
+    this.position = from;
     this.end = end;
   }
 
   /** Returns a reader of the next {@code length} bytes, and advances this reader past them. */
-  WireReader part(int length) throws MalformedException {
+  WireReader slice(int length) throws MalformedException {
     int from = take(length);
     return new WireReader(bytes, from, from + length);
   }
 
   int remaining() {
-    return end - at;
+    return end - position;
   }
 
   int u8() throws MalformedException {
@@ -60,19 +60,19 @@ final class WireReader {
   }
 
   /** Reads a 32-bit length or count, which must be from {@code min} to {@code max}. */
-  int size(String what, int min, int max) throws MalformedException {
+  int size(String description, int min, int max) throws MalformedException {
     int value = i32();
     if (value < min || value > max) {
-      throw new MalformedException(what + " is " + value + ", not in " + min + ".." + max);
+      throw new MalformedException(description + " is " + value + ", not in " + min + ".." + max);
     }
     return value;
   }
 
   /** Reads a 64-bit number, which must be at least {@code min}. */
-  long atLeast(String what, long min) throws MalformedException {
+  long atLeast(String description, long min) throws MalformedException {
     long value = i64();
     if (value < min) {
-      throw new MalformedException(what + " is " + value + ", below " + min);
+      throw new MalformedException(description + " is " + value + ", below " + min);
     }
     return value;
   }
@@ -104,7 +104,7 @@ final class WireReader {
 
   /** Skips the remaining bytes, for content that only another wire version can decode. */
   void skipRest() {
-    at = end;
+    position = end;
   }
 
   /**
@@ -123,18 +123,18 @@ final class WireReader {
     return Bytes.wrap(copy(length));
   }
 
-  void checkEnd(String what) throws MalformedException {
-    if (at != end) {
-      throw new MalformedException((end - at) + " bytes too many after " + what);
+  void checkEnd(String description) throws MalformedException {
+    if (position != end) {
+      throw new MalformedException((end - position) + " bytes too many after " + description);
     }
   }
 
   private int take(int length) throws MalformedException {
-    if (length < 0 || length > end - at) {
-      throw new MalformedException(length + " bytes expected, " + (end - at) + " left");
+    if (length < 0 || length > end - position) {
+      throw new MalformedException(length + " bytes expected, " + (end - position) + " left");
     }
-    int from = at;
-    at += length;
+    int from = position;
+    position += length;
     return from;
   }
 }

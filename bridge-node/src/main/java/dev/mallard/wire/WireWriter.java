@@ -40,27 +40,27 @@ final class WireWriter {
   }
 
   WireWriter u8(int value) {
-    int at = room(1);
-    chunk[at] = (byte) value;
+    int offset = reserve(1);
+    chunk[offset] = (byte) value;
     return this;
   }
 
   WireWriter u16(int value) {
-    int at = room(2);
-    chunk[at] = (byte) (value >>> 8);
-    chunk[at + 1] = (byte) value;
+    int offset = reserve(2);
+    chunk[offset] = (byte) (value >>> 8);
+    chunk[offset + 1] = (byte) value;
     return this;
   }
 
   WireWriter i32(int value) {
-    int at = room(Integer.BYTES);
-    INTS.set(chunk, at, value);
+    int offset = reserve(Integer.BYTES);
+    INTS.set(chunk, offset, value);
     return this;
   }
 
   WireWriter i64(long value) {
-    int at = room(Long.BYTES);
-    LONGS.set(chunk, at, value);
+    int offset = reserve(Long.BYTES);
+    LONGS.set(chunk, offset, value);
     return this;
   }
 
@@ -77,14 +77,14 @@ final class WireWriter {
   }
 
   WireWriter hash(Hash32 hash) {
-    int at = room(Hash32.HASH_BYTES);
-    hash.copyTo(chunk, at);
+    int offset = reserve(Hash32.HASH_BYTES);
+    hash.copyTo(chunk, offset);
     return this;
   }
 
   WireWriter address(BridgeAddress address) {
-    int at = room(BridgeAddress.ADDRESS_BYTES);
-    address.copyTo(chunk, at);
+    int offset = reserve(BridgeAddress.ADDRESS_BYTES);
+    address.copyTo(chunk, offset);
     return this;
   }
 
@@ -94,8 +94,8 @@ final class WireWriter {
       endChunk();
       parts.add(array);
     } else {
-      int at = room(array.length);
-      System.arraycopy(array, 0, chunk, at, array.length);
+      int offset = reserve(array.length);
+      System.arraycopy(array, 0, chunk, offset, array.length);
     }
     return this;
   }
@@ -118,12 +118,12 @@ final class WireWriter {
    * Reserves {@code length} bytes in the current chunk, growing it if necessary, and returns their
    * offset.
    */
-  private int room(int length) {
+  private int reserve(int length) {
     if (chunk.length - used < length) {
       chunk = Arrays.copyOf(chunk, Math.max(chunk.length * 2, used + length));
     }
-    int at = used;
+    int offset = used;
     used += length;
-    return at;
+    return offset;
   }
 }

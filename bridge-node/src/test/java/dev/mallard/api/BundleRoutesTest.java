@@ -40,7 +40,7 @@ final class BundleRoutesTest {
   }
 
   @Test
-  void aPageSaysWhyTheNextBundleIsMissing() throws IOException {
+  void aPageReportsWhyTheNextBundleIsMissing() throws IOException {
     assertEquals(
         new BundlePage(List.of(FakeNodeView.BUNDLES.get(100)), BundlePage.Next.UNCERTIFIED),
         node.bundles(FakeNodeView.OUT, 100));

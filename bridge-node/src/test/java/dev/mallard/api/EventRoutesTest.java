@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class EventRoutesTest {
-  private static final EventLimits QUICK = new EventLimits(32, 60, 1, 2, 20, 100);
+  private static final EventLimits SHORT_LIMITS = new EventLimits(32, 60, 1, 2, 20, 100);
 
   @SuppressWarnings("NullAway.Init")
   private RestFixture rest;
@@ -47,7 +47,7 @@ final class EventRoutesTest {
   void start() throws IOException {
     rest =
         new RestFixture(
-            new ApiLimits(8 << 20, 30, 2_048, 8_192, 20_000, 40_000, 16, 64, 2, QUICK),
+            new ApiLimits(8 << 20, 30, 2_048, 8_192, 20_000, 40_000, 16, 64, 2, SHORT_LIMITS),
             new NodeConfig.Api("127.0.0.1", 0, Optional.empty()));
   }
 
@@ -108,7 +108,7 @@ final class EventRoutesTest {
   }
 
   @Test
-  void aMessageIsToldAtOnceAndAtEachChange() throws Exception {
+  void aMessageStreamSendsTheCurrentStateAndEachChange() throws Exception {
     put(7, MessageStage.SENT);
     try (Listener listener = listen("/v1/messages/1-2-7/events")) {
       assertEquals("sent", listener.message().getString("state"));
@@ -125,7 +125,7 @@ final class EventRoutesTest {
   }
 
   @Test
-  void oneThatNobodyKnowsYetIsWaitedFor() throws Exception {
+  void aStreamWaitsForAnUnknownMessage() throws Exception {
     try (Listener listener = listen("/v1/messages/1-2-8/events")) {
       assertEquals("unknown", listener.next("event: "));
       put(8, MessageStage.SENT);
@@ -134,7 +134,7 @@ final class EventRoutesTest {
   }
 
   @Test
-  void allChangesThatFitAreTold() throws Exception {
+  void aFilteredStreamSendsAllMatchingChanges() throws Exception {
     String sender = FakeMessageIndex.SENDER.toHexString();
     try (Listener all = listen("/v1/events");
         Listener own = listen("/v1/events?account=" + sender + "&stream=1-2");
@@ -157,7 +157,7 @@ final class EventRoutesTest {
    */
   @Test
   @Tag("G-4")
-  void whatIsTooMuchToTellIsCountedInOneEvent() throws Exception {
+  void excessChangesAreCountedInOneSkippedEvent() throws Exception {
     try (Listener listener = listen("/v1/events")) {
       // The server has registered the listener by now.
       assertEquals(200, rest.get("/v1/status").statusCode());
@@ -168,9 +168,9 @@ final class EventRoutesTest {
   }
 
   @Test
-  void whoWaitsForAStateToEndIsAnsweredThen() throws Exception {
+  void aLongPollReturnsWhenTheStateChanges() throws Exception {
     put(3, MessageStage.SENT);
-    CompletableFuture<HttpResponse<String>> waiting = ask("/v1/messages/1-2-3?while=sent");
+    CompletableFuture<HttpResponse<String>> waiting = getAsync("/v1/messages/1-2-3?while=sent");
     assertEquals(200, rest.get("/v1/messages/1-2-3").statusCode());
     assertFalse(waiting.isDone());
     put(3, MessageStage.HELD);
@@ -181,7 +181,7 @@ final class EventRoutesTest {
     assertEquals(400, rest.get("/v1/messages/1-2-3?while=gone").statusCode());
   }
 
-  private CompletableFuture<HttpResponse<String>> ask(String path) {
+  private CompletableFuture<HttpResponse<String>> getAsync(String path) {
     return CompletableFuture.supplyAsync(() -> {
       try {
         return rest.get(path);
@@ -192,7 +192,7 @@ final class EventRoutesTest {
   }
 
   @Test
-  void whoWaitsInVainIsAnsweredAfterAWhile() throws Exception {
+  void aLongPollReturnsTheUnchangedStateAfterItsTimeout() throws Exception {
     put(5, MessageStage.SENT);
     assertEquals("sent", rest.json("/v1/messages/1-2-5?while=sent").getString("state"));
     assertEquals(404, rest.get("/v1/messages/1-2-6?while=unknown").statusCode());
@@ -204,13 +204,14 @@ final class EventRoutesTest {
   @ParameterizedTest
   @CsvSource({"127.0.0.2, Accept: */*", "127.0.0.1, X-Forwarded-For: 203.0.113.1"})
   @Tag("G-4")
-  void aThousandStreamsKeepNobodyOut(String address, String header) throws Exception {
+  void aThousandStreamsOfOneClientDoNotEvictAnotherClient(String address, String header)
+      throws Exception {
     List<Socket> greedy = new ArrayList<>();
-    Socket patient = new Socket();
-    patient.bind(new InetSocketAddress(address, 0));
-    patient.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), rest.port()));
-    patient.setSoTimeout(20_000);
-    try (Listener honest = new Listener(patient, "/v1/events")) {
+    Socket honestSocket = new Socket();
+    honestSocket.bind(new InetSocketAddress(address, 0));
+    honestSocket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), rest.port()));
+    honestSocket.setSoTimeout(20_000);
+    try (Listener honest = new Listener(honestSocket, "/v1/events")) {
       for (int i = 0; i < 1_000; i++) {
         greedy.add(rest.connect());
         greedy
@@ -232,11 +233,12 @@ final class EventRoutesTest {
 
   @Test
   @Tag("G-4")
-  void whoNeverReadsIsCutOff() throws Exception {
-    try (Socket deaf = new Socket()) {
-      deaf.setReceiveBufferSize(1_024);
-      deaf.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), rest.port()));
-      deaf.getOutputStream()
+  void aClientThatNeverReadsIsDisconnected() throws Exception {
+    try (Socket nonReader = new Socket()) {
+      nonReader.setReceiveBufferSize(1_024);
+      nonReader.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), rest.port()));
+      nonReader
+          .getOutputStream()
           .write(
               "GET /v1/events HTTP/1.1\r\nHost: localhost\r\n\r\n"
                   .getBytes(StandardCharsets.ISO_8859_1));
@@ -256,7 +258,7 @@ final class EventRoutesTest {
         for (int index = 1; index <= 100; index++) {
           put(index, last);
         }
-        isOpen = isOpen(deaf);
+        isOpen = isOpen(nonReader);
       }
       assertFalse(isOpen, "still open after a minute of events that nobody takes");
       assertEquals(200, rest.get("/v1/status").statusCode());
@@ -274,13 +276,13 @@ final class EventRoutesTest {
 
   /** Without status 204 a browser would keep reconnecting and receiving the same final event. */
   @Test
-  void afterTheLastEventABrowserIsToldToStayAway() throws Exception {
+  void reconnectingAfterTheFinalEventReturnsNoContent() throws Exception {
     FakeWriter writer = new FakeWriter();
-    EventStream stream = EventStream.of(writer, new MessageId(FakeNodeView.OUT, 1), QUICK);
+    EventStream stream = EventStream.of(writer, new MessageId(FakeNodeView.OUT, 1), SHORT_LIMITS);
     put(1, MessageStage.RECEIPT);
     var message = rest.view().index().find(FakeNodeView.OUT, 1).orElseThrow();
     MessageJson json = MessageJson.of(message, rest.view(), new FakeGuide());
-    stream.onLook(Optional.of(new Watcher.Look(message, json, Bytes.of(1))));
+    stream.onUpdate(Optional.of(new Watcher.MessageSnapshot(message, json, Bytes.of(1))));
     assertTrue(writer.hasEnded);
     assertFalse(stream.isWaiting());
     HttpResponse<String> again =
@@ -295,7 +297,7 @@ final class EventRoutesTest {
     public void send(Response response) {}
 
     @Override
-    public void tell(Bytes event) {}
+    public void sendEvent(Bytes event) {}
 
     @Override
     public void end() {

@@ -19,12 +19,12 @@ final class FakeDetails {
   static final long REORGED = 2;
 
   static final long UNKNOWN = 3;
-  static final long CHAIN_AWAY = 4;
+  static final long CHAIN_UNREACHABLE = 4;
 
   private FakeDetails() {}
 
   static Optional<MessageDetails> read(MessageId id) throws IOException {
-    if (id.index() == CHAIN_AWAY) {
+    if (id.index() == CHAIN_UNREACHABLE) {
       throw new IOException("http://secret:8545 is unreachable");
     }
     Bytes payload = FakeMessageIndex.TRANSFER.head();

@@ -42,31 +42,31 @@ public final class FakeGuide implements BridgeGuide {
           Optional.of("Duck Coin"),
           Optional.of(URI.create("https://scan.example")));
 
-  private final List<QuoteRequest> asked = new ArrayList<>();
+  private final List<QuoteRequest> quoteRequests = new ArrayList<>();
   private int deployments;
-  private boolean isAway;
-  private final CountDownLatch slow = new CountDownLatch(1);
+  private boolean isUnreachable;
+  private final CountDownLatch quoteLatch = new CountDownLatch(1);
   private volatile boolean isSlow;
 
-  synchronized List<QuoteRequest> asked() {
-    return List.copyOf(asked);
+  synchronized List<QuoteRequest> quoteRequests() {
+    return List.copyOf(quoteRequests);
   }
 
   synchronized int deployments() {
     return deployments;
   }
 
-  /** Makes quotes from the local chain block until {@link #answer} is called. */
-  void beSlow() {
+  /** Makes quotes from the local chain block until {@link #releaseQuotes} is called. */
+  void blockLocalQuotes() {
     isSlow = true;
   }
 
-  void answer() {
-    slow.countDown();
+  void releaseQuotes() {
+    quoteLatch.countDown();
   }
 
-  synchronized void goAway() {
-    isAway = true;
+  synchronized void becomeUnreachable() {
+    isUnreachable = true;
   }
 
   /** Returns the chain file of one of the two fake chains. */
@@ -102,14 +102,18 @@ public final class FakeGuide implements BridgeGuide {
   @Override
   public synchronized BridgeDirectory deployment() {
     deployments++;
-    BridgeDirectory.Place home = new BridgeDirectory.Place(FakeNodeView.LOCAL, BridgeAddress.ZERO);
-    BridgeDirectory.Place there = new BridgeDirectory.Place(FakeNodeView.REMOTE, CONTRACT);
+    BridgeDirectory.ChainAddress origin =
+        new BridgeDirectory.ChainAddress(FakeNodeView.LOCAL, BridgeAddress.ZERO);
+    BridgeDirectory.ChainAddress wrapped =
+        new BridgeDirectory.ChainAddress(FakeNodeView.REMOTE, CONTRACT);
     List<BridgeDirectory.Token> tokens =
-        List.of(new BridgeDirectory.Token("C1", "Coin of chain 1", 18, home, List.of(home, there)));
+        List.of(
+            new BridgeDirectory.Token(
+                "C1", "Coin of chain 1", 18, origin, List.of(origin, wrapped)));
     return new BridgeDirectory(
         chains().stream().map(id -> QuoteService.describe(chain(id), tokens)).toList(),
         tokens,
-        !isAway,
+        !isUnreachable,
         Map.of("outbox", "[]", "inbox", "[]", "bridge", "[{\"type\":\"error\"}]"));
   }
 
@@ -133,10 +137,10 @@ public final class FakeGuide implements BridgeGuide {
 
   @Override
   public Quote quote(QuoteRequest request) throws IOException {
-    note(request);
+    recordRequest(request);
     if (isSlow && request.from().equals(FakeNodeView.LOCAL)) {
       try {
-        slow.await();
+        quoteLatch.await();
       } catch (InterruptedException stopped) {
         throw new IOException(stopped);
       }
@@ -151,11 +155,11 @@ public final class FakeGuide implements BridgeGuide {
         List.of(new Quote.Warning("limit", "It waits.", "Send less.", false)));
   }
 
-  private synchronized void note(QuoteRequest request) throws IOException {
-    if (isAway) {
+  private synchronized void recordRequest(QuoteRequest request) throws IOException {
+    if (isUnreachable) {
       throw new IOException("http://secret:8545 is away");
     }
-    asked.add(request);
+    quoteRequests.add(request);
   }
 
   @Override

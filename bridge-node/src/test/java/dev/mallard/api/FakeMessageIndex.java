@@ -93,8 +93,8 @@ final class FakeMessageIndex implements MessageIndex {
   }
 
   @Override
-  public void tellChangesTo(Consumer<List<Change>> hearer) {
-    listener = hearer;
+  public void setChangeListener(Consumer<List<Change>> newListener) {
+    listener = newListener;
   }
 
   private synchronized void put(
@@ -134,7 +134,7 @@ final class FakeMessageIndex implements MessageIndex {
                 times)));
   }
 
-  void breakDown() {
+  void failReads() {
     broken = true;
   }
 
@@ -196,14 +196,14 @@ final class FakeMessageIndex implements MessageIndex {
     onRead(gate);
     onRead(searchGate);
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(searchMillis));
-    int from = query.before().map(FakeMessageIndex::place).orElse(0);
-    List<MessageRecord> fitting;
+    int from = query.before().map(FakeMessageIndex::offsetOf).orElse(0);
+    List<MessageRecord> matching;
     synchronized (this) {
-      fitting = records.reversed().stream().filter(r -> isWanted(query, r)).toList();
+      matching = records.reversed().stream().filter(r -> matches(query, r)).toList();
     }
-    int to = Math.min(fitting.size(), from + query.limit());
-    Optional<String> next = to < fitting.size() ? Optional.of("p" + to) : Optional.empty();
-    return new Page(fitting.subList(from, to), next);
+    int to = Math.min(matching.size(), from + query.limit());
+    Optional<String> next = to < matching.size() ? Optional.of("p" + to) : Optional.empty();
+    return new Page(matching.subList(from, to), next);
   }
 
   private void onRead(CountDownLatch latch) throws StoreException {
@@ -217,17 +217,17 @@ final class FakeMessageIndex implements MessageIndex {
     }
   }
 
-  private static int place(String before) {
+  private static int offsetOf(String before) {
     if (!before.matches("p[0-9]{1,6}")) {
       throw new IllegalArgumentException("no page returned that");
     }
     return Integer.parseInt(before.substring(1));
   }
 
-  private static boolean isWanted(MessageQuery query, MessageRecord record) {
+  private static boolean matches(MessageQuery query, MessageRecord record) {
     return query.stream().map(record.stream()::equals).orElse(true)
         && query.sender().map(record.sender()::equals).orElse(true)
-        && query.party().map(party -> party.isOf(record)).orElse(true)
+        && query.party().map(party -> party.matches(record)).orElse(true)
         && query.account().map(TRANSFER.accounts()::contains).orElse(true)
         && query
             .transaction()

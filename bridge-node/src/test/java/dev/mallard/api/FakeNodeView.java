@@ -44,12 +44,12 @@ public final class FakeNodeView implements NodeView {
   static final StreamId OUT = new StreamId(LOCAL, REMOTE);
   static final StreamId IN = new StreamId(REMOTE, LOCAL);
   static final FakeStream BUNDLES = new FakeStream(100);
-  static final NodeStatus.Health SICK =
+  static final NodeStatus.Health FAILED_CHECK =
       new NodeStatus.Health(
           "chain", false, "the newest block is 90 s old", "look at the chain's RPC");
 
   private static final String RPC = "http://127.0.0.1:8545";
-  private static final Overdue LATE =
+  private static final Overdue OVERDUE_MESSAGE =
       new Overdue(
           OUT,
           75_000,
@@ -62,8 +62,8 @@ public final class FakeNodeView implements NodeView {
   private volatile List<EndpointStatus> endpoints =
       List.of(new EndpointStatus(RPC, EndpointStatus.State.HEALTHY, true, ""));
   private final FakeMessageIndex index = new FakeMessageIndex();
-  private volatile boolean sick;
-  private volatile boolean faulty;
+  private volatile boolean isUnhealthy;
+  private volatile boolean isStatusFailing;
   private volatile String outgoingHalt = "";
   private volatile String incomingHalt = "";
 
@@ -71,17 +71,17 @@ public final class FakeNodeView implements NodeView {
   public void halt(String outgoing, String incoming) {
     outgoingHalt = outgoing;
     incomingHalt = incoming;
-    sick = !outgoing.isEmpty() || !incoming.isEmpty();
+    isUnhealthy = !outgoing.isEmpty() || !incoming.isEmpty();
   }
 
   /** Makes one health check fail. */
-  public void becomeSick() {
-    sick = true;
+  public void becomeUnhealthy() {
+    isUnhealthy = true;
   }
 
   /** Sets whether a message of the outgoing stream is overdue. */
   public void setOverdue(boolean isOverdue) {
-    overdue = isOverdue ? List.of(LATE) : List.of();
+    overdue = isOverdue ? List.of(OVERDUE_MESSAGE) : List.of();
   }
 
   /** Adds a faulty endpoint whose URL differs from the first one only in its credentials. */
@@ -92,7 +92,7 @@ public final class FakeNodeView implements NodeView {
             new EndpointStatus(RPC, EndpointStatus.State.WRONG_CHAIN, false, "it serves chain 9"));
   }
 
-  void keepNoEndpointStates() {
+  void clearEndpointStates() {
     endpoints = List.of();
   }
 
@@ -107,8 +107,8 @@ public final class FakeNodeView implements NodeView {
   }
 
   /** Makes every later call of {@link #status} throw, to simulate a bug in the node. */
-  void becomeFaulty() {
-    faulty = true;
+  void makeStatusThrow() {
+    isStatusFailing = true;
   }
 
   FakeMessageIndex index() {
@@ -135,11 +135,12 @@ public final class FakeNodeView implements NodeView {
 
   @Override
   public NodeStatus status() {
-    if (faulty) {
+    if (isStatusFailing) {
       throw new IllegalStateException("secret inside");
     }
-    NodeStatus.Health well = new NodeStatus.Health("store", true, "all commits durable", "");
-    List<NodeStatus.Health> health = new ArrayList<>(sick ? List.of(well, SICK) : List.of(well));
+    NodeStatus.Health passedCheck = new NodeStatus.Health("store", true, "all commits durable", "");
+    List<NodeStatus.Health> health =
+        new ArrayList<>(isUnhealthy ? List.of(passedCheck, FAILED_CHECK) : List.of(passedCheck));
     overdue.forEach(late -> health.add(late.notice()));
     return new NodeStatus(
         new NodeStatus.Identity(
@@ -230,7 +231,7 @@ public final class FakeNodeView implements NodeView {
 
   @Override
   public String waitsOn(MessageRecord message) {
-    return message.fate().has(MessageStage.RECEIPT)
+    return message.status().has(MessageStage.RECEIPT)
         ? ""
         : "the next ack of 2/0 (127.0.0.1:7000); here: 0x12 has 5 wei";
   }

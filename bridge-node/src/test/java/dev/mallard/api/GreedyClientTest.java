@@ -59,7 +59,7 @@ final class GreedyClientTest {
         "GET / HTTP/1.1\r\n\r\n",
         "GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n",
       })
-  void theServerOutlivesThem(String request) throws Exception {
+  void theServerSurvivesPipelinedRequestsWithinItsMemoryLimit(String request) throws Exception {
     ByteBuffer bytes =
         ByteBuffer.wrap(request.repeat(REQUESTS_AT_ONCE).getBytes(StandardCharsets.ISO_8859_1));
     List<SocketChannel> greedy = new ArrayList<>();
@@ -73,7 +73,7 @@ final class GreedyClientTest {
         greedy.forEach(client -> push(client, bytes.duplicate()));
       }
       assertTrue(server.isAlive(), "the server has died");
-      assertEquals("HTTP/1.1 200 OK", ask());
+      assertEquals("HTTP/1.1 200 OK", probeLiveness());
       int peakKib = SmallHeap.peakKib(server.pid());
       assertTrue(peakKib < SmallHeap.RESIDENT_KIB_MAX, peakKib + " KiB");
     } finally {
@@ -91,7 +91,7 @@ final class GreedyClientTest {
     }
   }
 
-  private String ask() throws IOException {
+  private String probeLiveness() throws IOException {
     try (Socket honest = new Socket(InetAddress.getLoopbackAddress(), port)) {
       honest.setSoTimeout(20_000);
       honest

@@ -9,8 +9,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.mallard.api.http.ApiLimits;
-import dev.mallard.api.http.Call;
 import dev.mallard.api.http.EventLimits;
+import dev.mallard.api.http.SingleRequestConnection;
 import dev.mallard.api.query.IndexReads;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonObject;
@@ -38,20 +38,29 @@ final class HostileClientTest {
   private static final String HOST = "Host: 127.0.0.1\r\n";
 
   /** Starts a server with limits low enough for a test to reach quickly. */
-  private static RestFixture tight() throws IOException {
+  private static RestFixture startWithLowLimits() throws IOException {
     return new RestFixture(
         new ApiLimits(
-            8 * Call.BYTES, 1, 2_048, 8_192, 20, 40, 16, 4, 2, new EventLimits(4, 5, 1, 1, 20, 4)),
+            8 * SingleRequestConnection.BYTES,
+            1,
+            2_048,
+            8_192,
+            20,
+            40,
+            16,
+            4,
+            2,
+            new EventLimits(4, 5, 1, 1, 20, 4)),
         "127.0.0.1",
         Optional.empty());
   }
 
-  private static int status(String answer) {
-    return Integer.parseInt(answer.substring(9, 12));
+  private static int status(String response) {
+    return Integer.parseInt(response.substring(9, 12));
   }
 
-  private static String body(String answer) {
-    return answer.substring(answer.indexOf("\r\n\r\n") + 4);
+  private static String body(String response) {
+    return response.substring(response.indexOf("\r\n\r\n") + 4);
   }
 
   @ParameterizedTest
@@ -68,23 +77,24 @@ final class HostileClientTest {
         "//",
         "/%2e%2e/"
       })
-  void pathsThatLeadElsewhereLeadNowhere(String target) throws Exception {
-    try (RestFixture rest = tight()) {
-      String answer =
+  void pathTraversalAndUnknownPathsAreRefused(String target) throws Exception {
+    try (RestFixture rest = startWithLowLimits()) {
+      String response =
           rest.raw("GET " + target + " HTTP/1.1\r\n" + HOST + "Connection: close\r\n\r\n");
-      assertTrue(status(answer) == 404 || status(answer) == 400, answer);
-      assertFalse(new JsonObject(body(answer)).getString("remedy").isBlank(), answer);
+      assertTrue(status(response) == 404 || status(response) == 400, response);
+      assertFalse(new JsonObject(body(response)).getString("remedy").isBlank(), response);
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"POST", "PUT", "DELETE", "PATCH", "OPTIONS", "TRACE", "BREW"})
-  void everythingIsReadOnly(String method) throws Exception {
-    try (RestFixture rest = tight()) {
-      String answer =
+  void methodsOtherThanGetAndHeadAreRefused(String method) throws Exception {
+    try (RestFixture rest = startWithLowLimits()) {
+      String response =
           rest.raw(method + " /v1/status HTTP/1.1\r\n" + HOST + "Connection: close\r\n\r\n");
-      assertEquals(405, status(answer), answer);
-      assertTrue(answer.toLowerCase(java.util.Locale.ROOT).contains("allow: get, head"), answer);
+      assertEquals(405, status(response), response);
+      assertTrue(
+          response.toLowerCase(java.util.Locale.ROOT).contains("allow: get, head"), response);
     }
   }
 
@@ -95,16 +105,16 @@ final class HostileClientTest {
         "Transfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n0\r\n\r\n",
         "Content-Length: 99999999999\r\n\r\n"
       })
-  void noBodyIsTaken(String rest) throws Exception {
-    try (RestFixture server = tight()) {
-      String answer = server.raw("GET /v1/status HTTP/1.1\r\n" + HOST + rest);
-      assertEquals(413, status(answer), answer);
+  void requestBodiesAreRefused(String rest) throws Exception {
+    try (RestFixture server = startWithLowLimits()) {
+      String response = server.raw("GET /v1/status HTTP/1.1\r\n" + HOST + rest);
+      assertEquals(413, status(response), response);
     }
   }
 
   @Test
   void hugeUrlsAndHeadersAreRefused() throws Exception {
-    try (RestFixture rest = tight()) {
+    try (RestFixture rest = startWithLowLimits()) {
       String url =
           rest.raw("GET /v1/messages/" + "1".repeat(5_000) + " HTTP/1.1\r\n" + HOST + "\r\n");
       assertEquals(414, status(url), url);
@@ -123,17 +133,17 @@ final class HostileClientTest {
         "GET / HTTP/9.9\r\n\r\n",
         "\u0016\u0003\u0001\u0002\r\n\r\n"
       })
-  void whatIsNoHttpIsRefusedOrCutOff(String bytes) throws Exception {
-    try (RestFixture rest = tight()) {
-      String answer = rest.raw(bytes);
-      assertTrue(answer.isEmpty() || status(answer) >= 400, answer);
+  void malformedHttpIsRefusedOrDisconnected(String bytes) throws Exception {
+    try (RestFixture rest = startWithLowLimits()) {
+      String response = rest.raw(bytes);
+      assertTrue(response.isEmpty() || status(response) >= 400, response);
       assertEquals(200, rest.get("/health/live").statusCode(), "the server goes on");
     }
   }
 
   @Test
-  void aClientThatTricklesBytesIsCutOff() throws Exception {
-    try (RestFixture rest = tight();
+  void aClientThatTricklesBytesIsDisconnected() throws Exception {
+    try (RestFixture rest = startWithLowLimits();
         Socket slow = rest.connect()) {
       byte[] start =
           ("GET /v1/status HTTP/1.1\r\n" + HOST + "X: ").getBytes(StandardCharsets.ISO_8859_1);
@@ -164,19 +174,20 @@ final class HostileClientTest {
   }
 
   @Test
-  void slowClientsKeepNobodyOut() throws Exception {
+  void slowConnectionsDoNotLockOutOtherClients() throws Exception {
     try (RestFixture rest = new RestFixture()) {
       List<Socket> slow = new ArrayList<>();
-      try (Socket patient = new Socket()) {
-        patient.bind(new InetSocketAddress("127.0.0.2", 0));
-        patient.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), rest.port()));
+      try (Socket otherClient = new Socket()) {
+        otherClient.bind(new InetSocketAddress("127.0.0.2", 0));
+        otherClient.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), rest.port()));
         for (int i = 0; i < 300; i++) {
           slow.add(rest.connect());
           write(slow.getLast(), "GET /v1/status HTTP/1.1\r\nX: ");
         }
         assertEquals(200, rest.get("/v1/status").statusCode());
-        write(patient, "GET /v1/status HTTP/1.1\r\n" + HOST + "\r\n");
-        assertEquals('H', patient.getInputStream().read(), "older, but not of the greedy client");
+        write(otherClient, "GET /v1/status HTTP/1.1\r\n" + HOST + "\r\n");
+        assertEquals(
+            'H', otherClient.getInputStream().read(), "older, but not of the greedy client");
       } finally {
         for (Socket socket : slow) {
           socket.close();
@@ -190,12 +201,12 @@ final class HostileClientTest {
   }
 
   @Test
-  void aConnectionAnswersOneRequest() throws Exception {
-    try (RestFixture rest = tight()) {
+  void aConnectionServesOnlyOneRequest() throws Exception {
+    try (RestFixture rest = startWithLowLimits()) {
       String request = "GET /health/live HTTP/1.1\r\n" + HOST + "\r\n";
-      String answers = rest.raw(request.repeat(100));
-      assertEquals(200, status(answers), answers);
-      assertEquals("{\"live\":true}", body(answers), "and no second answer");
+      String responses = rest.raw(request.repeat(100));
+      assertEquals(200, status(responses), responses);
+      assertEquals("{\"live\":true}", body(responses), "and no second answer");
     }
   }
 
@@ -206,10 +217,10 @@ final class HostileClientTest {
         "Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n",
         "Expect: 100-continue\r\n"
       })
-  void wishesForAnotherProtocolAreIgnored(String headers) throws Exception {
-    try (RestFixture rest = tight()) {
-      String answer = rest.raw("GET /health/live HTTP/1.1\r\n" + HOST + headers + "\r\n");
-      assertEquals(200, status(answer), answer);
+  void upgradeAndExpectHeadersAreIgnored(String headers) throws Exception {
+    try (RestFixture rest = startWithLowLimits()) {
+      String response = rest.raw("GET /health/live HTTP/1.1\r\n" + HOST + headers + "\r\n");
+      assertEquals(200, status(response), response);
     }
   }
 
@@ -229,18 +240,18 @@ final class HostileClientTest {
         "http://[::1",
         "/v1/status?" + "a=1&a=1&a=1&a=1&a=1&a=1&a=1&a=1&a=1&a=1&a=1&a=1&a=1&a=1&a=1&a=1&a=1"
       })
-  void whatCannotBeReadIsTheClientsFaultAndNotLogged(String target) throws Exception {
-    try (RestFixture rest = tight();
+  void aMalformedUrlIsAClientErrorAndIsNotLogged(String target) throws Exception {
+    try (RestFixture rest = startWithLowLimits();
         LogProbe log = new LogProbe()) {
-      String answer = rest.raw("GET " + target + " HTTP/1.1\r\n" + HOST + "\r\n");
-      assertTrue(status(answer) == 400 || status(answer) == 404, answer);
+      String response = rest.raw("GET " + target + " HTTP/1.1\r\n" + HOST + "\r\n");
+      assertTrue(status(response) == 400 || status(response) == 404, response);
       assertEquals(List.of(), log.lines());
     }
   }
 
   @Test
-  void whoHangsUpIsNotLogged() throws Exception {
-    try (RestFixture rest = tight();
+  void aClientDisconnectIsNotLogged() throws Exception {
+    try (RestFixture rest = startWithLowLimits();
         LogProbe log = new LogProbe()) {
       for (String start : List.of("", "GET", "GET / HTTP/1.1\r\n", "GET / HTTP/1.1\r\n\r\n")) {
         try (Socket socket = rest.connect()) {
@@ -275,8 +286,8 @@ final class HostileClientTest {
   }
 
   @Test
-  void aClientThatAsksTooFastIsToldWhenToComeBack() throws Exception {
-    try (RestFixture rest = tight()) {
+  void aRateLimitedClientGetsRetryAfter() throws Exception {
+    try (RestFixture rest = startWithLowLimits()) {
       Optional<HttpResponse<String>> refused = Optional.empty();
       for (int i = 0; i < 2_000 && refused.isEmpty(); i++) {
         HttpResponse<String> response = rest.get("/v1/streams");
@@ -288,7 +299,7 @@ final class HostileClientTest {
   }
 
   @Test
-  void slowReadsNeitherPileUpNorHoldTheRestBack() throws Exception {
+  void slowReadsAreBoundedAndDoNotBlockTheEventLoop() throws Exception {
     CountDownLatch latch = new CountDownLatch(1);
     // The memory limit leaves capacity for spare connections, because the client repeats the
     // request of an evicted connection.
@@ -298,19 +309,19 @@ final class HostileClientTest {
         ExecutorService clients = Executors.newFixedThreadPool(6)) {
       rest.view().index().add(FakeNodeView.OUT, 1, MessageStage.SENT, Optional.empty());
       rest.view().index().holdReads(latch);
-      List<Future<Integer>> answers = new ArrayList<>();
+      List<Future<Integer>> responses = new ArrayList<>();
       for (int i = 0; i < 6; i++) {
-        answers.add(clients.submit(() -> rest.get("/v1/messages").statusCode()));
+        responses.add(clients.submit(() -> rest.get("/v1/messages").statusCode()));
       }
       long deadline = System.nanoTime() + 10_000_000_000L;
-      while (answers.stream().filter(Future::isDone).count() < 2
+      while (responses.stream().filter(Future::isDone).count() < 2
           && System.nanoTime() - deadline < 0) {
         assertEquals(200, rest.get("/health/live").statusCode(), "the event loop is free");
       }
       latch.countDown();
       List<Integer> statuses = new ArrayList<>();
-      for (Future<Integer> answer : answers) {
-        statuses.add(answer.get());
+      for (Future<Integer> response : responses) {
+        statuses.add(response.get());
       }
       statuses.sort(null);
       assertEquals(List.of(200, 200, 200, 200, 503, 503), statuses);
@@ -323,21 +334,21 @@ final class HostileClientTest {
   void slowReadsOfOneClientDoNotHoldUpAnother() throws Exception {
     CountDownLatch latch = new CountDownLatch(1);
     try (RestFixture rest = new RestFixture();
-        Socket stranger = new Socket()) {
+        Socket otherClient = new Socket()) {
       rest.view().index().add(FakeNodeView.OUT, 1, MessageStage.SENT, Optional.empty());
       rest.view().index().holdSearches(latch);
       List<Socket> greedy = new ArrayList<>();
       for (int i = 0; i < 10; i++) {
         greedy.add(rest.connect());
-        ask(greedy.getLast(), "/v1/messages?state=sent");
+        sendGet(greedy.getLast(), "/v1/messages?state=sent");
       }
       // The server has received all ten requests by now.
       assertEquals(200, rest.get("/v1/status").statusCode());
-      stranger.bind(new InetSocketAddress("127.0.0.2", 0));
-      stranger.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), rest.port()));
-      stranger.setSoTimeout(20_000);
-      ask(stranger, "/v1/messages/1-2-1");
-      assertEquals("HTTP/1.1 200 OK", firstLine(stranger));
+      otherClient.bind(new InetSocketAddress("127.0.0.2", 0));
+      otherClient.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), rest.port()));
+      otherClient.setSoTimeout(20_000);
+      sendGet(otherClient, "/v1/messages/1-2-1");
+      assertEquals("HTTP/1.1 200 OK", firstLine(otherClient));
       latch.countDown();
       for (Socket socket : greedy) {
         assertEquals("HTTP/1.1 200 OK", firstLine(socket), "each in its turn");
@@ -350,24 +361,24 @@ final class HostileClientTest {
 
   @Test
   @Tag("G-4")
-  void slowReadsOfOneClientTakeAPartOfOneCore() throws Exception {
+  void slowReadsOfOneClientUseOnlyAFractionOfOneCore() throws Exception {
     try (RestFixture rest = new RestFixture();
         ExecutorService clients = Executors.newFixedThreadPool(10)) {
       rest.view().index().slowSearches(10);
       long began = System.nanoTime();
-      List<Future<Integer>> answers = new ArrayList<>();
+      List<Future<Integer>> responses = new ArrayList<>();
       for (int i = 0; i < 10; i++) {
-        answers.add(clients.submit(() -> rest.get("/v1/messages?state=sent").statusCode()));
+        responses.add(clients.submit(() -> rest.get("/v1/messages?state=sent").statusCode()));
       }
-      for (Future<Integer> answer : answers) {
-        assertEquals(200, answer.get());
+      for (Future<Integer> response : responses) {
+        assertEquals(200, response.get());
       }
       long millis = (System.nanoTime() - began) / 1_000_000;
       assertTrue(millis >= 9 * 10 * (1 + IndexReads.PAUSE_FACTOR), () -> millis + " ms");
     }
   }
 
-  private static void ask(Socket socket, String path) throws IOException {
+  private static void sendGet(Socket socket, String path) throws IOException {
     socket
         .getOutputStream()
         .write(
@@ -380,8 +391,8 @@ final class HostileClientTest {
   }
 
   @Test
-  void answersCannotBeUsedByWebPages() throws Exception {
-    try (RestFixture rest = tight()) {
+  void responsesCannotBeUsedByOtherOrigins() throws Exception {
+    try (RestFixture rest = startWithLowLimits()) {
       HttpResponse<String> response = rest.get("/v1/status", "Origin", "https://evil.example");
       assertEquals(Optional.empty(), response.headers().firstValue("Access-Control-Allow-Origin"));
       assertEquals(
@@ -404,20 +415,21 @@ final class HostileClientTest {
         "",
         "Host: \r\n"
       })
-  void aLoopbackServerAnswersLoopbackNamesOnly(String host) throws Exception {
-    try (RestFixture rest = tight()) {
-      String answer = rest.raw("GET /v1/status HTTP/1.1\r\n" + host + "Connection: close\r\n\r\n");
-      assertTrue(status(answer) == 421 || status(answer) == 400, answer);
+  void aLoopbackServerRefusesOtherHostNames(String host) throws Exception {
+    try (RestFixture rest = startWithLowLimits()) {
+      String response =
+          rest.raw("GET /v1/status HTTP/1.1\r\n" + host + "Connection: close\r\n\r\n");
+      assertTrue(status(response) == 421 || status(response) == 400, response);
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"localhost", "LOCALHOST:1", "127.0.0.1:99", "[::1]:80"})
   void loopbackNamesAreServed(String host) throws Exception {
-    try (RestFixture rest = tight()) {
-      String answer =
+    try (RestFixture rest = startWithLowLimits()) {
+      String response =
           rest.raw("GET /v1/status HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n");
-      assertEquals(200, status(answer), answer);
+      assertEquals(200, status(response), response);
     }
   }
 }

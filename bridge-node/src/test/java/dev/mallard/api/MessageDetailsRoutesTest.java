@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class MessageDetailsRoutesTest {
   private static RestFixture withMessages() throws Exception {
     RestFixture rest = new RestFixture();
-    for (long index = 1; index <= FakeDetails.CHAIN_AWAY; index++) {
+    for (long index = 1; index <= FakeDetails.CHAIN_UNREACHABLE; index++) {
       rest.view()
           .index()
           .add(FakeNodeView.OUT, index, MessageStage.EXECUTED, Optional.of(Outcome.FAILED));
@@ -32,7 +32,7 @@ final class MessageDetailsRoutesTest {
   }
 
   @Test
-  void detailsNamePayloadGasFeeAndTheRetryDeadline() throws Exception {
+  void detailsIncludePayloadGasFeeAndRetryDeadline() throws Exception {
     try (RestFixture rest = withMessages()) {
       JsonObject details = rest.json("/v1/messages/1-2-1/details");
       assertEquals(FakeMessageIndex.TRANSFER.head().toHexString(), details.getString("payload"));
@@ -50,14 +50,14 @@ final class MessageDetailsRoutesTest {
       String path = "/v1/messages/1-2-";
       assertProblem(rest, path + FakeDetails.REORGED + "/details", 404, "no-details-yet");
       assertProblem(rest, path + FakeDetails.UNKNOWN + "/details", 404, "no-details-yet");
-      assertProblem(rest, path + FakeDetails.CHAIN_AWAY + "/details", 503, "chain-away");
+      assertProblem(rest, path + FakeDetails.CHAIN_UNREACHABLE + "/details", 503, "chain-away");
       assertProblem(rest, path + "99/details", 404, "no-such-message");
       assertProblem(rest, path + "x/details", 400, "bad-parameter");
     }
   }
 
   @Test
-  void aSearchTellsSenderFromRecipient() throws Exception {
+  void aSearchDistinguishesSenderFromRecipient() throws Exception {
     try (RestFixture rest = withMessages()) {
       String path = "/v1/messages/search?account=" + FakeMessageIndex.ACCOUNT;
       assertEquals(4, rest.json(path).getJsonArray("messages").size());

@@ -65,7 +65,7 @@ final class MessageRoutesTest {
 
   @Test
   @Tag("G-7")
-  void aStreamTellsHeldAndQuackedFromExecuted() throws Exception {
+  void aStreamDistinguishesHeldAndQuackedFromExecuted() throws Exception {
     JsonObject out = rest.json("/v1/streams/1-2").getJsonObject("sourceSide");
     assertEquals(9, out.getLong("quacked"));
     assertFalse(out.containsKey("executed"));
@@ -76,7 +76,7 @@ final class MessageRoutesTest {
   }
 
   @Test
-  void outcomesAreStatesOfTheirOwn() throws Exception {
+  void eachOutcomeIsADistinctState() throws Exception {
     addExecuted(1, Outcome.EXECUTED);
     addExecuted(2, Outcome.FAILED);
     addExecuted(3, Outcome.EXPIRED);
@@ -88,7 +88,7 @@ final class MessageRoutesTest {
     assertEquals(List.of("1-2-4"), ids(rest.json("/v1/messages?state=receipt")));
   }
 
-  private JsonObject waiting(
+  private JsonObject addDelayedAndGet(
       StreamId stream, long index, MessageStage last, Outcome outcome, TransferDelay.State state)
       throws Exception {
     rest.view()
@@ -106,9 +106,10 @@ final class MessageRoutesTest {
   /** Both ends of the stream report the delay, whether or not the source has the receipt. */
   @ParameterizedTest
   @EnumSource(names = {"EXECUTED", "RECEIPT"})
-  void tokensThatWaitAreNotExecutedYet(MessageStage last) throws Exception {
+  void aDelayedPayoutIsReportedAsDelayed(MessageStage last) throws Exception {
     for (StreamId stream : List.of(FakeNodeView.IN, FakeNodeView.OUT)) {
-      JsonObject waits = waiting(stream, 1, last, Outcome.EXECUTED, TransferDelay.State.LIMIT);
+      JsonObject waits =
+          addDelayedAndGet(stream, 1, last, Outcome.EXECUTED, TransferDelay.State.LIMIT);
       assertEquals("delayed", waits.getString("state"));
       assertFalse(waits.getBoolean("isFinal"));
       JsonObject until = waits.getJsonObject("transfer").getJsonObject("waits");
@@ -118,19 +119,21 @@ final class MessageRoutesTest {
       assertEquals(stream.destination().value(), until.getLong("chain"));
       assertEquals(
           List.of(stream + "-1"), ids(rest.json("/v1/messages?state=delayed&stream=" + stream)));
-      JsonObject paid = waiting(stream, 2, last, Outcome.EXECUTED, TransferDelay.State.RELEASED);
+      JsonObject paid =
+          addDelayedAndGet(stream, 2, last, Outcome.EXECUTED, TransferDelay.State.RELEASED);
       assertEquals(last.name().toLowerCase(Locale.ROOT), paid.getString("state"));
       assertFalse(paid.getJsonObject("transfer").containsKey("waits"));
-      JsonObject forged = waiting(stream, 3, last, Outcome.EXECUTED, TransferDelay.State.CANCELLED);
+      JsonObject forged =
+          addDelayedAndGet(stream, 3, last, Outcome.EXECUTED, TransferDelay.State.CANCELLED);
       assertEquals("failed", forged.getString("state"));
       assertEquals("Cancelled", forged.getJsonObject("error").getString("name"));
     }
   }
 
   @Test
-  void aRefundThatWaitsDoesSoAtTheSource() throws Exception {
+  void aDelayedRefundWaitsOnTheSourceChain() throws Exception {
     JsonObject refund =
-        waiting(
+        addDelayedAndGet(
             FakeNodeView.OUT, 1, MessageStage.RECEIPT, Outcome.FAILED, TransferDelay.State.PAUSE);
     assertEquals("receipt", refund.getString("state"));
     assertEquals("failed", refund.getString("outcome"));
@@ -139,7 +142,7 @@ final class MessageRoutesTest {
   }
 
   @Test
-  void anAnswerThatWasNotTakenIsNamed() throws Exception {
+  void aResponseThatTheSenderDidNotAcceptIsReported() throws Exception {
     rest.view()
         .index()
         .add(
@@ -155,7 +158,7 @@ final class MessageRoutesTest {
   }
 
   @Test
-  void aFailureHasANameForProgramsAndASentenceForPeople() throws Exception {
+  void aFailureHasAnErrorNameAndAReadableText() throws Exception {
     addExecuted(1, Outcome.FAILED);
     JsonObject message = rest.json("/v1/messages/1-2-1");
     assertEquals("Error", message.getJsonObject("error").getString("name"));
@@ -180,12 +183,12 @@ final class MessageRoutesTest {
     assertEquals("42", transfer.getString("amount"));
     assertEquals(FakeMessageIndex.ACCOUNT.toHex(), transfer.getString("sender"));
     assertEquals(1, transfer.getJsonObject("token").getLong("homeChain"));
-    JsonObject nobodys = rest.json("/v1/transfers?account=0x" + "77".repeat(20));
-    assertEquals(0, nobodys.getJsonArray("transfers").size());
+    JsonObject emptyPage = rest.json("/v1/transfers?account=0x" + "77".repeat(20));
+    assertEquals(0, emptyPage.getJsonArray("transfers").size());
   }
 
   @Test
-  void theLifeOfAMessageHasATimeForEachStageAndOnWhomItWaits() throws Exception {
+  void aMessageReportsStageTimesAndWhatItWaitsOn() throws Exception {
     add(7, MessageStage.CROSSED);
     JsonObject message = rest.json("/v1/messages/1-2-7");
     JsonArray stages = message.getJsonArray("stages");
@@ -200,7 +203,7 @@ final class MessageRoutesTest {
   }
 
   @Test
-  void pagesFollowEachOtherNewestFirstUntilTheEnd() throws Exception {
+  void paginationReturnsAllMessagesNewestFirst() throws Exception {
     for (int index = 1; index <= 5; index++) {
       add(index, MessageStage.SENT);
     }
@@ -217,7 +220,7 @@ final class MessageRoutesTest {
   }
 
   @Test
-  void filtersRestrictTogether() throws Exception {
+  void aMessageMustMatchAllFilters() throws Exception {
     add(1, MessageStage.SENT);
     String sender = FakeMessageIndex.SENDER.toHexString();
     String tx = FakeMessageIndex.TRANSACTION.toHex();
@@ -259,7 +262,7 @@ final class MessageRoutesTest {
         "/v1/transfers?account=0x12",
         "/v1/transfers?sender=0x2222222222222222222222222222222222222222"
       })
-  void whatIsMalformedIsABadParameterWithARemedy(String target) throws Exception {
+  void aMalformedParameterReturnsBadRequestWithARemedy(String target) throws Exception {
     HttpResponse<String> response = rest.get(target);
     assertEquals(400, response.statusCode(), response.body());
     assertEquals(
@@ -270,14 +273,14 @@ final class MessageRoutesTest {
   }
 
   @Test
-  void allBadParametersAreNamedAtOnce() throws Exception {
+  void allBadParametersAreReportedAtOnce() throws Exception {
     HttpResponse<String> response = rest.get("/v1/messages?limit=0&state=x&tx=1&nonsense=2");
     JsonArray errors = new JsonObject(response.body()).getJsonArray("errors");
     assertEquals(4, errors.size(), response.body());
   }
 
   @Test
-  void whatIsUnknownIsNotFoundWithARemedy() throws Exception {
+  void anUnknownMessageOrStreamReturnsNotFoundWithARemedy() throws Exception {
     assertEquals(404, rest.get("/v1/messages/1-2-5").statusCode());
     HttpResponse<String> stream = rest.get("/v1/streams/5-6");
     assertEquals(404, stream.statusCode());
@@ -285,8 +288,8 @@ final class MessageRoutesTest {
   }
 
   @Test
-  void anIndexThatCannotBeReadIsAProblemThatTellsNothingOfTheInside() throws Exception {
-    rest.view().index().breakDown();
+  void anUnreadableIndexReturnsAServerErrorWithoutInternalDetails() throws Exception {
+    rest.view().index().failReads();
     HttpResponse<String> response = rest.get("/v1/messages");
     assertEquals(500, response.statusCode());
     assertFalse(response.body().contains("secret"), response.body());

@@ -61,7 +61,7 @@ final class MessageStateTest {
    * message.
    */
   @Test
-  void whatOnlyOthersKnowIsNotAwaitedForEver() {
+  void theDestinationStopsWaitingForNewsOfTheReceipt() {
     assertFalse(isFinal(NOW, MessageStage.HELD, MessageStage.EXECUTED));
     assertTrue(isFinal(LONG_AGO, MessageStage.HELD, MessageStage.EXECUTED));
     assertFalse(
@@ -70,14 +70,14 @@ final class MessageStateTest {
   }
 
   @Test
-  void howItWasDeliveredIsAwaitedForAWhile() {
+  void theSourceWaitsBrieflyForDeliveryDetails() {
     assertFalse(isFinal(NOW, MessageStage.FINALIZED, MessageStage.RECEIPT));
     assertTrue(
         isFinal(NOW - TimeUnit.MINUTES.toMillis(2), MessageStage.FINALIZED, MessageStage.RECEIPT));
   }
 
   @Test
-  void anAnswerThatNobodyTookMayYetBeTaken() {
+  void aMessageWithAnUnacceptedResponseIsNotFinal() {
     MessageStage[] all = {MessageStage.FINALIZED, MessageStage.EXECUTED, MessageStage.RECEIPT};
     assertTrue(isFinal(NOW, all));
     assertFalse(isFinal(LONG_AGO, Optional.of(new MessageId(STREAM.reverse(), 3)), all));

@@ -28,7 +28,7 @@ final class NodeRoutesTest {
   }
 
   @Test
-  void statusTellsWhoWhatAndHowFar() throws Exception {
+  void statusReportsIdentityChainAndStreamProgress() throws Exception {
     JsonObject status = rest.json("/v1/status");
     assertEquals("1/0", status.getJsonObject("node").getString("id"));
     assertEquals("40", status.getJsonObject("node").getString("stake"));
@@ -45,8 +45,8 @@ final class NodeRoutesTest {
   }
 
   @Test
-  void statusIsATableForWhoAsksForText() throws Exception {
-    rest.view().becomeSick();
+  void statusIsATableWhenTheClientAcceptsText() throws Exception {
+    rest.view().becomeUnhealthy();
     HttpResponse<String> response = rest.get("/v1/status", "Accept", "text/plain");
     assertEquals(
         "text/plain; charset=utf-8", response.headers().firstValue("Content-Type").orElseThrow());
@@ -58,7 +58,7 @@ final class NodeRoutesTest {
   }
 
   @Test
-  void aClientThatWantsNeitherIsToldWhatThereIs() throws Exception {
+  void notAcceptableListsTheSupportedMediaTypes() throws Exception {
     HttpResponse<String> response = rest.get("/v1/status", "Accept", "image/png");
     assertEquals(406, response.statusCode());
     assertTrue(response.body().contains("application/json or text/plain"), response.body());
@@ -66,9 +66,9 @@ final class NodeRoutesTest {
   }
 
   @Test
-  void readinessNamesEveryReasonWithItsRemedy() throws Exception {
+  void readinessListsEveryFailedCheckWithItsRemedy() throws Exception {
     assertEquals(200, rest.get("/health/ready").statusCode());
-    rest.view().becomeSick();
+    rest.view().becomeUnhealthy();
     HttpResponse<String> response = rest.get("/health/ready");
     assertEquals(503, response.statusCode());
     JsonArray reasons = new JsonObject(response.body()).getJsonArray("reasons");
@@ -79,7 +79,7 @@ final class NodeRoutesTest {
   }
 
   @Test
-  void peersTellTheConnectedStakeOfEachSide() throws Exception {
+  void peersReportTheConnectedStakeOfEachChain() throws Exception {
     JsonObject peers = rest.json("/v1/peers");
     JsonObject local = peers.getJsonArray("sides").getJsonObject(0);
     assertEquals("75", local.getString("connectedStake"), "40 of its own and 35 of 1/1");
@@ -87,26 +87,26 @@ final class NodeRoutesTest {
     assertEquals(0.75, local.getDouble("connectedShare"));
     assertTrue(local.getBoolean("isEnough"));
     assertEquals(1.0, peers.getJsonArray("sides").getJsonObject(1).getDouble("connectedShare"));
-    JsonObject away = peers.getJsonArray("peers").getJsonObject(1);
-    assertFalse(away.containsKey("lastSeenAt"));
-    assertEquals(3, away.getJsonObject("faults").getLong("BAD_FRAME"));
-    assertEquals(3, away.getLong("faultsTotal"));
+    JsonObject disconnected = peers.getJsonArray("peers").getJsonObject(1);
+    assertFalse(disconnected.containsKey("lastSeenAt"));
+    assertEquals(3, disconnected.getJsonObject("faults").getLong("BAD_FRAME"));
+    assertEquals(3, disconnected.getLong("faultsTotal"));
   }
 
   @Test
   void peersShowTheirVersionsWhereKnown() throws Exception {
-    JsonObject answer = rest.json("/v1/peers");
-    assertEquals(rest.json("/v1/status").getString("version"), answer.getString("version"));
+    JsonObject response = rest.json("/v1/peers");
+    assertEquals(rest.json("/v1/status").getString("version"), response.getString("version"));
     assertEquals(
         List.of("null 9", "null null", "0.2.0 10", "null 9"),
-        answer.getJsonArray("peers").stream()
+        response.getJsonArray("peers").stream()
             .map(JsonObject.class::cast)
             .map(peer -> peer.getString("version") + " " + peer.getInteger("wireVersion"))
             .toList());
   }
 
   @Test
-  void headAnswersAsGetWithoutABody() throws Exception {
+  void headRespondsLikeGetWithoutABody() throws Exception {
     HttpResponse<String> head = rest.request("HEAD", "/v1/streams");
     assertEquals(200, head.statusCode());
     assertEquals("", head.body());
@@ -116,8 +116,8 @@ final class NodeRoutesTest {
   }
 
   @Test
-  void aFaultOfTheNodeIsAProblemWithoutItsInside() throws Exception {
-    rest.view().becomeFaulty();
+  void anInternalErrorRevealsNoDetails() throws Exception {
+    rest.view().makeStatusThrow();
     HttpResponse<String> response = rest.get("/v1/status");
     assertEquals(500, response.statusCode());
     assertEquals("urn:mallard:problem:internal", new JsonObject(response.body()).getString("type"));

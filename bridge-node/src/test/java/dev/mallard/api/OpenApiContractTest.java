@@ -67,7 +67,7 @@ final class OpenApiContractTest {
     rest = new RestFixture();
     rest.view().setOverdue(true);
     rest.view().addFaultyEndpoint();
-    contract = RestFixture.within(OpenAPIContract.from(rest.vertx(), document()));
+    contract = RestFixture.awaitResult(OpenAPIContract.from(rest.vertx(), document()));
     for (int index = 1; index <= 3; index++) {
       rest.view()
           .index()
@@ -81,10 +81,11 @@ final class OpenApiContractTest {
    */
   private static JsonObject document() {
     return new JsonObject(
-        new Yaml().<Map<String, Object>>load(known(NodeRoutes.openApiDocument())));
+        new Yaml()
+            .<Map<String, Object>>load(withSupportedMediaTypes(NodeRoutes.openApiDocument())));
   }
 
-  private static String known(String text) {
+  private static String withSupportedMediaTypes(String text) {
     return text.replace("application/problem+json", "application/json")
         .replace("application/yaml", "text/plain")
         .replace("text/event-stream", "text/plain");
@@ -103,7 +104,7 @@ final class OpenApiContractTest {
   }
 
   @Test
-  void everyAnswerFitsItsSchema() throws Exception {
+  void everyResponseMatchesItsSchema() throws Exception {
     for (Map.Entry<String, String> example : EXAMPLES.entrySet()) {
       boolean isEndless = example.getValue().endsWith("events");
       HttpResponse<String> response = rest.request(isEndless ? "HEAD" : "GET", example.getValue());
@@ -122,18 +123,18 @@ final class OpenApiContractTest {
   }
 
   @Test
-  void everyProblemFitsItsSchema() throws Exception {
+  void everyProblemMatchesItsSchema() throws Exception {
     checkSchema("message", rest.get("/v1/messages/1-2-99"));
     checkSchema("messages", rest.get("/v1/messages?limit=0&nonsense=1"));
     checkSchema("stream", rest.get("/v1/streams/3-4"));
-    rest.view().becomeSick();
+    rest.view().becomeUnhealthy();
     HttpResponse<String> notReady = rest.get("/health/ready");
     assertEquals(503, notReady.statusCode());
     checkSchema("ready", notReady);
   }
 
   @Test
-  void theValidatorRefusesAnAnswerThatLacksAField() {
+  void theValidatorRejectsAResponseThatLacksAField() {
     ValidatableResponse empty =
         ValidatableResponse.create(200, Map.of(), Buffer.buffer("{}"), "application/json");
     ResponseValidator validator = ResponseValidator.create(rest.vertx(), contract);
@@ -142,7 +143,7 @@ final class OpenApiContractTest {
 
   private static boolean failed(ResponseValidator validator, ValidatableResponse response) {
     try {
-      RestFixture.within(validator.validate(response, "status"));
+      RestFixture.awaitResult(validator.validate(response, "status"));
       return false;
     } catch (Exception refused) {
       return true;
@@ -155,13 +156,15 @@ final class OpenApiContractTest {
    */
   private void checkSchema(String operation, HttpResponse<String> response) throws Exception {
     String type = response.headers().firstValue("Content-Type").orElseThrow();
-    String bare = known(type.contains(";") ? type.substring(0, type.indexOf(';')) : type);
+    String bare =
+        withSupportedMediaTypes(type.contains(";") ? type.substring(0, type.indexOf(';')) : type);
     var documented = contract.operation(operation).getResponse(response.statusCode());
-    var answer =
+    var expected =
         documented == null ? contract.operation(operation).getDefaultResponse() : documented;
-    assertTrue(answer.getContent().containsKey(bare), operation + " answers undocumented " + bare);
+    assertTrue(
+        expected.getContent().containsKey(bare), operation + " answers undocumented " + bare);
     if (bare.endsWith("json")) {
-      RestFixture.within(
+      RestFixture.awaitResult(
           ResponseValidator.create(rest.vertx(), contract)
               .validate(
                   ValidatableResponse.create(

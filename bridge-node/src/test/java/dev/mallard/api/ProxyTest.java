@@ -56,7 +56,7 @@ final class ProxyTest {
   }
 
   @Test
-  void whoAsksTooMuchKeepsNobodyElseOut() throws Exception {
+  void eachForwardedClientHasItsOwnRateLimit() throws Exception {
     flood(FORWARDED, "203.0.113.1");
     assertEquals(200, rest.get("/v1/messages", FORWARDED, "203.0.113.2").statusCode());
     assertEquals(
@@ -70,7 +70,7 @@ final class ProxyTest {
    * addresses.
    */
   @Test
-  void theOperatorsOwnToolsAreAlwaysAnswered() throws Exception {
+  void anonymousRequestsDoNotUseUpTheOperatorsRateLimit() throws Exception {
     flood();
     assertEquals(429, rest.get("/metrics").statusCode());
     assertEquals(200, rest.get("/metrics", "Authorization", "Bearer " + TOKEN).statusCode());
@@ -78,18 +78,18 @@ final class ProxyTest {
   }
 
   @Test
-  void onlyAProxyOnThisMachineIsBelieved() throws Exception {
+  void onlyALoopbackProxyIsTrusted() throws Exception {
     HttpHeaders headers = new DefaultHttpHeaders().add(FORWARDED, "203.0.113.1");
-    InetAddress here = InetAddress.getLoopbackAddress();
-    InetAddress elsewhere = InetAddress.getByName("198.51.100.7");
-    Client stranger = Client.of(InetAddress.getByName("203.0.113.1"));
-    assertEquals(stranger, Client.of(here, headers));
-    assertEquals(Client.of(elsewhere), Client.of(elsewhere, headers));
-    assertEquals(Client.of(here), Client.of(here, new DefaultHttpHeaders()));
-    assertNotEquals(stranger, Client.of(here, headers.add(FORWARDED, "2001:db8::1")));
-    for (String nonsense : List.of("", "localhost", "203.0.113.1:80", "unknown", ",")) {
-      headers.set(FORWARDED, nonsense);
-      assertEquals(Client.of(here), Client.of(here, headers), nonsense);
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    InetAddress remote = InetAddress.getByName("198.51.100.7");
+    Client forwardedClient = Client.of(InetAddress.getByName("203.0.113.1"));
+    assertEquals(forwardedClient, Client.of(loopback, headers));
+    assertEquals(Client.of(remote), Client.of(remote, headers));
+    assertEquals(Client.of(loopback), Client.of(loopback, new DefaultHttpHeaders()));
+    assertNotEquals(forwardedClient, Client.of(loopback, headers.add(FORWARDED, "2001:db8::1")));
+    for (String malformed : List.of("", "localhost", "203.0.113.1:80", "unknown", ",")) {
+      headers.set(FORWARDED, malformed);
+      assertEquals(Client.of(loopback), Client.of(loopback, headers), malformed);
     }
   }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class QuoteRoutesTest {
-  private static final String COIN =
+  private static final String NATIVE_QUOTE =
       "/v1/quote?from=1&to=2&token=0x0000000000000000000000000000000000000000&amount=1000";
 
   private final FakeGuide guide = new FakeGuide();
@@ -50,11 +50,11 @@ final class QuoteRoutesTest {
   }
 
   @Test
-  void aQuoteTellsThePriceTheTimeAndWhatTheTransferMeets() throws Exception {
+  void aQuoteReportsPriceDurationAndWarnings() throws Exception {
     rest.view()
         .index()
         .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
-    JsonObject quote = rest.json(COIN);
+    JsonObject quote = rest.json(NATIVE_QUOTE);
     assertEquals("7", quote.getString("fee"));
     assertEquals("1014", quote.getString("value"));
     assertEquals(6, quote.getLong("seconds"), "from sent to executed, as the last one took");
@@ -62,8 +62,8 @@ final class QuoteRoutesTest {
     assertFalse(quote.containsKey("allowance"));
     assertEquals("limit", quote.getJsonArray("warnings").getJsonObject(0).getString("code"));
     assertEquals(1, quote.getJsonArray("warnings").size());
-    rest.view().becomeSick();
-    JsonObject warning = rest.json(COIN).getJsonArray("warnings").getJsonObject(1);
+    rest.view().becomeUnhealthy();
+    JsonObject warning = rest.json(NATIVE_QUOTE).getJsonArray("warnings").getJsonObject(1);
     assertEquals("node-unwell", warning.getString("code"));
     assertFalse(warning.getString("text").contains("90 s old"), "nothing of the node's insides");
   }
@@ -82,7 +82,7 @@ final class QuoteRoutesTest {
             32,
             Optional.empty(),
             Optional.of(FakeGuide.CONTRACT)),
-        guide.asked().getFirst());
+        guide.quoteRequests().getFirst());
   }
 
   @ParameterizedTest
@@ -99,84 +99,84 @@ final class QuoteRoutesTest {
     "from=1&to=2&token=0x0000000000000000000000000000000000000000&amount=1.5, amount",
     "from=1&to=2&token=0x12&amount=1, token"
   })
-  void whatIsWrongIsNamed(String query, String parameter) throws Exception {
-    HttpResponse<String> answer = rest.get("/v1/quote?" + query);
-    assertEquals(400, answer.statusCode(), answer.body());
-    assertTrue(answer.body().contains("\"parameter\":\"" + parameter + "\""), answer.body());
-    assertEquals(0, guide.asked().size());
+  void anInvalidParameterIsNamedInTheError(String query, String parameter) throws Exception {
+    HttpResponse<String> response = rest.get("/v1/quote?" + query);
+    assertEquals(400, response.statusCode(), response.body());
+    assertTrue(response.body().contains("\"parameter\":\"" + parameter + "\""), response.body());
+    assertEquals(0, guide.quoteRequests().size());
   }
 
   /** Each distinct recipient would cost several RPC calls that no cache can serve. */
   @Test
   @Tag("G-4")
-  void aFloodOfDifferentRecipientsReachesNoChain() throws Exception {
+  void aFloodOfDistinctQuotesIsRateLimitedBeforeTheChains() throws Exception {
     int refused = 0;
     for (int i = 1; i <= 1_000; i++) {
       String recipient = String.format(Locale.ROOT, "&recipient=0x%040x", i);
-      refused += rest.get(COIN + recipient).statusCode() == 429 ? 1 : 0;
+      refused += rest.get(NATIVE_QUOTE + recipient).statusCode() == 429 ? 1 : 0;
     }
     assertTrue(refused > 500, refused + " refused");
-    assertEquals(1_000 - refused, guide.asked().size());
+    assertEquals(1_000 - refused, guide.quoteRequests().size());
     assertEquals(200, rest.get("/health/live").statusCode());
   }
 
   @Test
   @Tag("G-4")
-  void aSlowChainDelaysOnlyWhatItIsAskedFor() throws Exception {
-    guide.beSlow();
-    try (ExecutorService people = Executors.newFixedThreadPool(4)) {
+  void aSlowChainDelaysOnlyItsOwnQuotes() throws Exception {
+    guide.blockLocalQuotes();
+    try (ExecutorService clients = Executors.newFixedThreadPool(4)) {
       List<Future<Integer>> slow = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
-        slow.add(people.submit(() -> rest.get(COIN).statusCode()));
+        slow.add(clients.submit(() -> rest.get(NATIVE_QUOTE).statusCode()));
       }
       long deadline = System.nanoTime() + 10_000_000_000L;
-      while (guide.asked().size() < 2) {
+      while (guide.quoteRequests().size() < 2) {
         assertTrue(System.nanoTime() - deadline < 0, "nobody has asked");
         Thread.onSpinWait();
       }
       rest.json("/v1/quote?from=2&to=1&gas=100000");
       assertTrue(slow.stream().noneMatch(Future::isDone));
-      guide.answer();
-      for (Future<Integer> answer : slow) {
-        assertEquals(200, answer.get());
+      guide.releaseQuotes();
+      for (Future<Integer> response : slow) {
+        assertEquals(200, response.get());
       }
     }
   }
 
   @Test
-  void aChainThatIsAwayIsAProblemThatNamesNoAddress() throws Exception {
-    guide.goAway();
-    HttpResponse<String> answer = rest.get(COIN);
-    assertEquals(503, answer.statusCode());
-    assertFalse(answer.body().contains("secret"), answer.body());
+  void anUnreachableChainIsReportedWithoutItsUrl() throws Exception {
+    guide.becomeUnreachable();
+    HttpResponse<String> response = rest.get(NATIVE_QUOTE);
+    assertEquals(503, response.statusCode());
+    assertFalse(response.body().contains("secret"), response.body());
   }
 
   @Test
   void aFailedQuoteMentionsTheOverdueMessageOfItsDirection() throws Exception {
-    guide.goAway();
+    guide.becomeUnreachable();
     rest.view().setOverdue(true);
     String transfer = "&amount=1&token=0x" + "0".repeat(40);
-    HttpResponse<String> answer = rest.get("/v1/quote?from=1&to=2" + transfer);
-    assertEquals(503, answer.statusCode());
-    assertEquals("5", answer.headers().firstValue("Retry-After").orElseThrow());
-    JsonObject problem = new JsonObject(answer.body());
+    HttpResponse<String> response = rest.get("/v1/quote?from=1&to=2" + transfer);
+    assertEquals(503, response.statusCode());
+    assertEquals("5", response.headers().firstValue("Retry-After").orElseThrow());
+    JsonObject problem = new JsonObject(response.body());
     assertEquals("urn:mallard:problem:chain-away", problem.getString("type"));
     assertEquals(
         "A node of one of the two chains doesn't answer, or not in time. A message from chain 1 to"
             + " chain 2 is overdue after 75 seconds: it waits for chain 2.",
         problem.getString("detail"));
-    assertFalse(answer.body().contains("secret"), answer.body());
+    assertFalse(response.body().contains("secret"), response.body());
     assertFalse(rest.get("/v1/quote?from=2&to=1" + transfer).body().contains("overdue"));
   }
 
   @Test
   void theDeploymentSaysThatTokensMayBeMissing() throws Exception {
-    guide.goAway();
+    guide.becomeUnreachable();
     assertEquals(false, rest.json("/v1/deployment").getBoolean("isComplete"));
   }
 
   @Test
-  void theDeploymentIsReadOnceForAll() throws Exception {
+  void theDeploymentIsCachedAcrossRequests() throws Exception {
     JsonObject first = rest.json("/v1/deployment");
     assertEquals(true, first.getBoolean("isComplete"));
     assertEquals(2, first.getJsonArray("chains").size());
@@ -189,7 +189,7 @@ final class QuoteRoutesTest {
   }
 
   @Test
-  void aChainHasANameANativeTokenAndPerhapsAnExplorer() throws Exception {
+  void aChainHasANameANativeTokenAndAnOptionalExplorer() throws Exception {
     JsonArray chains = rest.json("/v1/deployment").getJsonArray("chains");
     assertFalse(chains.getJsonObject(0).containsKey("explorer"));
     JsonObject listed = chains.getJsonObject(1);
@@ -201,16 +201,16 @@ final class QuoteRoutesTest {
   }
 
   @Test
-  void aNodeWithoutChainFilesSaysHowToNameThem() throws Exception {
+  void aNodeWithoutChainFilesExplainsHowToConfigureThem() throws Exception {
     try (RestFixture bare =
         new RestFixture(
             ApiLimits.defaults(),
             new NodeConfig.Api("127.0.0.1", 0, Optional.empty()),
             QuoteService.open(List.of()))) {
-      for (String path : new String[] {"/v1/deployment", "/v1/escrow", COIN}) {
-        HttpResponse<String> answer = bare.get(path);
-        assertEquals(404, answer.statusCode());
-        assertTrue(answer.body().contains("api.chain-files"), answer.body());
+      for (String path : new String[] {"/v1/deployment", "/v1/escrow", NATIVE_QUOTE}) {
+        HttpResponse<String> response = bare.get(path);
+        assertEquals(404, response.statusCode());
+        assertTrue(response.body().contains("api.chain-files"), response.body());
       }
     }
   }

@@ -32,7 +32,7 @@ final class RateLimitTest {
   private int served(int client, int requests) {
     int served = 0;
     for (int i = 0; i < requests; i++) {
-      served += limit.isWithin(client(client)) ? 1 : 0;
+      served += limit.tryAcquire(client(client)) ? 1 : 0;
     }
     return served;
   }
@@ -40,15 +40,15 @@ final class RateLimitTest {
   @Test
   void oneClientDoesNotUseUpAnothersRate() {
     assertEquals(3, served(1, 5));
-    assertTrue(limit.isWithin(client(2)));
-    assertFalse(limit.isWithin(client(1)));
+    assertTrue(limit.tryAcquire(client(2)));
+    assertFalse(limit.tryAcquire(client(1)));
   }
 
   @Test
   @Tag("G-4")
-  void noMoreClientsAreRememberedThanTheLimit() {
+  void theNumberOfTrackedClientsIsBounded() {
     for (int i = 0; i < 100; i++) {
-      limit.isWithin(client(i));
+      limit.tryAcquire(client(i));
     }
     assertEquals(2, limit.size());
   }

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 /** A REST server for a fake node on a free port, together with an HTTP client for it. */
 final class RestFixture implements AutoCloseable {
   private static final int SECONDS_MAX = 20;
-  private static final String PAGE = "dev/mallard/testpage/";
+  private static final String WEB_UI_FOLDER = "dev/mallard/testpage/";
 
   private final FakeNodeView view = new FakeNodeView();
   private final Vertx vertx = Vertx.vertx();
@@ -47,7 +47,9 @@ final class RestFixture implements AutoCloseable {
   }
 
   RestFixture(ApiLimits limits, NodeConfig.Api config, BridgeGuide guide) throws IOException {
-    server = new ApiServer(config, limits, view, () -> "mallard_up 1\n", guide, WebUi.read(PAGE));
+    server =
+        new ApiServer(
+            config, limits, view, () -> "mallard_up 1\n", guide, WebUi.read(WEB_UI_FOLDER));
     port = server.start();
   }
 
@@ -55,7 +57,7 @@ final class RestFixture implements AutoCloseable {
    * Waits a bounded time for the future's value, and reports a failure or timeout as an {@code
    * IOException}.
    */
-  static <T> T within(Future<T> future) throws IOException {
+  static <T> T awaitResult(Future<T> future) throws IOException {
     try {
       return future.toCompletionStage().toCompletableFuture().get(SECONDS_MAX, TimeUnit.SECONDS);
     } catch (ExecutionException failed) {
@@ -126,6 +128,6 @@ final class RestFixture implements AutoCloseable {
   public void close() throws IOException {
     client.close();
     server.close();
-    within(vertx.close());
+    awaitResult(vertx.close());
   }
 }

@@ -29,7 +29,7 @@ final class TokenTest {
   }
 
   @Test
-  void anOpenAddressWithoutATokenDoesNotStart() {
+  void aNonLoopbackServerWithoutATokenDoesNotStart() {
     IOException refused =
         assertThrows(
             IOException.class,
@@ -57,7 +57,7 @@ final class TokenTest {
   void readinessGivesItsStatusCodeWithoutTheTokenAndItsReasonsOnlyWithIt() throws Exception {
     try (RestFixture rest = start("127.0.0.1")) {
       assertEquals(200, rest.get("/health/ready").statusCode());
-      rest.view().becomeSick();
+      rest.view().becomeUnhealthy();
       HttpResponse<String> probe = rest.get("/health/ready");
       assertEquals(503, probe.statusCode());
       assertFalse(probe.body().contains("chain"), probe.body());
@@ -69,7 +69,7 @@ final class TokenTest {
   }
 
   @Test
-  void aTokenThatIsNearlyRightIsWrong() throws Exception {
+  void aNearlyCorrectTokenIsRejected() throws Exception {
     try (RestFixture rest = start("127.0.0.1")) {
       for (String header :
           List.of(
@@ -86,7 +86,7 @@ final class TokenTest {
   }
 
   @Test
-  void aPortThatIsTakenIsAnErrorWithARemedy() throws Exception {
+  void aPortInUseIsAnErrorWithARemedy() throws Exception {
     try (RestFixture rest = new RestFixture()) {
       var taken = new dev.mallard.config.NodeConfig.Api("127.0.0.1", rest.port(), Optional.empty());
       ApiServer second = new ApiServer(taken, rest.view(), () -> "", QuoteService.open(List.of()));

@@ -34,7 +34,7 @@ final class VertxGuardsTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void noSpellingOfAPathGetsPastTheToken() throws Exception {
+  void pathNormalizationCannotBypassTheToken() throws Exception {
     Path token = Files.writeString(folder.resolve("token"), "0123456789abcdef0123456789abcdef");
     var config = new NodeConfig.Api("127.0.0.1", 0, Optional.of(token), true, List.of(), List.of());
     try (RestFixture rest = new RestFixture(ApiLimits.defaults(), config)) {
@@ -74,7 +74,7 @@ final class VertxGuardsTest {
   }
 
   @Test
-  void noClientIsPromisedThatTheConnectionStays() throws Exception {
+  void keepAliveIsNeverOffered() throws Exception {
     try (RestFixture rest = new RestFixture()) {
       for (String version : List.of("1.0", "1.1")) {
         String response =
@@ -98,7 +98,7 @@ final class VertxGuardsTest {
   }
 
   @Test
-  void aHandlerThatThrowsIsTheNodesFault() throws Exception {
+  void aHandlerExceptionReturnsAnInternalError() throws Exception {
     Supplier<String> broken =
         () -> {
           throw new IllegalArgumentException("a secret");

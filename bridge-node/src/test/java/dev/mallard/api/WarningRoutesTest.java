@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class WarningRoutesTest {
   private static final String TOKEN = "0123456789abcdef0123456789abcdef";
   private static final String BEARER = "Bearer " + TOKEN;
-  private static final String COIN = "&amount=1&token=0x" + "0".repeat(40);
+  private static final String NATIVE_AMOUNT = "&amount=1&token=0x" + "0".repeat(40);
 
   @SuppressWarnings("NullAway.Init")
   private RestFixture rest;
@@ -74,11 +74,11 @@ final class WarningRoutesTest {
   }
 
   @Test
-  void aRepeatedQuoteWarnsAtOnceInTheOverdueDirectionAndPromisesNoTime() throws Exception {
+  void aRepeatedQuoteWarnsAtOnceInTheOverdueDirectionAndOmitsTheDuration() throws Exception {
     rest.view()
         .index()
         .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
-    String transfer = "/v1/quote?from=1&to=2" + COIN;
+    String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
     assertEquals(6, rest.json(transfer).getLong("seconds"));
     assertEquals(600, rest.json(transfer).getLong("limitSeconds"));
 
@@ -94,7 +94,7 @@ final class WarningRoutesTest {
       assertFalse(warning.getBoolean("isFatal"));
       assertFalse(quote.encode().contains("secret") || quote.encode().contains("operators"));
     }
-    assertEquals(List.of("limit"), codes(rest.json("/v1/quote?from=2&to=1" + COIN)));
+    assertEquals(List.of("limit"), codes(rest.json("/v1/quote?from=2&to=1" + NATIVE_AMOUNT)));
 
     rest.view().setOverdue(false);
     assertEquals(List.of("limit"), codes(rest.json(transfer)));
@@ -106,7 +106,7 @@ final class WarningRoutesTest {
     rest.view()
         .index()
         .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
-    String transfer = "/v1/quote?from=1&to=2" + COIN;
+    String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
     rest.view().halt(SourceStatus.REORG + "9 was replaced at http://secret.example", "");
     for (String target : List.of(transfer, "/v1/quote?from=1&to=2&gas=100000")) {
       JsonObject quote = rest.json(target);
@@ -115,7 +115,8 @@ final class WarningRoutesTest {
       assertFalse(quote.containsKey("seconds"));
       assertFalse(quote.encode().contains("secret"));
     }
-    assertEquals(List.of("limit", "node-unwell"), codes(rest.json("/v1/quote?from=2&to=1" + COIN)));
+    assertEquals(
+        List.of("limit", "node-unwell"), codes(rest.json("/v1/quote?from=2&to=1" + NATIVE_AMOUNT)));
 
     rest.view().halt("the disk is full", "");
     assertEquals(List.of("limit", "node-unwell"), codes(rest.json(transfer)));
@@ -138,7 +139,7 @@ final class WarningRoutesTest {
 
   @Test
   void aConnectorWithoutStatesKeepsItsCounters() throws Exception {
-    rest.view().keepNoEndpointStates();
+    rest.view().clearEndpointStates();
     assertEquals(
         new JsonArray(
             """

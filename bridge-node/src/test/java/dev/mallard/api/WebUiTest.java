@@ -38,7 +38,7 @@ final class WebUiTest {
   }
 
   @Test
-  void theRootIsThePageAndItAsksNobodyElse() throws Exception {
+  void theRootServesTheWebUiWithSecurityHeaders() throws Exception {
     HttpResponse<String> index = rest.get("/", "Accept", "text/html");
     assertEquals(200, index.statusCode());
     assertTrue(index.body().contains("<title>Test page</title>"), index.body());
@@ -54,7 +54,7 @@ final class WebUiTest {
   }
 
   @Test
-  void aFileThatTheBrowserHasIsNotSentAgain() throws Exception {
+  void aMatchingEtagReturnsNotModified() throws Exception {
     HttpResponse<String> first = rest.get("/assets/app.js");
     assertEquals("text/javascript; charset=utf-8", header(first, "Content-Type"));
     HttpResponse<String> again = rest.get("/assets/app.js", "If-None-Match", header(first, "ETag"));
@@ -64,15 +64,15 @@ final class WebUiTest {
   }
 
   @Test
-  void aPackedFileGoesToWhoeverTakesIt() throws Exception {
+  void aClientThatAcceptsGzipGetsTheCompressedFile() throws Exception {
     String plain = rest.get("/assets/app.js").body();
-    String answer =
+    String response =
         rest.raw(
             "GET /assets/app.js HTTP/1.1\r\nHost: localhost\r\nAccept-Encoding: br, gzip\r\n\r\n");
-    int body = answer.indexOf("\r\n\r\n") + 4;
-    assertTrue(answer.substring(0, body).contains("Content-Encoding: gzip"), answer);
-    byte[] packed = answer.substring(body).getBytes(StandardCharsets.ISO_8859_1);
-    try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
+    int body = response.indexOf("\r\n\r\n") + 4;
+    assertTrue(response.substring(0, body).contains("Content-Encoding: gzip"), response);
+    byte[] gzipped = response.substring(body).getBytes(StandardCharsets.ISO_8859_1);
+    try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(gzipped))) {
       assertEquals(plain, new String(in.readAllBytes(), StandardCharsets.UTF_8));
     }
   }
@@ -88,13 +88,13 @@ final class WebUiTest {
         "/assets/app.js.gz",
         "/ApiServer.class"
       })
-  void nothingButThePagesFilesIsServed(String path) throws Exception {
-    String answer = rest.raw("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 404"), answer);
+  void onlyTheWebUiFilesAreServed(String path) throws Exception {
+    String response = rest.raw("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
+    assertTrue(response.startsWith("HTTP/1.1 404"), response);
   }
 
   @Test
-  void aNodeWithoutThePageSaysSo() throws IOException {
+  void aNodeWithoutTheWebUiReturnsNotFoundWithARemedy() throws IOException {
     WebUi none = WebUi.read("dev/mallard/nowhere/");
     Request root =
         new Request(

@@ -48,7 +48,7 @@ final class LogEncoderTest {
   }
 
   @Test
-  void inPlainTextAPeerBringsNoControlCharacterAndBeginsNoLine() throws JoranException {
+  void inPlainTextAPeerCannotInjectControlCharactersOrLines() throws JoranException {
     String log = log(Map.of());
     List<String> events = log.lines().filter(line -> !line.startsWith("\t")).toList();
     assertEquals(2, events.size(), log);
@@ -63,7 +63,7 @@ final class LogEncoderTest {
     String log = log(Map.of("MALLARD_LOG_FORMAT", "json"));
     List<JsonObject> events = log.lines().map(JsonObject::new).toList();
     assertEquals(2, events.size(), log);
-    JsonObject said = events.getFirst();
+    JsonObject event = events.getFirst();
     assertEquals(
         Set.of(
             "timestamp",
@@ -73,9 +73,9 @@ final class LogEncoderTest {
             "kvpList",
             "formattedMessage",
             "throwable"),
-        said.fieldNames());
-    assertEquals("it says " + HOSTILE, said.getString("formattedMessage"));
-    assertEquals(HOSTILE, said.getJsonArray("kvpList").getJsonObject(0).getString("peer"));
+        event.fieldNames());
+    assertEquals("it says " + HOSTILE, event.getString("formattedMessage"));
+    assertEquals(HOSTILE, event.getJsonArray("kvpList").getJsonObject(0).getString("peer"));
     assertEquals(HOSTILE, events.getLast().getJsonObject("throwable").getString("message"));
     assertTrue(log.chars().allMatch(c -> c == '\n' || (c >= ' ' && c <= '~')), log);
   }

@@ -38,7 +38,7 @@ final class PluginIT {
   }
 
   @Test
-  void aLedgerOnJdbcCarriesAMessage() throws Exception {
+  void aJdbcLedgerPluginDeliversAMessage() throws Exception {
     run(0, "tar", "-xzf", System.getProperty("mallard.tarball"), "--strip-components", "1");
     assertTrue(mallard(2, "ledger", "describe", url(1)).contains("schemes are file, http, https"));
     Path broken = Files.writeString(folder.resolve("plugins/broken.jar"), "no zip");
@@ -53,7 +53,7 @@ final class PluginIT {
     List<Integer> ports = Stream.generate(TestPorts::free).limit(4).toList();
     for (int id = 1; id <= 2; id++) {
       String endpoint = "127.0.0.1:" + ports.get(id - 1);
-      String said =
+      String output =
           mallard(
               0,
               "ledger",
@@ -65,7 +65,7 @@ final class PluginIT {
               "--listen-host=127.0.0.1",
               "--api-port=" + ports.get(id + 1),
               "--dir=n" + id);
-      String key = said.substring(said.indexOf("0x"), said.indexOf("0x") + 42);
+      String key = output.substring(output.indexOf("0x"), output.indexOf("0x") + 42);
       mallard(0, "ledger", "members", url(id), "--id=" + id, "--member=" + key + "@" + endpoint);
       Files.writeString(folder.resolve(id + ".toml"), mallard(0, "ledger", "describe", url(id)));
     }
@@ -81,8 +81,8 @@ final class PluginIT {
       assertFalse(nodes.getLast().waitFor(100, TimeUnit.MILLISECONDS), text("n2.log"));
     }
     URI rest = URI.create("http://127.0.0.1:" + ports.get(3) + "/v1/status");
-    try (InputStream answer = rest.toURL().openStream()) {
-      String status = new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+    try (InputStream response = rest.toURL().openStream()) {
+      String status = new String(response.readAllBytes(), StandardCharsets.UTF_8);
       assertTrue(status.contains("jdbc:sqlite:"), status);
       String shown =
           status + text("n1.log") + text("n2.log") + mallard(0, "ledger", "status", url(2));
@@ -110,7 +110,7 @@ final class PluginIT {
     install(repository, "chain-connectors", kit, "-tests.jar");
     Path example = folder.resolve("jdbc-ledger");
     run(0, "cp", "-r", ROOT.resolve("chain-connectors/examples/jdbc-ledger").toString(), ".");
-    String said =
+    String output =
         run(
             0,
             ROOT.resolve("mvnw").toString(),
@@ -119,7 +119,7 @@ final class PluginIT {
             "-Dmaven.repo.local=" + repository,
             "-Dmaven.repo.local.tail=" + System.getProperty("mallard.repository"),
             "package");
-    assertTrue(Pattern.compile("Tests run: [1-9]\\d*, Failures: 0").matcher(said).find(), said);
+    assertTrue(Pattern.compile("Tests run: [1-9]\\d*, Failures: 0").matcher(output).find(), output);
     return example.resolve("target/plugins");
   }
 

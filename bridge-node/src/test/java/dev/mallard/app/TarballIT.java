@@ -79,14 +79,14 @@ final class TarballIT {
     Process process = start(output, arguments);
     boolean isDone = process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
     process.destroyForcibly();
-    String said = Files.readString(output);
-    assertTrue(isDone, said);
-    assertEquals(0, process.exitValue(), said);
-    return said;
+    String printed = Files.readString(output);
+    assertTrue(isDone, printed);
+    assertEquals(0, process.exitValue(), printed);
+    return printed;
   }
 
   @Test
-  void tellsItsVersionAndCommands() throws Exception {
+  void printsItsVersionAndCommands() throws Exception {
     assertTrue(run("--version").matches("mallard [0-9].*\n"));
     assertTrue(run("--help").contains("  run, node "));
   }
@@ -112,12 +112,12 @@ final class TarballIT {
             "-c",
             "PATH=$PWD:$PATH; source 'with a space/completion.bash'; complete -p mallard");
     Process process = bash.directory(folder.toFile()).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(said.contains("-F _complete_mallard mallard"), said);
+    String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertTrue(printed.contains("-F _complete_mallard mallard"), printed);
   }
 
   @Test
-  void takesAValidatorFromNothingToARunningNode() throws Exception {
+  void initCheckAndRunStartANode() throws Exception {
     int peerPort = TestPorts.free();
     int restPort = TestPorts.free();
     Files.writeString(folder.resolve("a.toml"), chain(31337).toToml());

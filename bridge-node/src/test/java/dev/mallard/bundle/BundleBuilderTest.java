@@ -58,7 +58,7 @@ class BundleBuilderTest {
 
   @Property(tries = 200)
   @net.jqwik.api.Tag("OUT-3")
-  void howTheReadingWasSplitDoesNotMatter(
+  void bundlesDoNotDependOnHowBlocksAreBatched(
       @ForAll("chains") List<List<Shape>> chain, @ForAll @Size(8) List<Boolean> splitAfter) {
     List<BlockEntries> blocks = blocks(chain);
     List<BuiltBundle> atOnce = Blocks.builder(SMALL).build(0, Hash32.ZERO, blocks);
@@ -144,18 +144,18 @@ class BundleBuilderTest {
   @Test
   @Tag("OUT-3")
   @Tag("DLV-1")
-  void entriesThatAskForMuchGasAreCutSoThatEachBundleFitsOneTransaction() {
-    List<OutboxEntry> greedy =
+  void highGasEntriesAreSplitSoThatEachBundleFitsOneTransaction() {
+    List<OutboxEntry> highGas =
         IntStream.rangeClosed(1, 64).mapToObj(i -> Blocks.entry(i, 8, 3_000_000)).toList();
     List<BuiltBundle> bundles =
-        Blocks.builder(BundleLimits.V1).build(0, Hash32.ZERO, List.of(Blocks.block(7, greedy)));
+        Blocks.builder(BundleLimits.V1).build(0, Hash32.ZERO, List.of(Blocks.block(7, highGas)));
     assertEquals(32, bundles.size());
     bundles.forEach(b -> assertTrue(isWithin(BundleLimits.V1, b.entries())));
   }
 
   @Test
   @Tag("EPOCH-1")
-  void aBundleEndsWithItsEpochAndOthersCertifyTheNext() {
+  void aValidatorSetUpdateEndsTheBundleAndStartsTheNextEpoch() {
     StakeTable next = Tables.next(Tables.bft(Blocks.STREAM.source().value(), 1, 1), 1, 2, 3);
     List<OutboxEntry> entries =
         List.of(

@@ -24,14 +24,14 @@ class EntriesCodecTest {
 
   @Property(tries = 2000)
   @net.jqwik.api.Tag("RECV-1")
-  void garbageIsTurnedDownWithoutAnException(@ForAll @Size(max = 300) byte[] garbage) {
+  void garbageIsRejectedWithoutAnException(@ForAll @Size(max = 300) byte[] garbage) {
     assertTrue(EntriesCodec.decode(Bytes.wrap(garbage), 1, 1).isEmpty());
   }
 
   @Test
   @Tag("RECV-1")
   @Tag("G-1")
-  void whicheverByteIsChangedTheEntriesAreOthersOrNone() {
+  void changingAnyByteChangesOrInvalidatesTheEntries() {
     OutboxEntry honest = bundle.entries().getFirst();
     OutboxEntry zeros =
         new OutboxEntry(
@@ -56,7 +56,7 @@ class EntriesCodecTest {
    */
   @Property(tries = 2000)
   @net.jqwik.api.Tag("G-1")
-  void whatIsEncodedIsDecoded(
+  void entriesSurviveARoundTrip(
       @ForAll @LongRange(min = 0) long gas,
       @ForAll @IntRange(max = 255) int flags,
       @ForAll long deadline,
@@ -100,7 +100,7 @@ class EntriesCodecTest {
 
   @Test
   @Tag("RECV-1")
-  void truncatedAndExtendedBodiesAreTurnedDown() {
+  void truncatedAndExtendedBodiesAreRejected() {
     Bytes body = bundle.body().encoded();
     for (int length = 0; length < body.size(); length++) {
       assertTrue(EntriesCodec.decode(body.slice(0, length), 1, 3).isEmpty());
@@ -110,7 +110,7 @@ class EntriesCodecTest {
 
   @Test
   @Tag("RECV-1")
-  void entriesMustBeThoseThatTheHeaderSpeaksOf() {
+  void entriesMustMatchTheHeadersIndexAndCount() {
     Bytes body = bundle.body().encoded();
     assertEquals(bundle.entries(), EntriesCodec.decode(body, 1, 3).orElseThrow());
     assertTrue(EntriesCodec.decode(body, 2, 3).isEmpty());
@@ -125,7 +125,7 @@ class EntriesCodecTest {
    */
   @Test
   @Tag("G-1")
-  void anAccountWithZerosBeforeItIsTurnedDownThoughItHashesAlike() {
+  void aZeroPaddedAccountIsRejectedAlthoughItHashesAlike() {
     OutboxEntry honest = bundle.entries().getFirst();
     OutboxEntry padded =
         new OutboxEntry(
@@ -145,7 +145,7 @@ class EntriesCodecTest {
 
   @Test
   @Tag("RECV-1")
-  void fieldsBeyondTheContractsTypesAreTurnedDown() {
+  void fieldsBeyondTheContractsTypesAreRejected() {
     assertTrue(decode(fields(1, 256, BigInteger.ONE, 20)).isEmpty());
     assertTrue(decode(fields(1, 1, BigInteger.ONE.shiftLeft(96), 20)).isEmpty());
     assertTrue(decode(fields(1, 1, BigInteger.ONE, 19)).isEmpty());

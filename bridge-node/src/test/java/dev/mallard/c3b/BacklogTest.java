@@ -19,47 +19,47 @@ final class BacklogTest {
   private static final int BACKLOG = 1_000;
   private static final int REPLICAS = 4;
 
-  private final SenderBench bench =
-      new SenderBench(
+  private final SenderHarness harness =
+      new SenderHarness(
               C3bParameters.defaults(), 0, Tables.bft(1, 1, 1, 1, 1), Tables.bft(2, 1, 1, 1, 1), 0)
           .started();
 
   /** Makes all replicas acknowledge {@code bundlesPerStep} more bundles every 250 ms. */
   private void drain(int from, int to, int bundlesPerStep, int top) {
     for (int held = from + bundlesPerStep; held <= to; held += bundlesPerStep) {
-      bench.pass(250);
+      harness.advance(250);
       acknowledge(held, top);
     }
   }
 
   private void acknowledge(int held, int top) {
     for (int replica = 0; replica < REPLICAS; replica++) {
-      bench.missing(replica, held, Math.min(top - held, bench.parameters.phiBits()));
+      harness.missing(replica, held, Math.min(top - held, harness.parameters.phiBits()));
     }
   }
 
   private void stall(int held, int top, int millis) {
     for (int passed = 0; passed < millis; passed += 250) {
-      bench.pass(250);
+      harness.advance(250);
       acknowledge(held, top);
     }
   }
 
   private List<Effect.RoundOpened> losses() {
-    return bench.take(Effect.RoundOpened.class);
+    return harness.take(Effect.RoundOpened.class);
   }
 
   @Test
   void aBacklogThatDrainsInOrderIsNotResent() {
-    bench.certify(1, BACKLOG);
+    harness.certify(1, BACKLOG);
     drain(0, BACKLOG, 10, BACKLOG);
-    assertEquals(BACKLOG, bench.sender.quacked());
+    assertEquals(BACKLOG, harness.sender.quacked());
     assertEquals(List.of(), losses());
   }
 
   @Test
   void aLossWithinABacklogIsFound() {
-    bench.certify(1, BACKLOG);
+    harness.certify(1, BACKLOG);
     drain(0, 50, 10, BACKLOG);
     stall(50, BACKLOG, 5_000);
     assertEquals(51, losses().getFirst().sequence());
@@ -67,18 +67,18 @@ final class BacklogTest {
 
   @Test
   void aTrickleDoesNotHideLosses() {
-    bench.certify(1, BACKLOG);
+    harness.certify(1, BACKLOG);
     drain(0, 24, 1, BACKLOG);
     assertFalse(losses().isEmpty());
   }
 
   @Test
   void afterABacklogALossIsFoundWithinTheInitialTimeout() {
-    bench.certify(1, BACKLOG);
+    harness.certify(1, BACKLOG);
     drain(0, BACKLOG, 10, BACKLOG);
-    bench.forget();
-    bench.certify(BACKLOG + 1, BACKLOG + 1);
-    stall(BACKLOG, BACKLOG + 1, bench.parameters.lossTimeoutMillisInitial() + 1_000);
+    harness.clearEffects();
+    harness.certify(BACKLOG + 1, BACKLOG + 1);
+    stall(BACKLOG, BACKLOG + 1, harness.parameters.lossTimeoutMillisInitial() + 1_000);
     assertTrue(losses().stream().anyMatch(round -> round.sequence() == BACKLOG + 1));
   }
 }

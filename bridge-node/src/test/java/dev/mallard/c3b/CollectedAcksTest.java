@@ -22,35 +22,35 @@ import org.junit.jupiter.api.Test;
 @Tag("ACK-3")
 final class CollectedAcksTest {
   private static final int SIZE = 40;
-  private static final StakeTable SOURCE = equal(1);
-  private static final StakeTable DESTINATION = equal(2);
+  private static final StakeTable SOURCE = equalStakes(1);
+  private static final StakeTable DESTINATION = equalStakes(2);
   private static final C3bParameters PARAMETERS = C3bParameters.defaults();
   private static final TransmissionSchedule SCHEDULE =
       new TransmissionSchedule(SOURCE, DESTINATION, PARAMETERS.quantum());
 
-  private final ReceiverBench bench =
-      new ReceiverBench(PARAMETERS, SOURCE, DESTINATION, 0, List.of());
+  private final ReceiverHarness harness =
+      new ReceiverHarness(PARAMETERS, SOURCE, DESTINATION, 0, List.of());
 
-  private static StakeTable equal(long rsm) {
+  private static StakeTable equalStakes(long rsm) {
     return Tables.bft(rsm, LongStream.generate(() -> 1).limit(SIZE).toArray());
   }
 
   /** Enables collectors and delivers bundle 1, which is acked to all source replicas. */
-  private void start(ReplicaId... released) {
-    bench.step(new Input.RoutesChanged(true, Set.of(released)));
-    bench.pass(1_000);
-    assertEquals(SIZE, told().size(), "everybody hears from a replica that starts");
+  private void start(ReplicaId... legacyReplicas) {
+    harness.step(new Input.RoutesChanged(true, Set.of(legacyReplicas)));
+    harness.advance(1_000);
+    assertEquals(SIZE, ackedReplicas().size(), "everybody hears from a replica that starts");
     arrive(1);
-    bench.pass(1_000);
-    assertEquals(SIZE, told().size(), "everybody can measure the first bundle's delay");
+    harness.advance(1_000);
+    assertEquals(SIZE, ackedReplicas().size(), "everybody can measure the first bundle's delay");
   }
 
   private void arrive(long k) {
-    bench.deliver(DESTINATION.replica(SCHEDULE.firstPair(k).receiver()), k, k);
+    harness.deliver(DESTINATION.replica(SCHEDULE.firstPair(k).receiver()), k, k);
   }
 
-  private List<Integer> told() {
-    return bench.take(Effect.SendAck.class).stream()
+  private List<Integer> ackedReplicas() {
+    return harness.take(Effect.SendAck.class).stream()
         .map(ack -> SOURCE.indexOf(ack.receiver()).orElseThrow())
         .sorted()
         .toList();
@@ -60,66 +60,66 @@ final class CollectedAcksTest {
   void aBundleIsAcknowledgedToItsTwoCollectors() {
     start();
     arrive(2);
-    bench.pass(2_000);
-    assertEquals(List.of(2, 3), told());
+    harness.advance(2_000);
+    assertEquals(List.of(2, 3), ackedReplicas());
   }
 
   @Test
-  void aReleasedNodeStillGetsEveryAck() {
+  void aLegacyNodeStillGetsEveryAck() {
     start(SOURCE.replica(30));
     arrive(2);
-    bench.pass(2_000);
-    assertEquals(List.of(2, 3, 30), told());
+    harness.advance(2_000);
+    assertEquals(List.of(2, 3, 30), ackedReplicas());
   }
 
   @Test
-  void whoeverAsksIsAnswered() {
+  void aPollingSenderGetsAnAck() {
     start();
-    bench.announce(17, 2, 1);
-    bench.pass(300);
-    Effect.SendAck ack = bench.take(Effect.SendAck.class).getFirst();
+    harness.announce(17, 2, 1);
+    harness.advance(300);
+    Effect.SendAck ack = harness.take(Effect.SendAck.class).getFirst();
     assertEquals(SOURCE.replica(17), ack.receiver());
     assertEquals("phi[0]", ack.phi().toString());
   }
 
   @Test
-  void onlyWhatCameByItsFirstPairIsOfferedAsASample() {
+  void onlyABundleFromItsFirstPairIsReportedAsASample() {
     start();
-    bench.deliver(DESTINATION.replica(25), 2, 2);
-    assertEquals(LastCrossing.NONE, bench.take(Effect.SendAck.class).getFirst().crossing());
-    bench.pass(200);
+    harness.deliver(DESTINATION.replica(25), 2, 2);
+    assertEquals(LastCrossing.NONE, harness.take(Effect.SendAck.class).getFirst().crossing());
+    harness.advance(200);
     arrive(3);
     assertEquals(
         new LastCrossing(SOURCE.keyOf(3), 3),
-        bench.take(Effect.SendAck.class).getFirst().crossing());
+        harness.take(Effect.SendAck.class).getFirst().crossing());
   }
 
   @Test
-  void aGapIsToldToEverybodyOnlyAfterLong() {
+  void aGapIsReportedToAllSendersOnlyAfterATimeout() {
     start();
     arrive(3);
-    bench.pass(5_000);
-    assertEquals(List.of(3, 4), told());
-    bench.pass(2_500);
-    assertEquals(SIZE, Set.copyOf(told()).size());
+    harness.advance(5_000);
+    assertEquals(List.of(3, 4), ackedReplicas());
+    harness.advance(2_500);
+    assertEquals(SIZE, Set.copyOf(ackedReplicas()).size());
   }
 
   @Test
   @Tag("GC-2")
-  void whoeverIsLeftBehindTellsEverybodyAtOnce() {
+  void aReplicaBehindTheQuackFrontierAcksToAllSendersAtOnce() {
     start();
     arrive(3);
-    bench.announce(3, 3, 3);
-    bench.pass(1_500);
-    assertEquals(SIZE, Set.copyOf(told()).size());
+    harness.announce(3, 3, 3);
+    harness.advance(1_500);
+    assertEquals(SIZE, Set.copyOf(ackedReplicas()).size());
   }
 
   @Test
   void manyBundlesCostNoMoreThanOneSweep() {
     start();
     LongStream.rangeClosed(2, 39).forEach(this::arrive);
-    bench.pass(2_000);
-    int acks = told().size();
+    harness.advance(2_000);
+    int acks = ackedReplicas().size();
     assertTrue(acks <= SIZE + 2, () -> acks + " acks");
   }
 }

@@ -27,8 +27,8 @@ final class ResendPaceTest {
   private static final PhiList ALL_BUT_1 = PhiList.of(new long[] {0b1110}, 4);
   private static final PhiList ALL_BUT_1_AND_2 = PhiList.of(new long[] {0b1100}, 4);
 
-  private final SenderBench bench =
-      new SenderBench(PARAMETERS, 0, SOURCE, DESTINATION, 0).started();
+  private final SenderHarness harness =
+      new SenderHarness(PARAMETERS, 0, SOURCE, DESTINATION, 0).started();
 
   /**
    * The Byzantine replica makes the pair of the first resend round look slow, by complaining about
@@ -39,29 +39,29 @@ final class ResendPaceTest {
   @Tag("LOSS-1")
   @Tag("LOSS-2")
   void slowPairsAreWaitedForOnceAndNotInEachRound() {
-    assertEquals(new SendPair(2, 2), bench.schedule.pairs(1).get(1));
-    bench.certify(1, 4);
-    bench.pass(100);
-    tell(LastCrossing.NONE);
-    bench.pass(1_100);
-    tell(LastCrossing.NONE);
-    bench.pass(300);
-    tell(LastCrossing.NONE);
-    assertEquals(List.of(new Effect.RoundOpened(1, 1)), bench.take(Effect.RoundOpened.class));
-    bench.pass(600);
+    assertEquals(new SendPair(2, 2), harness.schedule.pairs(1).get(1));
+    harness.certify(1, 4);
+    harness.advance(100);
+    sendAcks(LastCrossing.NONE);
+    harness.advance(1_100);
+    sendAcks(LastCrossing.NONE);
+    harness.advance(300);
+    sendAcks(LastCrossing.NONE);
+    assertEquals(List.of(new Effect.RoundOpened(1, 1)), harness.take(Effect.RoundOpened.class));
+    harness.advance(600);
     List<Effect.RoundOpened> rounds = new ArrayList<>();
     for (int millis = 2_100; millis < 7_200; millis += 300) {
-      tell(new LastCrossing(SOURCE.keyOf(2), 2));
-      rounds.addAll(bench.take(Effect.RoundOpened.class));
+      sendAcks(new LastCrossing(SOURCE.keyOf(2), 2));
+      rounds.addAll(harness.take(Effect.RoundOpened.class));
       assertTrue(millis > 6_000 || rounds.isEmpty(), "at " + millis);
-      bench.pass(300);
+      harness.advance(300);
     }
     assertEquals(new Effect.RoundOpened(1, 2), rounds.getFirst());
   }
 
-  private void tell(LastCrossing crossing) {
-    bench.ack(0, 0, ALL_BUT_1);
-    bench.ack(3, 0, ALL_BUT_1);
-    bench.ack(2, 0, ALL_BUT_1_AND_2, crossing);
+  private void sendAcks(LastCrossing crossing) {
+    harness.ack(0, 0, ALL_BUT_1);
+    harness.ack(3, 0, ALL_BUT_1);
+    harness.ack(2, 0, ALL_BUT_1_AND_2, crossing);
   }
 }

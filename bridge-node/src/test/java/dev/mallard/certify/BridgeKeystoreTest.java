@@ -59,7 +59,7 @@ class BridgeKeystoreTest {
         "mac":"517ead924a9d0dc3124507e3393d175ce3ff7c1e96529c6c555ce9e51205e9b2"\
         """
       })
-  void theVectorsOfTheDefinitionOpen(String crypto) throws IOException {
+  void opensTheWeb3SecretStorageTestVectors(String crypto) throws IOException {
     Files.writeString(
         keystore, "{\"version\":3,\"crypto\":{\"cipher\":\"aes-128-ctr\"," + crypto + "}}");
     Files.writeString(password, "testpassword");
@@ -77,41 +77,44 @@ class BridgeKeystoreTest {
         "\"kdf\":\"scrypt\",\"kdfparams\":{\"dklen\":32,\"n\":2,\"r\":2147483647,\"p\":2147483647,\"salt\":\"00\"}",
         "\"kdf\":\"pbkdf2\",\"kdfparams\":{\"dklen\":32,\"c\":2000000000,\"prf\":\"hmac-sha256\",\"salt\":\"00\"}"
       })
-  void aKeystoreThatAsksForHoursIsRefused(String kdf) throws IOException {
+  void rejectsExcessiveKeyDerivationCost(String kdf) throws IOException {
     Files.writeString(
         keystore,
         "{\"version\":3,\"crypto\":{\"cipher\":\"aes-128-ctr\",\"ciphertext\":\"00\","
             + kdf
             + "}}");
-    expect(keystore, password, keystore.toString(), "too long to open", "encrypt the key again");
+    assertLoadFails(
+        keystore, password, keystore.toString(), "too long to open", "encrypt the key again");
   }
 
   @Test
   void anEndlessFileIsNotReadToItsEnd() {
-    expect(Path.of("/dev/zero"), password, "/dev/zero", "name another file");
+    assertLoadFails(Path.of("/dev/zero"), password, "/dev/zero", "name another file");
   }
 
   @Test
-  void aWrongPasswordIsNamedWithItsFileAndRemedy() throws IOException {
+  void wrongPasswordErrorNamesTheFileAndRemedy() throws IOException {
     save(Validators.key(1));
     Path other = Files.writeString(folder.resolve("other"), "wrong");
-    expect(keystore, other, keystore.toString(), other.toString(), "give the password file");
+    assertLoadFails(
+        keystore, other, keystore.toString(), other.toString(), "give the password file");
   }
 
   @Test
-  void whatIsNoKeystoreIsNamed() throws IOException {
+  void invalidOrMissingKeystoreErrorNamesTheFile() throws IOException {
     for (String content : new String[] {"", "not json", "[]", "{}", "null", "{\"version\":3}"}) {
       Files.writeString(keystore, content);
-      expect(keystore, password, keystore.toString());
+      assertLoadFails(keystore, password, keystore.toString());
     }
-    expect(folder.resolve("missing.json"), password, "missing.json", "cannot be read");
+    assertLoadFails(folder.resolve("missing.json"), password, "missing.json", "cannot be read");
   }
 
   @Test
-  void aMissingOrEmptyPasswordFileIsNamed() throws IOException {
+  void missingOrEmptyPasswordFileErrorNamesTheFile() throws IOException {
     save(Validators.key(1));
-    expect(keystore, folder.resolve("nothing"), "nothing", "password file");
-    expect(keystore, Files.writeString(folder.resolve("empty"), " \n"), "empty", "password file");
+    assertLoadFails(keystore, folder.resolve("nothing"), "nothing", "password file");
+    assertLoadFails(
+        keystore, Files.writeString(folder.resolve("empty"), " \n"), "empty", "password file");
   }
 
   private void save(BridgeKey key) throws IOException {
@@ -126,7 +129,7 @@ class BridgeKeystoreTest {
     }
   }
 
-  private void expect(Path file, Path passwordFile, String... parts) {
+  private void assertLoadFails(Path file, Path passwordFile, String... parts) {
     IOException failure =
         assertThrows(IOException.class, () -> BridgeKeystore.load(file, passwordFile, scheme));
     for (String part : parts) {

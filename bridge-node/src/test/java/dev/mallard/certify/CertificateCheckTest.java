@@ -36,7 +36,7 @@ class CertificateCheckTest {
   }
 
   @Test
-  void aCollectorVerifiesNoCertificateOfWhatItHasCertified() {
+  void collectorSkipsVerificationForBundleItCertifiedItself() {
     check.remember(first);
     assertEquals(Optional.of(first), check.valid(second));
     assertEquals(0, recoveries);

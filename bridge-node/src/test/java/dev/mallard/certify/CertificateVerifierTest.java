@@ -65,8 +65,8 @@ class CertificateVerifierTest {
   @Test
   @Tag("CERT-2")
   void stakeBelowTheThresholdIsRefused() {
-    refused(PeerFault.BAD_CERTIFICATE, offered(validators.certificate(bundle, 0, 2)));
-    refused(PeerFault.BAD_CERTIFICATE, offered(validators.certificate(bundle)));
+    assertRefused(PeerFault.BAD_CERTIFICATE, offered(validators.certificate(bundle, 0, 2)));
+    assertRefused(PeerFault.BAD_CERTIFICATE, offered(validators.certificate(bundle)));
     assertInstanceOf(
         BundleVerdict.Verified.class,
         verifier.verify(offered(validators.certificate(bundle, 0, 2, 3))));
@@ -75,7 +75,7 @@ class CertificateVerifierTest {
   @Test
   @Tag("RECV-1")
   @Tag("G-1")
-  void whoeverCarriesABundleCannotChangeItsHeader() {
+  void rejectsAlteredHeader() {
     Certificate certificate = validators.certificate(bundle, 0, 1);
     BundleHeader h = bundle.header();
     List<BundleHeader> forged =
@@ -104,7 +104,8 @@ class CertificateVerifierTest {
     BundleHeader nextEpoch =
         new BundleHeader(
             h.stream(), 1, h.epoch().next(), 100, h.blockHash(), 1, 3, h.accBefore(), h.accAfter());
-    refused(PeerFault.UNKNOWN_EPOCH, new OfferedBundle(nextEpoch, bundle.body(), certificate));
+    assertRefused(
+        PeerFault.UNKNOWN_EPOCH, new OfferedBundle(nextEpoch, bundle.body(), certificate));
   }
 
   @Test
@@ -119,15 +120,16 @@ class CertificateVerifierTest {
             new EncodedEntries(Bytes.wrap(changed)),
             new EncodedEntries(Bytes.EMPTY),
             Blocks.bundleOf(2).body())) {
-      refused(PeerFault.BROKEN_HASH_CHAIN, new OfferedBundle(bundle.header(), body, certificate));
+      assertRefused(
+          PeerFault.BROKEN_HASH_CHAIN, new OfferedBundle(bundle.header(), body, certificate));
     }
   }
 
   @Test
   @Tag("RECV-1")
-  void signaturesOfOthersStrangersChainsAndInboxesAreRefused() {
+  void rejectsSignaturesOfWrongSignerOrDomain() {
     Certificate good = validators.certificate(bundle, 0, 1);
-    Signature stranger = Validators.key(99).sign(validators.digests().of(good.attestation()));
+    Signature nonValidator = Validators.key(99).sign(validators.digests().of(good.attestation()));
     BitSet beyond = new BitSet();
     beyond.set(0);
     beyond.set(4);
@@ -135,16 +137,16 @@ class CertificateVerifierTest {
     List<Certificate> bad =
         List.of(
             new Certificate(
-                good.attestation(), signers, List.of(good.signatures().get(0), stranger)),
+                good.attestation(), signers, List.of(good.signatures().get(0), nonValidator)),
             new Certificate(good.attestation(), signers, good.signatures().reversed()),
             new Certificate(
                 good.attestation(), signers, Collections.nCopies(2, good.signatures().get(0))),
             new Certificate(good.attestation(), beyond, good.signatures()));
-    bad.forEach(certificate -> refused(PeerFault.BAD_CERTIFICATE, offered(certificate)));
+    bad.forEach(certificate -> assertRefused(PeerFault.BAD_CERTIFICATE, offered(certificate)));
 
-    CertificateVerifier elsewhere =
+    CertificateVerifier otherInboxVerifier =
         verifier(new AttestationDigest(Blocks.STREAM.destination(), BridgeAddress.ZERO));
-    assertInstanceOf(BundleVerdict.Refused.class, elsewhere.verify(offered(good)));
+    assertInstanceOf(BundleVerdict.Refused.class, otherInboxVerifier.verify(offered(good)));
   }
 
   @Test
@@ -164,7 +166,7 @@ class CertificateVerifierTest {
    */
   @Test
   @Tag("G-4")
-  void refusedCertificatesLeaveNothingBehind() {
+  void rejectedCertificatesAreNotRetained() {
     BitSet all = new BitSet();
     all.set(0, 4096);
     Attestation attestation = Attestations.of(bundle.header());
@@ -189,7 +191,7 @@ class CertificateVerifierTest {
 
   @Property(tries = 200)
   @net.jqwik.api.Tag("CERT-2")
-  void aCertificateIsValidJustWhenItsSignersHoldAllButU(
+  void certificateIsValidExactlyWhenSignersHoldAllButUStake(
       @ForAll @Size(min = 1, max = 7) List<@IntRange(min = 1, max = 50) Integer> stakes,
       @ForAll @IntRange(max = 127) int mask) {
     long[] units = stakes.stream().mapToLong(Integer::longValue).toArray();
@@ -197,18 +199,18 @@ class CertificateVerifierTest {
     int[] signers = IntStream.range(0, units.length).filter(i -> (mask >> i & 1) == 1).toArray();
     long total = IntStream.range(0, units.length).mapToLong(i -> units[i]).sum();
     long held = IntStream.of(signers).mapToLong(i -> units[i]).sum();
-    CertificateVerifier ofSome =
+    CertificateVerifier stakeVerifier =
         new CertificateVerifier(
             StakeTables.only(some.table()), some.digests(), some.scheme(), new KeccakAccumulator());
     assertEquals(
-        held >= total - (total - 1) / 3, ofSome.isValid(some.certificate(bundle, signers)));
+        held >= total - (total - 1) / 3, stakeVerifier.isValid(some.certificate(bundle, signers)));
   }
 
   @Test
   @Tag("CERT-3")
   @Tag("G-6")
-  void twoStatementsForOneCountConvictWhoSignedBoth() {
-    ReplicaId stranger = new ReplicaId(validators.table().rsm(), BridgeAddress.ZERO);
+  void twoStatementsForOneCountByOneSignerProveEquivocation() {
+    ReplicaId nonValidator = new ReplicaId(validators.table().rsm(), BridgeAddress.ZERO);
     Attestation a = Attestations.of(bundle.header());
     Attestation b =
         new Attestation(a.stream(), a.epoch(), a.sequence(), a.count(), Hash32.ZERO, a.header());
@@ -226,7 +228,8 @@ class CertificateVerifierTest {
                 validators.replica(1), validators.attest(1, a), validators.attest(2, b))));
     assertFalse(
         isProof(
-            new EquivocationEvidence(stranger, validators.attest(1, a), validators.attest(1, b))));
+            new EquivocationEvidence(
+                nonValidator, validators.attest(1, a), validators.attest(1, b))));
     Attestation later = new Attestation(a.stream(), a.epoch(), 2, 9, Hash32.ZERO, a.header());
     assertFalse(
         isProof(
@@ -241,36 +244,38 @@ class CertificateVerifierTest {
   @Test
   @Tag("EPOCH-5")
   @Tag("EPOCH-8")
-  void onlyWhoeverIsBelievedNowCertifiesWhatIsOld() {
+  void onlyTheTrustedSetCanRecertifyBundleOfExpiredSet() {
     EpochTables tables = new EpochTables(validators.table());
-    CertificateVerifier believing =
+    CertificateVerifier epochVerifier =
         new CertificateVerifier(tables, validators.digests(), scheme, new KeccakAccumulator());
     OfferedBundle old = offered(validators.certificate(bundle, 0, 1));
-    Epoch present = Epoch.FIRST.next();
-    assertInstanceOf(BundleVerdict.Verified.class, believing.verify(old));
+    Epoch current = Epoch.FIRST.next();
+    assertInstanceOf(BundleVerdict.Verified.class, epochVerifier.verify(old));
 
     EpochStart first = new EpochStart(validators.table(), 1);
     tables.settle(new BelievedTable(first, Optional.of(0L)));
     tables.onTime(1);
-    assertEquals(new BundleVerdict.Unbelieved(), believing.verify(old));
-    tables.settle(new BelievedTable(new EpochStart(validators.in(present), 1), Optional.empty()));
-    assertEquals(new BundleVerdict.Unbelieved(), believing.verify(old));
+    assertEquals(new BundleVerdict.Untrusted(), epochVerifier.verify(old));
+    tables.settle(
+        new BelievedTable(new EpochStart(validators.inEpoch(current), 1), Optional.empty()));
+    assertEquals(new BundleVerdict.Untrusted(), epochVerifier.verify(old));
 
     assertInstanceOf(
-        BundleVerdict.Verified.class, believing.verify(offered(renewed(bundle, present))));
+        BundleVerdict.Verified.class, epochVerifier.verify(offered(renewed(bundle, current))));
     assertEquals(
         new BundleVerdict.Refused(PeerFault.BAD_CERTIFICATE),
-        believing.verify(offered(renewed(Blocks.bundleOf(2), present))));
+        epochVerifier.verify(offered(renewed(Blocks.bundleOf(2), current))));
   }
 
-  private Certificate renewed(BuiltBundle sent, Epoch present) {
+  private Certificate renewed(BuiltBundle sent, Epoch current) {
     RenewedCertificate renewed =
-        new RenewedCertificate(Blocks.STREAM, validators.in(present), sent.header().sequence());
-    Attestation said = Attestations.of(sent.header()).in(present);
+        new RenewedCertificate(
+            Blocks.STREAM, validators.inEpoch(current), sent.header().sequence());
+    Attestation attestation = Attestations.of(sent.header()).withEpoch(current);
     for (int i = 0; i < 3; i++) {
-      assertTrue(renewed.isWanted(validators.replica(i), said));
-      renewed.onSigned(validators.replica(i), validators.attest(i, said));
-      assertFalse(renewed.isWanted(validators.replica(i), said));
+      assertTrue(renewed.isWanted(validators.replica(i), attestation));
+      renewed.onSigned(validators.replica(i), validators.attest(i, attestation));
+      assertFalse(renewed.isWanted(validators.replica(i), attestation));
     }
     return renewed.certificate().orElseThrow();
   }
@@ -283,7 +288,7 @@ class CertificateVerifierTest {
     return new OfferedBundle(bundle.header(), bundle.body(), certificate);
   }
 
-  private void refused(PeerFault fault, OfferedBundle offered) {
+  private void assertRefused(PeerFault fault, OfferedBundle offered) {
     assertEquals(new BundleVerdict.Refused(fault), verifier.verify(offered));
   }
 

@@ -35,7 +35,7 @@ class CertifierClusterTest {
   @Property(tries = 200)
   @Tag("CERT-2")
   @Tag("CERT-1")
-  void everybodyCertifiesTheSameInWhateverOrderThingsArrive(
+  void allReplicasCertifyTheSameBundlesInAnyMessageOrder(
       @ForAll long seed, @ForAll @IntRange(max = 40) int lossPercent) {
     new Cluster(Validators.ofSource(Blocks.STREAM, 40, 30, 20, 10).table(), 0, seed, lossPercent)
         .run();
@@ -48,7 +48,7 @@ class CertifierClusterTest {
   @Property(tries = 200)
   @Tag("CERT-2")
   @Tag("CERT-3")
-  void liarsOfRStakeNeitherStopNorDeceive(
+  void byzantineStakeUpToRBreaksNeitherLivenessNorSafety(
       @ForAll long seed, @ForAll @IntRange(max = 40) int lossPercent) {
     new Cluster(Validators.ofSource(Blocks.STREAM, 40, 30, 20, 10).table(), 2, seed, lossPercent)
         .run();
@@ -66,9 +66,9 @@ class CertifierClusterTest {
     private boolean isLossy = true;
     private long now;
 
-    Cluster(StakeTable table, int liars, long seed, int lossPercent) {
+    Cluster(StakeTable table, int byzantineCount, long seed, int lossPercent) {
       this.table = table;
-      this.honest = table.size() - liars;
+      this.honest = table.size() - byzantineCount;
       this.random = new Random(seed);
       this.lossPercent = lossPercent;
       Routing routing =
@@ -84,17 +84,17 @@ class CertifierClusterTest {
       for (int i = 0; i < honest; i++) {
         buildAll(i, 0);
       }
-      for (int liar = honest; liar < table.size(); liar++) {
-        lie(liar);
+      for (int byzantine = honest; byzantine < table.size(); byzantine++) {
+        sendByzantineAttestations(byzantine);
       }
-      settle();
+      runUntilIdle();
       isLossy = false;
       for (int round = 0; round < 60; round++) {
         now += 1_000;
         for (int i = 0; i < honest; i++) {
           step(i, new CertifyInput.Tick());
         }
-        settle();
+        runUntilIdle();
       }
       check();
     }
@@ -116,28 +116,32 @@ class CertifierClusterTest {
      * Makes a Byzantine replica send each correct replica a random selection of the genuine and a
      * forged attestation.
      */
-    private void lie(int liar) {
+    private void sendByzantineAttestations(int byzantine) {
       for (BuiltBundle bundle : bundles) {
-        Attestation truth = Attestations.of(bundle.header());
-        Attestation lie =
+        Attestation genuine = Attestations.of(bundle.header());
+        Attestation forged =
             new Attestation(
-                truth.stream(),
-                truth.epoch(),
-                truth.sequence(),
-                truth.count(),
+                genuine.stream(),
+                genuine.epoch(),
+                genuine.sequence(),
+                genuine.count(),
                 Hash32.ZERO,
-                truth.header());
+                genuine.header());
         for (int i = 0; i < honest; i++) {
-          for (Attestation said : random.nextBoolean() ? List.of(truth, lie) : List.of(lie)) {
+          for (Attestation attestation :
+              random.nextBoolean() ? List.of(genuine, forged) : List.of(forged)) {
             if (random.nextInt(3) > 0) {
-              send(i, new CertifyInput.AttestationArrived(table.replica(liar), signed(liar, said)));
+              send(
+                  i,
+                  new CertifyInput.AttestationArrived(
+                      table.replica(byzantine), signed(byzantine, attestation)));
             }
           }
         }
       }
     }
 
-    private void settle() {
+    private void runUntilIdle() {
       while (!inFlight.isEmpty()) {
         int pick = random.nextInt(inFlight.size());
         Runnable next = inFlight.get(pick);
@@ -154,34 +158,34 @@ class CertifierClusterTest {
     }
 
     private void step(int replica, CertifyInput input) {
-      certifiers.get(replica).step(now, input, effect -> carryOut(replica, effect));
+      certifiers.get(replica).step(now, input, effect -> execute(replica, effect));
     }
 
-    private void carryOut(int replica, CertifyEffect effect) {
+    private void execute(int replica, CertifyEffect effect) {
       switch (effect) {
         case CertifyEffect.Sign sign ->
             inFlight.add(
                 () -> step(replica, new CertifyInput.Signed(signed(replica, sign.attestation()))));
         case CertifyEffect.SendAttestation send ->
             send(
-                place(send.replica()),
+                indexOf(send.replica()),
                 new CertifyInput.AttestationArrived(table.replica(replica), send.signed()));
         case CertifyEffect.SendCertificate send ->
             send(
-                place(send.replica()),
+                indexOf(send.replica()),
                 new CertifyInput.CertificateArrived(table.replica(replica), send.certificate()));
         case CertifyEffect.SendConflict send ->
             send(
-                place(send.replica()),
+                indexOf(send.replica()),
                 new CertifyInput.ConflictArrived(send.signer(), send.statements()));
         case CertifyEffect.BundleCertified made -> certified.get(replica).add(made);
         case CertifyEffect.EquivocationFound found ->
-            assertTrue(place(found.evidence().replica()) >= honest);
-        case CertifyEffect.Disagreement differs -> assertTrue(place(differs.replica()) >= honest);
+            assertTrue(indexOf(found.evidence().replica()) >= honest);
+        case CertifyEffect.Disagreement differs -> assertTrue(indexOf(differs.replica()) >= honest);
       }
     }
 
-    private int place(ReplicaId replica) {
+    private int indexOf(ReplicaId replica) {
       return table.indexOf(replica).orElseThrow();
     }
 

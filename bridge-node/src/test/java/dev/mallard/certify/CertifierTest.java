@@ -34,7 +34,7 @@ class CertifierTest {
 
   @Test
   @Tag("CERT-1")
-  void nothingIsSignedBeforeItIsDurableAndThenJustWhatWasBuilt() {
+  void signsOnlyTheBuiltBundleAndOnlyOnceItIsDurable() {
     assertEquals(List.of(), attested(1, 1));
     assertEquals(List.of(), attested(2, 1));
     assertEquals(List.of(), attested(3, 1));
@@ -102,7 +102,7 @@ class CertifierTest {
 
   @Test
   @Tag("CERT-2")
-  void bundlesAreHandedOnInOrderWithoutGaps() {
+  void bundlesAreEmittedInOrderWithoutGaps() {
     built(1);
     built(2);
     assertEquals(List.of(), certify(2));
@@ -124,18 +124,18 @@ class CertifierTest {
   @Tag("CERT-2")
   void theHeaviestSignersAreChosenAndNoMoreThanNeeded() {
     Validators uneven = Validators.ofSource(Blocks.STREAM, 10, 20, 30, 40);
-    Certifier ofUneven =
+    Certifier unevenCertifier =
         new Certifier(uneven.tables(), uneven.replica(0), WINDOW, 0, Routing.ALL_TO_ALL);
     List<CertifyEffect> effects = new ArrayList<>();
     for (int replica : new int[] {0, 1, 2, 3}) {
-      ofUneven.step(
+      unevenCertifier.step(
           0,
           new CertifyInput.AttestationArrived(
               uneven.replica(replica), uneven.attest(replica, bundle(1))),
           effects::add);
     }
-    ofUneven.step(0, durable(1), effects::add);
-    Certificate certificate = made(effects).getFirst().bundle().proof();
+    unevenCertifier.step(0, durable(1), effects::add);
+    Certificate certificate = certifiedEffects(effects).getFirst().bundle().proof();
     assertEquals("{2, 3}", certificate.signers().toString());
     assertEquals(
         List.of(uneven.attest(2, bundle(1)).signature(), uneven.attest(3, bundle(1)).signature()),
@@ -144,7 +144,7 @@ class CertifierTest {
 
   @Test
   @Tag("CERT-2")
-  void whatDiffersFromTheOwnBundleIsNeverCountedButToldOf() {
+  void differingAttestationIsReportedAndNotCounted() {
     built(1);
     attested(1, 1);
     attested(2, 1);
@@ -161,7 +161,7 @@ class CertifierTest {
    */
   @Test
   @Tag("EPOCH-4")
-  void whoValidatesNoMoreAndSaysTheSameDoesNotDisagree() {
+  void matchingAttestationOfFormerValidatorIsNoDisagreement() {
     ReplicaId former = new ReplicaId(peer(0).rsm(), BridgeAddress.fromHex("0x" + "f".repeat(40)));
     SignedAttestation same = validators.attest(3, bundle(1));
     step(new CertifyInput.AttestationArrived(former, same));
@@ -170,7 +170,7 @@ class CertifierTest {
 
   @Test
   @Tag("CERT-2")
-  void whatDifferedBeforeTheBundleWasBuiltIsToldOfToo() {
+  void differingAttestationReceivedBeforeBuildIsReported() {
     Attestation other = forged(1);
     step(new CertifyInput.AttestationArrived(peer(3), validators.attest(3, other)));
     assertTrue(built(1).contains(new CertifyEffect.Disagreement(peer(3), statement(1), other)));
@@ -178,7 +178,7 @@ class CertifierTest {
 
   @Test
   @Tag("CERT-3")
-  void whoContradictsItselfIsConvictedOnce() {
+  void equivocationIsReportedOnce() {
     SignedAttestation first = validators.attest(2, bundle(1));
     SignedAttestation second = validators.attest(2, forged(1));
     step(new CertifyInput.AttestationArrived(peer(2), first));
@@ -196,7 +196,7 @@ class CertifierTest {
    */
   @Test
   @Tag("CERT-3")
-  void oneCountUnderTwoNumbersConvictsToo() {
+  void oneCountUnderTwoSequenceNumbersIsEquivocation() {
     SignedAttestation honest = validators.attest(2, bundle(1));
     SignedAttestation renumbered = validators.attest(2, renumbered(statement(1), 2));
     step(new CertifyInput.AttestationArrived(peer(2), honest));
@@ -225,23 +225,29 @@ class CertifierTest {
   @Test
   @Tag("CERT-3")
   @Tag("EPOCH-7")
-  void aHarmlessContradictionDoesNotHideALie() {
+  void harmlessEquivocationDoesNotHideSlashableOne() {
     SignedAttestation honest = validators.attest(2, bundle(1));
-    SignedAttestation lie = validators.attest(2, forged(1));
+    SignedAttestation slashable = validators.attest(2, forged(1));
     step(new CertifyInput.AttestationArrived(peer(2), honest));
     step(
         new CertifyInput.AttestationArrived(
             peer(2), validators.attest(2, renumbered(statement(1), 2))));
     assertEquals(
         List.of(
-            new CertifyEffect.EquivocationFound(new EquivocationEvidence(peer(2), honest, lie))),
-        step(new CertifyInput.AttestationArrived(peer(2), lie)));
-    assertEquals(List.of(), step(new CertifyInput.AttestationArrived(peer(2), lie)));
+            new CertifyEffect.EquivocationFound(
+                new EquivocationEvidence(peer(2), honest, slashable))),
+        step(new CertifyInput.AttestationArrived(peer(2), slashable)));
+    assertEquals(List.of(), step(new CertifyInput.AttestationArrived(peer(2), slashable)));
   }
 
-  private static Attestation renumbered(Attestation said, long sequence) {
+  private static Attestation renumbered(Attestation attestation, long sequence) {
     return new Attestation(
-        said.stream(), said.epoch(), sequence, said.count(), said.acc(), said.header());
+        attestation.stream(),
+        attestation.epoch(),
+        sequence,
+        attestation.count(),
+        attestation.acc(),
+        attestation.header());
   }
 
   /**
@@ -250,7 +256,7 @@ class CertifierTest {
    */
   @Test
   @Tag("CERT-3")
-  void whoIsAheadIsNotConvicted() {
+  void replicaThatIsAheadIsNotReportedForEquivocation() {
     List<CertifyEffect> effects = new ArrayList<>();
     for (int k = 1; k <= WINDOW; k++) {
       effects.addAll(attested(1, k));
@@ -302,7 +308,7 @@ class CertifierTest {
 
   @Test
   @Tag("CERT-2")
-  void aCertificateForSomethingElseIsToldOfAndNotFollowed() {
+  void certificateForDifferentBundleIsReportedAndNotAdopted() {
     BuiltBundle other = Blocks.bundleOf(2);
     step(new CertifyInput.CertificateArrived(peer(1), validators.certificate(other, 1, 2, 3)));
     List<CertifyEffect> effects = built(1);
@@ -314,7 +320,7 @@ class CertifierTest {
 
   @Test
   @Tag("CERT-1")
-  void aPeerThatConnectsHearsWhatIsNotCertifiedYet() {
+  void connectingPeerReceivesAttestationsOfUncertifiedBundles() {
     built(1);
     built(2);
     step(new CertifyInput.Signed(validators.attest(0, bundle(1))));
@@ -328,17 +334,17 @@ class CertifierTest {
 
   @Test
   @Tag("CERT-1")
-  void whatStaysUncertifiedIsToldAgainEverMoreSeldom() {
+  void uncertifiedAttestationsAreResentWithBackoff() {
     built(1);
     step(new CertifyInput.Signed(validators.attest(0, bundle(1))));
-    List<Long> tellings = new ArrayList<>();
+    List<Long> resendTimes = new ArrayList<>();
     for (now = 1; now <= 60_000; now++) {
       if (!step(new CertifyInput.Tick()).isEmpty()) {
-        tellings.add(now);
+        resendTimes.add(now);
       }
     }
-    assertTrue(tellings.size() >= 8 && tellings.size() <= 14, tellings.toString());
-    long gap = tellings.getLast() - tellings.get(tellings.size() - 2);
+    assertTrue(resendTimes.size() >= 8 && resendTimes.size() <= 14, resendTimes.toString());
+    long gap = resendTimes.getLast() - resendTimes.get(resendTimes.size() - 2);
     assertTrue(gap >= 8_000, "last gap " + gap);
   }
 
@@ -387,15 +393,15 @@ class CertifierTest {
   /** Simulates that too many validators of the bundle's epoch have lost their keys. */
   @Test
   @Tag("EPOCH-8")
-  void whoeverValidatesNowCertifiesWhatFormerOnesLeft() {
-    Epoch present = Epoch.FIRST.next();
+  void currentValidatorsCertifyBundleLeftByFormerSet() {
+    Epoch current = Epoch.FIRST.next();
     EpochTables tables = new EpochTables(validators.table());
-    tables.add(new EpochStart(validators.in(present), 2));
+    tables.add(new EpochStart(validators.inEpoch(current), 2));
     Certifier late = new Certifier(tables, peer(0), WINDOW, 0, Routing.ALL_TO_ALL);
     List<CertifyEffect> effects = new ArrayList<>();
     late.step(0, durable(1), effects::add);
 
-    Attestation repeated = statement(1).in(present);
+    Attestation repeated = statement(1).withEpoch(current);
     for (long t = 0; !effects.contains(new CertifyEffect.Sign(repeated)); t += 1_000) {
       assertTrue(t < 60_000, "they have a while");
       late.step(t, new CertifyInput.Tick(), effects::add);
@@ -407,7 +413,7 @@ class CertifierTest {
       late.step(60_000, new CertifyInput.AttestationArrived(peer(i), signed), effects::add);
     }
     assertEquals(1, late.certified());
-    assertEquals(repeated, made(effects).getFirst().bundle().proof().attestation());
+    assertEquals(repeated, certifiedEffects(effects).getFirst().bundle().proof().attestation());
   }
 
   // --- helpers ---
@@ -462,7 +468,7 @@ class CertifierTest {
     return effects;
   }
 
-  private static List<CertifyEffect.BundleCertified> made(List<CertifyEffect> effects) {
+  private static List<CertifyEffect.BundleCertified> certifiedEffects(List<CertifyEffect> effects) {
     return effects.stream()
         .filter(CertifyEffect.BundleCertified.class::isInstance)
         .map(CertifyEffect.BundleCertified.class::cast)
@@ -470,6 +476,6 @@ class CertifierTest {
   }
 
   private static List<Long> certified(List<CertifyEffect> effects) {
-    return made(effects).stream().map(made -> made.bundle().sequence()).toList();
+    return certifiedEffects(effects).stream().map(effect -> effect.bundle().sequence()).toList();
   }
 }

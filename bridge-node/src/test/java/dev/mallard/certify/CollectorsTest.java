@@ -34,7 +34,7 @@ class CollectorsTest {
   void aBundleTakesFourMessagesForEachPeerAndTwoDelays(int size) {
     TimedCluster large = new TimedCluster(size);
     assertEquals(2 * large.delayMillis, large.certify(1));
-    large.pass(2_000);
+    large.advance(2_000);
     assertEquals(4 * (size - 1), large.messages());
   }
 
@@ -62,8 +62,8 @@ class CollectorsTest {
   }
 
   @Test
-  void silentCollectorsCostOneTimeoutAndAreStillAskedUntilTheySpeak() {
-    List<Integer> first = cluster.collectors(1).subList(0, Collectors.FIRST);
+  void silentCollectorsCostOneTimeoutAndStillReceiveAttestations() {
+    List<Integer> first = cluster.collectors(1).subList(0, Collectors.FIRST_STAGE_SIZE);
     int again = 1 + TimedCluster.QUANTUM;
     first.forEach(cluster.silent::set);
     assertTrue(cluster.certify(1) > Collectors.TIMEOUT_MILLIS_MIN);
@@ -71,12 +71,12 @@ class CollectorsTest {
 
     cluster.events.clear();
     assertEquals(2 * cluster.delayMillis, cluster.certify(again));
-    assertEquals(cluster.collectors(again).subList(0, 4), recipientsOf(bystander(again)));
+    assertEquals(cluster.collectors(again).subList(0, 4), recipientsOf(nonCollector(again)));
   }
 
   @Test
   void aSuspectThatSharesACertificateIsTrustedAgain() {
-    List<Integer> first = cluster.collectors(1).subList(0, Collectors.FIRST);
+    List<Integer> first = cluster.collectors(1).subList(0, Collectors.FIRST_STAGE_SIZE);
     cluster.isWithheld =
         (replica, effect) ->
             first.contains(replica) && effect instanceof CertifyEffect.SendCertificate;
@@ -87,7 +87,7 @@ class CollectorsTest {
 
     cluster.events.clear();
     cluster.certify(again);
-    assertEquals(first, recipientsOf(bystander(again)));
+    assertEquals(first, recipientsOf(nonCollector(again)));
   }
 
   @Test
@@ -97,7 +97,7 @@ class CollectorsTest {
   }
 
   @Test
-  void withAllCollectorsSilentEverybodyIsToldAndNobodyShares() {
+  void fallsBackToAllToAllWhenAllCollectorsAreSilent() {
     TimedCluster fifty = new TimedCluster(50);
     fifty.collectors(1).forEach(fifty.silent::set);
     fifty.certify(1);
@@ -116,32 +116,32 @@ class CollectorsTest {
             .findFirst()
             .orElseThrow();
     cluster.certify(1);
-    assertTrue(recipientsOf(replica).size() > Collectors.FIRST);
-    cluster.pass(2_000);
+    assertTrue(recipientsOf(replica).size() > Collectors.FIRST_STAGE_SIZE);
+    cluster.advance(2_000);
     cluster.events.clear();
     cluster.certify(2);
-    assertEquals(second.subList(0, Collectors.FIRST), recipientsOf(replica));
+    assertEquals(second.subList(0, Collectors.FIRST_STAGE_SIZE), recipientsOf(replica));
   }
 
   @Test
-  void releasedNodesGetEveryAttestationAndTheirsCount() {
-    IntStream.range(0, SIZE / 2).forEach(i -> cluster.released.set(2 * i + 1));
+  void legacyNodesGetEveryAttestationAndTheirAttestationsCount() {
+    IntStream.range(0, SIZE / 2).forEach(i -> cluster.legacy.set(2 * i + 1));
     assertEquals(2 * cluster.delayMillis, cluster.certify(1));
-    int current = cluster.correct().filter(i -> !cluster.released.get(i)).findFirst().orElseThrow();
-    assertTrue(cluster.released.stream().allMatch(recipientsOf(current)::contains));
+    int current = cluster.correct().filter(i -> !cluster.legacy.get(i)).findFirst().orElseThrow();
+    assertTrue(cluster.legacy.stream().allMatch(recipientsOf(current)::contains));
     assertTrue(
         cluster.events.stream()
             .noneMatch(event ->
                 event.effect() instanceof CertifyEffect.SendCertificate send
-                    && cluster.released.get(cluster.place(send.replica()))));
+                    && cluster.legacy.get(cluster.indexOf(send.replica()))));
   }
 
   @Test
   void aReplicaThatMissedTheCertificateGetsItFromTheNextCollectors() {
-    int late = bystander(1);
+    int late = nonCollector(1);
     cluster.down.set(late);
     cluster.certify(1);
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     cluster.down.clear();
     cluster.events.clear();
     cluster.build(late, 1);
@@ -154,12 +154,12 @@ class CollectorsTest {
     TimedCluster eleven = new TimedCluster(11);
     int bundles = Certifier.KEPT_MAX + 10;
     IntStream.rangeClosed(1, bundles).forEach(eleven::certify);
-    assertEquals(bundles, eleven.certifier(0).remembered());
+    assertEquals(bundles, eleven.certifier(0).trackedBundles());
     eleven.step(0, new CertifyInput.Quacked(bundles));
-    assertEquals(Certifier.KEPT_MAX, eleven.certifier(0).remembered());
+    assertEquals(Certifier.KEPT_MAX, eleven.certifier(0).trackedBundles());
   }
 
-  private int bystander(int sequence) {
+  private int nonCollector(int sequence) {
     List<Integer> collectors = cluster.collectors(sequence);
     return cluster.correct().filter(i -> !collectors.contains(i)).findFirst().orElseThrow();
   }
@@ -167,7 +167,7 @@ class CollectorsTest {
   private List<Integer> recipientsOf(int replica) {
     return cluster.events(CertifyEffect.SendAttestation.class).stream()
         .filter(event -> event.replica() == replica)
-        .map(event -> cluster.place(((CertifyEffect.SendAttestation) event.effect()).replica()))
+        .map(event -> cluster.indexOf(((CertifyEffect.SendAttestation) event.effect()).replica()))
         .toList();
   }
 }

@@ -18,36 +18,38 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
 final class ProtectionTest {
-  private static final StakeTable MAY_LIE = Tables.bft(1, 1, 1, 1, 1);
-  private static final StakeTable MAY_CRASH = Tables.cft(1, 1, 1, 1);
+  private static final StakeTable BFT_SET = Tables.bft(1, 1, 1, 1, 1);
+  private static final StakeTable CFT_SET = Tables.cft(1, 1, 1, 1);
 
   @Test
-  void onlySignaturesGuardFromLiars() {
-    Protection.SIGNED.requireFor(MAY_LIE);
+  void byzantineFaultModelRequiresSignatures() {
+    Protection.SIGNED.requireFor(BFT_SET);
     for (Protection trusting : new Protection[] {Protection.ENCRYPTED, Protection.PLAIN}) {
-      trusting.requireFor(MAY_CRASH);
+      trusting.requireFor(CFT_SET);
       String message =
-          assertThrows(IllegalArgumentException.class, () -> trusting.requireFor(MAY_LIE))
+          assertThrows(IllegalArgumentException.class, () -> trusting.requireFor(BFT_SET))
               .getMessage();
       assertTrue(String.valueOf(message).contains("use SIGNED"), message);
     }
   }
 
   @Test
-  void whoIsGuardedOtherwiseSignsForSomethingElse() {
+  void eachLevelAnnouncesADifferentDomain() {
     Set<BridgeAddress> inboxes =
         Stream.of(Protection.values())
-            .map(each -> each.named(SigningDomain.ofLedger(new RsmId(1))).inbox())
+            .map(each -> each.handshakeDomain(SigningDomain.ofLedger(new RsmId(1))).inbox())
             .collect(Collectors.toSet());
     assertEquals(Protection.values().length, inboxes.size());
   }
 
   @Test
-  void aClaimIsBelievedAndASignatureIsNone() {
-    BridgeAddress claimant = MAY_CRASH.keyOf(2);
-    Signature claim = new Claimant(claimant).sign(new byte[] {1});
-    assertEquals(Optional.of(claimant), Claimant.BELIEVED.recover(Hash32.ZERO, claim));
+  void unverifiedRecoveryAcceptsPlaceholdersButNotSignatures() {
+    BridgeAddress claimant = CFT_SET.keyOf(2);
+    Signature claim = new PlaceholderSigner(claimant).sign(new byte[] {1});
+    assertEquals(
+        Optional.of(claimant), PlaceholderSigner.UNVERIFIED_RECOVERY.recover(Hash32.ZERO, claim));
     Signature signature = new Signature(Bytes.repeat((byte) 7, Signature.BYTES));
-    assertEquals(Optional.empty(), Claimant.BELIEVED.recover(Hash32.ZERO, signature));
+    assertEquals(
+        Optional.empty(), PlaceholderSigner.UNVERIFIED_RECOVERY.recover(Hash32.ZERO, signature));
   }
 }

@@ -59,7 +59,7 @@ class QuackCertificateTest {
 
   @Test
   @Tag("QUACK-2")
-  void acksForLessOrElsewhereOrByOthersAreNone() {
+  void rejectsAcksWithWrongNumberStreamEpochOrSigner() {
     assertFalse(isValid(5, Map.of(0, ack(0, 4))));
     assertFalse(isValid(5, Map.of(0, ack(1, 5))));
     assertFalse(isValid(5, Map.of(9, ack(1, 5))));

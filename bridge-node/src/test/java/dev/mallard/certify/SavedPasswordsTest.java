@@ -63,12 +63,12 @@ final class SavedPasswordsTest {
 
   @ParameterizedTest
   @MethodSource("files")
-  void opens(String password, byte[] file) throws Exception {
+  void opensKeystoreWithPasswordFile(String password, byte[] file) throws Exception {
     assertEquals("0x" + Keys.getAddress(KEY), open("\ufeff" + keystore(password), file));
   }
 
   @Test
-  void bytesThatAreNoUtf8AreTriedAsTheyAre() {
+  void invalidUtf8IsTriedAsRawBytes() {
     byte[] latin = "möwe".getBytes(ISO_8859_1);
     assertTrue(Passwords.inFile(latin).contains(Bytes.wrap(latin)));
   }

@@ -15,7 +15,7 @@ class ScryptTest {
 
   /** Uses the test vectors of RFC 7914, section 12, that have a non-empty password. */
   @Test
-  void theVectorsOfTheRfcComeOut() throws Exception {
+  void matchesRfcTestVectors() throws Exception {
     assertEquals(
         "0xfdbabe1c9d3472007856e7190d01e9fe7c6ad7cbc8237830e77376634b373162"
             + "2eaf30d92e22a3886ff109279d9830dac727afb94a83ee6d8360cbdfa2cc0640",
@@ -30,7 +30,7 @@ class ScryptTest {
   }
 
   @Test
-  void aTableOfWhichAPartIsKeptGivesTheSame() throws Exception {
+  void partiallyStoredTableGivesTheSameKey() throws Exception {
     byte[] whole = SCrypt.generate(bytes("möwe"), bytes("salt"), 1 << 17, 8, 1, 32);
     assertArrayEquals(whole, new Scrypt(1 << 17, 8, 1).derive(bytes("möwe"), bytes("salt"), 32));
   }

@@ -25,7 +25,7 @@ class SignatureSchemeTest {
   private final SignatureScheme portable = new Secp256k1Java();
 
   @Test
-  void theNativeLibraryIsThereOnThisPlatform() {
+  void nativeLibraryIsAvailableOnThisPlatform() {
     assertInstanceOf(Secp256k1Native.class, SignatureSchemes.fastest());
   }
 
@@ -86,7 +86,7 @@ class SignatureSchemeTest {
   }
 
   @Test
-  void whatIsNoPrivateKeyIsRefused() {
+  void rejectsInvalidPrivateKeys() {
     byte[] order = Bytes.wrap(ORDER.toByteArray()).slice(1).toArray();
     for (SignatureScheme scheme : List.of(fast, portable)) {
       for (byte[] secret : List.of(new byte[32], order, new byte[31], new byte[33])) {

@@ -20,7 +20,7 @@ class SignerCheckTest {
 
   @Test
   @Tag("G-4")
-  void whoRepeatsHimselfCostsOneLookAtEachSignature() {
+  void repeatedSignatureIsVerifiedOnlyOnce() {
     Hash32 one = TypedData.hash("one");
     Hash32 other = TypedData.hash("other");
     Signature signedOne = validators.keyOf(0).sign(one);
@@ -35,7 +35,7 @@ class SignerCheckTest {
   }
 
   @Test
-  void whatOneSaidIsNotBelievedOfAnotherNorWithAnotherSignature() {
+  void cachedResultDoesNotApplyToAnotherKeySignatureOrDigest() {
     Hash32 digest = TypedData.hash("one");
     Signature signature = validators.keyOf(0).sign(digest);
     assertTrue(check.isSignedBy(key(0), digest, signature));

@@ -41,7 +41,7 @@ final class TimedCluster {
   final BitSet silent = new BitSet();
 
   final BitSet down = new BitSet();
-  final BitSet released = new BitSet();
+  final BitSet legacy = new BitSet();
   BiPredicate<Integer, CertifyEffect> isWithheld = (replica, effect) -> false;
   long delayMillis = 20;
   long now;
@@ -65,7 +65,7 @@ final class TimedCluster {
     for (int i = 0; i < size; i++) {
       int self = i;
       Routing routing =
-          new Routing(Routing.ALL_TO_ALL_MAX, QUANTUM, peer -> link(self, place(peer)));
+          new Routing(Routing.ALL_TO_ALL_MAX, QUANTUM, peer -> link(self, indexOf(peer)));
       certifiers.add(new Certifier(StakeTables.only(table), table.replica(i), 1024, 0, routing));
     }
     tick();
@@ -75,7 +75,7 @@ final class TimedCluster {
     if (down.get(peer)) {
       return Routing.Link.DOWN;
     }
-    return released.get(self) || released.get(peer) ? Routing.Link.DIRECT : Routing.Link.COLLECTING;
+    return legacy.get(self) || legacy.get(peer) ? Routing.Link.DIRECT : Routing.Link.COLLECTING;
   }
 
   private void tick() {
@@ -91,12 +91,12 @@ final class TimedCluster {
     return all().filter(i -> !silent.get(i) && !down.get(i));
   }
 
-  int place(ReplicaId replica) {
+  int indexOf(ReplicaId replica) {
     return table.indexOf(replica).orElseThrow();
   }
 
   List<Integer> collectors(long sequence) {
-    return new CollectorOrder(table, QUANTUM).of(sequence).stream().map(this::place).toList();
+    return new CollectorOrder(table, QUANTUM).of(sequence).stream().map(this::indexOf).toList();
   }
 
   Certifier certifier(int replica) {
@@ -107,8 +107,8 @@ final class TimedCluster {
     return Attestations.of(bundles.get(sequence - 1).header());
   }
 
-  static SignedAttestation signed(Attestation said) {
-    return new SignedAttestation(said, SIGNATURE);
+  static SignedAttestation signed(Attestation attestation) {
+    return new SignedAttestation(attestation, SIGNATURE);
   }
 
   void build(int replica, int sequence) {
@@ -131,12 +131,12 @@ final class TimedCluster {
       if (now - since > 60_000) {
         throw new AssertionError("bundle " + sequence + " is not certified");
       }
-      pass(due.firstKey() - now);
+      advance(due.firstKey() - now);
     }
     return now - since;
   }
 
-  void pass(long millis) {
+  void advance(long millis) {
     long until = now + millis;
     while (due.firstKey() <= until) {
       now = due.firstKey();
@@ -159,11 +159,11 @@ final class TimedCluster {
 
   void step(int replica, CertifyInput input) {
     if (!silent.get(replica) && !down.get(replica)) {
-      certifier(replica).step(now, input, effect -> carryOut(replica, effect));
+      certifier(replica).step(now, input, effect -> execute(replica, effect));
     }
   }
 
-  private void carryOut(int replica, CertifyEffect effect) {
+  private void execute(int replica, CertifyEffect effect) {
     if (isWithheld.test(replica, effect)) {
       return;
     }
@@ -183,7 +183,7 @@ final class TimedCluster {
   }
 
   private void send(ReplicaId to, CertifyInput input) {
-    after(delayMillis, () -> step(place(to), input));
+    after(delayMillis, () -> step(indexOf(to), input));
   }
 
   private void after(long millis, Runnable work) {

@@ -115,16 +115,16 @@ class TypedDataTest {
 
   @Test
   @Tag("ACK-1")
-  void whatIsRememberedIsNeverTheDigestOfAnotherAck() {
+  void cacheNeverReturnsTheDigestOfAnotherAck() {
     StreamId other = new StreamId(Blocks.STREAM.source(), new RsmId(77));
-    AckDigest remembering = new AckDigest(new RsmId(31337));
+    AckDigest cached = new AckDigest(new RsmId(31337));
     for (int round = 0; round < 2; round++) {
       for (long cumulative = 0; cumulative < 300; cumulative++) {
         for (long epoch = 1; epoch <= 2; epoch++) {
           for (StreamId stream : List.of(Blocks.STREAM, other)) {
             assertEquals(
                 new AckDigest(new RsmId(31337)).of(stream, new Epoch(epoch), cumulative),
-                remembering.of(stream, new Epoch(epoch), cumulative));
+                cached.of(stream, new Epoch(epoch), cumulative));
           }
         }
       }
@@ -133,16 +133,17 @@ class TypedDataTest {
 
   @Test
   @Tag("CERT-1")
-  void whatIsRememberedIsNeverTheDigestOfAnotherAttestation() {
-    AttestationDigest remembering = new AttestationDigest(new RsmId(31338), INBOX);
+  void cacheNeverReturnsTheDigestOfAnotherAttestation() {
+    AttestationDigest cached = new AttestationDigest(new RsmId(31338), INBOX);
     for (int round = 0; round < 2; round++) {
       for (long sequence = 1; sequence < 300; sequence++) {
         for (long count = sequence; count < sequence + 2; count++) {
-          Attestation said =
+          Attestation attestation =
               new Attestation(
                   Blocks.STREAM, new Epoch(3), sequence, count, Blocks.hash(1), Blocks.hash(2));
           assertEquals(
-              new AttestationDigest(new RsmId(31338), INBOX).of(said), remembering.of(said));
+              new AttestationDigest(new RsmId(31338), INBOX).of(attestation),
+              cached.of(attestation));
         }
       }
     }
@@ -171,7 +172,7 @@ class TypedDataTest {
             Validators.key(1).address(),
             INBOX,
             Validators.INBOX);
-    Introduction said =
+    Introduction introduction =
         new Introduction(
             new RsmId(31338),
             new ReplicaId(new RsmId(31337), Validators.key(1).address()),
@@ -181,7 +182,7 @@ class TypedDataTest {
                     new SigningDomain(new RsmId(31337), INBOX))));
     assertEquals(
         Numeric.toHexString(new StructuredDataEncoder(json).hashStructuredData()),
-        IntroductionDigest.of(said, Blocks.hash(0xabc)).toHex());
+        IntroductionDigest.of(introduction, Blocks.hash(0xabc)).toHex());
   }
 
   @Test

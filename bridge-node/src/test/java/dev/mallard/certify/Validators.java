@@ -63,7 +63,7 @@ public final class Validators {
   }
 
   /** Returns the same validator set for another epoch. */
-  public StakeTable in(Epoch epoch) {
+  public StakeTable inEpoch(Epoch epoch) {
     return new StakeTable(table.rsm(), epoch, table.validators(), table.faultModel());
   }
 

@@ -25,7 +25,7 @@ final class DiagnosisTest {
   }
 
   @Test
-  void aNodeThatIsWellSaysSoFirst() {
+  void healthyNodeReportsThatFirst() {
     String status =
         "{"
             + String.format(Locale.ROOT, NODE, "25")
@@ -100,7 +100,7 @@ final class DiagnosisTest {
   }
 
   @Test
-  void whatIsWrongComesWithWhatToDo() {
+  void failedHealthCheckIsShownWithItsRemedy() {
     String status =
         "{"
             + String.format(Locale.ROOT, NODE, "0")

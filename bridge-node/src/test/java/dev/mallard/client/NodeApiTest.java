@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 final class NodeApiTest {
   @Test
   @Timeout(60)
-  void aNodeThatStallsInTheBodyCountsAsAway() throws IOException {
+  void nodeThatStallsInTheBodyCountsAsUnreachable() throws IOException {
     HttpServer node =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     node.createContext(

@@ -1,7 +1,7 @@
 package dev.mallard.config;
 
-import static dev.mallard.config.ConfigFolder.mistakes;
-import static dev.mallard.config.ConfigFolder.sound;
+import static dev.mallard.config.ConfigFolder.errors;
+import static dev.mallard.config.ConfigFolder.validConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,7 +37,7 @@ final class CaSettingsTest {
         + "\r\n-----END CERTIFICATE-----\r\n";
   }
 
-  private ConfigReading read(String key, String signer) throws IOException {
+  private ConfigResult read(String key, String signer) throws IOException {
     return new ConfigFolder(folder)
         .with("keystore", "signer = \"" + signer + '"')
         .with("password-file", "signer-key = \"0x" + "1".repeat(128) + '"')
@@ -46,7 +46,7 @@ final class CaSettingsTest {
 
   private void assertRefused(String reason) throws IOException {
     for (String key : List.of(RPC, SIGNER)) {
-      List<String> errors = mistakes(read(key, "https://127.0.0.1:9000"));
+      List<String> errors = errors(read(key, "https://127.0.0.1:9000"));
       assertEquals(1, errors.size(), errors::toString);
       String error = errors.getFirst();
       assertTrue(error.contains(key) && error.contains(reason), error);
@@ -59,7 +59,7 @@ final class CaSettingsTest {
     List<X509Certificate> two = JavaStores.trusted().subList(0, 2);
     Files.writeString(
         folder.resolve("ca.pem"), "# first\n" + pem(two.get(0)) + KEY + pem(two.get(1)));
-    NodeConfig config = sound(read(RPC, "https://127.0.0.1:9000"));
+    NodeConfig config = validConfig(read(RPC, "https://127.0.0.1:9000"));
     assertEquals(two, config.chain().rpcCa().orElseThrow().certificates());
   }
 
@@ -84,10 +84,10 @@ final class CaSettingsTest {
   @Test
   void aSignersCaNeedsAnHttpsSigner() throws Exception {
     Files.writeString(folder.resolve("ca.pem"), pem(JavaStores.trusted().getFirst()));
-    String plain = mistakes(read(SIGNER, "http://127.0.0.1:9000")).toString();
+    String plain = errors(read(SIGNER, "http://127.0.0.1:9000")).toString();
     assertTrue(plain.contains("make identity.signer an https URL"), plain);
     String none =
-        mistakes(new ConfigFolder(folder).read(Map.of(), Map.of(SIGNER, "ca.pem"))).toString();
+        errors(new ConfigFolder(folder).read(Map.of(), Map.of(SIGNER, "ca.pem"))).toString();
     assertTrue(none.contains("remove it, or set identity.signer"), none);
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.config;
 
-import static dev.mallard.config.ConfigFolder.mistakes;
-import static dev.mallard.config.ConfigFolder.sound;
+import static dev.mallard.config.ConfigFolder.errors;
+import static dev.mallard.config.ConfigFolder.validConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -41,11 +41,11 @@ final class ConfigFileTest {
   }
 
   @Test
-  void theExampleIsSoundAndItsPathsStartAtItsFolder() {
-    NodeConfig config = sound(example.read());
+  void exampleIsValidAndItsPathsAreRelativeToItsFolder() {
+    NodeConfig config = validConfig(example.read());
     assertEquals(folder.resolve("data").toAbsolutePath(), config.dataFolder());
     assertEquals(
-        new KeyPlace.Keystore(
+        new KeyLocation.Keystore(
             folder.resolve("bridge-key.json").toAbsolutePath(),
             folder.resolve("bridge-key.password").toAbsolutePath()),
         config.identity().key());
@@ -56,17 +56,17 @@ final class ConfigFileTest {
   }
 
   @Test
-  void everyKeyIsInTheExampleAndEveryDefaultThereIsTheOneUsed() throws IOException {
+  void exampleListsEveryKeyWithItsActualDefault() throws IOException {
     String text = ConfigFile.example();
     String uncommented = text.replaceAll("(?m)^# ([a-z-]+) = ([0-9]+|\"[0-9.]+\")$", "$1 = $2");
-    assertEquals(sound(example.read()), sound(reread(uncommented)));
+    assertEquals(validConfig(example.read()), validConfig(reread(uncommented)));
     for (String key : ConfigFile.keys()) {
       String last = key.substring(key.indexOf('.') + 1);
       assertTrue(text.matches("(?s).*\n(# )?" + last + " = .*"), key + " is undocumented");
     }
   }
 
-  private ConfigReading reread(String text) throws IOException {
+  private ConfigResult reread(String text) throws IOException {
     example.write("node.toml", text);
     return example.read();
   }
@@ -78,10 +78,10 @@ final class ConfigFileTest {
   }
 
   @Test
-  void flagsGoAboveTheEnvironmentAndTheEnvironmentAboveTheFile() {
+  void flagsOverrideTheEnvironmentWhichOverridesTheFile() {
     Map<String, String> environment =
         Map.of("MALLARD_NET_PORT", "7002", "MALLARD_API_PORT", "8002");
-    NodeConfig config = sound(example.read(environment, Map.of("net.port", "7003")));
+    NodeConfig config = validConfig(example.read(environment, Map.of("net.port", "7003")));
     assertEquals(7003, config.net().port());
     assertEquals(8002, config.api().port());
   }
@@ -111,7 +111,7 @@ final class ConfigFileTest {
   }
 
   @Test
-  void theVariablesOfKubernetesServicesChangeNothing() {
+  void kubernetesServiceVariablesAreIgnored() {
     Map<String, String> environment = new HashMap<>();
     for (String name : List.of("", "_API", "_CHAIN", "_REMOTE", "_API_2", "_LOG")) {
       environment.putAll(service("MALLARD" + name, "10.0.0.1", "tcp"));
@@ -120,11 +120,11 @@ final class ConfigFileTest {
     assertEquals(example.read(), example.read(environment, Map.of()));
 
     environment.put("MALLARD_API_PORT", "8002");
-    assertEquals(8002, sound(example.read(environment, Map.of())).api().port());
+    assertEquals(8002, validConfig(example.read(environment, Map.of())).api().port());
   }
 
   @Test
-  void aMistypedVariableIsNotTakenForOneOfAService() {
+  void mistypedVariableIsNotIgnoredAsAServiceVariable() {
     Map.of(
             "MALLARD_API_PROT", "tcp://10.0.0.1:80",
             "MALLARD_API_PORT", "http://10.0.0.1:80",
@@ -132,14 +132,14 @@ final class ConfigFileTest {
             "MALLARD_NET_PORT_2", "80",
             "MALLARD_LOG_FORMAT", "jsno")
         .forEach((name, value) -> {
-          List<String> found = mistakes(example.read(Map.of(name, value), Map.of()));
+          List<String> found = errors(example.read(Map.of(name, value), Map.of()));
           assertTrue(found.size() == 1 && found.getFirst().contains(name), found::toString);
         });
   }
 
   @Test
   void otherMistypedLogVariablesWarn() {
-    ConfigReading reading =
+    ConfigResult reading =
         example.read(
             Map.of(
                 "MALLARD_LOG_FORMAT",
@@ -153,58 +153,59 @@ final class ConfigFileTest {
         List.of(
             "MALLARD_LOG_FROMAT is ignored; did you mean MALLARD_LOG_FORMAT?",
             "MALLARD_LOG_LEVEL is none of TRACE, DEBUG, INFO, WARN, ERROR and OFF"),
-        ((ConfigReading.Sound) reading).warnings());
+        ((ConfigResult.Valid) reading).warnings());
   }
 
   @Test
   void aListInAVariableIsSeparatedByCommas() {
     NodeConfig config =
-        sound(example.read(Map.of("MALLARD_CHAIN_RPC_URLS", "http://a:1,https://b:2"), Map.of()));
+        validConfig(
+            example.read(Map.of("MALLARD_CHAIN_RPC_URLS", "http://a:1,https://b:2"), Map.of()));
     assertEquals(2, EvmChain.of(config.chain()).orElseThrow().rpcUrls().size());
   }
 
   private EvmChain contracts() {
-    return EvmChain.of(sound(example.read()).chain()).orElseThrow();
+    return EvmChain.of(validConfig(example.read()).chain()).orElseThrow();
   }
 
   @Test
   void aChainMayHaveALedgerInsteadOfContracts() throws IOException {
     example.with("# ledger", "ledger = \"http://127.0.0.1:2379/mallard/\"");
-    List<String> found = mistakes(example.read());
+    List<String> found = errors(example.read());
     assertEquals(6, found.size(), found::toString);
     assertTrue(has(found, "chain.outbox", "has no contracts"), found::toString);
     assertTrue(has(found, "net.endpoint", "beside a ledger"), found::toString);
     example
         .with("# endpoint", "endpoint = \"a:7001\"")
         .with("# protection", "protection = \"plain\"");
-    assertTrue(has(mistakes(example.read()), "net.protection", "only among each other"));
+    assertTrue(has(errors(example.read()), "net.protection", "only among each other"));
     for (String key : List.of("rpc-urls", "outbox", "inbox", "registry", "deployment-block")) {
       example.with(key, "");
     }
     example.with("inbox", "inbox = \"none\"");
-    NodeConfig config = sound(example.read());
+    NodeConfig config = validConfig(example.read());
     assertEquals(Optional.empty(), EvmChain.of(config.chain()));
     assertEquals(SigningDomain.ofLedger(config.chain().id()).inbox(), config.chain().inbox());
     assertEquals(
         SigningDomain.ofLedger(config.remotes().getFirst().id()).inbox(),
         config.remotes().getFirst().inbox());
 
-    ConfigReading hosted = example.read(Map.of(), Map.of("chain.ledger", "file://srv/blocks.log"));
-    String warnings = assertInstanceOf(ConfigReading.Sound.class, hosted).warnings().toString();
+    ConfigResult hosted = example.read(Map.of(), Map.of("chain.ledger", "file://srv/blocks.log"));
+    String warnings = assertInstanceOf(ConfigResult.Valid.class, hosted).warnings().toString();
     assertTrue(warnings.contains("the local file /blocks.log"), warnings);
   }
 
   @Test
   void anAbciChainNeedsATrustedBlockAndNoContracts() throws IOException {
     example.with("# abci-urls", "abci-urls = [\"http://127.0.0.1:26657\"]");
-    List<String> found = mistakes(example.read());
+    List<String> found = errors(example.read());
     assertEquals(6, found.size(), found::toString);
     assertTrue(has(found, "chain.outbox", "chain.abci-urls"), found::toString);
     assertTrue(has(found, "chain.trusted-block", "height:hash"), found::toString);
   }
 
   @Test
-  void everyMistakeIsReportedAtOnce() throws IOException {
+  void allErrorsAreReportedAtOnce() throws IOException {
     example
         .with("port = 7001", "port = 70010")
         .with("inbox = \"0x0000000000000000000000000000000000000a02\"", "inbox = \"0x12\"")
@@ -212,7 +213,7 @@ final class ConfigFileTest {
         .with("keystore = ", "keystore = \"gone.json\"")
         .with("# phi-bits", "phi-bits = 2000")
         .with("# takeover-blocks", "takeover-block = 5");
-    List<String> found = mistakes(example.read(Map.of("MALLARD_API_PROT", "1"), Map.of()));
+    List<String> found = errors(example.read(Map.of("MALLARD_API_PROT", "1"), Map.of()));
     assertEquals(7, found.size(), found::toString);
     assertTrue(
         found.stream().anyMatch(m -> m.matches("net\\.port \\(line \\d+\\) = 70010: .*1 to 65535")),
@@ -236,7 +237,7 @@ final class ConfigFileTest {
     example
         .with("# signer =", "signer = \"http://127.0.0.1:9000\"")
         .with("# signer-key", "signer-key = \"" + publicKey.substring(2) + "\"");
-    List<String> found = mistakes(example.read());
+    List<String> found = errors(example.read());
     assertEquals(3, found.size(), found::toString);
     assertTrue(has(found, "identity.keystore", "remove it"), found::toString);
     assertTrue(has(found, "identity.password-file", "remove it"), found::toString);
@@ -246,16 +247,16 @@ final class ConfigFileTest {
         .with("password-file", "")
         .with("signer-key", "signer-key = \"" + publicKey + "\"");
     assertEquals(
-        new KeyPlace.Signer(URI.create("http://127.0.0.1:9000"), Bytes.fromHexString(publicKey)),
-        sound(example.read()).identity().key());
+        new KeyLocation.Signer(URI.create("http://127.0.0.1:9000"), Bytes.fromHexString(publicKey)),
+        validConfig(example.read()).identity().key());
   }
 
-  private static boolean has(List<String> mistakes, String... parts) {
-    return mistakes.stream().anyMatch(m -> List.of(parts).stream().allMatch(m::contains));
+  private static boolean has(List<String> errors, String... parts) {
+    return errors.stream().anyMatch(m -> List.of(parts).stream().allMatch(m::contains));
   }
 
   @Test
-  void noMistakeShowsASecret() throws IOException {
+  void noErrorShowsASecret() throws IOException {
     example
         .with("password-file", "password-file = \"hunter2\"")
         .with("rpc-urls", "rpc-urls = \"ftp://user:hunter2@host/hunter2\"")
@@ -265,7 +266,7 @@ final class ConfigFileTest {
         .with("# One line: the keystore's password", "passwd = \"hunter2\"")
         .with("# token-file", "token-file = \"hunter2\"");
     List<String> found =
-        mistakes(example.read(Map.of("MALLARD_API_TOKEN", "hunter2"), Map.of("x", "hunter2")));
+        errors(example.read(Map.of("MALLARD_API_TOKEN", "hunter2"), Map.of("x", "hunter2")));
     assertEquals(7, found.size(), found::toString);
     assertFalse(found.toString().contains("hunter2"), found::toString);
     assertTrue(has(found, "http://host:1/…"), found::toString);
@@ -274,7 +275,7 @@ final class ConfigFileTest {
   @Test
   void aSyntaxErrorNamesItsLineAndShowsNoSecret() throws IOException {
     example.with("password-file", "password-file = hunter2-hunter2");
-    List<String> found = mistakes(example.read());
+    List<String> found = errors(example.read());
     assertTrue(found.getFirst().startsWith("line "), found::toString);
     assertFalse(found.toString().contains("hunter2"), found::toString);
   }
@@ -284,17 +285,17 @@ final class ConfigFileTest {
     example.with("outbox", "outbox = \"0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed\"");
     assertEquals("0x5aaeb6053f3e94c9b9a09f33669435e7ef1beaed", contracts().outbox().toHex());
     example.with("outbox", "outbox = \"0x5AAeb6053F3E94C9b9A09f33669435E7Ef1BeAed\"");
-    assertTrue(has(mistakes(example.read()), "chain.outbox", "EIP-55"));
+    assertTrue(has(errors(example.read()), "chain.outbox", "EIP-55"));
   }
 
   @Test
-  void anOpenAddressNeedsAToken() throws IOException {
+  void nonLoopbackApiAddressNeedsAToken() throws IOException {
     example.with("# host", "host = \"0.0.0.0\"");
-    assertTrue(has(mistakes(example.read()), "api.token-file", "0.0.0.0"));
+    assertTrue(has(errors(example.read()), "api.token-file", "0.0.0.0"));
     example.with("# token-file", "token-file = \"api.token\"");
-    assertFalse(sound(example.read()).api().isLoopback());
+    assertFalse(validConfig(example.read()).api().isLoopback());
     example.write("api.token", "short");
-    assertTrue(has(mistakes(example.read()), "api.token-file", "24"));
+    assertTrue(has(errors(example.read()), "api.token-file", "24"));
   }
 
   @Test
@@ -307,7 +308,7 @@ final class ConfigFileTest {
         .with("registry", "registry = \"0x0000000000000000000000000000000000000a01\"")
         .with("# loss-timeout-millis-max", "loss-timeout-millis-max = 2000")
         .with("# heartbeat-millis", "heartbeat-millis = 50");
-    List<String> found = mistakes(example.read());
+    List<String> found = errors(example.read());
     assertTrue(has(found, "remote.id", "chain.id"), found::toString);
     assertTrue(has(found, "api.port", "net.port"), found::toString);
     assertTrue(has(found, "chain.head-age-seconds-max", "poll-millis"), found::toString);
@@ -320,10 +321,10 @@ final class ConfigFileTest {
   }
 
   @Test
-  void provenFinalityNeedsASourceAndABlockToStartFrom() throws IOException {
+  void verifiedFinalityNeedsCometUrlsAndATrustedBlock() throws IOException {
     assertEquals(Optional.empty(), contracts().proofs());
     example.with("# finality", "finality = \"verified\"");
-    List<String> found = mistakes(example.read());
+    List<String> found = errors(example.read());
     assertEquals(2, found.size(), found::toString);
     assertTrue(has(found, "chain.comet-urls", "(nothing)"), found::toString);
     assertTrue(has(found, "chain.trusted-block", "latest_block_hash"), found::toString);
@@ -334,39 +335,39 @@ final class ConfigFileTest {
     assertEquals(12, proofs.trustedBlock().ref().number());
     assertEquals(Duration.ofDays(14), proofs.trustingPeriod());
     example.with("finality", "# finality = \"node\"");
-    assertTrue(has(mistakes(example.read()), "chain.trusted-block", "proves nothing alone"));
+    assertTrue(has(errors(example.read()), "chain.trusted-block", "proves nothing alone"));
   }
 
   @Test
-  void ofAChainThatNobodyCanFindTheRemedyIsTold() throws IOException {
+  void remoteWithoutContactsOrRegistryIsAnError() throws IOException {
     example.with("contacts", "");
-    List<String> found = mistakes(example.read());
+    List<String> found = errors(example.read());
     assertEquals(1, found.size(), found::toString);
     assertTrue(has(found, "remote.contacts", "remote.registry"), found::toString);
     example.with("[[remote]]", "[remote]");
-    assertEquals(found, mistakes(example.read()));
+    assertEquals(found, errors(example.read()));
   }
 
   @Test
-  void whoMayAskIsWrittenAsBrowsersSayIt() throws IOException {
-    assertEquals(List.of(), sound(example.read()).api().allowedOrigins());
+  void allowedOriginsMustUseBrowserOriginSyntax() throws IOException {
+    assertEquals(List.of(), validConfig(example.read()).api().allowedOrigins());
     example
         .with("# public", "public = true")
         .with("# token-file", "token-file = \"api.token\"")
         .with("# allowed-origins", "allowed-origins = [\"https://app.example.org\"]");
-    NodeConfig.Api api = sound(example.read()).api();
+    NodeConfig.Api api = validConfig(example.read()).api();
     assertTrue(api.isPublic());
     assertEquals(List.of("https://app.example.org"), api.allowedOrigins());
     assertEquals(
         List.of("http://localhost:5173", "*"),
-        sound(
+        validConfig(
                 example.read(
                     Map.of("MALLARD_API_ALLOWED_ORIGINS", "http://localhost:5173,*"), Map.of()))
             .api()
             .allowedOrigins());
     for (String wrong : List.of("https://app.example.org/", "app.example.org", "HTTPS://A", "")) {
       List<String> found =
-          mistakes(example.read(Map.of(), Map.of("api.allowed-origins", wrong, "api.public", "1")));
+          errors(example.read(Map.of(), Map.of("api.allowed-origins", wrong, "api.public", "1")));
       assertEquals(2, found.size(), found::toString);
       assertTrue(has(found, "api.allowed-origins", "slash at the end"), found::toString);
       assertTrue(has(found, "api.public", "true or false"), found::toString);
@@ -374,25 +375,25 @@ final class ConfigFileTest {
   }
 
   @Test
-  void aPublicNodeNeedsATokenForTheRest() throws IOException {
+  void publicApiNeedsATokenFile() throws IOException {
     example.with("# public", "public = true");
-    List<String> found = mistakes(example.read());
+    List<String> found = errors(example.read());
     assertEquals(1, found.size(), found::toString);
     assertTrue(has(found, "api.public", "true"), found::toString);
     assertTrue(has(found, "api.public", "api.token-file"), found::toString);
   }
 
   @Test
-  void aFileThatIsMissingIsOneMistake() {
-    ConfigReading reading = ConfigFile.read(folder.resolve("gone.toml"), Map.of(), Map.of());
-    List<String> found = mistakes(reading);
+  void missingFileIsASingleError() {
+    ConfigResult reading = ConfigFile.read(folder.resolve("gone.toml"), Map.of(), Map.of());
+    List<String> found = errors(reading);
     assertEquals(1, found.size(), found::toString);
     assertTrue(has(found, "--config", "gone.toml", "mallard init"), found::toString);
   }
 
   @Test
   @Tag("DLV-1")
-  void everyBundleFitsTheLeastGasThatADeliveryMayHave() {
+  void everyBundleFitsTheLowestAllowedDeliveryGasLimit() {
     long largest = BundleLimits.V1.gasMax() + DeliveryCost.certificateGas(700, 467);
     assertTrue(largest <= ConfigReader.GAS_MAX_MIN, "a full bundle takes " + largest);
   }

@@ -66,27 +66,27 @@ public final class ConfigFolder {
     return this;
   }
 
-  ConfigReading read() {
+  ConfigResult read() {
     return read(Map.of(), Map.of());
   }
 
-  ConfigReading read(Map<String, String> environment, Map<String, String> flags) {
+  ConfigResult read(Map<String, String> environment, Map<String, String> flags) {
     return ConfigFile.read(folder.resolve("node.toml"), environment, flags);
   }
 
-  static NodeConfig sound(ConfigReading reading) {
+  static NodeConfig validConfig(ConfigResult reading) {
     return switch (reading) {
-      case ConfigReading.Sound sound -> sound.config();
-      case ConfigReading.Unsound unsound -> throw new AssertionError(unsound.mistakes());
+      case ConfigResult.Valid sound -> sound.config();
+      case ConfigResult.Invalid unsound -> throw new AssertionError(unsound.errors());
     };
   }
 
   /** Returns the error messages of a reading; none if the configuration is valid. */
-  static List<String> mistakes(ConfigReading reading) {
+  static List<String> errors(ConfigResult reading) {
     return switch (reading) {
-      case ConfigReading.Sound sound -> List.of();
-      case ConfigReading.Unsound unsound ->
-          unsound.mistakes().stream().map(Object::toString).collect(Collectors.toList());
+      case ConfigResult.Valid sound -> List.of();
+      case ConfigResult.Invalid unsound ->
+          unsound.errors().stream().map(Object::toString).collect(Collectors.toList());
     };
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.config;
 
-import static dev.mallard.config.ConfigFolder.mistakes;
-import static dev.mallard.config.ConfigFolder.sound;
+import static dev.mallard.config.ConfigFolder.errors;
+import static dev.mallard.config.ConfigFolder.validConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,37 +22,37 @@ final class PathSettingsTest {
 
   @TempDir private Path folder = Path.of("");
 
-  private ConfigReading withData(String value) throws IOException {
+  private ConfigResult withData(String value) throws IOException {
     return new ConfigFolder(folder).with("data-folder", "data-folder = \"" + value + '"').read();
   }
 
-  private static List<String> warnings(ConfigReading reading) {
-    return ((ConfigReading.Sound) reading).warnings();
+  private static List<String> warnings(ConfigResult reading) {
+    return ((ConfigResult.Valid) reading).warnings();
   }
 
   @Test
   void aLeadingTildeIsTheHomeFolder() throws IOException {
-    assertEquals(HOME.resolve("x"), sound(withData("~/x")).dataFolder());
-    assertEquals(HOME.resolve("x"), sound(withData("~//x")).dataFolder());
-    assertEquals(HOME, sound(withData("~")).dataFolder());
-    assertEquals(folder.resolve("~/x"), sound(withData("./~/x")).dataFolder());
-    assertEquals(folder.resolve("a/~"), sound(withData("a/~")).dataFolder());
+    assertEquals(HOME.resolve("x"), validConfig(withData("~/x")).dataFolder());
+    assertEquals(HOME.resolve("x"), validConfig(withData("~//x")).dataFolder());
+    assertEquals(HOME, validConfig(withData("~")).dataFolder());
+    assertEquals(folder.resolve("~/x"), validConfig(withData("./~/x")).dataFolder());
+    assertEquals(folder.resolve("a/~"), validConfig(withData("a/~")).dataFolder());
   }
 
   @Test
-  void itIsExpandedInEveryPathAndLayer() throws IOException {
-    String here = "~/" + HOME.relativize(folder) + "/";
+  void tildeIsExpandedInEveryPathSettingAndLayer() throws IOException {
+    String prefix = "~/" + HOME.relativize(folder) + "/";
     NodeConfig config =
-        sound(
+        validConfig(
             new ConfigFolder(folder)
-                .with("keystore", "keystore = \"" + here + "bridge-key.json\"")
+                .with("keystore", "keystore = \"" + prefix + "bridge-key.json\"")
                 .read(
-                    Map.of("MALLARD_IDENTITY_PASSWORD_FILE", here + "bridge-key.password"),
+                    Map.of("MALLARD_IDENTITY_PASSWORD_FILE", prefix + "bridge-key.password"),
                     Map.of(
-                        "api.token-file", here + "api.token",
-                        "api.chain-files", here + "node.toml")));
+                        "api.token-file", prefix + "api.token",
+                        "api.chain-files", prefix + "node.toml")));
     assertEquals(
-        new KeyPlace.Keystore(
+        new KeyLocation.Keystore(
             folder.resolve("bridge-key.json"), folder.resolve("bridge-key.password")),
         config.identity().key());
     assertEquals(folder.resolve("api.token"), config.api().tokenFile().orElseThrow());
@@ -62,17 +62,17 @@ final class PathSettingsTest {
   @Test
   void otherShellSyntaxIsRefused() throws IOException {
     for (String value : List.of("~ann/x", "$HOME/x", "${HOME}/x")) {
-      String error = String.join("\n", mistakes(withData(value)));
+      String error = String.join("\n", errors(withData(value)));
       assertTrue(error.contains("data-folder") && error.contains("not expanded"), error);
     }
   }
 
   @Test
-  void aStoreInAFolderOfThatNameStaysInUseWithAWarning() throws IOException {
+  void existingStoreAtTheLiteralPathStaysInUseWithAWarning() throws IOException {
     for (String value : List.of("~/x", "~ann/x", "$HOME/x")) {
       Files.createDirectories(folder.resolve(value).resolve("journal"));
-      ConfigReading reading = withData(value);
-      assertEquals(folder.resolve(value), sound(reading).dataFolder());
+      ConfigResult reading = withData(value);
+      assertEquals(folder.resolve(value), validConfig(reading).dataFolder());
       String warning = String.join("\n", warnings(reading));
       assertTrue(
           warning.startsWith("data-folder is taken literally, because " + folder.resolve(value)),
@@ -82,8 +82,8 @@ final class PathSettingsTest {
   }
 
   @Test
-  void aFolderThatTheStoreWasMovedOutOfDoesNotCount() throws IOException {
+  void emptyFolderAtTheLiteralPathIsIgnored() throws IOException {
     Files.createDirectories(folder.resolve("~/x"));
-    assertEquals(HOME.resolve("x"), sound(withData("~/x")).dataFolder());
+    assertEquals(HOME.resolve("x"), validConfig(withData("~/x")).dataFolder());
   }
 }

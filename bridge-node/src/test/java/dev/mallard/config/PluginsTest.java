@@ -36,23 +36,23 @@ import org.junit.jupiter.api.io.TempDir;
 final class PluginsTest {
   private static final String BUILT_IN = "cometbft, evm, ledger";
 
-  private final ClassLoader usual = Thread.currentThread().getContextClassLoader();
+  private final ClassLoader originalLoader = Thread.currentThread().getContextClassLoader();
   @TempDir private Path folder = Path.of("");
 
   @AfterEach
   void uninstall() {
-    Thread.currentThread().setContextClassLoader(usual);
+    Thread.currentThread().setContextClassLoader(originalLoader);
   }
 
   private void install(Class<?> service, String provider) throws IOException {
     Path services = Files.createDirectories(folder.resolve("jar/META-INF/services"));
     Files.writeString(services.resolve(service.getName()), provider);
     URL[] jar = {folder.resolve("jar").toUri().toURL()};
-    Thread.currentThread().setContextClassLoader(new URLClassLoader(jar, usual));
+    Thread.currentThread().setContextClassLoader(new URLClassLoader(jar, originalLoader));
   }
 
   private String onlyError(Map<String, String> flags) throws IOException {
-    List<String> found = ConfigFolder.mistakes(new ConfigFolder(folder).read(Map.of(), flags));
+    List<String> found = ConfigFolder.errors(new ConfigFolder(folder).read(Map.of(), flags));
     assertEquals(1, found.size(), found::toString);
     return found.getFirst();
   }
@@ -66,7 +66,7 @@ final class PluginsTest {
     }
     Map<String, String> wrong = Map.of("chain.shards", "0", "chain.shard", "1");
     List<String> found =
-        ConfigFolder.mistakes(example.read(Map.of("MALLARD_CHAIN_TOKEN", "hunter2"), wrong));
+        ConfigFolder.errors(example.read(Map.of("MALLARD_CHAIN_TOKEN", "hunter2"), wrong));
     assertEquals(4, found.size(), found::toString);
     assertTrue(found.get(0).contains("did you mean chain.shards?"), found::toString);
     assertTrue(found.get(1).contains("\"acme\" has no such key"), found::toString);
@@ -76,37 +76,38 @@ final class PluginsTest {
 
     example.with("deployment-block", "shards = 2");
     NodeConfig config =
-        ConfigFolder.sound(example.read(Map.of("MALLARD_CHAIN_TOKEN", "t-1"), Map.of()));
-    assertEquals(new AcmeChain(2, "t-1"), config.chain().place());
+        ConfigFolder.validConfig(example.read(Map.of("MALLARD_CHAIN_TOKEN", "t-1"), Map.of()));
+    assertEquals(new AcmeChain(2, "t-1"), config.chain().familyConfig());
     assertEquals(config.chain().id().asAddress(), config.chain().inbox());
   }
 
   @Test
-  void anUnknownFamilyOrSchemeListsWhatIsInstalled() throws IOException {
+  void unknownFamilyOrSchemeErrorListsTheInstalledOnes() throws IOException {
     assertTrue(onlyError(Map.of("chain.family", "acme")).endsWith("families are " + BUILT_IN));
-    String said =
+    String message =
         assertThrows(IOException.class, () -> Ledgers.parse("db://u:hunter2@h")).toString();
-    assertTrue(said.endsWith("the installed ledger schemes are file, http, https"), said);
-    assertFalse(said.contains("hunter2"), said);
+    assertTrue(message.endsWith("the installed ledger schemes are file, http, https"), message);
+    assertFalse(message.contains("hunter2"), message);
   }
 
   @Test
   void twoProvidersOfOneNameAreRefused() throws IOException {
     install(ConnectorProvider.class, SecondEvm.class.getName());
-    String said = onlyError(Map.of());
-    assertTrue(said.contains("SecondEvm both provide \"evm\"") && said.endsWith(BUILT_IN), said);
+    String message = onlyError(Map.of());
+    assertTrue(
+        message.contains("SecondEvm both provide \"evm\"") && message.endsWith(BUILT_IN), message);
   }
 
   @Test
   void aMissingProviderClassIsNamed() throws IOException {
     install(ConnectorProvider.class, "org.example.Gone");
-    String said = onlyError(Map.of());
-    assertTrue(said.contains("org.example.Gone") && said.endsWith(BUILT_IN), said);
+    String message = onlyError(Map.of());
+    assertTrue(message.contains("org.example.Gone") && message.endsWith(BUILT_IN), message);
   }
 
   @Test
   void aLedgersErrorsShowNoCredentials() throws IOException {
-    install(LedgerProvider.class, Talkative.class.getName());
+    install(LedgerProvider.class, UrlLeakingProvider.class.getName());
     for (String url :
         List.of("db:x://u:hunter2@h/d", "db:x:u/hunter2@h", "db:x:h;PASSWORD=hunter%32;a=b")) {
       URI parsed = Ledgers.parse(url);
@@ -164,7 +165,7 @@ final class PluginsTest {
   }
 
   /** A ledger provider that quotes its URL in error messages, as database drivers do. */
-  public static final class Talkative implements LedgerProvider {
+  public static final class UrlLeakingProvider implements LedgerProvider {
     @Override
     public Set<String> schemes() {
       return Set.of("db");

@@ -1,7 +1,7 @@
 package dev.mallard.config;
 
-import static dev.mallard.config.ConfigFolder.mistakes;
-import static dev.mallard.config.ConfigFolder.sound;
+import static dev.mallard.config.ConfigFolder.errors;
+import static dev.mallard.config.ConfigFolder.validConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,9 +29,10 @@ class RetiredKeysTest {
 
   @Test
   void theOldFileIsAcceptedWithAWarningForEachRetiredSetting() throws IOException {
-    ConfigReading reading = old.with("# payout", "payout = \"0x01\"").read();
+    ConfigResult reading = old.with("# payout", "payout = \"0x01\"").read();
     assertEquals(
-        Map.of(new RsmId(31338), new RsmId(0xb02).asAddress()), sound(reading).remoteInboxes());
+        Map.of(new RsmId(31338), new RsmId(0xb02).asAddress()),
+        validConfig(reading).remoteInboxes());
     assertEquals("[127.0.0.1:7101, 127.0.0.1:7102]", contacts(reading));
     assertEquals(
         List.of(
@@ -47,11 +48,11 @@ class RetiredKeysTest {
 
   @Test
   void variablesAndFlagsOverrideTheSingleRemoteAndShowNoValue() {
-    ConfigReading reading =
+    ConfigResult reading =
         old.read(
             Map.of("MALLARD_REMOTE_ID", "5", "MALLARD_IDENTITY_TLS_PASSWORD_FILE", "hunter2"),
             Map.of("remote.contacts", "127.0.0.1:9", "remote.validators-file", "absent"));
-    assertEquals(new RsmId(5), sound(reading).remotes().getFirst().id());
+    assertEquals(new RsmId(5), validConfig(reading).remotes().getFirst().id());
     assertEquals("[127.0.0.1:9]", contacts(reading));
     String warnings = warnings(reading).toString();
     assertTrue(
@@ -65,7 +66,7 @@ class RetiredKeysTest {
     assertEquals("[127.0.0.1:7101, 127.0.0.1:7102]", contacts(old.read()));
     assertEquals(
         2,
-        mistakes(old.read(Map.of("MALLARD_REMOTE_ID", "5"), Map.of("remote.validators-file", "x")))
+        errors(old.read(Map.of("MALLARD_REMOTE_ID", "5"), Map.of("remote.validators-file", "x")))
             .size());
   }
 
@@ -74,15 +75,15 @@ class RetiredKeysTest {
     for (String text :
         List.of("", "[[", "validator = [1]", "[[validator]]\nendpoint = \"no port\"")) {
       old.write("remote-validators.toml", text);
-      assertTrue(mistakes(old.read()).getFirst().contains("remote.validators-file"), text);
+      assertTrue(errors(old.read()).getFirst().contains("remote.validators-file"), text);
     }
   }
 
-  private static String contacts(ConfigReading reading) {
-    return sound(reading).remotes().getFirst().contacts().toString();
+  private static String contacts(ConfigResult reading) {
+    return validConfig(reading).remotes().getFirst().contacts().toString();
   }
 
-  private static List<String> warnings(ConfigReading reading) {
-    return assertInstanceOf(ConfigReading.Sound.class, reading).warnings();
+  private static List<String> warnings(ConfigResult reading) {
+    return assertInstanceOf(ConfigResult.Valid.class, reading).warnings();
   }
 }

@@ -16,15 +16,15 @@ final class RpcQuorumKeyTest {
 
   @TempDir private Path folder;
 
-  private ConfigReading read(String second, String line) throws IOException {
+  private ConfigResult read(String second, String line) throws IOException {
     return new ConfigFolder(folder)
         .with("rpc-urls", "rpc-urls = [\"http://one.test\", \"" + second + "\"]")
         .with("# rpc-quorum", line)
         .read();
   }
 
-  private static int quorum(ConfigReading reading) throws IOException {
-    return EvmChain.require(ConfigFolder.sound(reading).chain()).rpcQuorum();
+  private static int quorum(ConfigResult reading) throws IOException {
+    return EvmChain.require(ConfigFolder.validConfig(reading).chain()).rpcQuorum();
   }
 
   @Test
@@ -42,8 +42,8 @@ final class RpcQuorumKeyTest {
   })
   void aQuorumThatCannotProtectIsRefused(String second, int quorum, String remedy)
       throws IOException {
-    ConfigReading reading = read(second, "rpc-quorum = " + quorum);
-    String mistakes = assertInstanceOf(ConfigReading.Unsound.class, reading).mistakes().toString();
-    assertTrue(mistakes.contains(remedy), mistakes);
+    ConfigResult reading = read(second, "rpc-quorum = " + quorum);
+    String errors = assertInstanceOf(ConfigResult.Invalid.class, reading).errors().toString();
+    assertTrue(errors.contains(remedy), errors);
   }
 }

@@ -90,7 +90,7 @@ final class TypedValuesTest {
         "ws://host/secret",
         "http://host:99999/secret"
       })
-  void aRefusedUrlIsNotRepeated(String text) {
+  void errorForARejectedUrlDoesNotQuoteIt(String text) {
     assertFalse(cause(() -> Urls.parse(text, Urls.HTTP)).contains("secret"));
   }
 
@@ -110,15 +110,15 @@ final class TypedValuesTest {
       delimiter = '|',
       value = {"x = |[", "x = |{a=", "x = |[\"]\",", "a|.a"})
   void deepTomlIsRefused(String start, String unit) {
-    List<Mistake> mistakes = new ArrayList<>();
+    List<Mistake> errors = new ArrayList<>();
     String toml = "id = 1\n" + start + unit.repeat(20_000);
-    assertTrue(TomlText.parse(toml, mistakes, UnaryOperator.identity()).isEmpty());
-    assertEquals("line 2", mistakes.getFirst().key());
-    assertTrue(mistakes.getFirst().remedy().contains("16 deep"));
+    assertTrue(TomlText.parse(toml, errors, UnaryOperator.identity()).isEmpty());
+    assertEquals("line 2", errors.getFirst().key());
+    assertTrue(errors.getFirst().remedy().contains("16 deep"));
   }
 
   @Test
-  void bracketsInCommentsAndStringsAreNoNesting() {
+  void bracketsInCommentsAndStringsDoNotCountAsNesting() {
     String many = "[.".repeat(50);
     String toml = "# " + many + "\na = \"\\\"" + many + "\"\nb = '''\n" + many + "'''\n";
     assertTrue(TomlText.parse(toml, new ArrayList<>(), UnaryOperator.identity()).isPresent());

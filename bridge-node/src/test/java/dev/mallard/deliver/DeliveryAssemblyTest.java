@@ -39,7 +39,7 @@ class DeliveryAssemblyTest {
   @Test
   @Tag("DLV-1")
   @Tag("CERT-2")
-  void theLastBundlesCertificateCoversAllOfThem() {
+  void lastCertificateCoversAllBundles() {
     List<BuiltBundle> bundles = Blocks.bundles(3);
     DeliveryAssembly assembly = assembly(256);
     bundles.forEach(bundle -> assertTrue(assembly.add(certified(bundle))));
@@ -58,7 +58,7 @@ class DeliveryAssemblyTest {
 
   @Test
   @Tag("DLV-1")
-  void bundlesAreTakenAsLongAsTheyFitAndTheFirstAlways() {
+  void acceptsTheFirstBundleAndLaterOnesWhileTheyFit() {
     List<BuiltBundle> bundles = Blocks.bundles(3);
     DeliveryAssembly byEntries = assembly(2);
     assertTrue(byEntries.add(certified(bundles.get(0))));
@@ -83,13 +83,13 @@ class DeliveryAssemblyTest {
   }
 
   @Test
-  void nothingAddedIsNoDelivery() {
+  void emptyAssemblyYieldsNoDelivery() {
     assertEquals(Optional.empty(), delivery(assembly(256)));
   }
 
   @Test
   @Tag("DLV-1")
-  void noTransactionGrowsBeyondWhatNodesTake() {
+  void deliveryStaysWithinTheTransactionSizeLimit() {
     DeliveryAssembly assembly = assembly(10_000);
     List<OutboxEntry> entries =
         IntStream.rangeClosed(1, 64).mapToObj(i -> Blocks.entry(i, 8_000, 0)).toList();

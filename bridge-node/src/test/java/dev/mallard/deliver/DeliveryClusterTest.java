@@ -35,7 +35,7 @@ class DeliveryClusterTest {
   private static final int KILLED_BLOCKS = 15;
 
   /** How a replica behaves in its turn. */
-  enum Manner {
+  enum SubmitterBehaviour {
     HONEST,
     /** Submits nothing. */
     SILENT,
@@ -50,10 +50,10 @@ class DeliveryClusterTest {
   @Tag("G-5")
   void withoutFaultsOneTransactionCarriesABundle(
       @ForAll @Size(min = 1, max = 7) List<@IntRange(min = 1, max = 100) Integer> stakes,
-      @ForAll @IntRange(max = 5) int bundlesABlock,
+      @ForAll @IntRange(max = 5) int bundlesPerBlock,
       @ForAll long seed) {
-    Chain chain = new Chain(table(stakes), Set.of(), Manner.HONEST, seed);
-    chain.run(BUNDLES * 12, bundlesABlock);
+    Chain chain = new Chain(table(stakes), Set.of(), SubmitterBehaviour.HONEST, seed);
+    chain.run(BUNDLES * 12, bundlesPerBlock);
     assertEquals(BUNDLES, chain.accepted);
     assertEquals(0, chain.wasted);
   }
@@ -61,19 +61,19 @@ class DeliveryClusterTest {
   @Property(tries = 300)
   @Tag("DLV-2")
   @Tag("G-2")
-  void whateverUpToUStakeDoesNothingWaitsForLong(
+  void delayIsBoundedWithUpToUByzantineStake(
       @ForAll @Size(min = 1, max = 7) List<@IntRange(min = 1, max = 100) Integer> stakes,
-      @ForAll Manner manner,
-      @ForAll @IntRange(min = 1, max = 5) int bundlesABlock,
+      @ForAll SubmitterBehaviour behaviour,
+      @ForAll @IntRange(min = 1, max = 5) int bundlesPerBlock,
       @ForAll long seed) {
     StakeTable table = table(stakes);
-    Set<Integer> liars = liars(table, seed);
-    Chain chain = new Chain(table, liars, manner, seed);
-    chain.run(BUNDLES * 4, bundlesABlock);
-    assertEquals(BUNDLES, chain.accepted, manner + " " + liars);
+    Set<Integer> byzantine = pickByzantine(table, seed);
+    Chain chain = new Chain(table, byzantine, behaviour, seed);
+    chain.run(BUNDLES * 4, bundlesPerBlock);
+    assertEquals(BUNDLES, chain.accepted, behaviour + " " + byzantine);
     assertTrue(
-        chain.longestWait <= (T + 3) * (liars.size() + 1),
-        () -> manner + " " + liars + ": a bundle waited " + chain.longestWait + " blocks");
+        chain.longestWait <= (T + 3) * (byzantine.size() + 1),
+        () -> behaviour + " " + byzantine + ": a bundle waited " + chain.longestWait + " blocks");
   }
 
   /**
@@ -83,13 +83,13 @@ class DeliveryClusterTest {
    */
   @Property(tries = 300)
   @Tag("DLV-2")
-  void whoIsKilledAndStartsAgainPaysForNothingThatOthersDeliver(
+  void restartWastesAtMostTwoTransactions(
       @ForAll @Size(min = 2, max = 7) List<@IntRange(min = 1, max = 100) Integer> stakes,
-      @ForAll @IntRange(min = 1, max = 5) int bundlesABlock,
+      @ForAll @IntRange(min = 1, max = 5) int bundlesPerBlock,
       @ForAll long seed) {
-    Chain chain = new Chain(table(stakes), Set.of(), Manner.HONEST, seed);
+    Chain chain = new Chain(table(stakes), Set.of(), SubmitterBehaviour.HONEST, seed);
     chain.killsEvery = 40;
-    chain.run(BUNDLES * 4, bundlesABlock);
+    chain.run(BUNDLES * 4, bundlesPerBlock);
     assertEquals(BUNDLES, chain.accepted);
     assertTrue(chain.wasted <= 2 * chain.kills, chain.wasted + " after " + chain.kills + " kills");
   }
@@ -102,25 +102,26 @@ class DeliveryClusterTest {
   @Tag("DLV-2")
   void oneOfFourCannotKeepTheOthersFromDelivering() {
     StakeTable table = table(List.of(10, 10, 10, 10));
-    for (int bundlesABlock : new int[] {1, 4}) {
-      double usual = blocksWaited(table, Manner.HONEST, 0, bundlesABlock);
-      for (Manner manner : Manner.values()) {
+    for (int bundlesPerBlock : new int[] {1, 4}) {
+      double usual = blocksWaited(table, SubmitterBehaviour.HONEST, 0, bundlesPerBlock);
+      for (SubmitterBehaviour behaviour : SubmitterBehaviour.values()) {
         for (int early = 1; early <= T; early++) {
-          double waited = blocksWaited(table, manner, early, bundlesABlock);
-          String what = manner + " by " + early + ": " + waited + " blocks instead of " + usual;
-          assertTrue(waited < 2.5 * usual, what);
+          double waited = blocksWaited(table, behaviour, early, bundlesPerBlock);
+          String message =
+              behaviour + " by " + early + ": " + waited + " blocks instead of " + usual;
+          assertTrue(waited < 2.5 * usual, message);
         }
       }
     }
   }
 
   private static double blocksWaited(
-      StakeTable table, Manner manner, int early, int bundlesABlock) {
-    Chain chain = new Chain(table, Set.of(1), manner, 7);
+      StakeTable table, SubmitterBehaviour behaviour, int early, int bundlesPerBlock) {
+    Chain chain = new Chain(table, Set.of(1), behaviour, 7);
     chain.bundles = 4000;
     chain.early = early;
-    chain.run(5000 / bundlesABlock, bundlesABlock);
-    assertEquals(4000, chain.accepted, manner + " by " + early);
+    chain.run(5000 / bundlesPerBlock, bundlesPerBlock);
+    assertEquals(4000, chain.accepted, behaviour + " by " + early);
     return (double) chain.waits / chain.accepted;
   }
 
@@ -131,19 +132,19 @@ class DeliveryClusterTest {
   }
 
   /** Picks Byzantine replicas in random order, as many as fit within the stake bound u. */
-  private static Set<Integer> liars(StakeTable table, long seed) {
+  private static Set<Integer> pickByzantine(StakeTable table, long seed) {
     List<Integer> order = new ArrayList<>(IntStream.range(0, table.size()).boxed().toList());
     Collections.shuffle(order, new Random(seed));
-    Set<Integer> liars = new TreeSet<>();
+    Set<Integer> byzantine = new TreeSet<>();
     long left = table.faultModel().u().units().longValueExact();
     for (int i : order) {
       long stake = table.stakeOf(i).units().longValueExact();
       if (stake <= left) {
-        liars.add(i);
+        byzantine.add(i);
         left -= stake;
       }
     }
-    return liars;
+    return byzantine;
   }
 
   private static final class Chain {
@@ -151,8 +152,8 @@ class DeliveryClusterTest {
     private final List<Deque<Sent>> pools = new ArrayList<>();
     private final StakeTable table;
     private final DeliveryTurns turns;
-    private final Set<Integer> liars;
-    private final Manner manner;
+    private final Set<Integer> byzantine;
+    private final SubmitterBehaviour behaviour;
     private final Random random;
     private final List<Integer> madeAt = new ArrayList<>(List.of(0));
     private int bundles = BUNDLES;
@@ -161,16 +162,16 @@ class DeliveryClusterTest {
     private int kills;
     private int killed = -1;
     private long accepted;
-    private long stoodSince;
+    private long lastDeliveryBlock;
     private int wasted;
     private long waits;
     private int longestWait;
 
     private record Sent(long from, long to, int notBefore) {}
 
-    Chain(StakeTable table, Set<Integer> liars, Manner manner, long seed) {
-      this.liars = liars;
-      this.manner = manner;
+    Chain(StakeTable table, Set<Integer> byzantine, SubmitterBehaviour behaviour, long seed) {
+      this.byzantine = byzantine;
+      this.behaviour = behaviour;
       this.random = new Random(seed);
       this.table = table;
       this.turns = new DeliveryTurns(StakeTables.only(table), 64, 64);
@@ -185,10 +186,10 @@ class DeliveryClusterTest {
           turns, new DeliveryLimits(256, 64, T), table.replica(replica), held, held);
     }
 
-    void run(int blocks, int bundlesABlock) {
+    void run(int blocks, int bundlesPerBlock) {
       for (int block = 1; block <= blocks && accepted < bundles; block++) {
         mine(block);
-        int more = bundlesABlock == 0 ? random.nextInt(8) / 7 : bundlesABlock;
+        int more = bundlesPerBlock == 0 ? random.nextInt(8) / 7 : bundlesPerBlock;
         for (int i = 0; i < more && madeAt.size() <= bundles; i++) {
           madeAt.add(block);
         }
@@ -226,7 +227,7 @@ class DeliveryClusterTest {
           longestWait = Math.max(longestWait, wait);
         }
         accepted = sent.to;
-        stoodSince = block;
+        lastDeliveryBlock = block;
       } else {
         wasted++;
       }
@@ -237,7 +238,7 @@ class DeliveryClusterTest {
         if (isNew) {
           plans.get(replica).onMined();
         } else if (sent.to <= accepted) {
-          plans.get(replica).onBeaten();
+          plans.get(replica).onPreempted();
         } else {
           plans.get(replica).onFailed();
           pools.get(replica).clear();
@@ -246,7 +247,7 @@ class DeliveryClusterTest {
     }
 
     private boolean isHonest(int replica) {
-      return manner == Manner.HONEST || !liars.contains(replica);
+      return behaviour == SubmitterBehaviour.HONEST || !byzantine.contains(replica);
     }
 
     private void act(int replica, int block) {
@@ -268,8 +269,8 @@ class DeliveryClusterTest {
                       to,
                       last == null ? after : Math.max(after, last.notBefore)));
         }
-      } else if (manner != Manner.SILENT && accepted < made) {
-        cheat(replica, block, made);
+      } else if (behaviour != SubmitterBehaviour.SILENT && accepted < made) {
+        submitLate(replica, block, made);
       }
     }
 
@@ -278,30 +279,33 @@ class DeliveryClusterTest {
      * than others.
      */
     private long heldBy(int replica, int block) {
-      long heard = madeAt.size() - 1L;
-      while (heard > accepted && madeAt.get((int) heard) == block && (heard + replica) % 2 == 0) {
-        heard--;
+      long received = madeAt.size() - 1L;
+      while (received > accepted
+          && madeAt.get((int) received) == block
+          && (received + replica) % 2 == 0) {
+        received--;
       }
-      return heard;
+      return received;
     }
 
     /**
      * Acts as a Byzantine submitter that delivers just before the honest replicas would take over.
      */
-    private void cheat(int replica, int block, long made) {
+    private void submitLate(int replica, int block, long made) {
       int other = IntStream.range(0, plans.size()).filter(this::isHonest).findFirst().orElseThrow();
-      boolean isDue = plans.get(other).turn().equals(Optional.of(table.replica(replica)));
-      long waited = block - Math.max(stoodSince, madeAt.get((int) accepted + 1));
-      if (isDue && pools.get(replica).isEmpty() && waited >= patienceOfOthers() - early) {
-        long to = manner == Manner.LATE ? made : accepted + 1;
+      boolean isDue =
+          plans.get(other).currentSubmitter().equals(Optional.of(table.replica(replica)));
+      long waited = block - Math.max(lastDeliveryBlock, madeAt.get((int) accepted + 1));
+      if (isDue && pools.get(replica).isEmpty() && waited >= shortestHonestTimeout() - early) {
+        long to = behaviour == SubmitterBehaviour.LATE ? made : accepted + 1;
         pools.get(replica).add(new Sent(accepted + 1, to, block + 1));
       }
     }
 
-    private int patienceOfOthers() {
+    private int shortestHonestTimeout() {
       return IntStream.range(0, plans.size())
           .filter(this::isHonest)
-          .map(i -> plans.get(i).patience())
+          .map(i -> plans.get(i).timeoutBlocks())
           .min()
           .orElseThrow();
     }

@@ -40,14 +40,14 @@ class DeliveryPlanTest {
   void nothingIsDueBeforeTheInboxWasSeen() {
     plan.onHeld(4);
     assertEquals(Optional.empty(), plan.next());
-    assertEquals(Optional.empty(), plan.turn());
+    assertEquals(Optional.empty(), plan.currentSubmitter());
     plan.onInbox(0, 100);
     assertEquals(Optional.of(new DeliveryPlan.Range(1, 4)), plan.next());
   }
 
   @Test
   @Tag("DLV-2")
-  void whatWasDueBeforeARestartIsLeftToWhoeverTookOverForTBlocksOrUntilTheInboxMoves() {
+  void bundlesDueBeforeARestartWaitForTBlocksOrUntilTheInboxMoves() {
     StakeTable alone = Validators.ofDestination(Blocks.STREAM, 10).table();
     DeliveryPlan waits =
         new DeliveryPlan(
@@ -69,7 +69,7 @@ class DeliveryPlanTest {
 
   @Test
   @Tag("DLV-2")
-  void whatWasHeldBeyondAGapThatTheInboxHasClosedWasDueBeforeARestartToo() {
+  void bundlesBeyondAGapThatTheInboxFilledAlsoWaitAfterARestart() {
     StakeTable alone = Validators.ofDestination(Blocks.STREAM, 10).table();
     DeliveryPlan waits =
         new DeliveryPlan(
@@ -83,7 +83,7 @@ class DeliveryPlanTest {
 
   @Test
   @Tag("DLV-2")
-  void everyTBlocksInWhichTheInboxStandsStillTheNextReplicaStepsIn() {
+  void nextReplicaTakesOverEveryTBlocksWithoutProgress() {
     StakeTable table = Validators.ofDestination(Blocks.STREAM, 40, 30, 20, 10).table();
     DeliveryTurns turns = new DeliveryTurns(StakeTables.only(table), 100, 64);
     DeliveryPlan watcher = plan(table, 3);
@@ -91,7 +91,7 @@ class DeliveryPlanTest {
     watcher.onHeld(7);
     for (int block = 50; block < 50 + 8 * T; block++) {
       watcher.onInbox(6, block);
-      assertEquals(Optional.of(turns.submitter(7, (block - 50) / T)), watcher.turn());
+      assertEquals(Optional.of(turns.submitter(7, (block - 50) / T)), watcher.currentSubmitter());
     }
     assertEquals(turns.submitter(7, 0), turns.submitter(7, 4));
     assertEquals(
@@ -108,25 +108,25 @@ class DeliveryPlanTest {
    */
   @Test
   @Tag("DLV-2")
-  void whoHasSteppedInGoesOnThoughValidatorsOfTheOtherChainChange() {
+  void takeoverSurvivesARemoteValidatorSetChange() {
     StakeTable table = Validators.ofDestination(Blocks.STREAM, 1, 1, 1, 1).table();
     DeliveryPlan watcher = plan(table, 3);
     watcher.onInbox(0, 100);
     watcher.onHeld(2);
-    Optional<ReplicaId> first = watcher.turn();
+    Optional<ReplicaId> first = watcher.currentSubmitter();
     for (int block = 101; block <= 100 + T; block++) {
       watcher.onInbox(0, block);
     }
-    Optional<ReplicaId> second = watcher.turn();
+    Optional<ReplicaId> second = watcher.currentSubmitter();
     assertNotEquals(first, second);
     watcher.onTablesChanged();
-    assertEquals(second, watcher.turn());
+    assertEquals(second, watcher.currentSubmitter());
   }
 
   @Test
   @Tag("DLV-2")
   @Tag("EPOCH-3")
-  void whoseTurnItBecomesWithANewTableLooksOnFirst() {
+  void newSubmitterWaitsAfterAValidatorSetChange() {
     StakeTable before = Validators.ofDestination(Blocks.STREAM, 1, 9).table();
     EpochTables tables = new EpochTables(before);
     DeliveryTurns turns = new DeliveryTurns(tables, 100, 64);
@@ -135,9 +135,9 @@ class DeliveryPlanTest {
     newOwner.onInbox(0, 100);
     newOwner.onHeld(1);
     assertEquals(Optional.empty(), newOwner.next());
-    tables.add(new EpochStart(alone(before, self), 1));
+    tables.add(new EpochStart(withOnlyValidator(before, self), 1));
     newOwner.onTablesChanged();
-    assertEquals(Optional.of(self), newOwner.turn());
+    assertEquals(Optional.of(self), newOwner.currentSubmitter());
     assertEquals(Optional.empty(), newOwner.next());
     newOwner.onInbox(0, 103);
     assertEquals(Optional.of(new DeliveryPlan.Range(1, 1)), newOwner.next());
@@ -146,66 +146,68 @@ class DeliveryPlanTest {
   @Test
   @Tag("DLV-2")
   @Tag("EPOCH-3")
-  void whoWasBeatenInItsTurnLooksOnWhenATableChanges() {
+  void preemptedSubmitterKeepsWaitingAfterAValidatorSetChange() {
     StakeTable before = Validators.ofDestination(Blocks.STREAM, 10).table();
     EpochTables tables = new EpochTables(before);
     ReplicaId self = before.replica(0);
-    DeliveryPlan beaten = new DeliveryPlan(new DeliveryTurns(tables, 100, 64), LIMITS, self, 0, 0);
-    beaten.onInbox(0, 100);
-    beaten.onInbox(1, 101); // Another account has delivered.
-    beaten.onHeld(2);
-    assertEquals(Optional.empty(), beaten.next());
-    tables.add(new EpochStart(alone(before, self), 2));
-    beaten.onTablesChanged();
-    assertEquals(Optional.empty(), beaten.next());
-    beaten.onInbox(1, 104);
-    assertEquals(Optional.of(new DeliveryPlan.Range(2, 2)), beaten.next());
+    DeliveryPlan preempted =
+        new DeliveryPlan(new DeliveryTurns(tables, 100, 64), LIMITS, self, 0, 0);
+    preempted.onInbox(0, 100);
+    preempted.onInbox(1, 101); // Another account has delivered.
+    preempted.onHeld(2);
+    assertEquals(Optional.empty(), preempted.next());
+    tables.add(new EpochStart(withOnlyValidator(before, self), 2));
+    preempted.onTablesChanged();
+    assertEquals(Optional.empty(), preempted.next());
+    preempted.onInbox(1, 104);
+    assertEquals(Optional.of(new DeliveryPlan.Range(2, 2)), preempted.next());
   }
 
   /** The replica was down during the takeover, and learns the new submitter from the chain. */
   @Test
   @Tag("DLV-2")
-  void whoComesBackLeavesTheTurnToWhoeverHasSteppedIn() {
+  void restartedReplicaYieldsToTheReplicaThatTookOver() {
     StakeTable table = Validators.ofDestination(Blocks.STREAM, 1, 1, 1, 1).table();
     DeliveryTurns turns = new DeliveryTurns(StakeTables.only(table), 100, 64);
     ReplicaId owner = turns.submitter(1, 0);
     ReplicaId second = turns.submitter(1, 1);
-    DeliveryPlan back = new DeliveryPlan(turns, LIMITS, owner, 3, 3);
-    back.onInbox(4, 100);
-    back.onDelivered(4, second.key());
-    back.onHeld(5);
-    assertEquals(Optional.of(second), back.turn());
+    DeliveryPlan restarted = new DeliveryPlan(turns, LIMITS, owner, 3, 3);
+    restarted.onInbox(4, 100);
+    restarted.onDelivered(4, second.key());
+    restarted.onHeld(5);
+    assertEquals(Optional.of(second), restarted.currentSubmitter());
     for (int block = 101; block < 103; block++) {
-      back.onInbox(4, block);
-      assertEquals(Optional.empty(), back.next());
+      restarted.onInbox(4, block);
+      assertEquals(Optional.empty(), restarted.next());
     }
-    back.onDelivered(4, owner.key()); // A second report, such as a Byzantine duplicate, is ignored.
-    assertEquals(Optional.of(second), back.turn());
+    restarted.onDelivered(
+        4, owner.key()); // A second report, such as a Byzantine duplicate, is ignored.
+    assertEquals(Optional.of(second), restarted.currentSubmitter());
   }
 
   /** Up to eight of the replica's transactions may have been pending when it went down. */
   @Test
   @Tag("DLV-2")
-  void whoComesBackWaitsForWhatItHadUnderWay() {
+  void restartedReplicaWaitsForItsPendingTransactions() {
     StakeTable table = Validators.ofDestination(Blocks.STREAM, 1, 1, 1, 1).table();
     DeliveryTurns turns = new DeliveryTurns(StakeTables.only(table), 100, 64);
     ReplicaId owner = turns.submitter(1, 0);
-    DeliveryPlan back = new DeliveryPlan(turns, LIMITS, owner, 9, 9);
-    back.onInbox(5, 100);
-    back.onDelivered(5, owner.key());
-    back.onInbox(7, 101);
-    back.onDelivered(7, owner.key());
-    assertEquals(Optional.empty(), back.next());
-    back.onInbox(9, 102);
-    back.onDelivered(9, owner.key());
-    back.onHeld(10);
-    assertEquals(Optional.of(new DeliveryPlan.Range(10, 10)), back.next());
+    DeliveryPlan restarted = new DeliveryPlan(turns, LIMITS, owner, 9, 9);
+    restarted.onInbox(5, 100);
+    restarted.onDelivered(5, owner.key());
+    restarted.onInbox(7, 101);
+    restarted.onDelivered(7, owner.key());
+    assertEquals(Optional.empty(), restarted.next());
+    restarted.onInbox(9, 102);
+    restarted.onDelivered(9, owner.key());
+    restarted.onHeld(10);
+    assertEquals(Optional.of(new DeliveryPlan.Range(10, 10)), restarted.next());
   }
 
   @Test
   @Tag("DLV-2")
   @Tag("EPOCH-3")
-  void whoHasATransactionUnderWayGoesOnWhenATableChanges() {
+  void submitterWithAPendingTransactionContinuesAfterAValidatorSetChange() {
     StakeTable before = Validators.ofDestination(Blocks.STREAM, 1, 9).table();
     EpochTables tables = new EpochTables(before);
     DeliveryTurns turns = new DeliveryTurns(tables, 100, 64);
@@ -215,14 +217,14 @@ class DeliveryPlanTest {
     busy.onHeld(1);
     assertEquals(Optional.of(new DeliveryPlan.Range(1, 1)), busy.next());
     busy.onSent(1);
-    tables.add(new EpochStart(alone(before, self), 1));
+    tables.add(new EpochStart(withOnlyValidator(before, self), 1));
     busy.onTablesChanged();
     busy.onHeld(2);
     assertEquals(Optional.of(new DeliveryPlan.Range(2, 2)), busy.next());
   }
 
   /** Returns the next epoch's validator set, with only the given replica in it. */
-  private static StakeTable alone(StakeTable before, ReplicaId left) {
+  private static StakeTable withOnlyValidator(StakeTable before, ReplicaId left) {
     Stake stake = before.stakeOf(before.indexOf(left).orElseThrow());
     return new StakeTable(
         before.rsm(),
@@ -232,7 +234,7 @@ class DeliveryPlanTest {
   }
 
   @Test
-  void limitsThatMakeNoSenseAreNamed() {
+  void invalidLimitsAreNamedInTheError() {
     String message =
         org.junit.jupiter.api.Assertions.assertThrows(
                 IllegalArgumentException.class, () -> new DeliveryLimits(0, 64, 5))
@@ -246,7 +248,7 @@ class DeliveryPlanTest {
    */
   @Test
   @Tag("DLV-2")
-  void aBlockNumberThatWasTooHighHoldsNothingUp() {
+  void tooHighBlockNumberDoesNotDelayRetries() {
     plan.onInbox(0, 1_000_000);
     plan.onHeld(1);
     assertTrue(plan.next().isPresent());
@@ -259,7 +261,7 @@ class DeliveryPlanTest {
 
   @Test
   @Tag("DLV-2")
-  void turnsAreTakenOverThoughABlockNumberWasTooHigh() {
+  void tooHighBlockNumberDoesNotDelayTakeovers() {
     DeliveryPlan second = plan(Validators.ofDestination(Blocks.STREAM, 10, 10).table(), 1);
     DeliveryPlan first = plan(Validators.ofDestination(Blocks.STREAM, 10, 10).table(), 0);
     for (DeliveryPlan each : List.of(first, second)) {
@@ -267,19 +269,19 @@ class DeliveryPlanTest {
       each.onHeld(1);
       each.onInbox(0, 100);
     }
-    ReplicaId before = first.turn().orElseThrow();
+    ReplicaId before = first.currentSubmitter().orElseThrow();
     first.onInbox(0, 100 + T);
     second.onInbox(0, 100 + T);
-    assertNotEquals(Optional.of(before), first.turn());
-    assertEquals(first.turn(), second.turn());
+    assertNotEquals(Optional.of(before), first.currentSubmitter());
+    assertEquals(first.currentSubmitter(), second.currentSubmitter());
   }
 
   @Test
   @Tag("DLV-2")
-  void transactionsFollowOneBehindTheOtherAsFarAsTheChainTakesThem() {
+  void transactionsArePipelinedUpToThePendingLimit() {
     plan.onInbox(0, 100);
     plan.onHeld(20);
-    for (int sent = 0; sent < DeliveryPlan.UNDER_WAY_MAX; sent++) {
+    for (int sent = 0; sent < DeliveryPlan.PENDING_MAX; sent++) {
       assertEquals(Optional.of(new DeliveryPlan.Range(sent + 1, 20)), plan.next());
       assertEquals(Optional.empty(), plan.next(), "one is prepared at a time");
       plan.onSent(sent + 1);
@@ -291,7 +293,7 @@ class DeliveryPlanTest {
 
   @Test
   @Tag("DLV-2")
-  void failuresAreTriedAgainAfterEverMoreBlocksAndForgottenWhenTheInboxMoves() {
+  void backOffGrowsWithFailuresAndResetsWhenTheInboxMoves() {
     plan.onInbox(0, 100);
     plan.onHeld(1);
     long block = 100;
@@ -323,7 +325,7 @@ class DeliveryPlanTest {
 
   @Test
   @Tag("DLV-2")
-  void whatTheInboxHasAlreadyIsLookedForInTheNextBlock() {
+  void alreadyDeliveredBundlesAreRecheckedInTheNextBlock() {
     plan.onInbox(0, 100);
     plan.onHeld(1);
     plan.next();
@@ -335,14 +337,14 @@ class DeliveryPlanTest {
 
   @Test
   @Tag("DLV-3")
-  void aReorganisationThatTakesADeliveryBackMakesItDueAgain() {
+  void deliveryUndoneByAReorgIsDueAgain() {
     plan.onInbox(0, 100);
     plan.onHeld(2);
     plan.next();
     plan.onSent(2);
     plan.onInbox(2, 101);
     plan.onMined();
-    assertEquals(Optional.empty(), plan.turn());
+    assertEquals(Optional.empty(), plan.currentSubmitter());
     plan.onInbox(0, 101);
     plan.onInbox(0, 102);
     assertEquals(Optional.of(new DeliveryPlan.Range(1, 2)), plan.next());
@@ -362,7 +364,7 @@ class DeliveryPlanTest {
 
   @Test
   @Tag("DLV-5")
-  void whoIsSeenToBeDownIsWaitedForOneBlock() {
+  void suspectedSubmitterLosesItsTurnAfterOneBlock() {
     StakeTable table = Validators.ofDestination(Blocks.STREAM, 1, 1, 1, 1).table();
     DeliveryTurns turns = new DeliveryTurns(StakeTables.only(table), 4, 64);
     DeliveryPlan third = new DeliveryPlan(turns, LIMITS, turns.submitter(1, 2), 0, 0);
@@ -382,7 +384,7 @@ class DeliveryPlanTest {
 
   @Test
   @Tag("DLV-2")
-  void whoSeesThatSomebodyElseDeliversLooksOnAsLongAsHeDoes() {
+  void submitterYieldsWhileAnotherAccountDelivers() {
     StakeTable table = Validators.ofDestination(Blocks.STREAM, 1, 1, 1, 1).table();
     DeliveryTurns turns = new DeliveryTurns(StakeTables.only(table), 4, 64);
     DeliveryPlan slow = new DeliveryPlan(turns, LIMITS, turns.submitter(1, 0), 0, 0);
@@ -400,7 +402,7 @@ class DeliveryPlanTest {
    */
   @Test
   @Tag("DLV-2")
-  void whoSeesThatSomebodyElseDeliversSlowlyLooksOnToo() {
+  void submitterYieldsWhileAnotherAccountDeliversSlowly() {
     long sequence = 0;
     long block = 100;
     plan.onInbox(sequence, block);
@@ -417,9 +419,9 @@ class DeliveryPlanTest {
 
   @Test
   @Tag("DLV-2")
-  void whoStartsAgainDeliversHoweverShortTIs() {
+  void restartedReplicaDeliversEvenIfTIsOne() {
     StakeTable alone = Validators.ofDestination(Blocks.STREAM, 10).table();
-    DeliveryPlan again =
+    DeliveryPlan restarted =
         new DeliveryPlan(
             new DeliveryTurns(StakeTables.only(alone), 100, 64),
             new DeliveryLimits(256, 64, 1),
@@ -427,9 +429,9 @@ class DeliveryPlanTest {
             4,
             4);
     for (int block = 100; block < 103; block++) {
-      again.onInbox(1, block);
+      restarted.onInbox(1, block);
     }
-    assertTrue(again.next().isPresent());
+    assertTrue(restarted.next().isPresent());
   }
 
   @Test
@@ -458,7 +460,7 @@ class DeliveryPlanTest {
     first.onInbox(0, 0);
     first.onTick(0, true);
     first.onInbox(0, T);
-    assertEquals(Optional.of(turns.submitter(1, 1)), first.turn());
+    assertEquals(Optional.of(turns.submitter(1, 1)), first.currentSubmitter());
     first.onTick(DeliveryLimits.STALL_MILLIS, true);
     assertEquals(Optional.of(new DeliveryPlan.Range(1, 1)), first.next());
   }

@@ -57,25 +57,26 @@ final class MonitoringTest {
   }
 
   /** Returns the section of OPERATORS.md that lists the metrics worth an alert. */
-  private static String table() throws IOException {
+  private static String alertSection() throws IOException {
     String section =
         Files.readString(OPERATORS).split("## Which metrics are worth an alert", -1)[1];
     return section.substring(0, section.indexOf("\n## "));
   }
 
   @Test
-  void whatIsAskedForIsPublished() throws IOException {
-    for (String text : List.of(Files.readString(ALERTS), Files.readString(DASHBOARD), table())) {
-      Set<String> asked = metrics(text);
-      assertTrue(asked.size() > 10, asked::toString);
-      asked.removeAll(published());
-      assertEquals(Set.of(), asked);
+  void everyReferencedMetricIsPublished() throws IOException {
+    for (String text :
+        List.of(Files.readString(ALERTS), Files.readString(DASHBOARD), alertSection())) {
+      Set<String> referenced = metrics(text);
+      assertTrue(referenced.size() > 10, referenced::toString);
+      referenced.removeAll(published());
+      assertEquals(Set.of(), referenced);
     }
   }
 
   @Test
   @Tag("system")
-  void prometheusTakesTheAlerts() throws IOException, InterruptedException {
+  void promtoolAcceptsTheAlertRules() throws IOException, InterruptedException {
     assertPromtoolPasses("check", "rules", ALERTS.toString());
   }
 
@@ -116,7 +117,7 @@ final class MonitoringTest {
                 - labels: 'ALERTS{alertname="%2$s",alertstate="firing",kind="%1$s",rsm="1",severity="%3$s"}'
                   value: 1
         """,
-        kind.word(),
+        kind.label(),
         alert,
         severity,
         4 + delayMinutes,
@@ -125,13 +126,13 @@ final class MonitoringTest {
 
   private static void assertPromtoolPasses(String command, String subject, String file)
       throws IOException, InterruptedException {
-    boolean isHere =
+    boolean isInstalled =
         Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
-    assertTrue(isHere, "install promtool (Debian's package prometheus)");
+    assertTrue(isInstalled, "install promtool (Debian's package prometheus)");
     Process check =
         new ProcessBuilder("promtool", command, subject, file).redirectErrorStream(true).start();
-    String said = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, check.waitFor(), said);
+    String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, check.waitFor(), output);
   }
 }

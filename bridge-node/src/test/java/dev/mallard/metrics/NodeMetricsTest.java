@@ -51,7 +51,7 @@ final class NodeMetricsTest {
   }
 
   @Test
-  void theSamplesAreWhatTheNodePublishes() {
+  void samplesMatchTheNodeStatus() {
     String text = metrics.scrape();
     assertHas(text, "mallard_chain_head_age_seconds 7.0");
     assertHas(text, "mallard_chain_finalized_block 96.0");
@@ -64,7 +64,7 @@ final class NodeMetricsTest {
     assertHas(text, "mallard_epoch 1.0");
     assertTrue(text.contains("\n# TYPE mallard_build_info gauge\n"), text);
     assertTrue(text.contains("\n# TYPE mallard_source_resends_total counter\n"), text);
-    view.becomeSick();
+    view.becomeUnhealthy();
     assertHas(metrics.scrape(), "mallard_ready 0.0");
     assertHas(metrics.scrape(), "mallard_health_ok{component=\"chain\"} 0.0");
   }
@@ -127,7 +127,7 @@ final class NodeMetricsTest {
   }
 
   @Test
-  void wrongNamesAreBugs() {
+  void invalidMetricNamesAreRejected() {
     Samples text = new Samples();
     assertThrows(IllegalArgumentException.class, () -> text.counter("mallard_x", "x", 1));
     assertThrows(IllegalArgumentException.class, () -> text.gauge("other_x", "x", 1));

@@ -26,7 +26,7 @@ class AcceptLimitTest {
   private static final int BATCH = 16;
 
   @Test
-  void whileManyAreOpenNoneIsAccepted() {
+  void acceptingPausesAtTheSocketLimit() {
     EmbeddedChannel listening = new EmbeddedChannel(new AcceptLimit(() -> 3));
     EmbeddedChannel first = new EmbeddedChannel();
     listening.writeInbound(first, new EmbeddedChannel());
@@ -44,15 +44,15 @@ class AcceptLimitTest {
    * A listener that blocks the event loop which handles new connections, to simulate a starved
    * machine.
    */
-  private static final class Busy implements PeerListener {
-    private final CountDownLatch begun = new CountDownLatch(1);
-    private final CountDownLatch over = new CountDownLatch(1);
+  private static final class BlockingListener implements PeerListener {
+    private final CountDownLatch blocked = new CountDownLatch(1);
+    private final CountDownLatch released = new CountDownLatch(1);
 
     @Override
     public void onConnected(ReplicaId peer) {
-      begun.countDown();
+      blocked.countDown();
       try {
-        over.await();
+        released.await();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -70,25 +70,25 @@ class AcceptLimitTest {
   }
 
   @Test
-  void aFloodUsesFewFileDescriptorsThoughNobodyHasTimeToTurnItAway()
+  void aFloodUsesFewFileDescriptorsWhileTheEventLoopIsBlocked()
       throws IOException, InterruptedException {
     int open = NetworkFixture.limits().socketsMax(2);
-    Busy busy = new Busy();
+    BlockingListener busy = new BlockingListener();
     List<RawPeer> flood = new ArrayList<>();
     try (NetworkFixture fixture = new NetworkFixture(3);
         RawPeer first = connected(fixture, busy)) {
-      assertTrue(busy.begun.await(30, TimeUnit.SECONDS), "never connected");
+      assertTrue(busy.blocked.await(30, TimeUnit.SECONDS), "never connected");
       long before = SYSTEM.getOpenFileDescriptorCount();
       for (int i = 0; i < 3 * open; i++) {
         flood.add(RawPeer.plain(fixture.port(1)));
         long accepted = SYSTEM.getOpenFileDescriptorCount() - before - flood.size();
         assertTrue(accepted <= open + 2 * BATCH, accepted + " accepted");
       }
-      busy.over.countDown();
+      busy.released.countDown();
       first.readFrame();
-      fixture.greeted(0, 1).close();
+      fixture.authenticatedPeer(0, 1).close();
     } finally {
-      busy.over.countDown();
+      busy.released.countDown();
       for (RawPeer one : flood) {
         one.close();
       }

@@ -21,7 +21,7 @@ class ConnectorRateTest {
     TokenBucket rate = new TokenBucket(limits.perSecond(), limits.burst(), 0);
 
     for (int millis = 0; millis < 600_000; millis += 10) {
-      assertEquals(0, rate.takeNanos(work, TimeUnit.MILLISECONDS.toNanos(millis)));
+      assertEquals(0, rate.reserveNanos(work, TimeUnit.MILLISECONDS.toNanos(millis)));
     }
   }
 

@@ -33,10 +33,10 @@ class ContactsTest {
     fixture.close();
   }
 
-  private List<PeerNetwork> lonelyOnes() {
+  private List<PeerNetwork> startWithoutAddresses() {
     List<PeerNetwork> networks = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      networks.add(NetworkFixture.start(fixture.lonely(i, new FakeListener())));
+      networks.add(NetworkFixture.start(fixture.networkWithoutAddresses(i, new FakeListener())));
     }
     return networks;
   }
@@ -45,35 +45,37 @@ class ContactsTest {
    * Three nodes each get one bootstrap address on the other chain, and the fourth node gets none.
    */
   @Test
-  void fromOneAddressAllFindEachOther() {
-    List<PeerNetwork> networks = lonelyOnes();
-    networks.get(0).seek(NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(2)));
-    networks.get(1).seek(NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(2)));
-    networks.get(3).seek(NetworkFixture.RSM, List.of(fixture.endpoint(0)));
+  void allNodesFindEachOtherFromOneBootstrapAddress() {
+    List<PeerNetwork> networks = startWithoutAddresses();
+    networks.get(0).bootstrap(NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(2)));
+    networks.get(1).bootstrap(NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(2)));
+    networks.get(3).bootstrap(NetworkFixture.RSM, List.of(fixture.endpoint(0)));
 
     PeerNetworkTest.awaitAllConnected(networks);
     networks.forEach(network ->
         Eventually.holds(
-            () -> network.statuses().toString(), () -> !network.isSought(NetworkFixture.RSM)));
+            () -> network.statuses().toString(),
+            () -> !network.needsDiscovery(NetworkFixture.RSM)));
   }
 
   @Test
-  void whoWasMetBeforeIsFoundAfterARestartWithoutBeingTold() {
-    List<PeerNetwork> networks = lonelyOnes();
-    networks.getFirst().seek(NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(2)));
-    networks.get(1).seek(NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(2)));
-    networks.get(3).seek(NetworkFixture.RSM, List.of(fixture.endpoint(0)));
+  void aRestartedNodeFindsItsPeersFromSavedContacts() {
+    List<PeerNetwork> networks = startWithoutAddresses();
+    networks.getFirst().bootstrap(NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(2)));
+    networks.get(1).bootstrap(NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(2)));
+    networks.get(3).bootstrap(NetworkFixture.RSM, List.of(fixture.endpoint(0)));
     PeerNetworkTest.awaitAllConnected(networks);
 
     networks.getFirst().close();
-    PeerNetwork again = NetworkFixture.start(fixture.lonely(0, new FakeListener()));
+    PeerNetwork again =
+        NetworkFixture.start(fixture.networkWithoutAddresses(0, new FakeListener()));
 
     PeerNetworkTest.awaitAllConnected(List.of(again));
   }
 
   /** The node that moves has the largest id, so it dials no peer and depends on being dialed. */
   @Test
-  void whoMovesTellsTheOthersWhereItIsNow() {
+  void aNodeThatMovesAnnouncesItsNewAddress() {
     List<PeerNetwork> networks = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       networks.add(fixture.start(i, new FakeListener()));
@@ -83,9 +85,9 @@ class ContactsTest {
 
     moving.close();
     fixture.setEndpoint(3, new Endpoint(NetworkFixture.HOST, TestPorts.free()));
-    PeerNetwork moved = fixture.lonely(3, new FakeListener());
+    PeerNetwork moved = fixture.networkWithoutAddresses(3, new FakeListener());
     for (int i = 0; i < 3; i++) { // These addresses stand in for saved contacts.
-      moved.seek(
+      moved.bootstrap(
           i < 2 ? NetworkFixture.RSM : NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(i)));
     }
     NetworkFixture.start(moved);
@@ -95,14 +97,15 @@ class ContactsTest {
   }
 
   @Test
-  void whatAnotherOneDidNotSignIsNotBelievedAndIsAFaultOfWhoTellsIt() throws IOException {
+  void aForgedContactIsRejectedAndCountsAgainstItsSender() throws IOException {
     PeerNetwork network = fixture.start(1, new FakeListener());
-    Contact false3 = new Contact(id(3), new Endpoint("127.0.0.1", 1), Long.MAX_VALUE);
+    Contact wrongContact = new Contact(id(3), new Endpoint("127.0.0.1", 1), Long.MAX_VALUE);
     SignedContact forged =
-        new SignedContact(false3, NetworkFixture.key(0).sign(ContactDigest.text(false3)));
+        new SignedContact(
+            wrongContact, NetworkFixture.key(0).sign(ContactDigest.text(wrongContact)));
 
-    try (RawPeer liar = fixture.greeted(0, 1)) {
-      liar.send(List.of(new PeerMessage.ContactsMessage(List.of(forged))));
+    try (RawPeer byzantine = fixture.authenticatedPeer(0, 1)) {
+      byzantine.send(List.of(new PeerMessage.ContactsMessage(List.of(forged))));
       Eventually.holds(
           () -> network.statuses().toString(),
           () -> NetworkFixture.faults(network).containsKey(PeerFault.BAD_SIGNATURE));
@@ -117,12 +120,12 @@ class ContactsTest {
    * corrected.
    */
   @Test
-  void aNodeOutdoesWhatAnEarlierRunHasSaidOfItself() throws IOException {
+  void aNodeSupersedesItsOwnContactWithAFutureTimestamp() throws IOException {
     Contact old = new Contact(id(3), new Endpoint("127.0.0.1", 1), Long.MAX_VALUE / 2);
     SignedContact genuine =
         new SignedContact(old, NetworkFixture.key(3).sign(ContactDigest.text(old)));
     PeerNetwork network = fixture.start(1, new FakeListener());
-    try (RawPeer peer = fixture.greeted(0, 1)) {
+    try (RawPeer peer = fixture.authenticatedPeer(0, 1)) {
       peer.send(List.of(new PeerMessage.ContactsMessage(List.of(genuine))));
       Eventually.holds(
           () -> network.statuses().toString(),
@@ -131,8 +134,8 @@ class ContactsTest {
                   .anyMatch(status -> status.endpoint().equals("127.0.0.1:1")));
     }
 
-    PeerNetwork late = fixture.lonely(3, new FakeListener());
-    late.seek(NetworkFixture.RSM, List.of(fixture.endpoint(1)));
+    PeerNetwork late = fixture.networkWithoutAddresses(3, new FakeListener());
+    late.bootstrap(NetworkFixture.RSM, List.of(fixture.endpoint(1)));
     NetworkFixture.start(late);
 
     Eventually.holds(() -> network.statuses().toString(), () -> network.isConnected(id(3)));
@@ -142,15 +145,15 @@ class ContactsTest {
 
   /** Replica 0 claims the address of replica 3, and never connects to replica 1. */
   @Test
-  void whoClaimsTheAddressOfAnotherCutsNobodyOff() throws IOException {
+  void claimingAnotherPeersAddressDoesNotDisconnectThatPeer() throws IOException {
     FakeListener listener = new FakeListener();
     PeerNetwork misled = fixture.start(1, listener);
     fixture.start(3, new FakeListener());
     Eventually.holds(() -> misled.statuses().toString(), () -> misled.isConnected(id(3)));
-    SignedContact claim = ContactBookTest.contact(0, 0, "localhost", fixture.port(3), 1);
+    SignedContact claim = AddressBookTest.contact(0, 0, "localhost", fixture.port(3), 1);
 
-    try (RawPeer teller = fixture.greeted(2, 1)) {
-      teller.send(List.of(new PeerMessage.ContactsMessage(List.of(claim))));
+    try (RawPeer relay = fixture.authenticatedPeer(2, 1)) {
+      relay.send(List.of(new PeerMessage.ContactsMessage(List.of(claim))));
       int before = fixture.sockets().size();
       Eventually.holds(
           "1 visits whoever is there, and is gone again",
@@ -165,18 +168,19 @@ class ContactsTest {
   }
 
   @Test
-  void anAddressToBeginWithServesThoughAnotherClaimsIt() throws IOException {
-    PeerNetwork seeker = NetworkFixture.start(fixture.lonely(1, new FakeListener()));
-    try (RawPeer liar = fixture.greeted(0, 1)) {
-      SignedContact claim = ContactBookTest.contact(0, 0, NetworkFixture.HOST, fixture.port(3), 1);
-      liar.send(List.of(new PeerMessage.ContactsMessage(List.of(claim))));
+  void aBootstrapAddressWorksEvenIfAnotherPeerClaimsIt() throws IOException {
+    PeerNetwork seeker =
+        NetworkFixture.start(fixture.networkWithoutAddresses(1, new FakeListener()));
+    try (RawPeer byzantine = fixture.authenticatedPeer(0, 1)) {
+      SignedContact claim = AddressBookTest.contact(0, 0, NetworkFixture.HOST, fixture.port(3), 1);
+      byzantine.send(List.of(new PeerMessage.ContactsMessage(List.of(claim))));
       Eventually.holds(
           () -> seeker.statuses().toString(),
           () -> seeker.statuses().getFirst().endpoint().equals(fixture.endpoint(3).toString()));
     }
-    seeker.seek(NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(3)));
+    seeker.bootstrap(NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(3)));
 
-    NetworkFixture.start(fixture.lonely(3, new FakeListener()));
+    NetworkFixture.start(fixture.networkWithoutAddresses(3, new FakeListener()));
 
     Eventually.holds(() -> seeker.statuses().toString(), () -> seeker.isConnected(id(3)));
   }

@@ -25,7 +25,7 @@ class NetBoundsTest {
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
   @Test
-  void aQueueTakesNoMoreMessagesThanItsLimit() {
+  void aQueueEnforcesItsMessageLimit() {
     OutboundQueue queue = new OutboundQueue(2, () -> 1000, new SendBudget(1 << 20, 0));
     queue.open(() -> {});
     assertTrue(queue.offer(PING, 1));
@@ -36,7 +36,7 @@ class NetBoundsTest {
   }
 
   @Test
-  void aQueueTakesNoMoreBytesThanItsLimit() {
+  void aQueueEnforcesItsByteLimit() {
     OutboundQueue queue = new OutboundQueue(100, () -> 10, new SendBudget(1 << 20, 0));
     queue.open(() -> {});
     assertTrue(queue.offer(PING, 6));
@@ -46,7 +46,7 @@ class NetBoundsTest {
   }
 
   @Test
-  void aClosedQueueTakesNothingAndForgets() {
+  void aClosedQueueRejectsAndDiscardsMessages() {
     OutboundQueue queue = new OutboundQueue(100, () -> 100, new SendBudget(1 << 20, 0));
     assertFalse(queue.offer(PING, 1));
     queue.open(() -> {});
@@ -73,22 +73,22 @@ class NetBoundsTest {
   }
 
   @Test
-  void aRateAllowsItsBurstAndThenWhatTimeBrings() {
+  void aTokenBucketAllowsItsBurstAndThenRefillsOverTime() {
     TokenBucket rate = new TokenBucket(100, 50, 0);
-    assertTrue(rate.isWithin(50, 0));
-    assertFalse(rate.isWithin(1, 0));
-    assertFalse(rate.isWithin(1, SECOND / 101));
-    assertTrue(rate.isWithin(1, SECOND / 100));
-    assertTrue(rate.isWithin(50, 10 * SECOND));
-    assertFalse(rate.isWithin(1, 10 * SECOND));
+    assertTrue(rate.tryAcquire(50, 0));
+    assertFalse(rate.tryAcquire(1, 0));
+    assertFalse(rate.tryAcquire(1, SECOND / 101));
+    assertTrue(rate.tryAcquire(1, SECOND / 100));
+    assertTrue(rate.tryAcquire(50, 10 * SECOND));
+    assertFalse(rate.tryAcquire(1, 10 * SECOND));
   }
 
   @Test
-  void frequentLooksDoNotSlowARateDown() {
+  void frequentCallsDoNotLowerATokenBucketsRate() {
     TokenBucket rate = new TokenBucket(1000, 10, 0);
     int allowed = 0;
     for (long now = 0; now < SECOND; now += SECOND / 7001) {
-      allowed += rate.isWithin(1, now) ? 1 : 0;
+      allowed += rate.tryAcquire(1, now) ? 1 : 0;
     }
     assertTrue(allowed > 1000 && allowed <= 1010, "allowed " + allowed);
   }
@@ -107,7 +107,7 @@ class NetBoundsTest {
   @Test
   @Tag("EPOCH-6")
   void aPeerThatKeepsReconnectingDoesNotPostponeDiscovery() {
-    Growth connected = new Growth(5 * SECOND, 0);
+    GrowthDetector connected = new GrowthDetector(5 * SECOND, 0);
     assertFalse(connected.isGrowing(0, 0));
     assertTrue(connected.isGrowing(1, SECOND));
     assertTrue(connected.isGrowing(0, 5 * SECOND));
@@ -116,12 +116,12 @@ class NetBoundsTest {
   }
 
   @Test
-  void aDebtIsWaitedFor() {
+  void anOverdrawnTokenBucketReturnsTheTimeToWait() {
     TokenBucket rate = new TokenBucket(100, 50, 0);
-    assertEquals(0, rate.takeNanos(50, 0));
-    assertEquals(SECOND / 2, rate.takeNanos(50, 0));
-    assertFalse(rate.isWithin(1, SECOND / 2));
-    assertEquals(0, rate.takeNanos(0, SECOND / 2));
+    assertEquals(0, rate.reserveNanos(50, 0));
+    assertEquals(SECOND / 2, rate.reserveNanos(50, 0));
+    assertFalse(rate.tryAcquire(1, SECOND / 2));
+    assertEquals(0, rate.reserveNanos(0, SECOND / 2));
   }
 
   /**
@@ -130,80 +130,81 @@ class NetBoundsTest {
    */
   @Test
   @Tag("G-4")
-  void manyPeersTogetherAreHeardNoFasterThanAFew() {
+  void manyPeersTogetherAreLimitedToTheRateOfAFew() {
     NetLimits.Inbound limits = NetLimits.defaults().inbound();
-    GlobalRateLimit pace = new GlobalRateLimit(limits, GlobalRateLimit.PEERS_AT_ONCE, () -> 201, 0);
-    long[] quietUntil = new long[201];
+    GlobalRateLimit limiter =
+        new GlobalRateLimit(limits, GlobalRateLimit.PEERS_AT_ONCE, () -> 201, 0);
+    long[] throttledUntil = new long[201];
     int seconds = 60;
-    long heard = 0;
+    long received = 0;
     for (long now = 0; now < seconds * SECOND; now += 10 * MILLI) {
-      for (int liar = 0; liar < 200; liar++) {
-        if (now >= quietUntil[liar]) {
-          quietUntil[liar] = now + pace.takeNanos(100, now);
-          heard += 100;
+      for (int byzantine = 0; byzantine < 200; byzantine++) {
+        if (now >= throttledUntil[byzantine]) {
+          throttledUntil[byzantine] = now + limiter.reserveNanos(100, now);
+          received += 100;
         }
       }
       if (now % SECOND == 0) {
-        assertTrue(now >= quietUntil[200], "an honest one may say ten things a second");
-        quietUntil[200] = now + pace.takeNanos(10, now);
+        assertTrue(now >= throttledUntil[200], "an honest one may say ten things a second");
+        throttledUntil[200] = now + limiter.reserveNanos(10, now);
       }
     }
     long few =
         GlobalRateLimit.PEERS_AT_ONCE * (limits.burst() + (long) seconds * limits.perSecond());
-    assertTrue(heard <= few + 200 * 100, "heard " + heard);
-    assertTrue(heard > few / 2, "heard " + heard);
+    assertTrue(received <= few + 200 * 100, "heard " + received);
+    assertTrue(received > few / 2, "heard " + received);
   }
 
   @Test
-  void penaltiesDoubleWithEachTimeAndAreForgottenInTime() {
+  void bansDoubleEachTimeAndEventuallyReset() {
     Penalty penalty = new Penalty(new NetLimits.Retry(1, 1, 1, 100, 300), 0);
-    assertEquals(0, penalty.leftNanos(0));
+    assertEquals(0, penalty.remainingNanos(0));
     assertTrue(penalty.onFault(PeerFault.BAD_FRAME, 0));
-    assertEquals(100 * MILLI, penalty.leftNanos(0));
+    assertEquals(100 * MILLI, penalty.remainingNanos(0));
     assertFalse(penalty.onFault(PeerFault.BAD_FRAME, 0), "it already is left alone");
-    assertEquals(0, penalty.leftNanos(200 * MILLI));
+    assertEquals(0, penalty.remainingNanos(200 * MILLI));
     assertTrue(penalty.onFault(PeerFault.BAD_FRAME, 200 * MILLI));
-    assertEquals(200 * MILLI, penalty.leftNanos(200 * MILLI));
+    assertEquals(200 * MILLI, penalty.remainingNanos(200 * MILLI));
     assertTrue(penalty.onFault(PeerFault.BAD_FRAME, 400 * MILLI));
-    assertEquals(300 * MILLI, penalty.leftNanos(400 * MILLI));
+    assertEquals(300 * MILLI, penalty.remainingNanos(400 * MILLI));
     assertTrue(penalty.onFault(PeerFault.BAD_FRAME, 400 * MILLI + 601 * MILLI));
-    assertEquals(100 * MILLI, penalty.leftNanos(1001 * MILLI));
+    assertEquals(100 * MILLI, penalty.remainingNanos(1001 * MILLI));
   }
 
   @Test
-  void someFaultsAreForgiven() {
+  void faultsWithinTheAllowanceCauseNoBan() {
     Penalty penalty = new Penalty(new NetLimits.Retry(1, 1, 1, 100, 300), 0);
-    for (int i = 0; i < Penalty.FAULTS_MAX / Penalty.LIE_WEIGHT; i++) {
+    for (int i = 0; i < Penalty.FAULTS_MAX / Penalty.MISBEHAVIOUR_PENALTY; i++) {
       assertFalse(penalty.onFault(PeerFault.BAD_SIGNATURE, 0));
     }
     assertTrue(penalty.onFault(PeerFault.OUTSIDE_WINDOW, 0));
   }
 
   @Test
-  void aSubjectHasOneLineAtOnceAndThenOneInAWhile() {
-    LogThrottle<String> pace = new LogThrottle<>();
-    assertEquals(1, pace.due("a", 5));
+  void aSubjectIsLoggedAtOnceAndThenThrottled() {
+    LogThrottle<String> limiter = new LogThrottle<>();
+    assertEquals(1, limiter.recordEvent("a", 5));
     for (int i = 0; i < 1000; i++) {
-      assertEquals(0, pace.due("a", 6 + i));
+      assertEquals(0, limiter.recordEvent("a", 6 + i));
     }
-    assertEquals(1, pace.due("b", 6));
-    assertEquals(1001, pace.due("a", 5 + LogThrottle.PAUSE_MILLIS));
+    assertEquals(1, limiter.recordEvent("b", 6));
+    assertEquals(1001, limiter.recordEvent("a", 5 + LogThrottle.PAUSE_MILLIS));
   }
 
   @Test
-  void whatGoesOnAllDayHasALineAnHour() {
-    LogThrottle<String> pace = new LogThrottle<>();
+  void aContinuousEventIsLoggedOnceAnHour() {
+    LogThrottle<String> limiter = new LogThrottle<>();
     int lines = 0;
     for (long millis = 0; millis < 86_400_000; millis += 1_000) {
-      lines += pace.due("a", millis) > 0 ? 1 : 0;
+      lines += limiter.recordEvent("a", millis) > 0 ? 1 : 0;
     }
     assertTrue(lines <= 24 + 6, lines + " lines");
-    assertTrue(pace.due("a", 2 * 86_400_000) > 0);
-    assertEquals(1, pace.due("a", 2 * 86_400_000 + LogThrottle.PAUSE_MILLIS));
+    assertTrue(limiter.recordEvent("a", 2 * 86_400_000) > 0);
+    assertEquals(1, limiter.recordEvent("a", 2 * 86_400_000 + LogThrottle.PAUSE_MILLIS));
   }
 
   @Test
-  void pressureIsRelievedOnceHalfIsWorkedOffAndNoFrameCountsTwice() {
+  void pressureIsRelievedAtHalfTheLimitAndNoFrameIsReleasedTwice() {
     AtomicInteger relieved = new AtomicInteger();
     InboundPressure pressure =
         new InboundPressure(100, new ReceiveBudget(1_000, () -> 1), relieved::incrementAndGet);

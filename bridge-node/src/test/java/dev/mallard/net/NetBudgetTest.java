@@ -20,23 +20,23 @@ class NetBudgetTest {
   private static final int MIB = 1 << 20;
 
   private final SendBudget budget = new SendBudget(32 * MIB, 0);
-  private final Set<Integer> ended = new HashSet<>();
+  private final Set<Integer> disconnected = new HashSet<>();
   private final List<OutboundQueue> queues =
       IntStream.range(0, PEERS).mapToObj(this::open).toList();
 
   private OutboundQueue open(int peer) {
     OutboundQueue queue = new OutboundQueue(100, () -> 4 * MIB, budget);
-    queue.open(() -> ended.add(peer));
+    queue.open(() -> disconnected.add(peer));
     return queue;
   }
 
-  private static PeerMessage another() {
+  private static PeerMessage newMessage() {
     return new PeerMessage.Ping();
   }
 
   @Test
   void aBroadcastCountsOnceUntilItsLastCopyIsWritten() {
-    PeerMessage bundle = another();
+    PeerMessage bundle = newMessage();
     queues.forEach(queue -> assertTrue(queue.offer(bundle, 2 * MIB)));
     queues.forEach(queue -> assertEquals(1, queue.takeFrame(1, 1).size()));
     queues.subList(1, PEERS).forEach(queue -> queue.takeFrame(1, 1));
@@ -51,33 +51,33 @@ class NetBudgetTest {
   void peersThatDoNotReadLoseMessagesToOneThatDoes() {
     for (OutboundQueue stalled : queues.subList(1, PEERS)) {
       for (int i = 0; i < 4; i++) {
-        stalled.offer(another(), MIB);
+        stalled.offer(newMessage(), MIB);
         assertTrue(budget.bytes() <= 32 * MIB);
       }
     }
     long evicted = queues.stream().mapToLong(OutboundQueue::evicted).sum();
 
-    assertTrue(queues.getFirst().offer(another(), 2 * MIB));
+    assertTrue(queues.getFirst().offer(newMessage(), 2 * MIB));
 
     assertEquals(32 * MIB, budget.bytes());
     assertEquals(evicted + 2, queues.stream().mapToLong(OutboundQueue::evicted).sum());
-    assertEquals(Set.of(), ended);
+    assertEquals(Set.of(), disconnected);
   }
 
   @Test
   void halfWrittenFramesLetAcksPassAndEndTheirConnectionsForABundle() {
     for (OutboundQueue stalled : queues.subList(1, 17)) {
-      assertTrue(stalled.offer(another(), 2 * MIB));
+      assertTrue(stalled.offer(newMessage(), 2 * MIB));
       stalled.takeFrame(1, 1);
     }
-    assertTrue(queues.getFirst().offer(another(), 115));
-    assertEquals(Set.of(), ended);
+    assertTrue(queues.getFirst().offer(newMessage(), 115));
+    assertEquals(Set.of(), disconnected);
 
-    assertFalse(queues.getFirst().offer(another(), MIB));
-    assertEquals(16, ended.size());
-    ended.forEach(peer -> queues.get(peer).close());
+    assertFalse(queues.getFirst().offer(newMessage(), MIB));
+    assertEquals(16, disconnected.size());
+    disconnected.forEach(peer -> queues.get(peer).close());
 
-    assertTrue(queues.getFirst().offer(another(), MIB));
+    assertTrue(queues.getFirst().offer(newMessage(), MIB));
   }
 
   @Test

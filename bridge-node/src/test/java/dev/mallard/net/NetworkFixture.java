@@ -167,19 +167,19 @@ final class NetworkFixture implements AutoCloseable {
     return hello(from, id(to));
   }
 
-  PeerMessage.Hello hello(int from, ReplicaId called) {
-    return new Greeting(
+  PeerMessage.Hello hello(int from, ReplicaId recipient) {
+    return new Handshake(
             id(from),
             key(from),
             identity(from).publicKeyHash(),
             SIGNS_FOR,
             SignatureSchemes.fastest())
-        .hello(called);
+        .hello(recipient);
   }
 
   /** Connects a raw socket to replica {@code to}, and exchanges Hellos as replica {@code from}. */
-  RawPeer greeted(int from, int to) throws IOException {
-    return RawPeer.greeted(port(to), identity(from), hello(from, to));
+  RawPeer authenticatedPeer(int from, int to) throws IOException {
+    return RawPeer.authenticated(port(to), identity(from), hello(from, to));
   }
 
   PeerNetworkOptions options(int number, NetLimits limits, List<SigningDomain> signsFor) {
@@ -204,7 +204,7 @@ final class NetworkFixture implements AutoCloseable {
    * Creates a network that knows both validator sets but is given no peer's address. It advertises
    * its own address.
    */
-  PeerNetwork lonely(int number, PeerListener listener) {
+  PeerNetwork networkWithoutAddresses(int number, PeerListener listener) {
     PeerNetworkOptions options = options(number, limits(), SIGNS_FOR);
     PeerNetwork network =
         create(
@@ -220,7 +220,7 @@ final class NetworkFixture implements AutoCloseable {
                 Protection.SIGNED),
             listener,
             TlsEngine.best());
-    network.expect(table(number < 2 ? OTHER_RSM : RSM));
+    network.addPeers(table(number < 2 ? OTHER_RSM : RSM));
     return network;
   }
 
@@ -233,9 +233,9 @@ final class NetworkFixture implements AutoCloseable {
   private PeerNetwork network(PeerNetworkOptions options, PeerListener listener, TlsEngine engine) {
     PeerNetwork network = create(options, listener, engine);
     RsmId other = options.validators().rsm().equals(RSM) ? OTHER_RSM : RSM;
-    network.expect(table(other));
-    network.suggest(registry(RSM));
-    network.suggest(registry(OTHER_RSM));
+    network.addPeers(table(other));
+    network.addRegistryEndpoints(registry(RSM));
+    network.addRegistryEndpoints(registry(OTHER_RSM));
     return network;
   }
 
@@ -244,15 +244,15 @@ final class NetworkFixture implements AutoCloseable {
   }
 
   /** Returns a validator set of the given size for RSM 7 in the given epoch. */
-  static StakeTable later(int epoch, int size) {
-    return later(epoch, IntStream.rangeClosed(1, size));
+  static StakeTable validatorSet(int epoch, int size) {
+    return validatorSet(epoch, IntStream.rangeClosed(1, size));
   }
 
   /**
    * Returns a validator set for RSM 7 in the given epoch, whose members have the test keys with the
    * given numbers.
    */
-  static StakeTable later(int epoch, IntStream keys) {
+  static StakeTable validatorSet(int epoch, IntStream keys) {
     List<Validator> validators = new ArrayList<>();
     keys.forEach(key ->
         validators.add(

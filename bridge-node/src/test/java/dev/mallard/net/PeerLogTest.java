@@ -24,19 +24,19 @@ class PeerLogTest {
   /**
    * Simulates an outage of the given length, cycling through the reasons, followed by a reconnect.
    */
-  private void away(int seconds, String... reasons) {
+  private void simulateOutage(int seconds, String... reasons) {
     log.onDown(now);
     for (int i = 0; i < seconds; i++) {
       now += SWEEP_MILLIS;
-      log.onAway(reasons[i % reasons.length], now);
+      log.onStillDisconnected(reasons[i % reasons.length], now);
     }
     log.onUp(now);
   }
 
   @Test
-  void anAbsenceHasABeginAndAnEndThatNameThePeer() {
+  void theStartAndEndOfAnOutageAreLoggedWithThePeersName() {
     log.onUp(now);
-    away(3_600, "refused");
+    simulateOutage(3_600, "refused");
     assertEquals(
         List.of(
             "INFO peer 31338/2 (10.0.0.7:7001) is connected",
@@ -46,27 +46,27 @@ class PeerLogTest {
   }
 
   @Test
-  void aRestartIsNoNews() {
+  void aShortOutageIsNotLogged() {
     log.onUp(now);
     for (int i = 0; i < 100; i++) {
-      away(9, "refused");
+      simulateOutage(9, "refused");
     }
     assertEquals(1, lines.written().size(), lines.written()::toString);
   }
 
   @Test
-  void reasonsThatTakeTurnsFillNoLog() {
-    away(DAY_SECONDS, "refused", "no route", "closed", "reset", "timed out");
+  void alternatingReasonsDoNotFloodTheLog() {
+    simulateOutage(DAY_SECONDS, "refused", "no route", "closed", "reset", "timed out");
     assertEquals(4, lines.written().size(), lines.written()::toString);
   }
 
   @Test
-  void whoComesAndGoesAllDayFillsNoLog() {
+  void aFlappingPeerDoesNotFloodTheLog() {
     log.onUp(now);
     for (int i = 0; i < DAY_SECONDS / 12; i++) {
-      away(12, "closed");
+      simulateOutage(12, "closed");
     }
-    int absencesTold = 25 * 6; // The limit is six per hour.
-    assertTrue(lines.written().size() <= 1 + 2 * absencesTold, lines.written()::toString);
+    int outagesLogged = 25 * 6; // The limit is six per hour.
+    assertTrue(lines.written().size() <= 1 + 2 * outagesLogged, lines.written()::toString);
   }
 }

@@ -119,18 +119,18 @@ class PeerNetworkTest {
   @CsvSource({"0, 1", "1, 0"})
   void aPeerThatComesBackOnTheSamePortIsFoundAgain(int staying, int restarting) {
     FakeListener listener = new FakeListener();
-    PeerNetwork stays = fixture.start(staying, listener);
+    PeerNetwork network = fixture.start(staying, listener);
     PeerNetwork before = fixture.start(restarting, new FakeListener());
-    Eventually.holds("connected", () -> stays.isConnected(id(restarting)));
+    Eventually.holds("connected", () -> network.isConnected(id(restarting)));
 
     before.close();
-    Eventually.holds("gone", () -> !stays.isConnected(id(restarting)));
-    assertFalse(stays.send(id(restarting), NetworkFixture.messages(1).bundle(1, 10)));
+    Eventually.holds("gone", () -> !network.isConnected(id(restarting)));
+    assertFalse(network.send(id(restarting), NetworkFixture.messages(1).bundle(1, 10)));
     FakeListener back = new FakeListener();
     fixture.start(restarting, back);
-    Eventually.holds("back", () -> stays.isConnected(id(restarting)));
+    Eventually.holds("back", () -> network.isConnected(id(restarting)));
     PeerMessage message = NetworkFixture.messages(1).bundle(2, 10);
-    assertTrue(stays.send(id(restarting), message));
+    assertTrue(network.send(id(restarting), message));
 
     Eventually.holds("arrived", () -> back.count() == 1);
     assertEquals(List.of(message), back.messages(id(staying)));
@@ -141,16 +141,16 @@ class PeerNetworkTest {
   @ParameterizedTest
   @CsvSource({"0, 1", "1, 0"})
   @Tag("EPOCH-6")
-  void aNewcomerIsLetInOnceItIsExpected(int member, int newcomer) {
-    PeerNetwork knows = fixture.startAlone(member, new FakeListener());
-    PeerNetwork joins = fixture.start(newcomer, new FakeListener());
-    assertFalse(knows.isConnected(id(newcomer)));
+  void aNewValidatorConnectsOnceItIsAddedAsAPeer(int member, int newcomer) {
+    PeerNetwork memberNetwork = fixture.startAlone(member, new FakeListener());
+    PeerNetwork newcomerNetwork = fixture.start(newcomer, new FakeListener());
+    assertFalse(memberNetwork.isConnected(id(newcomer)));
 
-    knows.expect(fixture.table(NetworkFixture.RSM));
-    knows.suggest(fixture.registry(NetworkFixture.RSM));
+    memberNetwork.addPeers(fixture.table(NetworkFixture.RSM));
+    memberNetwork.addRegistryEndpoints(fixture.registry(NetworkFixture.RSM));
     Eventually.holds(
-        () -> knows.statuses().toString(),
-        () -> knows.isConnected(id(newcomer)) && joins.isConnected(id(member)));
+        () -> memberNetwork.statuses().toString(),
+        () -> memberNetwork.isConnected(id(newcomer)) && newcomerNetwork.isConnected(id(member)));
   }
 
   /**
@@ -159,14 +159,14 @@ class PeerNetworkTest {
    */
   @Test
   @Tag("EPOCH-6")
-  void whatLaterValidatorsSignIsUnderstoodOnAnOldConnection() {
+  void aCertificateOfALargerNewSetIsDecodedOnAnExistingConnection() {
     FakeListener listener = new FakeListener();
-    PeerNetwork stays = fixture.start(0, listener);
-    PeerNetwork says = fixture.start(1, new FakeListener());
-    Eventually.holds("connected", () -> says.isConnected(id(0)) && stays.isConnected(id(1)));
+    PeerNetwork network = fixture.start(0, listener);
+    PeerNetwork sender = fixture.start(1, new FakeListener());
+    Eventually.holds("connected", () -> sender.isConnected(id(0)) && network.isConnected(id(1)));
 
-    stays.expect(NetworkFixture.later(2, 40));
-    assertHears(listener, says);
+    network.addPeers(NetworkFixture.validatorSet(2, 40));
+    assertCertificateArrives(listener, sender);
   }
 
   /**
@@ -175,15 +175,15 @@ class PeerNetworkTest {
    */
   @Test
   @Tag("EPOCH-4")
-  void whatFormerValidatorsSignedIsUnderstoodOnANewConnection() {
+  void aCertificateOfALargerFormerSetIsDecodedOnANewConnection() {
     FakeListener listener = new FakeListener();
-    PeerNetwork stays = fixture.start(0, listener);
-    stays.expect(NetworkFixture.later(2, 40));
-    stays.expect(NetworkFixture.later(3, 2));
-    PeerNetwork says = fixture.start(1, new FakeListener());
-    Eventually.holds("connected", () -> says.isConnected(id(0)) && stays.isConnected(id(1)));
+    PeerNetwork network = fixture.start(0, listener);
+    network.addPeers(NetworkFixture.validatorSet(2, 40));
+    network.addPeers(NetworkFixture.validatorSet(3, 2));
+    PeerNetwork sender = fixture.start(1, new FakeListener());
+    Eventually.holds("connected", () -> sender.isConnected(id(0)) && network.isConnected(id(1)));
 
-    assertHears(listener, says);
+    assertCertificateArrives(listener, sender);
   }
 
   /**
@@ -192,32 +192,33 @@ class PeerNetworkTest {
    */
   @Test
   @Tag("EPOCH-4")
-  void whoLeftAndIsAwayIsCalledSeldom() throws IOException {
-    try (CountingDoor present = new CountingDoor();
-        CountingDoor left = new CountingDoor()) {
+  void anUnreachableFormerValidatorIsDialedRarely() throws IOException {
+    try (CountingServer present = new CountingServer();
+        CountingServer left = new CountingServer()) {
       fixture.setEndpoint(1, new Endpoint(NetworkFixture.HOST, left.port()));
       fixture.setEndpoint(2, new Endpoint(NetworkFixture.HOST, present.port()));
       PeerNetwork network = fixture.start(0, new FakeListener());
-      network.expect(
+      network.addPeers(
           new StakeTable(
               NetworkFixture.RSM,
               new Epoch(2),
               List.of(new Validator(0, id(0).key(), Stake.of(1))),
               FaultModel.bft(Stake.of(1))));
 
-      int before = left.calls();
-      int presentBefore = present.calls();
-      Eventually.holds("called", () -> present.calls() >= presentBefore + 20);
-      assertTrue(left.calls() <= before + 2, () -> before + " calls, then " + left.calls());
+      int before = left.connections();
+      int presentBefore = present.connections();
+      Eventually.holds("called", () -> present.connections() >= presentBefore + 20);
+      assertTrue(
+          left.connections() <= before + 2, () -> before + " calls, then " + left.connections());
     }
   }
 
   /** A server that counts connections and closes each immediately. */
-  private static final class CountingDoor implements AutoCloseable {
+  private static final class CountingServer implements AutoCloseable {
     private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    private final AtomicInteger calls = new AtomicInteger();
+    private final AtomicInteger connections = new AtomicInteger();
 
-    CountingDoor() throws IOException {
+    CountingServer() throws IOException {
       Thread.ofVirtual().start(this::answer);
     }
 
@@ -225,7 +226,7 @@ class PeerNetworkTest {
       try {
         while (true) {
           socket.accept().close();
-          calls.incrementAndGet();
+          connections.incrementAndGet();
         }
       } catch (IOException closed) {
         // The test has closed the socket.
@@ -236,8 +237,8 @@ class PeerNetworkTest {
       return socket.getLocalPort();
     }
 
-    int calls() {
-      return calls.get();
+    int connections() {
+      return connections.get();
     }
 
     @Override
@@ -249,11 +250,11 @@ class PeerNetworkTest {
   /** Peers must expire, because one bond can leave a former key behind in every epoch. */
   @Test
   @Tag("G-4")
-  void whoValidatedLongAgoIsNoPeerAnyMore() {
+  void validatorsOfExpiredEpochsAreRemovedAsPeers() {
     PeerNetwork network = fixture.start(0, new FakeListener());
     int before = network.statuses().size();
     for (int epoch = 2; epoch < 200; epoch++) {
-      network.expect(NetworkFixture.later(epoch, IntStream.of(1, 2, 1000 + epoch)));
+      network.addPeers(NetworkFixture.validatorSet(epoch, IntStream.of(1, 2, 1000 + epoch)));
     }
     int more = network.statuses().size() - before;
     assertEquals(EpochTables.KEPT_MAX, more);
@@ -263,10 +264,10 @@ class PeerNetworkTest {
    * Sends a certificate signed by the last of 40 validators, and asserts that the listener receives
    * it.
    */
-  private static void assertHears(FakeListener listener, PeerNetwork says) {
+  private static void assertCertificateArrives(FakeListener listener, PeerNetwork sender) {
     BitSet last = new BitSet();
     last.set(39);
-    Attestation said =
+    Attestation attestation =
         new Attestation(
             new StreamId(NetworkFixture.RSM, NetworkFixture.OTHER_RSM),
             new Epoch(2),
@@ -277,8 +278,8 @@ class PeerNetworkTest {
     PeerMessage message =
         new PeerMessage.CertificateMessage(
             new Certificate(
-                said, last, List.of(new Signature(Bytes.wrap(new byte[Signature.BYTES])))));
-    assertTrue(says.send(id(0), message));
+                attestation, last, List.of(new Signature(Bytes.wrap(new byte[Signature.BYTES])))));
+    assertTrue(sender.send(id(0), message));
     Eventually.holds("arrived", () -> listener.messages(id(1)).equals(List.of(message)));
   }
 
@@ -301,8 +302,8 @@ class PeerNetworkTest {
   @Test
   void idleConnectionsStayUp() {
     FakeListener listener = new FakeListener();
-    PeerNetwork first = fixture.start(0, hasty(), listener);
-    fixture.start(1, hasty(), new FakeListener());
+    PeerNetwork first = fixture.start(0, shortTimeouts(), listener);
+    fixture.start(1, shortTimeouts(), new FakeListener());
     Eventually.holds("connected", () -> first.isConnected(id(1)));
     long up = first.statuses().getFirst().lastSeenMillis();
 
@@ -313,7 +314,7 @@ class PeerNetworkTest {
     assertEquals(0, listener.count());
   }
 
-  private static NetLimits hasty() {
+  private static NetLimits shortTimeouts() {
     NetLimits limits = NetworkFixture.limits();
     return new NetLimits(
         limits.wire(),

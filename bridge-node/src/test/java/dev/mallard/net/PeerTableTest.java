@@ -19,16 +19,16 @@ final class PeerTableTest {
    */
   @Test
   @Tag("G-4")
-  void whoLeftIsNotAmongThePresent() {
-    StakeTable before = NetworkFixture.later(2, IntStream.of(1, 2, 3));
+  void aDepartedValidatorIsNotCurrent() {
+    StakeTable before = NetworkFixture.validatorSet(2, IntStream.of(1, 2, 3));
     ReplicaId leaver = before.replica(2);
     peers.onTable(before);
-    assertTrue(peers.isPresent(leaver));
+    assertTrue(peers.isCurrentValidator(leaver));
 
-    peers.onTable(NetworkFixture.later(3, IntStream.of(1, 2)));
+    peers.onTable(NetworkFixture.validatorSet(3, IntStream.of(1, 2)));
     peers.onTable(before); // A restarting node adds old sets again.
-    assertFalse(peers.isPresent(leaver));
-    assertTrue(peers.isPresent(before.replica(0)));
-    assertEquals(2, peers.presentSize());
+    assertFalse(peers.isCurrentValidator(leaver));
+    assertTrue(peers.isCurrentValidator(before.replica(0)));
+    assertEquals(2, peers.currentValidatorCount());
   }
 }

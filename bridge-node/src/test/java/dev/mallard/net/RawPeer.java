@@ -65,7 +65,8 @@ final class RawPeer implements AutoCloseable {
   }
 
   /** Opens a TLS connection, sends the Hello and reads the reply. */
-  static RawPeer greeted(int port, TlsIdentity identity, PeerMessage hello) throws IOException {
+  static RawPeer authenticated(int port, TlsIdentity identity, PeerMessage hello)
+      throws IOException {
     RawPeer peer = tls(port, identity);
     peer.send(List.of(hello));
     peer.readFrame();
@@ -81,10 +82,10 @@ final class RawPeer implements AutoCloseable {
   }
 
   /** Sends the messages with each byte in its own TLS record. */
-  void sendInCrumbs(List<PeerMessage> messages) throws IOException {
+  void sendByteByByte(List<PeerMessage> messages) throws IOException {
     for (byte[] part : CODEC.encode(messages).parts()) {
-      for (byte crumb : part) {
-        out.write(crumb);
+      for (byte value : part) {
+        out.write(value);
       }
     }
   }

@@ -14,7 +14,7 @@ final class SuspicionTest {
 
   @ParameterizedTest
   @EnumSource
-  void onlyALieMakesAPeerSuspectAndOnlyForAWhile(PeerFault fault) {
+  void onlyAByzantineFaultMakesAPeerSuspectAndOnlyTemporarily(PeerFault fault) {
     Penalty penalty = new Penalty(NetLimits.defaults().retry(), START);
     assertFalse(penalty.isSuspect(START));
     penalty.onFault(fault, START);

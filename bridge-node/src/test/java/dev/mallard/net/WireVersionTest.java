@@ -53,7 +53,7 @@ class WireVersionTest {
 
   @Test
   void aPeerThatOffersNothingIsSentOnlyVersion9() throws IOException {
-    try (RawPeer released = fixture.greeted(0, 1)) {
+    try (RawPeer released = fixture.authenticatedPeer(0, 1)) {
       assertEquals(
           new DecodedFrame.Decoded(List.of(VersionOffer.own())),
           new FrameCodec(WireLimits.defaults()).decode(Bytes.wrap(released.readFrame())));
@@ -67,8 +67,8 @@ class WireVersionTest {
   }
 
   @Test
-  void aNewerPeerIsMetAtThisNodesHighestVersion() throws IOException {
-    try (RawPeer newer = fixture.greeted(0, 1)) {
+  void aNewerPeerUsesThisNodesHighestVersion() throws IOException {
+    try (RawPeer newer = fixture.authenticatedPeer(0, 1)) {
       newer.send(List.of(new VersionOffer(9, WireFormat.VERSION_MAX + 3, "7.0.0-rc.1")));
 
       awaitVersion(WireFormat.VERSION_MAX);
@@ -78,11 +78,11 @@ class WireVersionTest {
 
   @Test
   void aPeerThatRollsBackIsSentVersion9Again() throws IOException {
-    try (RawPeer upgraded = fixture.greeted(0, 1)) {
+    try (RawPeer upgraded = fixture.authenticatedPeer(0, 1)) {
       upgraded.send(List.of(VersionOffer.own()));
       awaitVersion(WireFormat.VERSION_MAX);
     }
-    try (RawPeer _ = fixture.greeted(0, 1)) {
+    try (RawPeer _ = fixture.authenticatedPeer(0, 1)) {
       awaitVersion(9);
       assertEquals("", status().release());
       assertFalse(network.send(id(0), OF_VERSION_10));
@@ -90,8 +90,8 @@ class WireVersionTest {
   }
 
   @Test
-  void withoutACommonVersionThePeerIsRefusedWithoutBlame() throws IOException {
-    try (RawPeer future = fixture.greeted(0, 1)) {
+  void aPeerWithoutACommonVersionIsRefusedWithoutAFault() throws IOException {
+    try (RawPeer future = fixture.authenticatedPeer(0, 1)) {
       future.send(List.of(new VersionOffer(200, 201, "99.0.0"), OF_VERSION_9));
       future.awaitClosed();
     }

@@ -18,14 +18,14 @@ final class AccountWatchTest {
   @Test
   void aDepositInTheLastBlockOfAnIdleChainIsNoticed() {
     FakeChain chain = new FakeChain(new RsmId(1));
-    ChainStatus board = ChainStatusTest.status(600, true);
-    AccountWatch watch = new AccountWatch(chain, BridgeAddress.ZERO, board);
+    ChainStatus status = ChainStatusTest.status(600, true);
+    AccountWatch watch = new AccountWatch(chain, BridgeAddress.ZERO, status);
     chain.funds = balance(0);
-    watch.onLook(100, 0);
+    watch.onChainPolled(100, 0);
     chain.funds = balance(1_000);
-    watch.onLook(101, 1_000);
-    assertFalse(board.fundsHealth().orElseThrow().ok());
-    watch.onLook(101, AccountWatch.POLL_MILLIS_MAX);
-    assertTrue(board.fundsHealth().orElseThrow().ok());
+    watch.onChainPolled(101, 1_000);
+    assertFalse(status.fundsHealth().orElseThrow().ok());
+    watch.onChainPolled(101, AccountWatch.POLL_MILLIS_MAX);
+    assertTrue(status.fundsHealth().orElseThrow().ok());
   }
 }

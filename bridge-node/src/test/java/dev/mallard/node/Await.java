@@ -11,11 +11,11 @@ public final class Await {
   private Await() {}
 
   /** Blocks until the condition holds, and fails the test if the deadline passes first. */
-  public static void until(String what, BooleanSupplier condition) {
+  public static void until(String description, BooleanSupplier condition) {
     long start = System.nanoTime();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - start > DEADLINE.toNanos()) {
-        throw new AssertionError("not within " + DEADLINE + ": " + what);
+        throw new AssertionError("not within " + DEADLINE + ": " + description);
       }
       LockSupport.parkNanos(1_000_000);
     }

@@ -19,7 +19,7 @@ import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
 class ChainStatusTest {
-  private final ChainStatus board = status(600, true);
+  private final ChainStatus chainStatus = status(600, true);
 
   static ChainStatus status(int waitSecondsMax, boolean hasEmptyBlocks) {
     ChainMonitor.Settings settings =
@@ -39,93 +39,95 @@ class ChainStatusTest {
         new BlockRef(number, Blocks.hash(number)), Blocks.hash(number - 1), number);
   }
 
-  private void see(long finalized, long nowMillis) {
-    board.onHeads(new ChainHeads(head(finalized + 2), head(finalized)), nowMillis, 0);
+  private void observeHeads(long finalized, long nowMillis) {
+    chainStatus.onHeads(new ChainHeads(head(finalized + 2), head(finalized)), nowMillis, 0);
   }
 
-  private NodeStatus.Health requireBad(long nowMillis) {
-    NodeStatus.Health health = board.health(nowMillis);
+  private NodeStatus.Health assertUnhealthy(long nowMillis) {
+    NodeStatus.Health health = chainStatus.health(nowMillis);
     assertFalse(health.ok(), health.detail());
     assertFalse(health.remedy().isEmpty());
     return health;
   }
 
   @Test
-  void blocksWithoutFinalityAreNamedUntilItIsBack() {
-    see(5, 0);
-    board.onHeads(new ChainHeads(head(300), head(5)), 600_000, 0);
-    assertTrue(board.health(600_000).ok());
-    assertTrue(requireBad(601_000).detail().startsWith("no block became final for 601 s"));
-    see(299, 602_000);
-    assertTrue(board.health(602_000).ok());
+  void stalledFinalityIsReportedUntilItResumes() {
+    observeHeads(5, 0);
+    chainStatus.onHeads(new ChainHeads(head(300), head(5)), 600_000, 0);
+    assertTrue(chainStatus.health(600_000).ok());
+    assertTrue(assertUnhealthy(601_000).detail().startsWith("no block became final for 601 s"));
+    observeHeads(299, 602_000);
+    assertTrue(chainStatus.health(602_000).ok());
   }
 
   @Test
   void aReaderBehindFinalizedBlocksDoesNotWaitForFinality() {
-    see(100, 0);
-    assertTrue(board.isCatchingUp(50));
-    assertFalse(board.isCatchingUp(95), "the cursor of an idle stream stays a few blocks behind");
-    board.onHeads(new ChainHeads(head(103), head(103)), 0, 0);
-    assertTrue(board.isCatchingUp(102), "no block awaits finality");
+    observeHeads(100, 0);
+    assertTrue(chainStatus.isCatchingUp(50));
+    assertFalse(
+        chainStatus.isCatchingUp(95), "the cursor of an idle stream stays a few blocks behind");
+    chainStatus.onHeads(new ChainHeads(head(103), head(103)), 0, 0);
+    assertTrue(chainStatus.isCatchingUp(102), "no block awaits finality");
   }
 
   @Test
   void aChainIsHealthyFromItsFirstBlockOn() {
-    requireBad(0);
-    see(5, 0);
-    assertTrue(board.health(1).ok());
+    assertUnhealthy(0);
+    observeHeads(5, 0);
+    assertTrue(chainStatus.health(1).ok());
   }
 
   @Test
-  void aChainThatBeganAnewIsNamedUntilItIsPastTheCursor() {
-    board.onBehind(head(500).ref());
-    see(100, 0);
-    NodeStatus.Health health = requireBad(0);
+  void aResetChainIsReportedUntilItReachesTheCursor() {
+    chainStatus.onBehind(head(500).ref());
+    observeHeads(100, 0);
+    NodeStatus.Health health = assertUnhealthy(0);
     assertTrue(health.detail().contains(head(500).ref().toString()), health.detail());
     assertTrue(health.remedy().contains("chain.rpc-urls"), health.remedy());
-    see(500, 0);
-    assertTrue(board.health(0).ok());
+    observeHeads(500, 0);
+    assertTrue(chainStatus.health(0).ok());
   }
 
   @Test
-  void aHeadThatStandsStillIsNamedWithItsAge() {
-    see(5, 1_000);
-    see(5, 40_000);
-    assertTrue(board.health(32_000).ok(), "blocks that come at the limit must not make it flap");
-    assertTrue(requireBad(37_000).detail().contains("no new block for 36 s"));
-    see(6, 40_000);
-    assertTrue(board.health(41_000).ok());
+  void aStalledHeadIsReportedWithItsAge() {
+    observeHeads(5, 1_000);
+    observeHeads(5, 40_000);
+    assertTrue(
+        chainStatus.health(32_000).ok(), "blocks that come at the limit must not make it flap");
+    assertTrue(assertUnhealthy(37_000).detail().contains("no new block for 36 s"));
+    observeHeads(6, 40_000);
+    assertTrue(chainStatus.health(41_000).ok());
   }
 
   @Test
-  void aSuspectReadingIsNamedUntilTheOutboxIsReadOn() {
-    see(5, 0);
-    failUntil(10_000, at -> board.onSuspect(Blocks.STREAM, "logs are missing", at));
-    assertEquals("logs are missing", requireBad(10_000).detail());
-    board.onProgress(Blocks.STREAM.reverse());
-    requireBad(10_000);
-    board.onProgress(Blocks.STREAM);
-    assertTrue(board.health(10_000).ok());
+  void aSuspectReadIsReportedUntilTheOutboxReadProgresses() {
+    observeHeads(5, 0);
+    failUntil(10_000, at -> chainStatus.onSuspect(Blocks.STREAM, "logs are missing", at));
+    assertEquals("logs are missing", assertUnhealthy(10_000).detail());
+    chainStatus.onProgress(Blocks.STREAM.reverse());
+    assertUnhealthy(10_000);
+    chainStatus.onProgress(Blocks.STREAM);
+    assertTrue(chainStatus.health(10_000).ok());
   }
 
   @Test
-  void failuresThatDoNotLastLeaveTheNodeReady() {
-    see(5, 0);
-    failUntil(5_000, at -> board.onUnavailable("stale", at));
-    assertTrue(board.health(20_000).ok(), "two failures, however slow");
-    board.onAnswered();
+  void transientFailuresLeaveTheNodeReady() {
+    observeHeads(5, 0);
+    failUntil(5_000, at -> chainStatus.onUnavailable("stale", at));
+    assertTrue(chainStatus.health(20_000).ok(), "two failures, however slow");
+    chainStatus.onPollSucceeded();
     for (int i = 0; i < 5; i++) {
-      board.onSuspect(Blocks.STREAM, "logs are missing", 20_000 + i);
+      chainStatus.onSuspect(Blocks.STREAM, "logs are missing", 20_000 + i);
     }
-    assertTrue(board.health(29_000).ok(), "many failures in a short time");
+    assertTrue(chainStatus.health(29_000).ok(), "many failures in a short time");
   }
 
   @Test
   void aWrongClockIsNotBlamedOnTheValidators() {
     RsmId other = Blocks.STREAM.source();
-    board.onBelieved(other, Instant.EPOCH.plus(Duration.ofDays(30)));
-    see(5, 0);
-    see(6, 1_000);
+    chainStatus.onTrustedUntil(other, Instant.EPOCH.plus(Duration.ofDays(30)));
+    observeHeads(5, 0);
+    observeHeads(6, 1_000);
     NodeClock ahead =
         new NodeClock() {
           @Override
@@ -138,43 +140,45 @@ class ChainStatusTest {
             return Duration.ofDays(40).toMillis();
           }
         };
-    assertEquals("clock", board.trustHealth(other, ahead).orElseThrow().component());
-    board.onBelieved(other, Instant.EPOCH.plus(Duration.ofDays(1)));
-    assertEquals("validators " + other, board.trustHealth(other, ahead).orElseThrow().component());
+    assertEquals("clock", chainStatus.trustHealth(other, ahead).orElseThrow().component());
+    chainStatus.onTrustedUntil(other, Instant.EPOCH.plus(Duration.ofDays(1)));
+    assertEquals(
+        "validators " + other, chainStatus.trustHealth(other, ahead).orElseThrow().component());
   }
 
   @Test
-  void aChainThatIsAwayIsNamedUntilItAnswers() {
-    see(5, 0);
-    failUntil(10_000, at -> board.onUnavailable("refused", at));
-    assertEquals("refused", requireBad(10_000).detail());
-    see(6, 10_000);
-    assertEquals("refused", requireBad(10_000).detail(), "heads alone are not the Inbox");
-    board.onAnswered();
-    assertTrue(board.health(10_000).ok());
+  void anUnreachableChainIsReportedUntilItResponds() {
+    observeHeads(5, 0);
+    failUntil(10_000, at -> chainStatus.onUnavailable("refused", at));
+    assertEquals("refused", assertUnhealthy(10_000).detail());
+    observeHeads(6, 10_000);
+    assertEquals("refused", assertUnhealthy(10_000).detail(), "heads alone are not the Inbox");
+    chainStatus.onPollSucceeded();
+    assertTrue(chainStatus.health(10_000).ok());
   }
 
   @Test
-  void aChainThatStandsStillAndAnswersAgainIsWell() {
-    see(5, 0);
-    failUntil(10_000, at -> board.onUnavailable("refused", at));
-    board.onAnswered();
-    assertTrue(board.health(10_000).ok());
+  void aChainThatRespondsAgainIsHealthyWithoutANewBlock() {
+    observeHeads(5, 0);
+    failUntil(10_000, at -> chainStatus.onUnavailable("refused", at));
+    chainStatus.onPollSucceeded();
+    assertTrue(chainStatus.health(10_000).ok());
   }
 
   /** [EPOCH-5] Operators are warned long before the remote validator set's trusting period ends. */
   @Test
-  void validatorsWhoAreNotBelievedForLongAreNamed() {
+  void anExpiringTrustingPeriodIsReported() {
     RsmId other = Blocks.STREAM.source();
     Instant now = Instant.ofEpochSecond(1_700_000_000);
-    assertEquals(Optional.empty(), board.beliefHealth(other, now));
-    board.onBelieved(other, now.plus(ChainStatus.BELIEF_LEFT_MIN));
-    assertEquals(Optional.empty(), board.beliefHealth(other, now));
-    NodeStatus.Health warned = board.beliefHealth(other, now.plusSeconds(1)).orElseThrow();
-    assertTrue(warned.remedy().contains("why its epoch does not end"), warned.remedy());
-    NodeStatus.Health over =
-        board.beliefHealth(other, now.plus(ChainStatus.BELIEF_LEFT_MIN)).orElseThrow();
-    assertTrue(over.remedy().contains("mallard council propose"), over.remedy());
+    assertEquals(Optional.empty(), chainStatus.trustingPeriodHealth(other, now));
+    chainStatus.onTrustedUntil(other, now.plus(ChainStatus.TRUST_LEFT_MIN));
+    assertEquals(Optional.empty(), chainStatus.trustingPeriodHealth(other, now));
+    NodeStatus.Health expiring =
+        chainStatus.trustingPeriodHealth(other, now.plusSeconds(1)).orElseThrow();
+    assertTrue(expiring.remedy().contains("why its epoch does not end"), expiring.remedy());
+    NodeStatus.Health expired =
+        chainStatus.trustingPeriodHealth(other, now.plus(ChainStatus.TRUST_LEFT_MIN)).orElseThrow();
+    assertTrue(expired.remedy().contains("mallard council propose"), expired.remedy());
   }
 
   @Test
@@ -182,9 +186,9 @@ class ChainStatusTest {
     long day = 86_400_000;
     ChainStatus idle = status(600, false);
     idle.onHeads(new ChainHeads(head(5), head(5)), 0, 0);
-    board.onHeads(new ChainHeads(head(5), head(5)), 0, 0);
+    chainStatus.onHeads(new ChainHeads(head(5), head(5)), 0, 0);
     assertTrue(idle.health(day).ok());
-    assertTrue(requireBad(day).remedy().contains("chain.empty-blocks"));
+    assertTrue(assertUnhealthy(day).remedy().contains("chain.empty-blocks"));
 
     idle.onHeads(new ChainHeads(head(6), head(5)), day, 0);
     assertTrue(idle.health(day + 600_000).ok(), "the wait for finality starts with the block");

@@ -33,7 +33,7 @@ class DelayedTransfersTest {
         StoreLimits.defaults());
   }
 
-  private static int waiting(BridgeStore store) {
+  private static int delayedCount(BridgeStore store) {
     try {
       return store.messages().delayed(IN, true).size();
     } catch (StoreException e) {
@@ -43,13 +43,13 @@ class DelayedTransfersTest {
 
   @Test
   @Tag("CATCH-1")
-  void aNodeThatStartsAgainKnowsWhoseTokensWait() throws Exception {
+  void delayedTransfersSurviveARestart() throws Exception {
     try (BridgeStore store = open()) {
       DelayedTransfers delays = new DelayedTransfers(store.messages(), BOTH, true);
       assertFalse(delays.isAnyOpen());
       delays.onDelayed(new MessageId(IN, 7), DELAY);
       assertTrue(delays.isAnyOpen());
-      Await.until("it is kept", () -> waiting(store) == 1);
+      Await.until("it is kept", () -> delayedCount(store) == 1);
     }
     try (BridgeStore store = open()) {
       DelayedTransfers delays = new DelayedTransfers(store.messages(), BOTH, true);
@@ -57,13 +57,13 @@ class DelayedTransfersTest {
       assertTrue(delays.isAnyOpen(), "that was another stream's");
       delays.onEnded(5, TransferDelay.State.RELEASED);
       assertFalse(delays.isAnyOpen());
-      Await.until("its end is kept", () -> waiting(store) == 0);
+      Await.until("its end is kept", () -> delayedCount(store) == 0);
     }
   }
 
   @Test
   @Tag("G-4")
-  void onlyTheNewestAreFollowed() throws Exception {
+  void onlyTheNewestTransfersAreTracked() throws Exception {
     try (BridgeStore store = open()) {
       DelayedTransfers delays = new DelayedTransfers(store.messages(), BOTH, true);
       for (int id = 0; id <= DelayedTransfers.OPEN_MAX; id++) {

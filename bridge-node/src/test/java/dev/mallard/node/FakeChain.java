@@ -38,13 +38,13 @@ final class FakeChain implements ChainConnector {
   final Queue<Long> eventsFrom = new ConcurrentLinkedQueue<>();
   volatile Optional<Funds> funds = Optional.empty();
   volatile Continuity continuity = new Continuity.Untracked();
-  volatile boolean isAway;
-  volatile boolean isOutboxAway;
-  volatile boolean isInboxAway;
-  volatile Runnable hint = () -> {};
-  volatile @Nullable Error bug;
-  volatile OutboxRead.@Nullable FinalityBroken broken;
-  volatile LieReport.Stage judgement = LieReport.Stage.OPEN;
+  volatile boolean isUnreachable;
+  volatile boolean isOutboxUnreachable;
+  volatile boolean isInboxUnreachable;
+  volatile Runnable headListener = () -> {};
+  volatile @Nullable Error injectedError;
+  volatile OutboxRead.@Nullable FinalityBroken finalityViolation;
+  volatile LieReport.Stage reportStage = LieReport.Stage.OPEN;
 
   /** The number of the block that contains the only delivery. */
   volatile long deliveredIn = Long.MAX_VALUE;
@@ -56,7 +56,7 @@ final class FakeChain implements ChainConnector {
   final List<Long> unfinalFrom = new CopyOnWriteArrayList<>();
 
   /** The statements of each misbehaviour report attempt. */
-  final Queue<List<SignedStatement>> judged = new ConcurrentLinkedQueue<>();
+  final Queue<List<SignedStatement>> reports = new ConcurrentLinkedQueue<>();
 
   FakeChain(RsmId rsm) {
     this.rsm = rsm;
@@ -66,12 +66,12 @@ final class FakeChain implements ChainConnector {
     finalized += blocks;
   }
 
-  private void answer(boolean isPartAway) throws ChainUnavailableException {
-    @Nullable Error wanted = bug;
-    if (wanted != null) {
-      throw wanted;
+  private void throwIfFailing(boolean isContractUnreachable) throws ChainUnavailableException {
+    @Nullable Error injected = injectedError;
+    if (injected != null) {
+      throw injected;
     }
-    if (isAway || isPartAway) {
+    if (isUnreachable || isContractUnreachable) {
       throw new ChainUnavailableException("away, as the test wants it");
     }
   }
@@ -93,24 +93,24 @@ final class FakeChain implements ChainConnector {
 
   @Override
   public ChainHeads heads() throws ChainUnavailableException {
-    answer(false);
+    throwIfFailing(false);
     long now = finalized;
     return new ChainHeads(head(now + 2), head(now));
   }
 
   @Override
   public OutboxCursor start(StreamId stream) throws ChainUnavailableException {
-    answer(isOutboxAway);
+    throwIfFailing(isOutboxUnreachable);
     return new OutboxCursor(head(1).ref(), 0, Hash32.ZERO);
   }
 
   @Override
   public OutboxRead readOutbox(StreamId stream, OutboxCursor cursor, BlockHead to, int blocksMax)
       throws ChainUnavailableException {
-    answer(isOutboxAway);
-    OutboxRead.@Nullable FinalityBroken wanted = broken;
-    if (wanted != null) {
-      return wanted;
+    throwIfFailing(isOutboxUnreachable);
+    OutboxRead.@Nullable FinalityBroken injected = finalityViolation;
+    if (injected != null) {
+      return injected;
     }
     long end = Math.min(to.ref().number(), cursor.block().number() + blocksMax);
     return new OutboxRead.Progress(
@@ -119,7 +119,7 @@ final class FakeChain implements ChainConnector {
 
   @Override
   public InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException {
-    answer(isInboxAway);
+    throwIfFailing(isInboxUnreachable);
     int count = at.number() >= deliveredIn ? 1 : 0;
     return new InboxState(at, count, count, Epoch.FIRST, Hash32.ZERO);
   }
@@ -127,7 +127,7 @@ final class FakeChain implements ChainConnector {
   @Override
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
       throws ChainUnavailableException {
-    answer(isInboxAway);
+    throwIfFailing(isInboxUnreachable);
     eventsFrom.add(fromBlock);
     return List.of();
   }
@@ -135,23 +135,23 @@ final class FakeChain implements ChainConnector {
   @Override
   public List<UnfinalEntries> unfinal(long fromBlock, BlockHead latest)
       throws ChainUnavailableException {
-    answer(false);
+    throwIfFailing(false);
     unfinalFrom.add(fromBlock);
     return unfinal;
   }
 
   @Override
   public StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
-    answer(isInboxAway);
+    throwIfFailing(isInboxUnreachable);
     return Tables.bft(source.value(), 1, 1, 1, 1);
   }
 
   @Override
   public LieReport report(BridgeAddress signer, List<SignedStatement> signed) {
     return before -> {
-      judged.add(signed);
-      answer(false);
-      return judgement;
+      reports.add(signed);
+      throwIfFailing(false);
+      return reportStage;
     };
   }
 
@@ -161,8 +161,8 @@ final class FakeChain implements ChainConnector {
   }
 
   @Override
-  public void onHeadHint(Runnable run) {
-    hint = run;
+  public void onHeadHint(Runnable listener) {
+    headListener = listener;
   }
 
   @Override

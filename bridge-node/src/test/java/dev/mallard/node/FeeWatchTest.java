@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.guide.FeeReport;
 import dev.mallard.node.ContractServices.FeeFeed;
-import dev.mallard.node.ContractServices.FeeReading;
+import dev.mallard.node.ContractServices.FeeFeedReader;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
@@ -16,18 +16,18 @@ import org.junit.jupiter.api.Test;
 
 final class FeeWatchTest {
   private final List<String> logged = new ArrayList<>();
-  private FeeReading next = () -> new FeeReport(false, "");
+  private FeeFeedReader next = () -> new FeeReport(false, "");
   private final FeeWatch watch =
       new FeeWatch(List.of(new FeeFeed(StreamId.parse("1-2"), () -> next.read(), () -> {})));
 
-  private Health poll(FeeReading reading) {
+  private Health poll(FeeFeedReader reading) {
     next = reading;
     watch.poll(logged::add);
     return watch.health().getFirst();
   }
 
   @Test
-  void aLossIsANoticeThatIsLoggedOnceAndEnds() {
+  void aLossRaisesANoticeThatIsLoggedOnceAndClears() {
     poll(() -> new FeeReport(true, "a loss of 1"));
     Health loss = poll(() -> new FeeReport(true, "a loss of 2"));
     assertTrue(loss.ok() && loss.isNotice());
@@ -38,8 +38,8 @@ final class FeeWatchTest {
   }
 
   @Test
-  void aFailedPollKeepsTheLastReportAndSaysSo() {
-    FeeReading failing =
+  void aFailedPollKeepsTheLastReportAndShowsTheError() {
+    FeeFeedReader failing =
         () -> {
           throw new IOException("connection refused");
         };

@@ -26,23 +26,23 @@ import org.junit.jupiter.api.Test;
 
 class FollowerThreadTest {
   private final FakeChain chain = new FakeChain(Blocks.STREAM.source());
-  private final Seen seen = new Seen();
+  private final RecordingListener listener = new RecordingListener();
   private final FollowerThread follower = follower(Optional.empty(), 0);
 
   private FollowerThread follower(Optional<OutboxCursor> cursor, long eventsFrom) {
     LinkFollower link =
-        new LinkFollower(chain, Blocks.STREAM, cursor, eventsFrom, seen, OutboxRecovery.NONE);
-    ChainFollower every = new ChainFollower(chain, 5, seen);
-    every.add(link);
-    return new FollowerThread(chain, every, seen);
+        new LinkFollower(chain, Blocks.STREAM, cursor, eventsFrom, listener, OutboxRecovery.NONE);
+    ChainFollower chainFollower = new ChainFollower(chain, 5, listener);
+    chainFollower.add(link);
+    return new FollowerThread(chain, chainFollower, listener);
   }
 
   /** Records the follower's callbacks. */
-  private static final class Seen implements ChainListener, LinkListener {
-    private final AtomicInteger inbox = new AtomicInteger();
-    private final AtomicInteger broken = new AtomicInteger();
-    private final AtomicInteger away = new AtomicInteger();
-    private final AtomicInteger answered = new AtomicInteger();
+  private static final class RecordingListener implements ChainListener, LinkListener {
+    private final AtomicInteger inboxUpdates = new AtomicInteger();
+    private final AtomicInteger finalityViolations = new AtomicInteger();
+    private final AtomicInteger unavailable = new AtomicInteger();
+    private final AtomicInteger responses = new AtomicInteger();
     private volatile long readTo;
     private volatile long behind;
     private volatile boolean isWanted = true;
@@ -71,15 +71,15 @@ class FollowerThreadTest {
 
     @Override
     public void onFinalityBroken(BlockRef expected, BlockRef found) {
-      broken.incrementAndGet();
+      finalityViolations.incrementAndGet();
     }
 
     @Override
-    public void onInboxEpoch(BelievedTable believed) {}
+    public void onInboxEpoch(BelievedTable trusted) {}
 
     @Override
     public void onInbox(InboxState latest, InboxState finalized) {
-      inbox.incrementAndGet();
+      inboxUpdates.incrementAndGet();
     }
 
     @Override
@@ -91,13 +91,13 @@ class FollowerThreadTest {
     public void onInboxEvents(List<InboxEvent> events) {}
 
     @Override
-    public void onAnswered() {
-      answered.incrementAndGet();
+    public void onPollSucceeded() {
+      responses.incrementAndGet();
     }
 
     @Override
     public void onUnavailable(String reason) {
-      away.incrementAndGet();
+      unavailable.incrementAndGet();
     }
   }
 
@@ -107,101 +107,101 @@ class FollowerThreadTest {
   }
 
   @Test
-  void aChainThatIsAwayAndComesBackIsReadOn() {
-    chain.isAway = true;
+  void readingResumesAfterAnOutage() {
+    chain.isUnreachable = true;
     follower.start();
-    Await.until("it is away", () -> seen.away.get() > 1);
-    chain.isAway = false;
-    Await.until("read", () -> seen.readTo == chain.finalized);
-    chain.isAway = true;
-    int before = seen.away.get();
+    Await.until("it is away", () -> listener.unavailable.get() > 1);
+    chain.isUnreachable = false;
+    Await.until("read", () -> listener.readTo == chain.finalized);
+    chain.isUnreachable = true;
+    int before = listener.unavailable.get();
     chain.advance(10);
-    Await.until("it is away again", () -> seen.away.get() > before);
-    chain.isAway = false;
-    Await.until("read on", () -> seen.readTo == chain.finalized);
+    Await.until("it is away again", () -> listener.unavailable.get() > before);
+    chain.isUnreachable = false;
+    Await.until("read on", () -> listener.readTo == chain.finalized);
   }
 
   @Test
-  void aBugInAConnectorEndsNothing() {
-    chain.bug = new StackOverflowError("wanted by the test");
+  void anErrorInAConnectorDoesNotStopTheFollower() {
+    chain.injectedError = new StackOverflowError("wanted by the test");
     follower.start();
-    Await.until("it is told", () -> seen.away.get() > 0);
-    chain.bug = null;
+    Await.until("it is told", () -> listener.unavailable.get() > 0);
+    chain.injectedError = null;
     follower.wake();
-    Await.until("read", () -> seen.readTo == chain.finalized);
+    Await.until("read", () -> listener.readTo == chain.finalized);
   }
 
   @Test
-  void deliveriesGoOnWhileTheOutboxCannotBeRead() {
-    chain.isOutboxAway = true;
+  void theInboxIsFollowedWhileTheOutboxIsUnreachable() {
+    chain.isOutboxUnreachable = true;
     follower.start();
-    Await.until("the Inbox is told", () -> seen.inbox.get() > 0);
-    int before = seen.inbox.get();
+    Await.until("the Inbox is told", () -> listener.inboxUpdates.get() > 0);
+    int before = listener.inboxUpdates.get();
     chain.advance(1);
-    Await.until("the Inbox is told on", () -> seen.inbox.get() > before);
-    assertEquals(0, seen.readTo);
+    Await.until("the Inbox is told on", () -> listener.inboxUpdates.get() > before);
+    assertEquals(0, listener.readTo);
   }
 
   @Test
-  void theOutboxIsReadWhileTheInboxCannotBe() {
-    chain.isInboxAway = true;
+  void theOutboxIsReadWhileTheInboxIsUnreachable() {
+    chain.isInboxUnreachable = true;
     follower.start();
-    Await.until("read", () -> seen.readTo == chain.finalized);
-    assertEquals(0, seen.inbox.get());
-    assertTrue(seen.away.get() > 0);
-    chain.isInboxAway = false;
-    Await.until("the Inbox is told", () -> seen.inbox.get() > 0);
+    Await.until("read", () -> listener.readTo == chain.finalized);
+    assertEquals(0, listener.inboxUpdates.get());
+    assertTrue(listener.unavailable.get() > 0);
+    chain.isInboxUnreachable = false;
+    Await.until("the Inbox is told", () -> listener.inboxUpdates.get() > 0);
   }
 
   @Test
   @Tag("SEND-2")
-  void readingPausesWithoutRoomAndGoesOnWhenWoken() {
-    seen.isWanted = false;
+  void readingPausesUnderBackpressureAndResumesWhenWoken() {
+    listener.isWanted = false;
     follower.start();
-    Await.until("it looked", () -> seen.inbox.get() > 0);
-    assertEquals(0, seen.readTo);
-    seen.isWanted = true;
+    Await.until("it looked", () -> listener.inboxUpdates.get() > 0);
+    assertEquals(0, listener.readTo);
+    listener.isWanted = true;
     follower.wake();
-    Await.until("read", () -> seen.readTo == chain.finalized);
+    Await.until("read", () -> listener.readTo == chain.finalized);
   }
 
   @Test
   @Tag("OUT-2")
-  void aChainThatBeganAnewIsToldAndReadOnlyBeyondTheCursor() {
+  void aResetChainIsReportedAndReadOnlyBeyondTheCursor() {
     OutboxCursor cursor = new OutboxCursor(new BlockRef(500, Blocks.hash(500)), 0, Hash32.ZERO);
     try (FollowerThread restarted = follower(Optional.of(cursor), 0)) {
       restarted.start();
-      Await.until("it is told", () -> seen.behind == 500);
-      assertEquals(0, seen.readTo);
+      Await.until("it is told", () -> listener.behind == 500);
+      assertEquals(0, listener.readTo);
       chain.advance(401);
-      Await.until("read on", () -> seen.readTo == 501);
+      Await.until("read on", () -> listener.readTo == 501);
     }
   }
 
   @Test
-  void aChainThatIsBackAtTheBlockWhereItLeftOffIsToldToAnswer() {
+  void recoveryFromAnOutageIsReportedWithoutANewBlock() {
     follower.start();
-    Await.until("answered", () -> seen.answered.get() > 0);
-    chain.isAway = true;
-    Await.until("away", () -> seen.away.get() > 1);
-    int before = seen.answered.get();
-    chain.isAway = false;
-    Await.until("answered again, without a new block", () -> seen.answered.get() > before);
+    Await.until("answered", () -> listener.responses.get() > 0);
+    chain.isUnreachable = true;
+    Await.until("away", () -> listener.unavailable.get() > 1);
+    int before = listener.responses.get();
+    chain.isUnreachable = false;
+    Await.until("answered again, without a new block", () -> listener.responses.get() > before);
   }
 
   @Test
-  void aLostHintDelaysALookByAFewPollsOnly() {
+  void aLostHeadNotificationDelaysReadingByAFewPollsOnly() {
     follower.start();
-    Await.until("read", () -> seen.readTo == chain.finalized);
+    Await.until("read", () -> listener.readTo == chain.finalized);
     chain.advance(1);
-    chain.hint.run();
-    Await.until("read on", () -> seen.readTo == chain.finalized);
+    chain.headListener.run();
+    Await.until("read on", () -> listener.readTo == chain.finalized);
     chain.advance(1);
-    Await.until("read on without a hint", () -> seen.readTo == chain.finalized);
+    Await.until("read on without a hint", () -> listener.readTo == chain.finalized);
   }
 
   @Test
-  void eventsOfTheTimeAwayAreReadButNotTheWholePast() {
+  void eventsMissedWhileOfflineAreReadUpToTheCatchUpLimit() {
     chain.finalized = 100_000;
     try (FollowerThread restarted = follower(Optional.empty(), 99_700)) {
       restarted.start();
@@ -209,8 +209,8 @@ class FollowerThreadTest {
       assertEquals(99_700, chain.eventsFrom.peek());
     }
     chain.eventsFrom.clear();
-    try (FollowerThread longAway = follower(Optional.empty(), 7)) {
-      longAway.start();
+    try (FollowerThread longOffline = follower(Optional.empty(), 7)) {
+      longOffline.start();
       Await.until("events are read", () -> !chain.eventsFrom.isEmpty());
       assertEquals(
           chain.finalized - LinkFollower.EVENT_CATCHUP_BLOCKS_MAX, chain.eventsFrom.peek());
@@ -232,10 +232,10 @@ class FollowerThreadTest {
    * reveal it.
    */
   @Test
-  void whileEventsAreAwaitedEveryBlockIsLookedAt() {
-    seen.isAwaiting = true;
+  void everyBlockIsReadWhileEventsAreAwaited() {
+    listener.isAwaiting = true;
     follower.start();
-    Await.until("read", () -> seen.readTo == chain.finalized);
+    Await.until("read", () -> listener.readTo == chain.finalized);
     int before = chain.eventsFrom.size();
     chain.advance(1);
     Await.until("read on, without a delivery", () -> chain.eventsFrom.size() > before);
@@ -243,15 +243,15 @@ class FollowerThreadTest {
 
   @Test
   @Tag("OUT-2")
-  void aBrokenFinalityIsToldOnceAndTheInboxIsStillFollowed() {
-    chain.broken =
+  void aFinalityViolationIsReportedOnceAndTheInboxIsStillFollowed() {
+    chain.finalityViolation =
         new OutboxRead.FinalityBroken(
             new BlockRef(5, Blocks.hash(5)), new BlockRef(5, Blocks.hash(55)));
     follower.start();
-    Await.until("told", () -> seen.broken.get() == 1);
-    int before = seen.inbox.get();
+    Await.until("told", () -> listener.finalityViolations.get() == 1);
+    int before = listener.inboxUpdates.get();
     chain.advance(1);
-    Await.until("followed", () -> seen.inbox.get() > before);
-    assertEquals(1, seen.broken.get());
+    Await.until("followed", () -> listener.inboxUpdates.get() > before);
+    assertEquals(1, listener.finalityViolations.get());
   }
 }

@@ -32,7 +32,7 @@ final class GovernanceWatchTest {
     return poll(() -> new Governance(ContractsVersion.CURRENT.toString(), List.of(notices)));
   }
 
-  private NodeStatus.Health poll(ContractServices.Reading reading) {
+  private NodeStatus.Health poll(ContractServices.GovernanceFeedReader reading) {
     status = GovernanceWatch.poll(status, reading, logged::add);
     return GovernanceWatch.health(status);
   }
@@ -49,7 +49,7 @@ final class GovernanceWatchTest {
   }
 
   @Test
-  void aFailedPollKeepsTheLastNoticesAndSaysSo() {
+  void aFailedPollKeepsTheLastNoticesAndShowsTheError() {
     poll(REPLACEMENT);
     NodeStatus.Health health =
         poll(() -> {

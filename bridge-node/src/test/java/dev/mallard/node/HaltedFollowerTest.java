@@ -38,20 +38,20 @@ final class HaltedFollowerTest implements ChainListener, LinkListener {
     LinkFollower link =
         new LinkFollower(chain, stream, Optional.empty(), 0, this, OutboxRecovery.NONE);
     follower.add(link);
-    follower.look(false);
+    follower.poll(false);
     events.clear();
     isWindowOpen = false;
 
     BlockRef block = chain.heads().finalized().ref();
     chain.continuity = new Continuity.Replaced(block, new BlockRef(block.number(), Hash32.ZERO));
-    follower.look(false);
+    follower.poll(false);
     chain.continuity = new Continuity.Confirmed();
     chain.advance(5);
-    follower.look(false);
+    follower.poll(false);
     assertEquals(List.of("halted", "resumed"), events);
 
     isWindowOpen = true;
-    follower.look(false);
+    follower.poll(false);
     assertEquals(List.of("halted", "resumed", "read"), events);
   }
 
@@ -84,5 +84,5 @@ final class HaltedFollowerTest implements ChainListener, LinkListener {
   public void onInbox(InboxState latest, InboxState finalized) {}
 
   @Override
-  public void onInboxEpoch(BelievedTable believed) {}
+  public void onInboxEpoch(BelievedTable trusted) {}
 }

@@ -18,9 +18,9 @@ class HealthLogTest {
     lines.close();
   }
 
-  private void look(boolean isOk, int times) {
+  private void poll(boolean isOk, int times) {
     for (int i = 0; i < times; i++) {
-      log.onLook(
+      log.onPoll(
           List.of(
               new NodeStatus.Health("store", true, "writes are durable", ""),
               new NodeStatus.Health("coins", isOk, "has " + i, isOk ? "" : "send some")));
@@ -28,22 +28,22 @@ class HealthLogTest {
   }
 
   @Test
-  void whatTurnsBadIsOneLineHoweverLongItLastsAndItsEndAnother() {
-    look(true, 3);
-    look(false, 100);
+  void aFailureAndItsRecoveryAreEachLoggedOnce() {
+    poll(true, 3);
+    poll(false, 100);
     assertEquals(1, lines.written().size());
     String line = lines.written().getFirst();
     assertTrue(line.contains("coins: has 1. To do: send some"), line);
-    look(true, 100);
+    poll(true, 100);
     assertEquals(2, lines.written().size());
     assertEquals("INFO health: coins has recovered", lines.written().getLast());
   }
 
   @Test
-  void aMomentIsNoNews() {
+  void aBriefFailureIsNotLogged() {
     for (int i = 0; i < 50; i++) {
-      look(false, 1);
-      look(true, 1);
+      poll(false, 1);
+      poll(true, 1);
     }
     assertEquals(0, lines.written().size());
   }

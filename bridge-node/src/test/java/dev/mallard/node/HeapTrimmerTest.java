@@ -22,34 +22,34 @@ final class HeapTrimmerTest {
             now += PAUSE_NANOS;
           });
 
-  private int look(long heapBytes, long laterNanos) {
+  private int poll(long heapBytes, long elapsedNanos) {
     heap = heapBytes;
-    now += laterNanos;
-    trimmer.look();
+    now += elapsedNanos;
+    trimmer.trimIfDue();
     return collections;
   }
 
   @Test
-  void aSmallHeapIsLeftAlone() {
-    assertEquals(0, look(HeapTrimmer.SMALL_BYTES, 2 * HeapTrimmer.PERIOD_NANOS));
+  void aSmallHeapIsNotCollected() {
+    assertEquals(0, poll(HeapTrimmer.SMALL_BYTES, 2 * HeapTrimmer.PERIOD_NANOS));
   }
 
   @Test
   void growthIsCollectedButNotBackToBack() {
-    long rest = HeapTrimmer.REST_FACTOR * PAUSE_NANOS;
-    assertEquals(1, look(120 * MIB, 1));
-    assertEquals(1, look(200 * MIB, rest - 1));
-    assertEquals(2, look(200 * MIB, 1));
-    assertEquals(2, look(125 * MIB, rest));
-    assertEquals(3, look(126 * MIB, 1));
+    long cooldown = HeapTrimmer.COOLDOWN_FACTOR * PAUSE_NANOS;
+    assertEquals(1, poll(120 * MIB, 1));
+    assertEquals(1, poll(200 * MIB, cooldown - 1));
+    assertEquals(2, poll(200 * MIB, 1));
+    assertEquals(2, poll(125 * MIB, cooldown));
+    assertEquals(3, poll(126 * MIB, 1));
   }
 
   @Test
   void aHeapThatNoLongerGrowsShrinksToo() {
-    assertEquals(1, look(120 * MIB, 1));
+    assertEquals(1, poll(120 * MIB, 1));
     afterCollection = 40 * MIB;
-    assertEquals(1, look(heap, HeapTrimmer.PERIOD_NANOS - 1));
-    assertEquals(2, look(heap, 1));
-    assertEquals(2, look(heap, HeapTrimmer.PERIOD_NANOS));
+    assertEquals(1, poll(heap, HeapTrimmer.PERIOD_NANOS - 1));
+    assertEquals(2, poll(heap, 1));
+    assertEquals(2, poll(heap, HeapTrimmer.PERIOD_NANOS));
   }
 }

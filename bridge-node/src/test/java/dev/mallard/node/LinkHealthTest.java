@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 class LinkHealthTest {
   private static final long SECOND = 1_000;
 
-  private final ChainStatus board = ChainStatusTest.status(60, true);
-  private final LinkHealth health = new LinkHealth(board, 60);
+  private final ChainStatus chainStatus = ChainStatusTest.status(60, true);
+  private final LinkHealth health = new LinkHealth(chainStatus, 60);
 
   private static SourceStatus source(long count, long built, long certified, long quacked) {
     return new SourceStatus(
@@ -34,15 +34,26 @@ class LinkHealthTest {
   }
 
   private static DestinationStatus destination(
-      long announced, long held, long executed, String unable) {
+      long announced, long held, long executed, String submissionError) {
     return new DestinationStatus(
-        Blocks.STREAM, announced, held, executed, 0, 0, 0, 0, 0, unable, "who is awaited", "");
+        Blocks.STREAM,
+        announced,
+        held,
+        executed,
+        0,
+        0,
+        0,
+        0,
+        0,
+        submissionError,
+        "who is awaited",
+        "");
   }
 
-  private static void requireBad(NodeStatus.Health row, String detail, String remedy) {
-    assertFalse(row.ok(), row.detail());
-    assertTrue(row.detail().contains(detail), row.detail());
-    assertTrue(row.remedy().contains(remedy), row.remedy());
+  private static void assertUnhealthy(NodeStatus.Health check, String detail, String remedy) {
+    assertFalse(check.ok(), check.detail());
+    assertTrue(check.detail().contains(detail), check.detail());
+    assertTrue(check.remedy().contains(remedy), check.remedy());
   }
 
   @Test
@@ -56,7 +67,7 @@ class LinkHealthTest {
     }
     assertTrue(
         health.forgedOutgoing(source(3, 3, 9, 9), true, waited -> true, 101 * SECOND).isEmpty());
-    requireBad(
+    assertUnhealthy(
         health.forgedOutgoing(source(5, 5, 9, 9), true, waited -> true, 162 * SECOND).orElseThrow(),
         "acknowledge bundle 9, and the last one sent is 5",
         "keep its data folder");
@@ -68,15 +79,15 @@ class LinkHealthTest {
   @Tag("EPOCH-9")
   void anInboxThatContradictsTheStreamShowsAForgery() {
     assertTrue(LinkHealth.forgedIncoming(Blocks.STREAM, "").isEmpty());
-    requireBad(
+    assertUnhealthy(
         LinkHealth.forgedIncoming(Blocks.STREAM, "why").orElseThrow(),
         "entries that the source did not send",
         "runbook");
   }
 
   @Test
-  void anIdleStreamIsWellForEver() {
-    board.onReported(Blocks.STREAM, 7);
+  void anIdleStreamStaysHealthy() {
+    chainStatus.onReported(Blocks.STREAM, 7);
     for (long hour = 0; hour < 100; hour++) {
       assertTrue(health.source(source(7, 3, 3, 3), hour * 3600 * SECOND).ok());
       assertTrue(health.destination(destination(3, 3, 3), hour * 3600 * SECOND).ok());
@@ -84,9 +95,9 @@ class LinkHealthTest {
   }
 
   @Test
-  void trafficThatNeverPausesIsWellAsLongAsNobodyWaitsLong() {
+  void continuousTrafficIsHealthyWhileNoMessageWaitsTooLong() {
     for (long second = 0; second < 10_000; second++) {
-      board.onReported(Blocks.STREAM, second * 5 - 200);
+      chainStatus.onReported(Blocks.STREAM, second * 5 - 200);
       assertTrue(
           health.source(source(second * 5, second, second, second - 50), second * SECOND).ok());
       assertTrue(
@@ -95,88 +106,90 @@ class LinkHealthTest {
   }
 
   @Test
-  void aBacklogInWhichEveryMessageWaitsTooLongIsToldWithoutAPause() {
-    boolean isTold = false;
+  void aPersistentBacklogIsReportedWithoutFlapping() {
+    boolean isReported = false;
     for (long second = 0; second < 10_000; second++) {
       boolean isOk =
           health
               .destination(destination(second, second, Math.max(0, second - 100)), second * SECOND)
               .ok();
-      assertFalse(isTold && isOk, "it flaps at " + second);
-      isTold |= !isOk;
+      assertFalse(isReported && isOk, "it flaps at " + second);
+      isReported |= !isOk;
     }
-    assertTrue(isTold);
+    assertTrue(isReported);
   }
 
   @Test
-  void whoIsAwaitedIsNamedOnTheSourceSide() {
+  void theSourceCheckNamesTheAwaitedReplicas() {
     health.source(source(7, 3, 2, 2), 0);
-    requireBad(
+    assertUnhealthy(
         health.source(source(7, 3, 2, 2), 61 * SECOND),
         "1m1s: who is awaited",
         "nodes of this chain");
-    requireBad(
+    assertUnhealthy(
         health.source(source(7, 3, 3, 2), 62 * SECOND), "who is awaited", "do not acknowledge");
-    requireBad(health.source(source(7, 3, 3, 3), 63 * SECOND), "no receipt", "ask an operator");
-    board.onReported(Blocks.STREAM, 7);
+    assertUnhealthy(
+        health.source(source(7, 3, 3, 3), 63 * SECOND), "no receipt", "ask an operator");
+    chainStatus.onReported(Blocks.STREAM, 7);
     assertTrue(health.source(source(7, 3, 3, 3), 64 * SECOND).ok());
   }
 
   @Test
-  void whoIsAwaitedIsNamedOnTheDestinationSide() {
+  void theDestinationCheckNamesTheAwaitedReplicas() {
     health.destination(destination(3, 3, 2), 0);
     assertTrue(health.destination(destination(3, 3, 2), 60 * SECOND).ok());
-    requireBad(
+    assertUnhealthy(
         health.destination(destination(3, 3, 2), 61 * SECOND),
         "who is awaited",
         "accounts that pay");
-    requireBad(
+    assertUnhealthy(
         health.destination(destination(3, 2, 2), 61 * SECOND), "who is awaited", "/v1/peers");
     assertTrue(health.destination(destination(3, 3, 3), 62 * SECOND).ok());
   }
 
   @Test
-  void aNodeWhoseRpcTakesNoTransactionsIsNotWellThoughOthersDeliver() {
-    requireBad(
+  void aNodeWhoseRpcRejectsTransactionsIsUnhealthyThoughOthersDeliver() {
+    assertUnhealthy(
         health.destination(destination(3, 3, 3, "method not allowed"), 0),
         "method not allowed",
         "chain.rpc-urls");
   }
 
-  private NodeStatus.Health coins(long balance) {
-    board.onFunds(new Funds(BridgeAddress.ZERO, 1, BigInteger.valueOf(balance), BigInteger.TEN));
-    return board.fundsHealth().orElseThrow();
+  private NodeStatus.Health fundsHealth(long balance) {
+    chainStatus.onFunds(
+        new Funds(BridgeAddress.ZERO, 1, BigInteger.valueOf(balance), BigInteger.TEN));
+    return chainStatus.fundsHealth().orElseThrow();
   }
 
   @Test
-  void anAccountThatRunsDryIsNamedBeforeItIsTooLateAndUntilItIsFilled() {
-    assertTrue(board.fundsHealth().isEmpty());
-    assertTrue(coins(20).ok());
-    requireBad(coins(19), "enough for 1 of the largest", "to " + BridgeAddress.ZERO);
-    assertFalse(coins(21).ok(), "a price that moves is no end of it");
-    assertTrue(coins(80).ok());
-    assertEquals("", coins(80).remedy());
+  void aLowBalanceIsReportedEarlyAndUntilItIsToppedUp() {
+    assertTrue(chainStatus.fundsHealth().isEmpty());
+    assertTrue(fundsHealth(20).ok());
+    assertUnhealthy(fundsHealth(19), "enough for 1 of the largest", "to " + BridgeAddress.ZERO);
+    assertFalse(fundsHealth(21).ok(), "a price that moves is no end of it");
+    assertTrue(fundsHealth(80).ok());
+    assertEquals("", fundsHealth(80).remedy());
   }
 
   @Test
-  void whoServesMoreChainsNeedsMoreCoins() {
+  void aNodeThatServesMoreChainsNeedsAHigherBalance() {
     Funds funds = new Funds(BridgeAddress.ZERO, 3, BigInteger.valueOf(59), BigInteger.TEN);
-    board.onFunds(funds);
-    requireBad(board.fundsHealth().orElseThrow(), "enough for 5 of the largest", "send");
-    board.onFunds(new Funds(BridgeAddress.ZERO, 3, BigInteger.valueOf(240), BigInteger.TEN));
-    assertTrue(board.fundsHealth().orElseThrow().ok());
+    chainStatus.onFunds(funds);
+    assertUnhealthy(chainStatus.fundsHealth().orElseThrow(), "enough for 5 of the largest", "send");
+    chainStatus.onFunds(new Funds(BridgeAddress.ZERO, 3, BigInteger.valueOf(240), BigInteger.TEN));
+    assertTrue(chainStatus.fundsHealth().orElseThrow().ok());
   }
 
   @Test
-  void howLongTheOldestWaitsIsToldLongBeforeItIsTooLong() {
+  void theOldestWaitIsReportedBeforeItExceedsTheLimit() {
     assertEquals(0, health.wait(source(7, 3, 3, 2), 0).oldestMillis());
     assertEquals(4 * SECOND, health.wait(source(7, 3, 3, 2), 4 * SECOND).oldestMillis());
-    board.onReported(Blocks.STREAM, 7);
+    chainStatus.onReported(Blocks.STREAM, 7);
     assertEquals(0, health.wait(source(7, 3, 3, 3), 5 * SECOND).oldestMillis());
   }
 
   @Test
-  void quietIsTheTimeSinceSomethingWasExecuted() {
+  void quietTimeIsMeasuredFromTheLastExecution() {
     assertTrue(health.wait(executed(5), 10 * SECOND).quietMillis().isEmpty(), "none was seen");
     assertTrue(health.destination(executed(6), 20 * SECOND).ok());
     assertEquals(80 * SECOND, health.wait(executed(6), 100 * SECOND).quietMillis().orElseThrow());

@@ -50,34 +50,34 @@ class LiveViewTest {
             7);
   }
 
-  private NodeStatus.Health row(String component) {
+  private NodeStatus.Health healthCheck(String component) {
     return view.status().health().stream()
-        .filter(row -> row.component().equals(component))
+        .filter(check -> check.component().equals(component))
         .findFirst()
         .orElseThrow();
   }
 
   @Test
-  void theStartIsARowOfItsOwnThatSaysWhatIsWaitedFor() {
-    assertEquals("starting", row("start").detail());
+  void startupHasItsOwnHealthCheckWithTheReasonForWaiting() {
+    assertEquals("starting", healthCheck("start").detail());
     view.onWaiting("the validators file is of another chain");
-    assertFalse(row("start").ok());
-    assertEquals("the validators file is of another chain", row("start").detail());
-    assertFalse(row("start").remedy().isEmpty());
-    assertTrue(row("store").ok());
+    assertFalse(healthCheck("start").ok());
+    assertEquals("the validators file is of another chain", healthCheck("start").detail());
+    assertFalse(healthCheck("start").remedy().isEmpty());
+    assertTrue(healthCheck("store").ok());
   }
 
   @Test
-  void aChainThatIsNotServedYetHasARowUntilItIs() {
+  void aRemoteChainHasAHealthCheckUntilItIsConnected() {
     RsmId other = Blocks.STREAM.destination();
     view.onWaiting(other, "the Inbox does not know it");
     view.onConnected(other);
     view.onWaiting("starting again");
-    assertEquals("starting again", row("start").detail());
+    assertEquals("starting again", healthCheck("start").detail());
   }
 
   @Test
-  void nobodyIsAPeerAndNothingAtStakeYet() {
+  void aStartingNodeHasNoPeersAndNoStake() {
     assertEquals(KEY, view.status().identity().key());
     assertEquals(Stake.ZERO, view.status().identity().total());
     assertEquals(7, view.status().startedMillis());

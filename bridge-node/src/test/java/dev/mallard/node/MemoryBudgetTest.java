@@ -21,7 +21,7 @@ class MemoryBudgetTest {
 
   private static long fill(SharedBytes.Account account) {
     long held = 0;
-    while (account.hasRoom(BUNDLE)) {
+    while (account.hasCapacity(BUNDLE)) {
       account.add(BUNDLE);
       held += BUNDLE;
     }
@@ -30,7 +30,7 @@ class MemoryBudgetTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 8, 31})
-  void allStreamsAndConnectionsTogetherStayWithinIt(int remotes) {
+  void allStreamsAndConnectionsTogetherStayWithinTheBudget(int remotes) {
     StreamMemory streams = budget.streams(remotes);
     long bytes =
         budget.net().outbound().totalBytesMax()
@@ -57,7 +57,7 @@ class MemoryBudgetTest {
     SharedBytes.Account other = outgoing.open();
     fill(stalled);
 
-    assertTrue(other.hasRoom(3 * MIB), "one bundle of any size");
+    assertTrue(other.hasCapacity(3 * MIB), "one bundle of any size");
     assertEquals(2 * MIB, fill(other));
     stalled.set(0);
     assertEquals(16 * MIB, fill(other));

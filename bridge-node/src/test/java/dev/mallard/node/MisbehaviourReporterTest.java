@@ -35,7 +35,7 @@ final class MisbehaviourReporterTest {
   private long seconds;
   @TempDir private Path folder;
   private BridgeStore store;
-  private MisbehaviourReporter reports;
+  private MisbehaviourReporter reporter;
 
   @BeforeEach
   void open() throws Exception {
@@ -45,7 +45,7 @@ final class MisbehaviourReporterTest {
             folder,
             new StoreIdentity(OUT.source(), own, List.of(OUT, OUT.reverse())),
             StoreLimits.defaults());
-    reports =
+    reporter =
         new MisbehaviourReporter(chain, List.of(OUT), store, () -> Instant.ofEpochSecond(seconds));
   }
 
@@ -72,36 +72,36 @@ final class MisbehaviourReporterTest {
   }
 
   @Test
-  void evidenceIsShownToTheChainUntilItIsSettledAndNeverAgain() throws Exception {
+  void evidenceIsSubmittedUntilItIsSettledAndNeverAgain() throws Exception {
     store.commit(List.of(evidence)).get(20, TimeUnit.SECONDS);
-    reports.proceed(0);
-    reports.proceed(0);
-    assertEquals(2, chain.judged.size());
+    reporter.proceed(0);
+    reporter.proceed(0);
+    assertEquals(2, chain.reports.size());
     assertEquals(
         List.of(evidence.one().attestation().acc(), evidence.other().attestation().acc()),
-        chain.judged.element().stream().map(said -> said.acc()).toList());
+        chain.reports.element().stream().map(statement -> statement.acc()).toList());
 
-    chain.judgement = LieReport.Stage.BOND_LOST;
-    reports.proceed(0);
+    chain.reportStage = LieReport.Stage.BOND_LOST;
+    reporter.proceed(0);
     Await.until("settled evidence", this::isSettled);
     close();
     open();
-    reports.proceed(0);
-    assertEquals(3, chain.judged.size());
+    reporter.proceed(0);
+    assertEquals(3, chain.reports.size());
   }
 
   @Test
-  void whatFailsIsTriedAgainMoreAndMoreSeldom() throws Exception {
+  void aFailedReportIsRetriedWithExponentialBackoff() throws Exception {
     store.commit(List.of(evidence)).get(20, TimeUnit.SECONDS);
-    chain.isAway = true;
+    chain.isUnreachable = true;
     for (seconds = 0; seconds < 86_400; seconds += 15) {
-      reports.proceed(0);
+      reporter.proceed(0);
     }
-    assertEquals(8 + 22, chain.judged.size(), "30 s, twice as much each time, then each hour");
-    chain.isAway = false;
-    chain.judgement = LieReport.Stage.NO_LIE;
+    assertEquals(8 + 22, chain.reports.size(), "30 s, twice as much each time, then each hour");
+    chain.isUnreachable = false;
+    chain.reportStage = LieReport.Stage.NO_LIE;
     seconds += 3_600;
-    reports.proceed(0);
+    reporter.proceed(0);
     Await.until("settled evidence", this::isSettled);
   }
 }

@@ -31,7 +31,7 @@ final class OverdueClockTest {
   }
 
   @Test
-  void aRouteThatIsAlwaysSlowGetsItsUsualTimeOnTop() {
+  void aConsistentlySlowRouteGetsALongerDeadline() {
     for (int i = 0; i < 3; i++) {
       waitFor(800);
     }
@@ -40,7 +40,7 @@ final class OverdueClockTest {
   }
 
   @Test
-  void outagesDoNotBecomeUsual() {
+  void outagesDoNotExtendTheDeadline() {
     waitFor(2);
     for (int i = 0; i < 7; i++) {
       assertEquals(OptionalLong.of(300_000), waitFor(300));
@@ -48,7 +48,7 @@ final class OverdueClockTest {
   }
 
   @Test
-  void aMessageThatAReorgTookBackIsNotOverdue() {
+  void aMessageRemovedByAReorgIsNotOverdue() {
     clock.overdue(1, 0, 0);
     assertEquals(OptionalLong.empty(), clock.overdue(0, 0, 100_000));
   }

@@ -44,7 +44,7 @@ class PrunedStateTest {
   private static final RsmId REMOTE = OUT.destination();
 
   private final PrunedChain chain = new PrunedChain();
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> callbacks = new ArrayList<>();
   @TempDir private Path folder;
 
   PrunedStateTest() {
@@ -80,8 +80,9 @@ class PrunedStateTest {
   @Test
   void anEmptyStoreWaitsAndNamesTheRemedy() {
     stallFinality();
-    String said = assertThrows(IOException.class, this::start).getMessage();
-    assertTrue(said.contains("missing trie node") && said.contains("chain.rpc-urls"), said);
+    String message = assertThrows(IOException.class, this::start).getMessage();
+    assertTrue(
+        message.contains("missing trie node") && message.contains("chain.rpc-urls"), message);
   }
 
   @Test
@@ -101,10 +102,10 @@ class PrunedStateTest {
   void theNewestInboxIsFollowedAndNeverCountsAsFinal() {
     stallFinality();
     ChainFollower follower = follower(0);
-    follower.look(false);
+    follower.poll(false);
     chain.finalized = 1_100;
-    follower.look(false);
-    assertEquals(List.of("latest 1200", "epoch", "final 1100"), heard);
+    follower.poll(false);
+    assertEquals(List.of("latest 1200", "epoch", "final 1100"), callbacks);
   }
 
   @Test
@@ -112,10 +113,10 @@ class PrunedStateTest {
     chain.firstLogBlock = 872;
     ChainFollower follower = follower(10);
     for (int i = 0; i < 3; i++) {
-      heard.clear();
-      follower.look(false);
+      callbacks.clear();
+      follower.poll(false);
     }
-    assertFalse(heard.contains("unavailable"));
+    assertFalse(callbacks.contains("unavailable"));
     assertEquals(List.of(888L, 988L), chain.eventsFrom);
   }
 
@@ -124,10 +125,10 @@ class PrunedStateTest {
     chain.firstLogBlock = Long.MAX_VALUE;
     ChainFollower follower = follower(10);
     for (int i = 0; i < 5; i++) {
-      follower.look(false);
+      follower.poll(false);
     }
     chain.firstLogBlock = 0;
-    follower.look(false);
+    follower.poll(false);
     assertEquals(10, chain.eventsFrom.getFirst());
   }
 
@@ -153,22 +154,22 @@ class PrunedStateTest {
 
     @Override
     public void onInbox(InboxState latest, InboxState finalized) {
-      heard.add("final " + finalized.at().number());
+      callbacks.add("final " + finalized.at().number());
     }
 
     @Override
     public void onLatestInbox(InboxState latest, String reason) {
-      heard.add("latest " + latest.at().number());
+      callbacks.add("latest " + latest.at().number());
     }
 
     @Override
-    public void onInboxEpoch(BelievedTable believed) {
-      heard.add("epoch");
+    public void onInboxEpoch(BelievedTable trusted) {
+      callbacks.add("epoch");
     }
 
     @Override
     public void onUnavailable(String reason) {
-      heard.add("unavailable");
+      callbacks.add("unavailable");
     }
   }
 }

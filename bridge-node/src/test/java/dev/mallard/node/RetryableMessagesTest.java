@@ -38,7 +38,7 @@ class RetryableMessagesTest {
 
   private static Map<Long, Long> untaken(BridgeStore store) {
     try {
-      return store.messages().untaken(OUT);
+      return store.messages().untakenAnswers(OUT);
     } catch (StoreException e) {
       throw new AssertionError(e);
     }
@@ -46,21 +46,21 @@ class RetryableMessagesTest {
 
   @Test
   @Tag("CATCH-1")
-  void aNodeThatStartsAgainSeesThatAnAnswerIsTakenAtLast() throws Exception {
+  void aRestartedNodeSeesASuccessfulRetryOfAnAnswer() throws Exception {
     try (BridgeStore store = open()) {
-      RetryableMessages kept = new RetryableMessages(store.messages(), IN, 0);
-      kept.onTaken(6, 11);
-      assertFalse(kept.isAnyOpen(0), "nearly all are taken at once");
-      kept.onUntaken(7, 12, 0);
-      assertTrue(kept.isAnyOpen(DAY));
-      assertFalse(kept.isAnyOpen(DAY + 1), "not for ever: each new block is read for it");
+      RetryableMessages retryable = new RetryableMessages(store.messages(), IN, 0);
+      retryable.onAnswerHandled(6, 11);
+      assertFalse(retryable.isAnyOpen(0), "nearly all are taken at once");
+      retryable.onAnswerUnhandled(7, 12, 0);
+      assertTrue(retryable.isAnyOpen(DAY));
+      assertFalse(retryable.isAnyOpen(DAY + 1), "not for ever: each new block is read for it");
       Await.until("it is kept", () -> untaken(store).equals(Map.of(7L, 12L)));
     }
     try (BridgeStore store = open()) {
       RetryableMessages kept = new RetryableMessages(store.messages(), IN, 0);
-      kept.onTaken(7, 12);
+      kept.onAnswerHandled(7, 12);
       assertTrue(kept.isAnyOpen(0), "its block may still vanish");
-      kept.onRetriedFinally(12);
+      kept.onRetryFinalized(12);
       assertFalse(kept.isAnyOpen(0));
       Await.until("its end is kept", () -> untaken(store).isEmpty());
     }

@@ -91,7 +91,7 @@ class SourceStreamTest {
   private final StakeTable local = table(STREAM.source(), key);
   private final StakeTable remote = table(STREAM.destination(), remoteKey);
   private final EpochTables remotes = new EpochTables(remote);
-  private final Set<BridgeAddress> told = ConcurrentHashMap.newKeySet();
+  private final Set<BridgeAddress> recipients = ConcurrentHashMap.newKeySet();
   private final Queue<PeerMessage> sent = new ConcurrentLinkedQueue<>();
   private final ThreadWorkers workers = new ThreadWorkers("test", 1, 1024);
   private final Queue<PeerFault> faults = new ConcurrentLinkedQueue<>();
@@ -123,15 +123,15 @@ class SourceStreamTest {
   }
 
   /** A replica that runs on real threads. The tests use only its source side. */
-  private final class Running implements AutoCloseable {
+  private final class RunningReplica implements AutoCloseable {
     private final BridgeReplica replica;
     private final PeerRouter router = new PeerRouter(STREAM.source(), Set.of(STREAM.destination()));
 
-    Running(BridgeStore store) throws StoreException {
+    RunningReplica(BridgeStore store) throws StoreException {
       this(store, StreamMemory.unshared());
     }
 
-    Running(BridgeStore store, StreamMemory memory) throws StoreException {
+    RunningReplica(BridgeStore store, StreamMemory memory) throws StoreException {
       C3bParameters c3b =
           new C3bParameters(WINDOW, 1 << 20, WINDOW, 8, 20, 3_000, 1_000, 30_000, 100, 3_000, 8);
       this.replica =
@@ -206,7 +206,7 @@ class SourceStreamTest {
   private final class RecordingTransport implements PeerTransport {
     @Override
     public boolean send(ReplicaId to, PeerMessage message) {
-      told.add(to.key());
+      recipients.add(to.key());
       return sent.add(message);
     }
 
@@ -247,7 +247,7 @@ class SourceStreamTest {
     return new OutboxRead.Progress(read, new OutboxCursor(end, blocks, acc));
   }
 
-  private long crossed() {
+  private long bundlesSent() {
     return sent.stream().filter(m -> m instanceof PeerMessage.BundleMessage).count();
   }
 
@@ -258,15 +258,15 @@ class SourceStreamTest {
 
   @Test
   @Tag("SEND-2")
-  void aReadingOfManyWindowsWaitsForRoomAndHaltsNothing(@TempDir Path folder) throws Exception {
+  void aReadOfManyWindowsWaitsForCapacityWithoutHalting(@TempDir Path folder) throws Exception {
     int bundles = 5 * WINDOW;
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       source.replica.source().onOutbox(reading(bundles));
       for (long quacked = 0; quacked < bundles; quacked += WINDOW) {
-        long room = quacked + WINDOW;
-        Await.until("a window crosses: " + source.status(), () -> crossed() == room);
-        source.onAck(ack(room));
+        long windowEnd = quacked + WINDOW;
+        Await.until("a window crosses: " + source.status(), () -> bundlesSent() == windowEnd);
+        source.onAck(ack(windowEnd));
       }
       Await.until("all is quacked", () -> source.status().quacked() == bundles);
       assertEquals("", source.status().halted());
@@ -278,16 +278,15 @@ class SourceStreamTest {
   @Test
   @Tag("SEND-2")
   @Tag("G-4")
-  void readingPausesWhileBytesThatAreNotQuackedFillTheWindow(@TempDir Path folder)
-      throws Exception {
+  void readingPausesWhileUnquackedBytesFillTheWindow(@TempDir Path folder) throws Exception {
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       source.replica.source().onOutbox(reading(6, 200_000));
       Await.until("it pauses", () -> !source.replica.source().isReadWanted());
       Await.until("certified", () -> source.status().certified() == 6);
     }
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       Await.until("it pauses again", () -> !source.replica.source().isReadWanted());
       source.onAck(ack(6));
       Await.until("it goes on", () -> source.replica.source().isReadWanted());
@@ -301,30 +300,30 @@ class SourceStreamTest {
     SharedBytes.Account other = outgoing.open();
     other.add(98_000);
     try (BridgeStore store = open(folder);
-        Running source = new Running(store, new StreamMemory(outgoing, outgoing))) {
+        RunningReplica source = new RunningReplica(store, new StreamMemory(outgoing, outgoing))) {
       assertTrue(source.replica.source().isReadWanted());
       source.replica.source().onOutbox(reading(3, 2_000));
-      Await.until("crossed", () -> crossed() == 3);
+      Await.until("crossed", () -> bundlesSent() == 3);
       assertFalse(source.replica.source().isReadWanted());
 
       source.onAck(ack(3));
 
       Await.until("it goes on", () -> source.replica.source().isReadWanted());
-      assertTrue(other.hasRoom(3_000), "all was returned");
+      assertTrue(other.hasCapacity(3_000), "all was returned");
     }
   }
 
   @Test
   @Tag("EPOCH-3")
-  void whoValidatesThereNowAcknowledgesWhatWentToOthers(@TempDir Path folder) throws Exception {
+  void aNewRemoteValidatorSetCanAckBundlesSentToTheOldSet(@TempDir Path folder) throws Exception {
     BridgeKey next = key(3);
     Epoch second = Epoch.FIRST.next();
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       source.replica.source().onOutbox(reading(3));
-      Await.until("crossed", () -> crossed() == 3);
+      Await.until("crossed", () -> bundlesSent() == 3);
       var _ = remotes.add(new EpochStart(table(STREAM.destination(), second, next), 1));
-      Await.until("the newcomer hears of it", () -> told.contains(next.address()));
+      Await.until("the newcomer hears of it", () -> recipients.contains(next.address()));
       Await.until(
           "quacked",
           () -> {
@@ -338,14 +337,14 @@ class SourceStreamTest {
 
   @Test
   @Tag("CATCH-1")
-  void whatWasBuiltAndNotQuackedIsTakenUpAfterARestart(@TempDir Path folder) throws Exception {
+  void unquackedBundlesAreRecoveredAfterARestart(@TempDir Path folder) throws Exception {
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       source.replica.source().onOutbox(reading(3));
-      Await.until("crossed", () -> crossed() == 3);
+      Await.until("crossed", () -> bundlesSent() == 3);
     }
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       RecoveredSource recovered = source.replica.recovered();
       assertEquals(3, recovered.lastSequence());
       Await.until("certified again", () -> source.status().certified() == 3);
@@ -357,13 +356,13 @@ class SourceStreamTest {
   /** Covers a loop that ticks before it has restored the stored state. */
   @Test
   @Tag("SEND-2")
-  void moreThanAWindowOfRememberedCertificatesWaitsForRoom(@TempDir Path folder) throws Exception {
+  void recoveredCertificatesBeyondTheWindowWaitForCapacity(@TempDir Path folder) throws Exception {
     int bundles = 3 * WINDOW;
     try (BridgeStore store = open(folder)) {
-      store.commit(remembered(bundles)).get();
+      store.commit(certifiedBundleWrites(bundles)).get();
     }
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       Await.until("a window: " + source.status(), () -> source.status().certified() >= WINDOW);
       source.onAck(ack(2 * WINDOW));
       Await.until("the rest: " + source.status(), () -> source.status().certified() == bundles);
@@ -371,19 +370,19 @@ class SourceStreamTest {
     }
   }
 
-  private List<StoreWrite> remembered(int bundles) {
+  private List<StoreWrite> certifiedBundleWrites(int bundles) {
     AttestationDigest digests = new AttestationDigest(STREAM.destination(), INBOX);
     List<StoreWrite> writes = new ArrayList<>();
     for (BuiltBundle bundle :
         Blocks.builder(BundleLimits.V1).build(0, Hash32.ZERO, reading(bundles).blocks())) {
-      Attestation said = Attestations.of(bundle.header());
+      Attestation attestation = Attestations.of(bundle.header());
       writes.add(new StoreWrite.Outbound(bundle.header(), bundle.body()));
-      writes.add(new StoreWrite.HighWater(said));
+      writes.add(new StoreWrite.HighWater(attestation));
       BitSet self = new BitSet();
       self.set(0);
       writes.add(
           new StoreWrite.OutboundCertified(
-              new Certificate(said, self, List.of(key.sign(digests.of(said))))));
+              new Certificate(attestation, self, List.of(key.sign(digests.of(attestation))))));
     }
     writes.add(new StoreWrite.Cursor(STREAM, reading(bundles).next(), bundles));
     return writes;
@@ -392,18 +391,18 @@ class SourceStreamTest {
   /** A replica does not resend recovered bundles on its own initiative. */
   @Test
   @Tag("CATCH-1")
-  void whatMayHaveCrossedBeforeARestartIsNotSentAgain(@TempDir Path folder) throws Exception {
+  void bundlesFromBeforeARestartAreNotSentAgain(@TempDir Path folder) throws Exception {
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       source.replica.source().onOutbox(reading(3));
-      Await.until("crossed", () -> crossed() == 3);
+      Await.until("crossed", () -> bundlesSent() == 3);
     }
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       Await.until("certified again", () -> source.status().certified() == 3);
       source.replica.source().onOutbox(readingAfter(3));
-      Await.until("the new one crosses", () -> crossed() > 3);
-      assertEquals(4, crossed());
+      Await.until("the new one crosses", () -> bundlesSent() > 3);
+      assertEquals(4, bundlesSent());
     }
   }
 
@@ -418,19 +417,19 @@ class SourceStreamTest {
 
   @Test
   @Tag("GC-1")
-  void aQuackFrontierAheadOfWhatWasReadIsRememberedAndWhatLiesBehindItIsNotSent(
-      @TempDir Path folder) throws Exception {
+  void aQuackFrontierAheadOfTheCursorIsPersistedAndQuackedBundlesAreNotSent(@TempDir Path folder)
+      throws Exception {
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       source.onAck(ack(5));
       Await.until("quacked", () -> source.status().quacked() == 5);
     }
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       RecoveredSource recovered = source.replica.recovered();
       assertEquals(5, recovered.quacked());
       source.replica.source().onOutbox(reading(7));
-      Await.until("two more cross", () -> crossed() == 2);
+      Await.until("two more cross", () -> bundlesSent() == 2);
       assertEquals("", source.status().halted());
       Await.until("top", () -> source.status().certified() == 7);
     }
@@ -438,9 +437,9 @@ class SourceStreamTest {
 
   @Test
   @Tag("ACK-1")
-  void aForgedAckIsCountedAndItsConnectionGoesOn(@TempDir Path folder) throws Exception {
+  void aForgedAckCountsAsAFaultAndDoesNotBlockItsConnection(@TempDir Path folder) throws Exception {
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       SignedAck forged = new SignedAck(STREAM, Epoch.FIRST, 6, ack(5).signature());
       source.onAck(forged);
       Await.until("done", () -> done.get() == 1);
@@ -450,9 +449,9 @@ class SourceStreamTest {
   }
 
   @Test
-  void aHaltedStreamHoldsNoConnectionUp(@TempDir Path folder) throws Exception {
+  void aHaltedStreamBlocksNoConnection(@TempDir Path folder) throws Exception {
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       source
           .replica
           .source()
@@ -468,7 +467,7 @@ class SourceStreamTest {
   @Tag("QUACK-3")
   void aSharedQuackCountsOnlyWithTheDestinationsSignatures(@TempDir Path folder) throws Exception {
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       source.onQuack(5, ack(key, Epoch.FIRST, 5));
       source.onQuack(5, ack(4));
       assertEquals(List.of(PeerFault.BAD_SIGNATURE, PeerFault.BAD_SIGNATURE), List.copyOf(faults));
@@ -482,9 +481,9 @@ class SourceStreamTest {
   @Test
   @Tag("QUACK-3")
   @Tag("EPOCH-9")
-  void acksThatWereTakenBackCannotBeReplayed(@TempDir Path folder) throws Exception {
+  void withdrawnAcksCannotBeReplayed(@TempDir Path folder) throws Exception {
     try (BridgeStore store = open(folder);
-        Running source = new Running(store)) {
+        RunningReplica source = new RunningReplica(store)) {
       source.replica.source().onAcksWithdrawn();
       source.onQuack(5, ack(5));
       source.onAck(ack(2));

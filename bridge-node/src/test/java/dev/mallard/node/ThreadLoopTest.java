@@ -23,7 +23,7 @@ class ThreadLoopTest {
   private final ThreadLoop loop =
       new ThreadLoop("loop-under-test", new LoopLimits(3, 1, 3_600_000));
 
-  private final class Counted implements StreamLoop.Driven {
+  private final class CountingHandler implements StreamLoop.Handler {
     @Override
     public void onTick(long nowMillis) {
       ticks.incrementAndGet();
@@ -44,7 +44,7 @@ class ThreadLoopTest {
   @Test
   void anIdleLoopStopsTickingUntilWorkComes() {
     idle.set(true);
-    loop.start(new Counted());
+    loop.start(new CountingHandler());
     Await.until("the first tick", () -> ticks.get() == 1);
     loop.post(() -> {
       steps.incrementAndGet();
@@ -66,13 +66,13 @@ class ThreadLoopTest {
     }
     assertFalse(loop.offer(steps::incrementAndGet, done::incrementAndGet));
     assertEquals(0, done.get());
-    loop.start(new Counted());
+    loop.start(new CountingHandler());
     Await.until("three steps done", () -> steps.get() == 3 && done.get() == 3);
     assertTrue(loop.offer(steps::incrementAndGet, done::incrementAndGet));
   }
 
   @Test
-  void aStepThatFailsHaltsOnceAndLetsGoOfEverythingThatWaits() {
+  void aFailingStepHaltsOnceAndReleasesAllQueuedSteps() {
     assertTrue(
         loop.offer(
             () -> {
@@ -81,7 +81,7 @@ class ThreadLoopTest {
             done::incrementAndGet));
     assertTrue(loop.offer(steps::incrementAndGet, done::incrementAndGet));
     assertTrue(loop.offer(steps::incrementAndGet, done::incrementAndGet));
-    loop.start(new Counted());
+    loop.start(new CountingHandler());
     Await.until("halted", () -> halts.get() == 1);
     Await.until("nobody waits", () -> done.get() == 3);
     assertEquals(0, steps.get());
@@ -93,14 +93,14 @@ class ThreadLoopTest {
   @Test
   void aHaltInTheVeryFirstStepIsFollowedByNoTick() {
     loop.post(() -> loop.halt(new IllegalStateException("sick at once, says the test")));
-    loop.start(new Counted());
+    loop.start(new CountingHandler());
     Await.until("told", () -> halts.get() == 1);
     assertEquals(0, ticks.get());
   }
 
   @Test
-  void aHaltFromAnotherThreadEndsTicksAndIsToldOnTheLoop() {
-    loop.start(new Counted());
+  void aHaltFromAnotherThreadEndsTicksAndIsReportedOnTheLoop() {
+    loop.start(new CountingHandler());
     Await.until("it ticks", () -> ticks.get() > 2);
     loop.halt(new IllegalStateException("the disk is sick, says the test"));
     loop.halt(new IllegalStateException("said twice"));
@@ -114,10 +114,10 @@ class ThreadLoopTest {
   }
 
   @Test
-  void closingLetsGoOfWhatWaitsAndALateFailureIsNoHalt() throws InterruptedException {
+  void closingReleasesQueuedStepsAndIgnoresALaterHalt() throws InterruptedException {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch never = new CountDownLatch(1);
-    loop.start(new Counted());
+    loop.start(new CountingHandler());
     loop.post(() -> {
       begun.countDown();
       try {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ThreadWorkersTest {
   @Test
-  void workThatMeetsABugIsReportedAndTheNextIsDone() {
+  void aTaskThatThrowsIsReportedAndTheNextTaskRuns() {
     AtomicInteger failed = new AtomicInteger();
     AtomicInteger worked = new AtomicInteger();
     try (ThreadWorkers workers = new ThreadWorkers("test", 1, 8)) {

@@ -61,7 +61,7 @@ class UnfinalFollowerTest {
         IntStream.range(0, messages).mapToObj(i -> Blocks.hash(i)).toList());
   }
 
-  private void look(long latest, int fork, int parentFork) {
+  private void poll(long latest, int fork, int parentFork) {
     BlockHead head =
         new BlockHead(block(latest, fork), block(latest - 1, parentFork).hash(), latest);
     BlockHead finalized = new BlockHead(block(FINAL, 0), block(FINAL - 1, 0).hash(), FINAL);
@@ -81,37 +81,37 @@ class UnfinalFollowerTest {
   }
 
   @Test
-  void eachNewBlockIsReadOnceAndAReorganisationTakesBackWhatVanished() {
+  void eachNewBlockIsReadOnceAndAReorgRemovesOrphanedMessages() {
     chain.unfinal = List.of(sent(101, 0, 1), sent(102, 0, 1));
-    look(102, 0, 0);
+    poll(102, 0, 0);
     chain.unfinal = List.of(sent(103, 0, 1));
-    look(103, 0, 0);
-    look(103, 0, 0);
+    poll(103, 0, 0);
+    poll(103, 0, 0);
     assertEquals(List.of(93L, 103L), chain.unfinalFrom, "only the new block");
     assertEquals(List.of(101L, 102L, 103L), shown());
 
     chain.unfinal = List.of(sent(101, 0, 1), sent(104, 1, 1));
-    look(104, 1, 1);
+    poll(104, 1, 1);
     assertEquals(93, chain.unfinalFrom.getLast(), "all are read anew");
     assertEquals(List.of(101L, 104L), shown());
   }
 
   @Test
-  void aChainThatIsAwayIsReadAnewWhenItIsBack() {
+  void allUnfinalizedBlocksAreRereadAfterAnOutage() {
     chain.unfinal = List.of(sent(101, 0, 1));
-    look(101, 0, 0);
-    chain.isAway = true;
-    look(102, 0, 0);
-    chain.isAway = false;
+    poll(101, 0, 0);
+    chain.isUnreachable = true;
+    poll(102, 0, 0);
+    chain.isUnreachable = false;
     assertEquals(List.of(101L), shown());
     chain.unfinal = List.of(sent(101, 0, 1), sent(102, 0, 1));
-    look(103, 0, 0);
+    poll(103, 0, 0);
     assertEquals(93, chain.unfinalFrom.getLast());
     assertEquals(List.of(101L, 102L), shown());
   }
 
   @Test
-  void whereBlocksAreFinalAtOnceNothingIsAsked() {
+  void nothingIsRequestedOnAChainWithInstantFinality() {
     BlockHead only = new BlockHead(block(FINAL, 0), block(FINAL - 1, 0).hash(), 1);
     follower.read(new ChainHeads(only, only));
     assertTrue(chain.unfinalFrom.isEmpty());
@@ -119,9 +119,9 @@ class UnfinalFollowerTest {
 
   @Test
   @Tag("G-4")
-  void onlyTheNewestAreKept() {
+  void onlyTheNewestMessagesAreKept() {
     chain.unfinal = List.of(sent(101, 0, 1), sent(110, 0, 1_000), sent(1_200, 0, 24));
-    look(102, 0, 0);
+    poll(102, 0, 0);
     assertFalse(isShown(101));
     assertTrue(isShown(110));
     assertTrue(isShown(1_223));

@@ -21,13 +21,13 @@ final class BroadcastsTest {
   private static final ReplicaId SLOW = Tables.bft(2, 1, 1, 1).replica(1);
   private static final ReplicaId QUICK = Tables.bft(2, 1, 1, 1).replica(2);
 
-  private final List<Long> shownToSlow = new ArrayList<>();
-  private final List<Long> shownToQuick = new ArrayList<>();
-  private int room = 2;
-  private boolean isSlowThere = true;
+  private final List<Long> sentToSlow = new ArrayList<>();
+  private final List<Long> sentToQuick = new ArrayList<>();
+  private int capacity = 2;
+  private boolean isSlowConnected = true;
 
-  private final HandLoop loop = new HandLoop();
-  private final HandWorkers workers = new HandWorkers();
+  private final ManualLoop loop = new ManualLoop();
+  private final ManualWorkers workers = new ManualWorkers();
   private final FakeJournal journal = new FakeJournal();
   private final Broadcasts broadcasts =
       new Broadcasts(
@@ -37,26 +37,26 @@ final class BroadcastsTest {
             public boolean send(ReplicaId to, PeerMessage message) {
               long sequence = ((PeerMessage.BundleMessage) message).bundle().header().sequence();
               if (to.equals(QUICK)) {
-                return shownToQuick.add(sequence);
+                return sentToQuick.add(sequence);
               }
-              return isSlowThere && room-- > 0 && shownToSlow.add(sequence);
+              return isSlowConnected && capacity-- > 0 && sentToSlow.add(sequence);
             }
 
             @Override
             public boolean isConnected(ReplicaId peer) {
-              return isSlowThere || !peer.equals(SLOW);
+              return isSlowConnected || !peer.equals(SLOW);
             }
           },
           journal,
           workers,
           loop);
 
-  private void showFive() {
+  private void broadcastFive() {
     FakeStream stream = new FakeStream(5);
     for (long k = 1; k <= stream.count(); k++) {
       CertifiedBundle bundle = stream.get(k);
       journal.inbound.put(bundle.sequence(), bundle);
-      broadcasts.show(bundle, List.of(SLOW, QUICK));
+      broadcasts.send(bundle, List.of(SLOW, QUICK));
     }
   }
 
@@ -64,49 +64,49 @@ final class BroadcastsTest {
     broadcasts.onTick(executed);
     // This tick must start no second task while the first is in flight.
     broadcasts.onTick(executed);
-    workers.work();
-    loop.turn();
+    workers.runPending();
+    loop.runPending();
   }
 
   @Test
-  void whatFindsNoRoomIsShownLaterInOrderAndOnce() {
-    showFive();
-    assertEquals(List.of(1L, 2L, 3L, 4L, 5L), shownToQuick);
-    assertEquals(List.of(1L, 2L), shownToSlow);
+  void bundlesRefusedByAFullQueueAreSentLaterInOrderAndOnce() {
+    broadcastFive();
+    assertEquals(List.of(1L, 2L, 3L, 4L, 5L), sentToQuick);
+    assertEquals(List.of(1L, 2L), sentToSlow);
     tick(0);
     assertFalse(broadcasts.isDone());
-    room = 2;
+    capacity = 2;
     tick(0);
-    assertEquals(List.of(1L, 2L, 3L, 4L), shownToSlow);
-    room = 2;
+    assertEquals(List.of(1L, 2L, 3L, 4L), sentToSlow);
+    capacity = 2;
     tick(0);
     tick(0);
-    assertEquals(List.of(1L, 2L, 3L, 4L, 5L), shownToSlow);
+    assertEquals(List.of(1L, 2L, 3L, 4L, 5L), sentToSlow);
     assertTrue(broadcasts.isDone());
     assertEquals(0, workers.waiting());
   }
 
   @Test
-  void whoTakesNothingIsTriedSeldom() {
-    showFive();
-    int roomBefore = room;
+  void aPeerThatAcceptsNothingIsRetriedWithBackoff() {
+    broadcastFive();
+    int capacityBefore = capacity;
     for (int i = 0; i < 500; i++) {
       tick(0);
     }
-    int tries = roomBefore - room;
+    int tries = capacityBefore - capacity;
     assertTrue(tries > 5 && tries < 30, () -> "tries: " + tries);
   }
 
   @Test
-  void nothingIsKeptForWhoIsGoneOrNeedsItNoMore() {
-    showFive();
+  void theBacklogDropsExecutedBundlesAndDisconnectedPeers() {
+    broadcastFive();
     tick(4);
-    room = 9;
+    capacity = 9;
     tick(4);
-    assertEquals(List.of(1L, 2L, 5L), shownToSlow);
-    room = 0;
-    showFive();
-    isSlowThere = false;
+    assertEquals(List.of(1L, 2L, 5L), sentToSlow);
+    capacity = 0;
+    broadcastFive();
+    isSlowConnected = false;
     tick(0);
     assertTrue(broadcasts.isDone());
   }

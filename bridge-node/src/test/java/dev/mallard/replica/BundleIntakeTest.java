@@ -51,11 +51,11 @@ class BundleIntakeTest {
   @Tag("CERT-1")
   void everyBundleIsCommittedWithItsHighWaterMarkAndTheCursorWithTheLastOnly() {
     int blocks = (int) (3 * BundleIntake.COMMIT_BYTES_MAX / 60_000);
-    intake.onHandedOver();
+    intake.onReadQueued();
     BundleIntake.Built built = intake.build(reading(blocks, 60_000));
     assertTrue(built.commits().size() > 1, "more than one commit takes");
     List<BuiltBundle> committed = new ArrayList<>();
-    for (BundleIntake.Durable commit : built.commits()) {
+    for (BundleIntake.Commit commit : built.commits()) {
       long bytes = commit.bundles().stream().mapToLong(b -> b.body().sizeBytes()).sum();
       assertTrue(bytes <= BundleIntake.COMMIT_BYTES_MAX, "bytes " + bytes);
       boolean isLast = commit.equals(built.commits().getLast());
@@ -73,13 +73,13 @@ class BundleIntakeTest {
 
   @Test
   @Tag("OUT-3")
-  void whoPassesOverExecutedEntriesBuildsTheSameBundlesBehindThem() {
+  void skippingExecutedEntriesYieldsTheSameLaterBundles() {
     OutboxRead.Progress all = reading(5, 10);
-    intake.onHandedOver();
+    intake.onReadQueued();
     assertEquals(
         List.of(),
         intake.build(new OutboxRead.Progress(List.of(), reading(3, 10).next(), 3)).bundles());
-    intake.onHandedOver();
+    intake.onReadQueued();
     assertEquals(
         Blocks.builder(BundleLimits.V1).build(0, Hash32.ZERO, all.blocks()).subList(3, 5),
         intake.build(new OutboxRead.Progress(all.blocks().subList(3, 5), all.next())).bundles());
@@ -148,7 +148,7 @@ class BundleIntakeTest {
   private static List<BuiltBundle> built(List<OutboxRead.Progress> readings, BundleIntake intake) {
     List<BuiltBundle> bundles = new ArrayList<>();
     for (OutboxRead.Progress reading : readings) {
-      intake.onHandedOver();
+      intake.onReadQueued();
       bundles.addAll(intake.build(reading).bundles());
     }
     return bundles;
@@ -163,10 +163,10 @@ class BundleIntakeTest {
     List<BuiltBundle> bundles = new ArrayList<>();
     Optional<StoreWrite.Cursor> durable = Optional.empty();
     for (OutboxRead.Progress reading : readings.subList(0, crash)) {
-      first.onHandedOver();
+      first.onReadQueued();
       BundleIntake.Built built = first.build(reading);
       bundles.addAll(built.bundles());
-      for (BundleIntake.Durable commit : built.commits()) {
+      for (BundleIntake.Commit commit : built.commits()) {
         for (StoreWrite write : commit.writes()) {
           durable = write instanceof StoreWrite.Cursor cursor ? Optional.of(cursor) : durable;
         }
@@ -199,21 +199,21 @@ class BundleIntakeTest {
 
   @Test
   @Tag("SEND-2")
-  void readingPausesWhenBundlesThatAreNotQuackedFillTheWindow() {
-    assertTrue(intake.hasRoom(0));
-    intake.onHandedOver();
+  void readingPausesWhenUnquackedBundlesFillTheWindow() {
+    assertTrue(intake.hasCapacity(0));
+    intake.onReadQueued();
     intake.build(reading(8, 10));
-    assertFalse(intake.hasRoom(0));
-    assertTrue(intake.hasRoom(1));
-    assertTrue(intake.hasRoom(20), "others may have quacked what is not built here yet");
+    assertFalse(intake.hasCapacity(0));
+    assertTrue(intake.hasCapacity(1));
+    assertTrue(intake.hasCapacity(20), "others may have quacked what is not built here yet");
   }
 
   @Test
   void aFollowerThatIsFasterThanTheLoopPauses() {
     for (int i = 0; i < 4; i++) {
-      assertTrue(intake.hasRoom(0));
-      intake.onHandedOver();
+      assertTrue(intake.hasCapacity(0));
+      intake.onReadQueued();
     }
-    assertFalse(intake.hasRoom(0));
+    assertFalse(intake.hasCapacity(0));
   }
 }

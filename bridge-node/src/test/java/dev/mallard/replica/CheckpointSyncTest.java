@@ -66,13 +66,13 @@ class CheckpointSyncTest {
   @TempDir private Path folder;
   private BridgeStore store;
   private List<BuiltBundle> bundles;
-  private HandReplica node;
+  private ManualReplica node;
   private CheckpointSync sync;
   private ChainFollower follower;
 
   @BeforeEach
   void start() throws Exception {
-    StakeTable second = successor.in(Epoch.FIRST.next());
+    StakeTable second = successor.inEpoch(Epoch.FIRST.next());
     chain.tables.addAll(List.of(locals.table(), second));
     chain.blocks.add(Blocks.block(100, List.of(entry(1))));
     chain.blocks.add(Blocks.block(200, List.of(entry(2))));
@@ -97,7 +97,7 @@ class CheckpointSyncTest {
   }
 
   private void restart() throws StoreException {
-    node = new HandReplica(locals.table(), remotes, store);
+    node = new ManualReplica(locals.table(), remotes, store);
     sync = new CheckpointSync(node.replica, chain, chain);
     follower = new ChainFollower(chain, 1, new ChainListener() {});
     follower.add(new LinkFollower(chain, OUT, node.replica.recovered().cursor(), 0, node, sync));
@@ -109,8 +109,8 @@ class CheckpointSyncTest {
 
   private void poll(int times) {
     for (int i = 0; i < times; i++) {
-      node.passSecond();
-      follower.look(false);
+      node.advanceSecond();
+      follower.poll(false);
       node.settle();
     }
   }
@@ -144,10 +144,10 @@ class CheckpointSyncTest {
   /**
    * Returns a validly certified bundle with a number, epoch or entry that the chain does not have.
    */
-  private OfferedBundle invented(long sequence, long epoch, OutboxEntry fifth) {
+  private OfferedBundle forgedBundle(long sequence, long epoch, OutboxEntry fifth) {
     return certified(
         Blocks.builder(BundleLimits.V1)
-            .in(new Epoch(epoch))
+            .withEpoch(new Epoch(epoch))
             .build(
                 sequence - 1,
                 bundles.get(2).header().accAfter(),
@@ -179,8 +179,8 @@ class CheckpointSyncTest {
     assertNull(node.haltCause());
   }
 
-  private void assertRefused(String why) throws StoreException {
-    assertTrue(sync.problem().orElseThrow().contains(why), sync.problem()::toString);
+  private void assertRefused(String reason) throws StoreException {
+    assertTrue(sync.problem().orElseThrow().contains(reason), sync.problem()::toString);
     assertEquals(Optional.empty(), store.loadSource(OUT).highWater());
     assertEquals(Optional.empty(), store.loadSource(OUT).cursor());
   }
@@ -188,7 +188,7 @@ class CheckpointSyncTest {
   @Test
   void theOtherChainsReplicaServesTheCheckpointEvenWithoutRetention() throws Exception {
     try (BridgeStore remoteStore = open(OUT.destination())) {
-      HandReplica remote = new HandReplica(remotes, locals.table(), remoteStore);
+      ManualReplica remote = new ManualReplica(remotes, locals.table(), remoteStore);
       for (int k = 1; k <= 4; k++) {
         remote.receive(locals.replica(0), new PeerMessage.BundleMessage(genuine(k), k, k - 1));
       }
@@ -233,7 +233,7 @@ class CheckpointSyncTest {
   @Test
   void aReplacedSetsCheckpointNeedsACorrectDestinationNode() throws Exception {
     stallAt(3);
-    offer(invented(3, 1, entry(5)), 0);
+    offer(forgedBundle(3, 1, entry(5)), 0);
     offer(genuine(3), 1);
     assertRefused("too little stake");
     offer(genuine(3), 2);
@@ -257,7 +257,7 @@ class CheckpointSyncTest {
             real.proof().attestation(), real.proof().signers(), genuine(5).proof().signatures());
     offer(new OfferedBundle(real.header(), real.body(), forged), 0);
     offer(new OfferedBundle(real.header(), genuine(5).body(), real.proof()), 1);
-    offer(invented(4, 3, entry(5)), 2);
+    offer(forgedBundle(4, 3, entry(5)), 2);
     assertRefused("is not finalized");
     assertEquals(List.of(PeerFault.BAD_CERTIFICATE, PeerFault.BROKEN_HASH_CHAIN), node.faults);
     offer(real, 3);
@@ -275,14 +275,14 @@ class CheckpointSyncTest {
   @Test
   void aCertifiedAccumulatorThatTheChainLacksIsRefused() throws Exception {
     stallAt(4);
-    offer(invented(4, 2, Blocks.entry(5, 9, 50_000)), 0, 1);
+    offer(forgedBundle(4, 2, Blocks.entry(5, 9, 50_000)), 0, 1);
     assertRefused("another accumulator");
   }
 
   @Test
   void aSlashableBundleNumberIsRefusedEvenIfBothChainsAgree() throws Exception {
     stallAt(6);
-    offer(invented(6, 2, entry(5)), 0, 1);
+    offer(forgedBundle(6, 2, entry(5)), 0, 1);
     assertRefused("more bundles than entries");
   }
 
@@ -340,7 +340,7 @@ class CheckpointSyncTest {
     Attestation signed = Attestations.of(bundles.getLast().header());
     store.commit(List.of(new StoreWrite.HighWater(signed))).get();
     stallAt(5);
-    offer(invented(5, 2, entry(5)), 0);
+    offer(forgedBundle(5, 2, entry(5)), 0);
     assertInstanceOf(ConflictingWriteException.class, node.haltCause());
     assertEquals(Optional.of(signed), store.loadSource(OUT).highWater());
     assertEquals(List.of(), node.sent(PeerMessage.BundleMessage.class));

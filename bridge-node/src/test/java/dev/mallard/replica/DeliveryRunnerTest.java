@@ -46,16 +46,16 @@ class DeliveryRunnerTest {
   private static final int BUNDLES = 3;
   private static final int T = 5;
 
-  private final HandLoop loop = new HandLoop();
-  private final HandWorkers workers = new HandWorkers();
+  private final ManualLoop loop = new ManualLoop();
+  private final ManualWorkers workers = new ManualWorkers();
   private final FakeJournal journal = new FakeJournal();
-  private final Script chain = new Script();
+  private final ScriptedSubmitter chain = new ScriptedSubmitter();
   private final DeliveryLimits limits = new DeliveryLimits(256, 64, T);
   private final Validators sources = Validators.ofSource(Blocks.STREAM, 10);
   private final EpochTables tables = new EpochTables(sources.table());
-  private final List<PeerMessage> asked = new ArrayList<>();
-  private final Renewal renewal =
-      new Renewal(
+  private final List<PeerMessage> requests = new ArrayList<>();
+  private final CertificateRenewal renewal =
+      new CertificateRenewal(
           Blocks.STREAM,
           tables,
           sources.digests(),
@@ -64,18 +64,18 @@ class DeliveryRunnerTest {
           workers,
           loop);
   private final DeliveryRunner runner = runner();
-  private Epoch believed = Epoch.FIRST;
+  private Epoch trustedEpoch = Epoch.FIRST;
   private long block = 100;
 
   /**
    * A submitter with scripted responses. By default it accepts every submission and reports it as
    * pending.
    */
-  private static final class Script implements DeliverySubmitter {
+  private static final class ScriptedSubmitter implements DeliverySubmitter {
     private final List<Long> submitted = new ArrayList<>();
     private Epoch certifiedIn = Epoch.FIRST;
     private Answer<Submission> onSubmit = () -> new Submission.Sent(Blocks.hash(1), 1);
-    private Answer<SubmissionStatus> onCheck = Script::pending;
+    private Answer<SubmissionStatus> onCheck = ScriptedSubmitter::pending;
 
     private static SubmissionStatus pending() {
       return new SubmissionStatus.Pending(new Submission.Sent(Blocks.hash(2), 1));
@@ -102,7 +102,7 @@ class DeliveryRunnerTest {
     return new PeerTransport() {
       @Override
       public boolean send(ReplicaId to, PeerMessage message) {
-        return asked.add(message);
+        return requests.add(message);
       }
 
       @Override
@@ -137,25 +137,25 @@ class DeliveryRunnerTest {
    */
   private void block(long executed) {
     block++;
-    show(executed);
+    reportInbox(executed);
     settle();
   }
 
-  private void show(long executed) {
+  private void reportInbox(long executed) {
     BlockRef at = new BlockRef(block, Blocks.hash(block));
-    runner.onInbox(new InboxState(at, executed, executed, believed, Blocks.hash(9)));
+    runner.onInbox(new InboxState(at, executed, executed, trustedEpoch, Blocks.hash(9)));
   }
 
   private void settle() {
     while (workers.waiting() > 0 || loop.waiting() > 0) {
-      workers.work();
-      loop.turn();
+      workers.runPending();
+      loop.runPending();
     }
     assertNull(loop.haltCause);
   }
 
   private void hold() {
-    show(0);
+    reportInbox(0);
     runner.onHeld(BUNDLES);
     settle();
   }
@@ -167,7 +167,7 @@ class DeliveryRunnerTest {
 
   @Test
   @Tag("DLV-2")
-  void oneTransactionCarriesAllThatIsHeldAndIsNotRepeatedWhileItIsWatched() {
+  void oneTransactionCarriesAllHeldBundlesAndIsNotRepeatedWhilePending() {
     hold();
     for (int i = 0; i < 4 * T; i++) {
       block(0);
@@ -178,7 +178,7 @@ class DeliveryRunnerTest {
 
   @Test
   @Tag("DLV-2")
-  void whatIsMinedAndSeenIsFollowedByTheNextAtOnce() {
+  void aMinedDeliveryIsFollowedByTheNextAtOnce() {
     journal.inbound.keySet().removeIf(sequence -> sequence > 1);
     hold();
     Validators sources = Validators.ofSource(Blocks.STREAM, 10);
@@ -188,7 +188,7 @@ class DeliveryRunnerTest {
     chain.onCheck = () -> mined(true);
     block(1);
     assertEquals(List.of(1L, 2L), chain.submitted);
-    assertEquals("", runner.trouble());
+    assertEquals("", runner.lastError());
   }
 
   /**
@@ -197,7 +197,7 @@ class DeliveryRunnerTest {
    */
   @Test
   @Tag("DLV-2")
-  void howeverASubmissionFailsItIsTriedAgainAndNamed() {
+  void everyKindOfSubmissionFailureIsReportedAndRetried() {
     List<Answer<Submission>> failures =
         List.of(
             () -> {
@@ -214,7 +214,7 @@ class DeliveryRunnerTest {
       DeliveryRunnerTest fresh = new DeliveryRunnerTest();
       fresh.chain.onSubmit = failure;
       fresh.hold();
-      assertTrue(!fresh.runner.trouble().isEmpty());
+      assertTrue(!fresh.runner.lastError().isEmpty());
       assertEquals(1, fresh.chain.submitted.size());
       fresh.block(0);
       assertEquals(1, fresh.chain.submitted.size(), "not at once");
@@ -225,7 +225,7 @@ class DeliveryRunnerTest {
 
   @Test
   @Tag("DLV-2")
-  void whatTheAccountCannotPayAtOnceIsSentInSmallerParts() {
+  void anUnaffordableDeliveryIsSentInSmallerParts() {
     chain.onSubmit =
         () ->
             chain.submitted.size() == 1
@@ -233,21 +233,21 @@ class DeliveryRunnerTest {
                 : new Submission.Sent(Blocks.hash(1), 1);
     hold();
     assertEquals(List.of(3L, 1L, 3L), chain.submitted);
-    assertEquals("", runner.trouble());
+    assertEquals("", runner.lastError());
   }
 
   @Test
   @Tag("DLV-2")
-  void aStoreThatCannotBeReadAndWorkersThatAreBusyAreWaitedFor() {
-    workers.room = 0;
+  void anUnreadableStoreAndBusyWorkersOnlyDelayADelivery() {
+    workers.capacity = 0;
     hold();
-    assertEquals("the workers are busy", runner.trouble());
-    workers.room = 1;
-    journal.isSick = true;
+    assertEquals("the workers are busy", runner.lastError());
+    workers.capacity = 1;
+    journal.isFailing = true;
     block(0);
     block(0);
-    assertTrue(runner.trouble().contains("store"), runner.trouble());
-    journal.isSick = false;
+    assertTrue(runner.lastError().contains("store"), runner.lastError());
+    journal.isFailing = false;
     for (int i = 0; i < 4; i++) {
       block(0);
     }
@@ -256,12 +256,12 @@ class DeliveryRunnerTest {
 
   @Test
   @Tag("DLV-2")
-  void whatSomebodyElseHasDeliveredIsNoTroubleAnyMore() {
+  void aDeliveryByAnotherReplicaClearsTheError() {
     chain.onSubmit = () -> new Submission.CannotPay("no funds");
     hold();
-    assertEquals("no funds", runner.trouble());
+    assertEquals("no funds", runner.lastError());
     block(1);
-    assertEquals("", runner.trouble());
+    assertEquals("", runner.lastError());
   }
 
   @Test
@@ -272,32 +272,32 @@ class DeliveryRunnerTest {
     block(0);
     block(BUNDLES);
     assertEquals(List.of(), chain.submitted);
-    assertEquals("", runner.trouble());
+    assertEquals("", runner.lastError());
     assertEquals(Optional.empty(), runner.turn());
   }
 
   @Test
   @Tag("DLV-2")
-  void anRpcThatNeverTakesATransactionIsNamedUntilOneDoes() {
+  void anRpcThatRejectsAllTransactionsIsReportedUntilOneIsAccepted() {
     chain.onSubmit =
         () -> {
           throw new ChainUnavailableException("method not allowed");
         };
     hold();
-    assertEquals("", runner.unable(), "once may be bad luck");
+    assertEquals("", runner.persistentError(), "once may be bad luck");
     for (int i = 0; i < 8 * T; i++) {
       block(0);
     }
-    assertEquals("method not allowed", runner.unable());
+    assertEquals("method not allowed", runner.persistentError());
     chain.onSubmit = () -> new Submission.Sent(Blocks.hash(1), 1);
     for (int i = 0; i < 40; i++) {
       block(0);
     }
-    assertEquals("", runner.unable());
+    assertEquals("", runner.persistentError());
   }
 
   @Test
-  void howeverOftenDeliveriesFailTheLogSaysItOnceAndWhenTheyGoOn() {
+  void repeatedFailuresAndTheirRecoveryAreEachLoggedOnce() {
     try (LogLines log = new LogLines(DeliveryRunner.class)) {
       chain.onSubmit = () -> new Submission.CannotPay("no funds");
       hold();
@@ -319,7 +319,7 @@ class DeliveryRunnerTest {
 
   @Test
   @Tag("DLV-2")
-  void anRpcThatIsAwayDuringACheckOnlyDelaysIt() {
+  void anUnreachableRpcOnlyDelaysACheck() {
     hold();
     chain.onCheck =
         () -> {
@@ -332,7 +332,7 @@ class DeliveryRunnerTest {
     block(BUNDLES);
     assertEquals(List.of(3L), chain.submitted);
     assertEquals(0, runner.failed());
-    assertEquals("", runner.trouble());
+    assertEquals("", runner.lastError());
   }
 
   /** Forgetting the transaction because no worker could check it would send a duplicate. */
@@ -340,19 +340,19 @@ class DeliveryRunnerTest {
   @Tag("DLV-2")
   void workersThatAreBusyDuringACheckOnlyDelayIt() {
     hold();
-    workers.room = 0;
+    workers.capacity = 0;
     for (int i = 0; i < 4 * T; i++) {
       block(0);
     }
-    workers.room = 1;
+    workers.capacity = 1;
     block(0);
     assertEquals(List.of(3L), chain.submitted);
-    assertEquals("", runner.trouble());
+    assertEquals("", runner.lastError());
   }
 
   @Test
   @Tag("DLV-2")
-  void aTransactionThatRevertsIsDroppedOrMeetsABugIsReplacedLater() {
+  void aTransactionIsReplacedAfterARevertADropOrAnInternalError() {
     List<Answer<SubmissionStatus>> ends =
         List.of(
             () -> mined(false),
@@ -365,8 +365,8 @@ class DeliveryRunnerTest {
       fresh.hold();
       fresh.chain.onCheck = end;
       fresh.block(0);
-      assertTrue(!fresh.runner.trouble().isEmpty());
-      fresh.chain.onCheck = Script::pending;
+      assertTrue(!fresh.runner.lastError().isEmpty());
+      fresh.chain.onCheck = ScriptedSubmitter::pending;
       fresh.block(0);
       assertEquals(1, fresh.chain.submitted.size(), "not at once");
       fresh.block(0);
@@ -376,11 +376,11 @@ class DeliveryRunnerTest {
 
   @Test
   @Tag("DLV-3")
-  void aDeliveryThatAReorganisationTakesBackIsMadeAgain() {
+  void aDeliveryRemovedByAReorgIsSubmittedAgain() {
     hold();
     chain.onCheck = () -> mined(true);
     block(BUNDLES);
-    chain.onCheck = Script::pending;
+    chain.onCheck = ScriptedSubmitter::pending;
     assertEquals(Optional.empty(), runner.turn());
     block(0);
     assertEquals(List.of(3L, 3L), chain.submitted);
@@ -388,25 +388,25 @@ class DeliveryRunnerTest {
 
   @Test
   @Tag("DLV-3")
-  void aReorganisationWhileACheckIsUnderWayLeavesOneTransaction() {
+  void aReorgDuringACheckLeavesOneTransaction() {
     hold();
     block++;
-    show(BUNDLES); // The check is queued on a worker and has not started.
+    reportInbox(BUNDLES); // The check is queued on a worker and has not started.
     block++;
-    show(0); // A reorg removes the delivery meanwhile.
+    reportInbox(0); // A reorg removes the delivery meanwhile.
     settle();
     block(0);
     assertEquals(List.of(3L), chain.submitted, "the first one is still pending");
     chain.onCheck = SubmissionStatus.Dropped::new;
     block(0);
-    chain.onCheck = Script::pending;
+    chain.onCheck = ScriptedSubmitter::pending;
     block(0);
     block(0);
     assertEquals(List.of(3L, 3L), chain.submitted);
   }
 
   @Test
-  void aChainThatStandsStillIsAskedAboutTheTransactionAllTheSame() {
+  void aPendingTransactionIsCheckedEvenWithoutNewBlocks() {
     hold();
     chain.onCheck = () -> mined(false);
     runner.onTick(loop.now);
@@ -421,18 +421,21 @@ class DeliveryRunnerTest {
   /** The Inbox's trusted validator set expired, and the council then named a new set. */
   @Test
   @Tag("EPOCH-8")
-  void whoeverIsBelievedCertifiesAgainWhatOthersDidBefore() {
-    believed = Epoch.FIRST.next();
-    tables.settle(new BelievedTable(new EpochStart(sources.in(believed), 1), Optional.empty()));
+  void theTrustedSetRecertifiesBundlesOfAnExpiredSet() {
+    trustedEpoch = Epoch.FIRST.next();
+    tables.settle(
+        new BelievedTable(new EpochStart(sources.inEpoch(trustedEpoch), 1), Optional.empty()));
     hold();
     assertEquals(List.of(), chain.submitted);
-    assertEquals(List.of(new PeerMessage.RenewMessage(Blocks.STREAM, believed, BUNDLES)), asked);
+    assertEquals(
+        List.of(new PeerMessage.RenewMessage(Blocks.STREAM, trustedEpoch, BUNDLES)), requests);
 
-    Attestation said = Attestations.of(Blocks.bundles(BUNDLES).getLast().header()).in(believed);
-    renewal.onAttestation(sources.replica(0), sources.attest(0, said));
+    Attestation attestation =
+        Attestations.of(Blocks.bundles(BUNDLES).getLast().header()).withEpoch(trustedEpoch);
+    renewal.onAttestation(sources.replica(0), sources.attest(0, attestation));
     settle();
     block(0);
     assertEquals(List.of((long) BUNDLES), chain.submitted);
-    assertEquals(believed, chain.certifiedIn);
+    assertEquals(trustedEpoch, chain.certifiedIn);
   }
 }

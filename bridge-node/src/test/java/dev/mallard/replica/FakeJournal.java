@@ -19,37 +19,37 @@ import java.util.concurrent.CompletableFuture;
 /** An in-memory journal that a test can make full, failing or slow. */
 final class FakeJournal implements Journal {
   /** The accepted commits, in order. */
-  final List<List<StoreWrite>> taken = new ArrayList<>();
+  final List<List<StoreWrite>> commits = new ArrayList<>();
 
   /**
-   * The futures of the accepted commits, in order. The test completes them unless {@link #isQuick}
-   * is set.
+   * The futures of the accepted commits, in order. The test completes them unless {@link
+   * #isAutoCompleting} is set.
    */
   final List<CompletableFuture<Void>> futures = new ArrayList<>();
 
   final Map<Long, CertifiedBundle> inbound = new HashMap<>();
   final Map<Long, CertifiedBundle> outbound = new HashMap<>();
-  boolean isBehind;
-  boolean isSick;
-  boolean isQuick = true;
+  boolean isFull;
+  boolean isFailing;
+  boolean isAutoCompleting = true;
 
   @Override
   public CompletableFuture<Void> commit(List<StoreWrite> writes) {
-    if (isSick) {
+    if (isFailing) {
       return CompletableFuture.failedFuture(new StoreException("sick, as the test wants it"));
     }
     CompletableFuture<Void> future = new CompletableFuture<>();
-    taken.add(writes);
+    commits.add(writes);
     futures.add(future);
-    if (isQuick) {
+    if (isAutoCompleting) {
       future.complete(null);
     }
     return future;
   }
 
   @Override
-  public boolean hasRoom(long bytes) {
-    return !isBehind;
+  public boolean hasCapacity(long bytes) {
+    return !isFull;
   }
 
   @Override
@@ -70,7 +70,7 @@ final class FakeJournal implements Journal {
   @Override
   public Optional<CertifiedBundle> readInbound(StreamId stream, long sequence)
       throws StoreException {
-    if (isSick) {
+    if (isFailing) {
       throw new StoreException("sick, as the test wants it");
     }
     return Optional.ofNullable(inbound.get(sequence));

@@ -24,7 +24,7 @@ import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.SignedAttestation;
-import dev.mallard.certify.SignerAwayException;
+import dev.mallard.certify.SignerUnavailableException;
 import dev.mallard.certify.Validators;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockRef;
@@ -62,7 +62,7 @@ import org.junit.jupiter.api.Test;
  */
 class PeerRouterTest {
   private static final StreamId OUT = Blocks.STREAM;
-  private static final RsmId NOT_BEGUN = new RsmId(5);
+  private static final RsmId NOT_STARTED = new RsmId(5);
   private static final BridgeAddress INBOX =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000ff");
 
@@ -70,9 +70,9 @@ class PeerRouterTest {
   private final StakeTable remote = Validators.ofDestination(OUT, 25, 25, 25, 25).table();
   private final ReplicaId localPeer = local.replica(1);
   private final ReplicaId remotePeer = remote.replica(1);
-  private final List<HandLoop> loops = new ArrayList<>();
-  private final HandWorkers workers = new HandWorkers();
-  private final HandWorkers signing = new HandWorkers();
+  private final List<ManualLoop> loops = new ArrayList<>();
+  private final ManualWorkers workers = new ManualWorkers();
+  private final ManualWorkers signing = new ManualWorkers();
   private final Signer signer = new Signer();
   private final List<PeerMessage> sent = new ArrayList<>();
   private final FakeJournal journal = new FakeJournal();
@@ -82,11 +82,11 @@ class PeerRouterTest {
   private final SharedBytes incoming = new SharedBytes(0, 1 << 20, 2);
   private final BridgeReplica replica;
   private final PeerRouter router =
-      new PeerRouter(OUT.source(), Set.of(OUT.destination(), NOT_BEGUN));
+      new PeerRouter(OUT.source(), Set.of(OUT.destination(), NOT_STARTED));
 
   PeerRouterTest() throws StoreException {
     SignatureScheme scheme = SignatureSchemes.fastest();
-    PeerTransport nobody = new Nobody();
+    PeerTransport transport = new DisconnectedTransport();
     replica =
         new BridgeReplica(
             new ReplicaValues(
@@ -104,7 +104,7 @@ class PeerRouterTest {
                 workers,
                 signing,
                 workers,
-                nobody,
+                transport,
                 journal,
                 new NoIndex(),
                 new NoSubmitter(),
@@ -112,12 +112,12 @@ class PeerRouterTest {
                 scheme,
                 readerWoken::incrementAndGet,
                 new StreamMemory(StreamMemory.unshared().outgoing(), incoming)));
-    router.bind(nobody);
+    router.bind(transport);
     router.add(replica);
     replica.start();
   }
 
-  private final class Nobody implements PeerTransport {
+  private final class DisconnectedTransport implements PeerTransport {
     @Override
     public boolean send(ReplicaId to, PeerMessage message) {
       sent.add(message);
@@ -151,7 +151,7 @@ class PeerRouterTest {
       calls++;
       if (failures > 0) {
         failures--;
-        throw new SignerAwayException("away, as the test wants it", new IOException());
+        throw new SignerUnavailableException("away, as the test wants it", new IOException());
       }
       return key.sign(text);
     }
@@ -170,7 +170,7 @@ class PeerRouterTest {
   }
 
   private StreamLoop newLoop() {
-    HandLoop loop = new HandLoop();
+    ManualLoop loop = new ManualLoop();
     loops.add(loop);
     return loop;
   }
@@ -191,12 +191,12 @@ class PeerRouterTest {
     return new SignedAck(stream, Epoch.FIRST, cumulative, key(replica + 1).sign(digest));
   }
 
-  private static SignedAttestation attest(Attestation said) {
-    AttestationDigest digests = new AttestationDigest(said.stream().destination(), INBOX);
-    return new SignedAttestation(said, key(2).sign(digests.of(said)));
+  private static SignedAttestation attest(Attestation attestation) {
+    AttestationDigest digests = new AttestationDigest(attestation.stream().destination(), INBOX);
+    return new SignedAttestation(attestation, key(2).sign(digests.of(attestation)));
   }
 
-  private static Attestation about(int bundle) {
+  private static Attestation attestationOf(int bundle) {
     return Attestations.of(Blocks.bundles(bundle).getLast().header());
   }
 
@@ -220,14 +220,14 @@ class PeerRouterTest {
     return sent.stream().filter(m -> m instanceof PeerMessage.AttestationMessage).count();
   }
 
-  private void say(ReplicaId from, PeerMessage... messages) {
+  private void receive(ReplicaId from, PeerMessage... messages) {
     router.onMessages(from, List.of(messages), processed::incrementAndGet);
   }
 
   private void settle() {
     do {
-      workers.work();
-      loops.forEach(HandLoop::turn);
+      workers.runPending();
+      loops.forEach(ManualLoop::runPending);
     } while (workers.waiting() > 0);
   }
 
@@ -238,11 +238,11 @@ class PeerRouterTest {
     BundleHeader header =
         new BundleHeader(
             OUT.reverse(), sequence, Epoch.FIRST, 1, hash, sequence, sequence, hash, hash);
-    say(
+    receive(
         localPeer,
         new PeerMessage.BundleMessage(
             new OfferedBundle(header, other.body(), other.proof()), 0, 0));
-    loops.forEach(HandLoop::turn);
+    loops.forEach(ManualLoop::runPending);
   }
 
   @Test
@@ -257,71 +257,75 @@ class PeerRouterTest {
     other.set(1);
     offer(2);
     assertEquals(2, replica.destination().core().pendingBundles());
-    assertFalse(other.hasRoom((1 << 20) - 1));
+    assertFalse(other.hasCapacity((1 << 20) - 1));
     settle();
-    assertTrue(other.hasRoom((1 << 20) - 1), "the verdicts returned it");
+    assertTrue(other.hasCapacity((1 << 20) - 1), "the verdicts returned it");
   }
 
   @Test
   @Tag("RECV-1")
-  void whatTheWrongKindOfPeerSaysIsItsFaultAndItsConnectionGoesOn() {
+  void aMessageFromTheWrongSideIsAFaultAndDoesNotBlockTheConnection() {
     StreamId in = OUT.reverse();
-    List<PeerMessage> notOfRemotes =
+    List<PeerMessage> forbiddenFromRemotes =
         List.of(
-            new PeerMessage.AttestationMessage(attest(about(1))),
+            new PeerMessage.AttestationMessage(attest(attestationOf(1))),
             new PeerMessage.FetchMessage(in, 1, 1),
             new PeerMessage.AnnounceMessage(OUT, 1, 0),
             new PeerMessage.AckMessage(ack(in), PhiList.EMPTY, LastCrossing.NONE),
             bundle());
-    List<PeerMessage> notOfLocals =
+    List<PeerMessage> forbiddenFromLocals =
         List.of(
             new PeerMessage.AckMessage(ack(OUT), PhiList.EMPTY, LastCrossing.NONE),
             new PeerMessage.AnnounceMessage(in, 1, 0),
             new PeerMessage.FetchMessage(OUT, 1, 1),
             bundle());
-    say(remotePeer, notOfRemotes.toArray(PeerMessage[]::new));
-    say(localPeer, notOfLocals.toArray(PeerMessage[]::new));
+    receive(remotePeer, forbiddenFromRemotes.toArray(PeerMessage[]::new));
+    receive(localPeer, forbiddenFromLocals.toArray(PeerMessage[]::new));
     assertEquals(2, processed.get(), "nothing of it is worked on");
     List<String> expected =
         new ArrayList<>(
-            Collections.nCopies(notOfRemotes.size(), remotePeer + " " + PeerFault.UNKNOWN_STREAM));
+            Collections.nCopies(
+                forbiddenFromRemotes.size(), remotePeer + " " + PeerFault.UNKNOWN_STREAM));
     expected.addAll(
-        Collections.nCopies(notOfLocals.size(), localPeer + " " + PeerFault.UNKNOWN_STREAM));
+        Collections.nCopies(
+            forbiddenFromLocals.size(), localPeer + " " + PeerFault.UNKNOWN_STREAM));
     assertEquals(expected, faults);
   }
 
   @Test
   @Tag("CERT-5")
   void relayedEvidenceIsStoredIfTheAccusedSignedItAndOtherwiseBlamesTheRelay() {
-    Attestation truth = about(1);
-    Attestation lie =
-        new Attestation(OUT, Epoch.FIRST, 1, truth.count(), Hash32.ZERO, truth.header());
-    List<SignedAttestation> pair = List.of(attest(truth), attest(lie));
+    Attestation genuine = attestationOf(1);
+    Attestation conflicting =
+        new Attestation(OUT, Epoch.FIRST, 1, genuine.count(), Hash32.ZERO, genuine.header());
+    List<SignedAttestation> pair = List.of(attest(genuine), attest(conflicting));
     ReplicaId relay = local.replica(2);
 
-    say(relay, new PeerMessage.ConflictMessage(local.keyOf(3), pair));
-    say(remotePeer, new PeerMessage.ConflictMessage(localPeer.key(), pair));
+    receive(relay, new PeerMessage.ConflictMessage(local.keyOf(3), pair));
+    receive(remotePeer, new PeerMessage.ConflictMessage(localPeer.key(), pair));
     settle();
     assertEquals(
         List.of(remotePeer + " " + PeerFault.UNKNOWN_STREAM, relay + " " + PeerFault.BAD_SIGNATURE),
         faults);
-    assertEquals(List.of(), journal.taken);
+    assertEquals(List.of(), journal.commits);
 
-    say(relay, new PeerMessage.ConflictMessage(localPeer.key(), pair));
+    receive(relay, new PeerMessage.ConflictMessage(localPeer.key(), pair));
     settle();
     assertEquals(
         List.of(List.of(new StoreWrite.Evidence(OUT, localPeer, pair.getFirst(), pair.getLast()))),
-        journal.taken);
+        journal.commits);
     assertEquals(3, processed.get());
   }
 
   @Test
-  void whatIsSaidOfStreamsThatHaveNotBegunIsPassedOverAndOfUnknownOnesAFault() {
-    say(localPeer, new PeerMessage.AnnounceMessage(new StreamId(OUT.source(), NOT_BEGUN), 1, 0));
+  void messagesForUnstartedStreamsAreIgnoredAndForUnknownStreamsAreFaults() {
+    receive(
+        localPeer, new PeerMessage.AnnounceMessage(new StreamId(OUT.source(), NOT_STARTED), 1, 0));
     assertEquals(List.of(), faults);
     RsmId unknown = new RsmId(6);
-    say(localPeer, new PeerMessage.AnnounceMessage(new StreamId(OUT.source(), unknown), 1, 0));
-    say(remotePeer, new PeerMessage.AnnounceMessage(new StreamId(OUT.source(), NOT_BEGUN), 1, 0));
+    receive(localPeer, new PeerMessage.AnnounceMessage(new StreamId(OUT.source(), unknown), 1, 0));
+    receive(
+        remotePeer, new PeerMessage.AnnounceMessage(new StreamId(OUT.source(), NOT_STARTED), 1, 0));
     assertEquals(
         List.of(
             localPeer + " " + PeerFault.UNKNOWN_STREAM,
@@ -331,8 +335,8 @@ class PeerRouterTest {
   }
 
   @Test
-  void aConnectionGoesOnOnceAllThatItBroughtIsWorkedOff() {
-    say(
+  void aConnectionResumesOnceAllItsMessagesAreProcessed() {
+    receive(
         remotePeer,
         new PeerMessage.AckMessage(ack(OUT), PhiList.EMPTY, LastCrossing.NONE),
         new PeerMessage.AnnounceMessage(OUT.reverse(), 3, 0),
@@ -341,17 +345,17 @@ class PeerRouterTest {
     settle();
     assertEquals(1, processed.get());
     assertEquals(List.of(), faults);
-    say(remotePeer);
+    receive(remotePeer);
     assertEquals(2, processed.get(), "an empty frame holds nothing up");
   }
 
   @Test
-  void workersWithoutRoomAndHaltedLoopsLetGoOfWhatTheyDoNotTake() {
-    workers.room = 0;
-    say(localPeer, new PeerMessage.AttestationMessage(attest(about(1))));
+  void messagesRefusedByFullWorkersOrHaltedLoopsAreReleased() {
+    workers.capacity = 0;
+    receive(localPeer, new PeerMessage.AttestationMessage(attest(attestationOf(1))));
     assertEquals(1, processed.get());
-    workers.room = 1;
-    say(localPeer, new PeerMessage.AttestationMessage(attest(about(1))));
+    workers.capacity = 1;
+    receive(localPeer, new PeerMessage.AttestationMessage(attest(attestationOf(1))));
     loops.forEach(loop -> loop.halt(new IllegalStateException("halted, as the test wants it")));
     settle();
     assertEquals(2, processed.get());
@@ -359,25 +363,25 @@ class PeerRouterTest {
 
   @Test
   @Tag("CERT-3")
-  void evidenceIsKeptHoweverFarTheDiskIsBehind() {
-    Attestation one = about(1);
+  void evidenceIsStoredEvenWhenTheJournalIsFull() {
+    Attestation one = attestationOf(1);
     Attestation other =
         new Attestation(
             one.stream(), one.epoch(), one.sequence(), one.count(), Blocks.hash(99), one.header());
-    journal.isBehind = true;
-    say(localPeer, new PeerMessage.AttestationMessage(attest(one)));
-    say(localPeer, new PeerMessage.AttestationMessage(attest(other)));
+    journal.isFull = true;
+    receive(localPeer, new PeerMessage.AttestationMessage(attest(one)));
+    receive(localPeer, new PeerMessage.AttestationMessage(attest(other)));
     settle();
     assertEquals(
         List.of(List.of(new StoreWrite.Evidence(OUT, localPeer, attest(one), attest(other)))),
-        journal.taken);
+        journal.commits);
   }
 
   @Test
   @Tag("G-4")
-  void whileTheDiskIsBehindNothingIsTakenFromOutsideThatItWouldHaveToWrite() {
-    OfferedBundle sound = bundle().bundle();
-    BundleHeader h = sound.header();
+  void aFullJournalStopsIncomingBundlesAndOutboxReads() {
+    OfferedBundle valid = bundle().bundle();
+    BundleHeader h = valid.header();
     BundleHeader incoming =
         new BundleHeader(
             OUT.reverse(),
@@ -391,27 +395,27 @@ class PeerRouterTest {
             h.accAfter());
     PeerMessage message =
         new PeerMessage.BundleMessage(
-            new OfferedBundle(incoming, sound.body(), sound.proof()), 1, 0);
-    journal.isBehind = true;
-    say(remotePeer, message);
-    loops.forEach(HandLoop::turn);
+            new OfferedBundle(incoming, valid.body(), valid.proof()), 1, 0);
+    journal.isFull = true;
+    receive(remotePeer, message);
+    loops.forEach(ManualLoop::runPending);
     assertEquals(1, processed.get());
     assertEquals(0, workers.waiting());
     assertFalse(replica.source().isReadWanted());
-    journal.isBehind = false;
-    say(remotePeer, message);
-    loops.forEach(HandLoop::turn);
+    journal.isFull = false;
+    receive(remotePeer, message);
+    loops.forEach(ManualLoop::runPending);
     assertEquals(1, workers.waiting(), "its certificate is looked at");
     assertTrue(replica.source().isReadWanted());
   }
 
   @Test
   @Tag("CERT-1")
-  void attestationsLeaveOnceASignerThatWasAwayIsBack() {
+  void attestationsAreSentOnceAnUnreachableSignerRecovers() {
     signer.failures = 3;
     readMessage();
     assertEquals(0, attestationsSent());
-    signing.work();
+    signing.runPending();
     settle();
     assertEquals(3, attestationsSent(), "to each local peer");
   }
@@ -419,17 +423,17 @@ class PeerRouterTest {
   /** Otherwise signing tasks would accumulate during a long outage of the signer. */
   @Test
   @Tag("G-4")
-  void whatIsQuackedIsNotSignedAnyMore() {
+  void aQuackedBundleIsNoLongerSigned() {
     readMessage();
     assertEquals(1, signing.waiting());
     for (int replica = 1; replica <= 2; replica++) {
-      say(
+      receive(
           remote.replica(replica),
           new PeerMessage.AckMessage(ack(replica, OUT, 1), PhiList.EMPTY, LastCrossing.NONE));
     }
     settle();
     int calls = signer.calls;
-    signing.work();
+    signing.runPending();
     assertEquals(calls, signer.calls);
   }
 

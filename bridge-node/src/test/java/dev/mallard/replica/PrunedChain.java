@@ -54,9 +54,9 @@ public final class PrunedChain implements ChainConnector, ValidatorList {
     return new BlockHead(new BlockRef(number, Blocks.hash(number)), Blocks.hash(number - 1), 0);
   }
 
-  private static void require(boolean isTrue, String otherwise) throws ChainUnavailableException {
+  private static void require(boolean isTrue, String message) throws ChainUnavailableException {
     if (!isTrue) {
-      throw new ChainUnavailableException(otherwise);
+      throw new ChainUnavailableException(message);
     }
   }
 
@@ -136,7 +136,7 @@ public final class PrunedChain implements ChainConnector, ValidatorList {
 
   @Override
   public StakeTable remoteStakeTable(RsmId source, Epoch epoch) {
-    return Validators.ofDestination(Blocks.STREAM, 25, 25, 25, 25).in(epoch);
+    return Validators.ofDestination(Blocks.STREAM, 25, 25, 25, 25).inEpoch(epoch);
   }
 
   @Override
@@ -193,7 +193,7 @@ public final class PrunedChain implements ChainConnector, ValidatorList {
   }
 
   @Override
-  public void onHeadHint(Runnable hint) {}
+  public void onHeadHint(Runnable listener) {}
 
   @Override
   public ChainHealth health() {

@@ -33,25 +33,25 @@ class RemoteStatusQueryTest {
   private static final StreamId OUT = Blocks.STREAM;
   private static final StreamId IN = OUT.reverse();
   private static final EntryFact EXECUTED = delivered(Outcome.EXECUTED, 1);
-  private static final EntryFact LIE = delivered(Outcome.FAILED, 2);
+  private static final EntryFact FAILED = delivered(Outcome.FAILED, 2);
 
   private final StakeTable local = Validators.ofSource(OUT, 25, 25, 25, 25).table();
   private final StakeTable remote = Validators.ofDestination(OUT, 25, 25, 25, 25).table();
-  private final List<String> asked = new ArrayList<>();
-  private final List<PeerMessage> told = new ArrayList<>();
+  private final List<String> requests = new ArrayList<>();
+  private final List<PeerMessage> responses = new ArrayList<>();
   private final Index index = new Index();
-  private final HandWorkers workers = new HandWorkers();
+  private final ManualWorkers workers = new ManualWorkers();
   private long now = 5_000;
-  private final RemoteStatusQuery facts =
+  private final RemoteStatusQuery query =
       new RemoteStatusQuery(Topology.of(local, remote, 0), index, new Peers(), workers, () -> now);
 
   private final class Peers implements PeerTransport {
     @Override
     public boolean send(ReplicaId to, PeerMessage message) {
       if (message instanceof PeerMessage.AskMessage ask) {
-        asked.add(remote.indexOf(to).orElseThrow() + ":" + ask.index());
+        requests.add(remote.indexOf(to).orElseThrow() + ":" + ask.index());
       } else {
-        told.add(message);
+        responses.add(message);
       }
       return true;
     }
@@ -146,85 +146,85 @@ class RemoteStatusQueryTest {
   }
 
   private void read(long message) {
-    facts.onRead(message(OUT, message, MessageStage.QUACKED));
+    query.onRead(message(OUT, message, MessageStage.QUACKED));
   }
 
-  private void answer(int replica, long message, EntryFact fact) {
-    answer(replica, OUT, message, fact);
+  private void respond(int replica, long message, EntryFact fact) {
+    respond(replica, OUT, message, fact);
   }
 
-  private void answer(int replica, StreamId stream, long message, EntryFact... said) {
-    facts.onAnswer(
-        remote.replica(replica), new PeerMessage.FactMessage(stream, message, List.of(said)));
+  private void respond(int replica, StreamId stream, long message, EntryFact... reported) {
+    query.onResponse(
+        remote.replica(replica), new PeerMessage.FactMessage(stream, message, List.of(reported)));
   }
 
-  private void question(int replica, long message) {
-    facts.onQuestion(remote.replica(replica), new PeerMessage.AskMessage(IN, message));
+  private void receiveRequest(int replica, long message) {
+    query.onRequest(remote.replica(replica), new PeerMessage.AskMessage(IN, message));
   }
 
   @Test
-  void whatEnoughStakeSaysAlikeIsBelieved() {
+  void matchingResponsesFromEnoughStakeAreAccepted() {
     read(7);
-    assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), asked);
-    answer(0, 7, EXECUTED);
+    assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), requests);
+    respond(0, 7, EXECUTED);
     assertEquals(Map.of(), index.learned, "one may lie");
-    answer(0, 7, EXECUTED);
+    respond(0, 7, EXECUTED);
     assertEquals(Map.of(), index.learned, "and say it twice");
-    answer(2, 7, EXECUTED);
+    respond(2, 7, EXECUTED);
     assertEquals(Map.of("7 EXECUTED", EXECUTED), index.learned);
-    answer(3, 7, EXECUTED);
+    respond(3, 7, EXECUTED);
   }
 
   @Test
-  void aLiarCanOnlyBeSilent() {
+  void aByzantineReplicaCanOnlyWithhold() {
     read(7);
-    answer(3, 7, EXECUTED);
-    answer(3, 7, LIE);
-    answer(0, 7, EXECUTED);
+    respond(3, 7, EXECUTED);
+    respond(3, 7, FAILED);
+    respond(0, 7, EXECUTED);
     assertEquals(Map.of(), index.learned, "he has one voice");
-    answer(1, 7, EXECUTED);
+    respond(1, 7, EXECUTED);
     assertEquals(Map.of("7 EXECUTED", EXECUTED), index.learned);
   }
 
   @Test
-  void answersThatNobodyAskedForChangeNothing() {
+  void unsolicitedAndMalformedResponsesAreIgnored() {
     for (int replica = 0; replica < 4; replica++) {
-      answer(replica, 7, EXECUTED);
+      respond(replica, 7, EXECUTED);
     }
     read(8);
     for (int replica = 0; replica < 4; replica++) {
-      answer(replica, 8, atSource(1)); // The destination must not report a fact of the source.
-      answer(replica, OUT, 8);
-      answer(replica, OUT, 8, EXECUTED, EXECUTED);
-      facts.onAnswer(
+      respond(replica, 8, atSource(1)); // The destination must not report a fact of the source.
+      respond(replica, OUT, 8);
+      respond(replica, OUT, 8, EXECUTED, EXECUTED);
+      query.onResponse(
           local.replica(replica), new PeerMessage.FactMessage(OUT, 8, List.of(EXECUTED)));
     }
     assertEquals(Map.of(), index.learned);
   }
 
   @Test
-  void onlyWhatCanBeKnownOverThereIsAsked() {
-    facts.onRead(message(OUT, 1, MessageStage.CERTIFIED));
-    assertEquals(List.of(), asked, "it has not arrived");
-    facts.onRead(message(IN, 2, MessageStage.HELD));
-    assertEquals(4, asked.size());
-    answer(0, IN, 2, atSource(4));
-    answer(1, IN, 2, atSource(4));
+  void statusIsRequestedOnlyIfTheRemoteChainCanKnowIt() {
+    query.onRead(message(OUT, 1, MessageStage.CERTIFIED));
+    assertEquals(List.of(), requests, "it has not arrived");
+    query.onRead(message(IN, 2, MessageStage.HELD));
+    assertEquals(4, requests.size());
+    respond(0, IN, 2, atSource(4));
+    respond(1, IN, 2, atSource(4));
     assertEquals(Map.of("2 SENT", atSource(4)), index.learned);
   }
 
   /** The remote nodes are at different block heights. */
   @Test
-  void whoLagsSaysTheSameALittleLater() {
+  void aLaggingReplicaAgreesOnARetry() {
     read(7);
-    answer(0, 7, paidLate(TransferDelay.State.LIMIT));
-    answer(1, 7, paidLate(TransferDelay.State.RELEASED));
+    respond(0, 7, paidLate(TransferDelay.State.LIMIT));
+    respond(1, 7, paidLate(TransferDelay.State.RELEASED));
     assertEquals(Map.of(), index.learned);
-    asked.clear();
+    requests.clear();
     now += RemoteStatusQuery.TIMEOUT_MILLIS;
-    facts.onLook();
-    assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), asked);
-    answer(0, 7, paidLate(TransferDelay.State.RELEASED));
+    query.retryDue();
+    assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), requests);
+    respond(0, 7, paidLate(TransferDelay.State.RELEASED));
     assertEquals(Map.of("7 EXECUTED", paidLate(TransferDelay.State.RELEASED)), index.learned);
   }
 
@@ -233,17 +233,17 @@ class RemoteStatusQueryTest {
    * response.
    */
   @Test
-  void whatIsOverDoesNotComeBack() {
+  void anOutdatedStatusCannotBeReplayed() {
     read(7);
-    answer(0, 7, paidLate(TransferDelay.State.LIMIT));
-    answer(1, 7, paidLate(TransferDelay.State.RELEASED));
-    answer(2, 7, paidLate(TransferDelay.State.RELEASED));
-    answer(3, 7, paidLate(TransferDelay.State.LIMIT));
+    respond(0, 7, paidLate(TransferDelay.State.LIMIT));
+    respond(1, 7, paidLate(TransferDelay.State.RELEASED));
+    respond(2, 7, paidLate(TransferDelay.State.RELEASED));
+    respond(3, 7, paidLate(TransferDelay.State.LIMIT));
     assertEquals(Map.of("7 EXECUTED", paidLate(TransferDelay.State.RELEASED)), index.learned);
   }
 
   @Test
-  void whileTokensWaitOverThereReadersAskAgain() {
+  void readsRepeatTheRequestWhileTokensAreDelayedRemotely() {
     MessageRecord waiting =
         message(
             OUT,
@@ -253,26 +253,27 @@ class RemoteStatusQueryTest {
             Optional.of(delay(TransferDelay.State.PAUSE)),
             MessageStage.QUACKED,
             MessageStage.EXECUTED);
-    facts.onRead(waiting);
-    assertEquals(4, asked.size());
-    answer(0, 7, paidLate(TransferDelay.State.PAUSE));
-    answer(1, 7, paidLate(TransferDelay.State.PAUSE));
+    query.onRead(waiting);
+    assertEquals(4, requests.size());
+    respond(0, 7, paidLate(TransferDelay.State.PAUSE));
+    respond(1, 7, paidLate(TransferDelay.State.PAUSE));
     index.learned.clear();
-    facts.onRead(waiting);
-    facts.onLook();
-    assertEquals(4, asked.size(), "not at once");
+    query.onRead(waiting);
+    query.retryDue();
+    assertEquals(4, requests.size(), "not at once");
     now += RemoteStatusQuery.TIMEOUT_MILLIS;
-    facts.onLook();
-    assertEquals(4, asked.size(), "nobody reads");
-    facts.onRead(waiting);
-    assertEquals(8, asked.size());
-    answer(2, 7, paidLate(TransferDelay.State.RELEASED));
-    answer(3, 7, paidLate(TransferDelay.State.RELEASED));
+    query.retryDue();
+    assertEquals(4, requests.size(), "nobody reads");
+    query.onRead(waiting);
+    assertEquals(8, requests.size());
+    respond(2, 7, paidLate(TransferDelay.State.RELEASED));
+    respond(3, 7, paidLate(TransferDelay.State.RELEASED));
     assertEquals(Map.of("7 EXECUTED", paidLate(TransferDelay.State.RELEASED)), index.learned);
   }
 
-  private static MessageRecord refused(int flags, Optional<TransferDelay> delay, boolean isTold) {
-    MessageStage last = isTold ? MessageStage.RECEIPT : MessageStage.HELD;
+  private static MessageRecord failedMessage(
+      int flags, Optional<TransferDelay> delay, boolean hasReceipt) {
+    MessageStage last = hasReceipt ? MessageStage.RECEIPT : MessageStage.HELD;
     return message(IN, 2, flags, Optional.of(Outcome.FAILED), delay, MessageStage.EXECUTED, last);
   }
 
@@ -282,45 +283,45 @@ class RemoteStatusQueryTest {
    */
   @Test
   @Tag("DLV-4")
-  void theDestinationHearsWhatCameOfItsAnswer() {
-    facts.onRead(refused(0, Optional.empty(), false));
-    assertEquals(List.of(), asked, "nobody is told");
-    facts.onRead(refused(OutboxEntry.REFUND, Optional.empty(), false));
-    assertEquals(4, asked.size());
+  void theDestinationLearnsTheOutcomeOfItsReceipt() {
+    query.onRead(failedMessage(0, Optional.empty(), false));
+    assertEquals(List.of(), requests, "nobody is told");
+    query.onRead(failedMessage(OutboxEntry.REFUND, Optional.empty(), false));
+    assertEquals(4, requests.size());
     EntryFact receipt = fact(6, Optional.empty(), Optional.of(delay(TransferDelay.State.LIMIT)));
-    answer(0, IN, 2, atSource(4));
-    answer(1, IN, 2, atSource(4), receipt);
-    answer(2, IN, 2, atSource(4), receipt);
+    respond(0, IN, 2, atSource(4));
+    respond(1, IN, 2, atSource(4), receipt);
+    respond(2, IN, 2, atSource(4), receipt);
     assertEquals(Map.of("2 SENT", atSource(4), "2 RECEIPT", receipt), index.learned);
     now += RemoteStatusQuery.TIMEOUT_MILLIS;
-    facts.onRead(refused(OutboxEntry.REFUND, receipt.delay(), true));
-    assertEquals(8, asked.size(), "his tokens wait there");
+    query.onRead(failedMessage(OutboxEntry.REFUND, receipt.delay(), true));
+    assertEquals(8, requests.size(), "his tokens wait there");
     now += RemoteStatusQuery.TIMEOUT_MILLIS_MAX;
-    facts.onRead(refused(OutboxEntry.REFUND, Optional.empty(), true));
-    assertEquals(8, asked.size(), "all is known");
+    query.onRead(failedMessage(OutboxEntry.REFUND, Optional.empty(), true));
+    assertEquals(8, requests.size(), "all is known");
   }
 
   @Test
-  void whatHasNoAnswerIsAskedAgainLaterAndLater() {
+  void anUnansweredRequestIsRetriedWithBackoff() {
     read(7);
-    answer(1, 7, EXECUTED);
-    asked.clear();
+    respond(1, 7, EXECUTED);
+    requests.clear();
     read(7);
-    facts.onLook();
-    assertEquals(List.of(), asked);
+    query.retryDue();
+    assertEquals(List.of(), requests);
     now += RemoteStatusQuery.TIMEOUT_MILLIS;
-    facts.onLook();
-    assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), asked);
-    asked.clear();
+    query.retryDue();
+    assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), requests);
+    requests.clear();
     for (int second = 0; second < 600; second++) {
       now += 1_000;
-      facts.onLook();
+      query.retryDue();
     }
-    assertTrue(asked.size() < 4 * 25, () -> asked.size() + " questions in ten minutes");
-    now += RemoteStatusQuery.FORGOTTEN_MILLIS;
-    asked.clear();
-    facts.onLook();
-    assertEquals(List.of(), asked, "nobody reads it any more");
+    assertTrue(requests.size() < 4 * 25, () -> requests.size() + " questions in ten minutes");
+    now += RemoteStatusQuery.EXPIRY_MILLIS;
+    requests.clear();
+    query.retryDue();
+    assertEquals(List.of(), requests, "nobody reads it any more");
   }
 
   /**
@@ -329,7 +330,7 @@ class RemoteStatusQueryTest {
    */
   @Test
   @Tag("G-4")
-  void aKeptMessageThatFailedIsAskedForNowAndThen() {
+  void aFailedRetryableMessageIsRequestedWithBackoff() {
     MessageRecord failed =
         message(
             OUT,
@@ -339,61 +340,61 @@ class RemoteStatusQueryTest {
             Optional.empty(),
             MessageStage.QUACKED);
     for (int second = 0; second < 60; second++) {
-      facts.onRead(failed);
+      query.onRead(failed);
       index.learned.clear();
-      answer(0, 7, LIE);
-      answer(1, 7, LIE);
+      respond(0, 7, FAILED);
+      respond(1, 7, FAILED);
       now += 1_000;
     }
-    assertEquals(5 * 4, asked.size());
-    facts.onRead(failed);
-    answer(0, 7, EXECUTED);
-    answer(1, 7, EXECUTED);
+    assertEquals(5 * 4, requests.size());
+    query.onRead(failed);
+    respond(0, 7, EXECUTED);
+    respond(1, 7, EXECUTED);
     assertEquals(Map.of("7 EXECUTED", EXECUTED), index.learned, "somebody has run it again");
   }
 
   @Test
   @Tag("G-4")
-  void howeverManyPeopleReadFewQuestionsLeave() {
+  void outgoingRequestsAreRateLimited() {
     for (int message = 1; message <= 10_000; message++) {
       read(message);
     }
-    assertEquals(4 * RemoteStatusQuery.ASKED_PER_SECOND_MAX, asked.size());
+    assertEquals(4 * RemoteStatusQuery.REQUESTS_PER_SECOND_MAX, requests.size());
     for (int second = 0; second < 100; second++) {
       now += 1_000;
       for (int i = 0; i < 50; i++) {
         read(20_000 + 50 * second + i);
       }
     }
-    assertEquals(4 * 101 * RemoteStatusQuery.ASKED_PER_SECOND_MAX, asked.size());
-    answer(0, 1, EXECUTED);
-    answer(1, 1, EXECUTED);
+    assertEquals(4 * 101 * RemoteStatusQuery.REQUESTS_PER_SECOND_MAX, requests.size());
+    respond(0, 1, EXECUTED);
+    respond(1, 1, EXECUTED);
     assertEquals(Map.of(), index.learned, "old questions are forgotten");
   }
 
   @Test
   @Tag("G-4")
-  void aFloodOfQuestionsHarmsOnlyWhoAsks() {
+  void aFloodOfRequestsThrottlesOnlyItsSender() {
     index.known.put(1L, EXECUTED);
     for (int i = 0; i < 10_000; i++) {
-      question(3, 1);
+      receiveRequest(3, 1);
     }
-    assertEquals(RemoteStatusQuery.ANSWERED_PER_SECOND_MAX, workers.waiting());
-    question(0, 1);
-    workers.work();
-    assertEquals(RemoteStatusQuery.ANSWERED_PER_SECOND_MAX + 1, told.size());
+    assertEquals(RemoteStatusQuery.RESPONSES_PER_SECOND_MAX, workers.waiting());
+    receiveRequest(0, 1);
+    workers.runPending();
+    assertEquals(RemoteStatusQuery.RESPONSES_PER_SECOND_MAX + 1, responses.size());
     now += 1_000;
-    question(3, 1);
-    workers.work();
-    assertEquals(RemoteStatusQuery.ANSWERED_PER_SECOND_MAX + 2, told.size());
+    receiveRequest(3, 1);
+    workers.runPending();
+    assertEquals(RemoteStatusQuery.RESPONSES_PER_SECOND_MAX + 2, responses.size());
   }
 
   @Test
-  void whoHasNothingFinalToSayIsSilent() {
-    question(0, 1);
+  void aNodeWithoutFinalizedFactsDoesNotRespond() {
+    receiveRequest(0, 1);
     index.isBroken = true;
-    question(0, 2);
-    workers.work();
-    assertTrue(told.isEmpty());
+    receiveRequest(0, 2);
+    workers.runPending();
+    assertTrue(responses.isEmpty());
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StreamJournalTest {
-  private final HandLoop loop = new HandLoop();
+  private final ManualLoop loop = new ManualLoop();
   private final FakeJournal journal = new FakeJournal();
   private final StreamJournal disk = new StreamJournal(journal, loop);
   private final List<Integer> done = new ArrayList<>();
@@ -28,31 +28,31 @@ class StreamJournalTest {
 
   @Test
   @Tag("G-3")
-  void aCommitThatFailsLaterHaltsBeforeWhatItAllows() {
-    journal.isQuick = false;
+  void aFailedCommitHaltsTheStreamBeforeAnyCallbackRuns() {
+    journal.isAutoCompleting = false;
     commit(1);
     commit(2);
     journal.futures.getFirst().complete(null);
     journal.futures.getLast().completeExceptionally(new ConflictingWriteException("signed before"));
-    loop.turn();
+    loop.runPending();
     assertEquals(List.of(), done, "no step begins after a halt");
     assertInstanceOf(ConflictingWriteException.class, loop.haltCause);
   }
 
   @Test
   @Tag("G-4")
-  void whileTheDiskHangsOnlyTheNewestWordWaits() {
-    journal.isQuick = false;
+  void whileTheDiskHangsOnlyTheNewestFrontierIsQueued() {
+    journal.isAutoCompleting = false;
     for (int k = 1; k <= 100; k++) {
       disk.commitNewest(writes(k));
-      loop.turn();
+      loop.runPending();
     }
-    assertEquals(List.of(writes(1)), journal.taken);
-    journal.isQuick = true;
+    assertEquals(List.of(writes(1)), journal.commits);
+    journal.isAutoCompleting = true;
     journal.futures.getFirst().complete(null);
-    loop.turn();
-    assertEquals(List.of(writes(1), writes(100)), journal.taken);
+    loop.runPending();
+    assertEquals(List.of(writes(1), writes(100)), journal.commits);
     disk.commitNewest(writes(101));
-    assertEquals(writes(101), journal.taken.getLast());
+    assertEquals(writes(101), journal.commits.getLast());
   }
 }

@@ -13,14 +13,14 @@ final class SubmissionFailuresTest {
 
   private void failThreeTimes() {
     for (int i = 0; i < 3; i++) {
-      assertEquals("", failures.lastingReason());
+      assertEquals("", failures.persistentReason());
       failures.onFailure(FULL, 0);
     }
-    assertEquals(FULL, failures.lastingReason());
+    assertEquals(FULL, failures.persistentReason());
   }
 
   @Test
-  void aPassedProbeEndsALastingFailure() {
+  void aSuccessfulProbeClearsAPersistentFailure() {
     failThreeTimes();
     failures.onProbeStarted();
     failures.onProbePassed(10_000);
@@ -37,18 +37,18 @@ final class SubmissionFailuresTest {
       failures.onProbeStarted();
       assertFalse(failures.isProbeDue(now));
       failures.onProbeFailed("", now);
-      assertEquals(FULL, failures.lastingReason());
+      assertEquals(FULL, failures.persistentReason());
     }
     failures.onSent();
-    assertEquals("", failures.lastingReason());
+    assertEquals("", failures.persistentReason());
   }
 
   @Test
-  void aFailedProbeGivesThePresentReason() {
+  void aFailedProbeUpdatesTheReason() {
     failThreeTimes();
     failures.onProbeStarted();
     failures.onProbeFailed("connection refused", 10_000);
-    assertEquals("connection refused", failures.lastingReason());
+    assertEquals("connection refused", failures.persistentReason());
   }
 
   @Test
@@ -57,6 +57,6 @@ final class SubmissionFailuresTest {
     failures.onProbeStarted();
     failures.onFailure(FULL, 11_000);
     failures.onProbePassed(12_000);
-    assertEquals(FULL, failures.lastingReason());
+    assertEquals(FULL, failures.persistentReason());
   }
 }

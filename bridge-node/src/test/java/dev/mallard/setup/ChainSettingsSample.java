@@ -37,7 +37,7 @@ final class ChainSettingsSample {
 
   static ChainFile chain() {
     return SetupSample.chain(5)
-        .at(URI.create("http://127.0.0.1:8545/private"))
+        .withRpc(URI.create("http://127.0.0.1:8545/private"))
         .withGateway(new RsmId(0x507).asAddress())
         .with(
             new ChainListing(

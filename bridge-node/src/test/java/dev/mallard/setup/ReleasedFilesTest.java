@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.certify.Protection;
 import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigReading;
+import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainFiles;
@@ -40,7 +40,7 @@ class ReleasedFilesTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void chainFilesOpenWholeAndAreWrittenWithTheReleasedKeys(Path release) throws IOException {
+  void chainFilesAreReadInFullAndWrittenWithTheReleasedKeys(Path release) throws IOException {
     assertEquals(chain(1), ChainFile.read(release.resolve("chain-1.toml")));
     assertEquals(Optional.of(ledger()), LedgerFile.read(release.resolve("ledger-3.toml")));
     assertEquals(
@@ -50,19 +50,19 @@ class ReleasedFilesTest {
   }
 
   @Test
-  void aChainFileWithAllSettingsOpensWholeAndIsWrittenWithTheReleasedKeys() throws IOException {
+  void aChainFileWithAllSettingsIsReadInFullAndWrittenWithTheReleasedKeys() throws IOException {
     Path file = WITH_CHAIN_SETTINGS.resolve("chain-5.toml");
     assertEquals(ChainSettingsSample.chain(), ChainFile.read(file));
     assertEquals(settings(Files.readString(file)), settings(ChainSettingsSample.chain().toToml()));
   }
 
   @Test
-  void theConfigurationWithAProfileOpensWhole() throws IOException {
+  void theConfigurationWithAProfileIsReadInFull() throws IOException {
     NodeConfig config = config(WITH_CHAIN_SETTINGS, "profile-node.toml");
     EvmChain read = EvmChain.of(config.chain()).orElseThrow();
     assertEquals(ChainSettingsSample.chain().profile(), read.profile());
     assertEquals(List.of(ChainSettingsSample.chain().rpc()), read.rpcUrls());
-    assertEquals(List.of(), ChainFiles.mistakes(config));
+    assertEquals(List.of(), ChainFiles.errors(config));
   }
 
   @Test
@@ -87,7 +87,7 @@ class ReleasedFilesTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void theConfigurationBesideContractsOpensWhole(Path release) throws IOException {
+  void theEvmNodeConfigurationIsReadInFull(Path release) throws IOException {
     NodeConfig config = config(release, "node.toml");
     ChainFile own = chain(1);
     ChainFile other = chain(2);
@@ -120,15 +120,15 @@ class ReleasedFilesTest {
     assertEquals(
         List.of(release.resolve("chain-1.toml"), release.resolve("chain-2.toml")),
         config.api().chainFiles());
-    assertEquals(List.of(), ChainFiles.mistakes(config));
+    assertEquals(List.of(), ChainFiles.errors(config));
   }
 
   @ParameterizedTest
   @MethodSource("releases")
-  void theConfigurationBesideALedgerOpensWhole(Path release) throws IOException {
+  void theLedgerNodeConfigurationIsReadInFull(Path release) throws IOException {
     NodeConfig config = config(release, "ledger-node.toml");
     assertEquals(
-        new LedgerChain(URI.create("file:/var/lib/mallard/ledger")), config.chain().place());
+        new LedgerChain(URI.create("file:/var/lib/mallard/ledger")), config.chain().familyConfig());
     assertEquals(
         List.of(
             new NodeConfig.Remote(
@@ -146,7 +146,7 @@ class ReleasedFilesTest {
   }
 
   private NodeConfig config(Path release, String name) throws IOException {
-    ConfigReading reading =
+    ConfigResult reading =
         ConfigFile.read(
             release.resolve(name),
             Map.of(),
@@ -155,11 +155,11 @@ class ReleasedFilesTest {
                 file("").toString(),
                 "identity.password-file",
                 file("").toString()));
-    ConfigReading.Sound sound =
-        assertInstanceOf(ConfigReading.Sound.class, reading, reading::toString);
-    assertEquals(List.of(), sound.warnings());
-    assertEquals(release.resolve("data"), sound.config().dataFolder());
-    return sound.config();
+    ConfigResult.Valid valid =
+        assertInstanceOf(ConfigResult.Valid.class, reading, reading::toString);
+    assertEquals(List.of(), valid.warnings());
+    assertEquals(release.resolve("data"), valid.config().dataFolder());
+    return valid.config();
   }
 
   private Path file(String text) throws IOException {

@@ -59,7 +59,7 @@ final class SavedChainFileTest {
         "tokens|[\"0x555555555555555555555555555555555555555\"]|39 digits",
         "bridge|\"0x17c5185167401eD00cF5F5b2fc97D9BBfDb7D026\"|checksum"
       })
-  void aTypoIsNamed(String key, String value, String cause) throws IOException {
+  void aTypoIsReported(String key, String value, String cause) throws IOException {
     assertTrue(refusal(with(key, value)).contains(cause));
   }
 
@@ -72,7 +72,7 @@ final class SavedChainFileTest {
   }
 
   @Test
-  void whatPastingBringsAlongIsNamed() throws IOException {
+  void copyAndPasteArtifactsAreReported() throws IOException {
     assertTrue(refusal("```toml\n" + CHAIN.toToml() + "```\n").contains("Markdown code fence"));
     assertTrue(refusal(with("id", "\u00a01")).contains("U+00A0"));
     assertTrue(refusal(with("rpc", "“http://host”")).contains("typographic quotes"));
@@ -81,7 +81,7 @@ final class SavedChainFileTest {
   @Test
   void aGatewayIsKeptThroughEveryChangeAndMustBeAnAddress() throws IOException {
     ChainFile with = CHAIN.withGateway(CHAIN.inbox());
-    with.at(with.rpc())
+    with.withRpc(with.rpc())
         .with(with.profile())
         .with(with.listing())
         .withTokens(List.of())
@@ -102,7 +102,7 @@ final class SavedChainFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"http://u:secret@host", "http://host/v3/secret", "http://host?k=secret"})
   void aPrivateUrlStaysBesideThePublicFile(URI url) throws IOException {
-    CHAIN.at(url).write(file());
+    CHAIN.withRpc(url).write(file());
     assertFalse(
         Files.readString(file()).contains("secret@")
             || Files.readString(file()).contains(url.toString()));
@@ -135,7 +135,7 @@ final class SavedChainFileTest {
     listed.write(file());
     assertEquals(listed, ChainFile.read(file()));
     Files.delete(folder.resolve("a.rpc"));
-    assertEquals(listed.at(open), ChainFile.read(file()));
+    assertEquals(listed.withRpc(open), ChainFile.read(file()));
     assertEquals(open, ChainFile.read(file()).publicRpc());
   }
 }

@@ -38,6 +38,6 @@ final class PeerSideTest {
     NodeStatus.Identity self =
         new NodeStatus.Identity(
             table.rsm(), 0, BridgeAddress.ZERO, table.stakeOf(0), table.total(), table.epoch());
-    return PeerSide.of(self, peers).getFirst().isEnough();
+    return PeerSide.of(self, peers).getFirst().hasQuorum();
   }
 }

@@ -60,7 +60,7 @@ class BridgeStoreTest {
   }
 
   @Test
-  void anEmptyStoreRemembersNothing() throws Exception {
+  void anEmptyStoreRecoversNoState() throws Exception {
     assertEquals(
         new RecoveredSource(Optional.empty(), 0, Optional.empty(), 0, Map.of(), List.of()),
         store.loadSource(OUT));
@@ -70,7 +70,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("G-3")
-  void theSourceSideComesBackAsItWasCommitted() throws Exception {
+  void theSourceSideIsRecoveredAsCommitted() throws Exception {
     for (long sequence = 1; sequence <= 5; sequence++) {
       await(store.commit(StoreFixtures.built(sequence)));
     }
@@ -98,7 +98,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("G-3")
-  void theDestinationSideComesBackWithItsGaps() throws Exception {
+  void theDestinationSideIsRecoveredWithItsGaps() throws Exception {
     for (long sequence : new long[] {1, 2, 3, 5, 300}) {
       await(store.commit(List.of(new StoreWrite.Inbound(StoreFixtures.inbound(sequence)))));
     }
@@ -144,7 +144,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("CERT-1")
-  void aSecondAttestationForOneCountIsRefusedAndTheStoreStaysWell() throws Exception {
+  void aSecondAttestationForOneCountIsRefusedAndTheStoreStaysHealthy() throws Exception {
     await(store.commit(StoreFixtures.built(1)));
     await(store.commit(StoreFixtures.built(2)));
     reopen();
@@ -175,7 +175,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("CERT-1")
-  void whatWasSignedMayBeSignedAgain() throws Exception {
+  void anIdenticalAttestationMayBeSignedAgain() throws Exception {
     for (long sequence = 1; sequence <= 3; sequence++) {
       await(store.commit(StoreFixtures.built(sequence)));
     }
@@ -206,7 +206,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("GC-1")
-  void quackedBundlesGoAndTheFrontierNeverMovesBack() throws Exception {
+  void quackedBundlesAreNotRecoveredAndTheFrontierNeverMovesBack() throws Exception {
     for (long sequence = 1; sequence <= 5; sequence++) {
       await(store.commit(StoreFixtures.built(sequence)));
     }
@@ -262,7 +262,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("GC-1")
-  void droppedInboundBundlesGoAndStayGone() throws Exception {
+  void droppedInboundBundlesCannotBeStoredAgain() throws Exception {
     for (long sequence = 1; sequence <= 4; sequence++) {
       await(store.commit(List.of(new StoreWrite.Inbound(StoreFixtures.inbound(sequence)))));
     }
@@ -278,7 +278,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("GC-3")
-  void whatTheInboxExecutedNeverGoesBackNorContradictsItself() throws Exception {
+  void theExecutionFrontierNeverMovesBackAndRejectsConflicts() throws Exception {
     await(store.commit(List.of(new StoreWrite.InboundExecuted(IN, 5, 15))));
     await(store.commit(List.of(new StoreWrite.InboundExecuted(IN, 4, 12))));
     await(store.commit(List.of(new StoreWrite.InboundExecuted(IN, 5, 15))));
@@ -291,7 +291,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("CATCH-1")
-  void recoveryReadsWhatIsPendingWhateverWentBefore() throws Exception {
+  void recoveryReadsOnlyPendingBundlesHoweverLongTheHistory() throws Exception {
     CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
     for (long sequence = 1; sequence <= 5_000; sequence++) {
       List<StoreWrite> step = new ArrayList<>(StoreFixtures.built(sequence));
@@ -310,7 +310,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("G-4")
-  void aDiskThatIsBehindSaysSoAndTakesWhatTheNodeDoesItself() throws Exception {
+  void aFullJournalSignalsBackpressureButStillAcceptsCommits() throws Exception {
     store.close();
     StoreLimits d = StoreLimits.defaults();
     StoreLimits narrow =
@@ -328,19 +328,19 @@ class BridgeStoreTest {
             d.walBytesMax(),
             d.openFilesMax());
     store = BridgeStore.open(folder, StoreFixtures.identity(), narrow);
-    List<CompletableFuture<Void>> taken = new ArrayList<>();
-    for (long sequence = 1; sequence < 100_000 && store.hasRoom(1_000); sequence++) {
-      taken.add(store.commit(List.of(new StoreWrite.Inbound(StoreFixtures.inbound(sequence)))));
+    List<CompletableFuture<Void>> accepted = new ArrayList<>();
+    for (long sequence = 1; sequence < 100_000 && store.hasCapacity(1_000); sequence++) {
+      accepted.add(store.commit(List.of(new StoreWrite.Inbound(StoreFixtures.inbound(sequence)))));
     }
     assertEquals(1, store.metrics().get(StoreMetrics.Counter.OVERFLOWS));
-    taken.add(
-        store.commit(List.of(new StoreWrite.Inbound(StoreFixtures.inbound(taken.size() + 1)))));
-    for (CompletableFuture<Void> future : taken) {
+    accepted.add(
+        store.commit(List.of(new StoreWrite.Inbound(StoreFixtures.inbound(accepted.size() + 1)))));
+    for (CompletableFuture<Void> future : accepted) {
       await(future);
     }
-    assertEquals(taken.size(), store.loadDestination(IN).held().size());
-    StoreFixtures.eventually("room again", () -> store.hasRoom(1_000));
-    assertFalse(store.hasRoom(d.journalQueueBytesMax() + 1));
+    assertEquals(accepted.size(), store.loadDestination(IN).held().size());
+    StoreFixtures.eventually("room again", () -> store.hasCapacity(1_000));
+    assertFalse(store.hasCapacity(d.journalQueueBytesMax() + 1));
     assertTrue(store.failure().isEmpty());
   }
 
@@ -358,13 +358,14 @@ class BridgeStoreTest {
   }
 
   @Test
-  void aStreamThatIsNotTheStoresIsRefused() throws Exception {
-    StoreWrite stranger = new StoreWrite.InboundExecuted(StreamId.parse("1-77"), 1, 1);
-    assertInstanceOf(IllegalArgumentException.class, failureOf(store.commit(List.of(stranger))));
+  void aWriteForAnUnknownStreamIsRefused() throws Exception {
+    StoreWrite unknownStreamWrite = new StoreWrite.InboundExecuted(StreamId.parse("1-77"), 1, 1);
+    assertInstanceOf(
+        IllegalArgumentException.class, failureOf(store.commit(List.of(unknownStreamWrite))));
   }
 
   @Test
-  void stakeTablesComeBackExactly() throws Exception {
+  void validatorSetsAreRecoveredExactly() throws Exception {
     Stake whale = new Stake(BigInteger.TWO.pow(255));
     StakeTable table =
         new StakeTable(
@@ -387,7 +388,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("G-3")
-  void closingCommitsWhatWaitsAndRefusesWhatComesAfter() throws Exception {
+  void closingCommitsQueuedWritesAndRefusesLaterOnes() throws Exception {
     List<CompletableFuture<Void>> futures = new ArrayList<>();
     for (long sequence = 1; sequence <= 200; sequence++) {
       futures.add(store.commit(StoreFixtures.built(sequence)));
@@ -403,7 +404,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("CERT-1")
-  void whatWasSignedBehindTheQuackFrontierIsStillRemembered() throws Exception {
+  void attestationsBehindTheQuackFrontierAreRetained() throws Exception {
     for (long sequence = 1; sequence <= 5; sequence++) {
       await(store.commit(StoreFixtures.built(sequence)));
     }
@@ -420,7 +421,7 @@ class BridgeStoreTest {
   @Test
   @Tag("CERT-1")
   @Tag("G-4")
-  void whatWasSignedFarBehindTheQuackFrontierIsForgottenAndNotSignedAgain() throws Exception {
+  void attestationsFarBehindTheQuackFrontierArePrunedAndNotSignedAgain() throws Exception {
     await(store.commit(StoreFixtures.built(1)));
     long far = C3bParameters.HELD_AHEAD_MAX + 10;
     await(store.commit(StoreFixtures.built(far)));
@@ -434,7 +435,7 @@ class BridgeStoreTest {
 
   @Test
   @Tag("CERT-3")
-  void theNewestEvidenceOfEachLiarIsKept() throws Exception {
+  void theNewestEvidenceAgainstEachEquivocatorIsKept() throws Exception {
     StoreWrite.Evidence older = evidence(3, 7);
     StoreWrite.Evidence newer = evidence(3, 8);
     StoreWrite.Evidence other = evidence(0, 8);

@@ -128,7 +128,7 @@ class PrivatePayloadsTest {
 
     eraser.onReceipted(OUT, 3 * ENTRIES - 1);
     eventually("bodies 1 and 2 are erased", () -> !isOnDisk(1) && !isOnDisk(2));
-    assertTrue(store.readUnbroken(OUT, 3, 4).isPresent());
+    assertTrue(store.readHeaderIfContiguous(OUT, 3, 4).isPresent());
 
     eraser.onReceipted(OUT, 4 * ENTRIES);
     eventually("body 3 is erased", () -> !isOnDisk(3));
@@ -186,7 +186,7 @@ class PrivatePayloadsTest {
   }
 
   @Test
-  void aBodyDoesNotReachALogByItsDescription() {
+  void toStringDoesNotRevealABody() {
     assertFalse(secret(1).toString().contains(secret(1).encoded().toUnprefixedHexString()));
   }
 

@@ -3,7 +3,7 @@ package dev.mallard.store;
 import static dev.mallard.store.FinalizedStateSample.REMOTE;
 import static dev.mallard.store.ReleasedStores.JOURNAL_2;
 import static dev.mallard.store.ReleasedStores.WITH_FINALIZED_STATE;
-import static dev.mallard.store.ReleasedStores.assertWhole;
+import static dev.mallard.store.ReleasedStores.assertComplete;
 import static dev.mallard.store.ReleasedStores.files;
 import static dev.mallard.store.ReleasedStores.open;
 import static dev.mallard.store.ReleasedStores.unpack;
@@ -46,22 +46,23 @@ class ReleasedStoreTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void theReleasedStoreOpensWhole(Path release) throws Exception {
-    assertWhole(release, unpack(release, folder));
+  void theReleasedStoreIsReadInFull(Path release) throws Exception {
+    assertComplete(release, unpack(release, folder));
     try (BridgeStore store = open(folder)) {
       MessageRecord transfer = store.messages().find(OUT, 1).orElseThrow();
       assertEquals(TokenTransfer.read(body(1, 100).encoded()), transfer.transfer());
       assertEquals(
           Map.of(1L, new TransferDelay(4, TransferDelay.State.PAUSE, 9_600)),
           store.messages().delayed(OUT, true));
-      assertEquals(Map.of(1L, 3L), store.messages().untaken(OUT));
+      assertEquals(Map.of(1L, 3L), store.messages().untakenAnswers(OUT));
       assertEquals(
-          Optional.of(Bytes.of(9, 8)), store.messages().find(IN, 2).orElseThrow().fate().reason());
+          Optional.of(Bytes.of(9, 8)),
+          store.messages().find(IN, 2).orElseThrow().status().reason());
     }
   }
 
   @Test
-  void theReleasedFinalizedStateOpensWhole() throws Exception {
+  void theReleasedFinalizedStateIsReadInFull() throws Exception {
     try (BridgeStore store = open(unpack(WITH_FINALIZED_STATE, folder))) {
       FinalizedState state = store.finalizedState();
       assertEquals(Optional.of(FinalizedStateSample.registry()), state.registry());
@@ -87,8 +88,8 @@ class ReleasedStoreTest {
   }
 
   private void assertSameRecords(Path release, Path fresh) throws Exception {
-    try (StoreDatabase released = bare(unpack(release, folder.resolve("released")));
-        StoreDatabase current = bare(fresh)) {
+    try (StoreDatabase released = openDatabase(unpack(release, folder.resolve("released")));
+        StoreDatabase current = openDatabase(fresh)) {
       for (Family family : BridgeStore.FAMILIES) {
         List<String> expected = records(released, family);
         assertEquals(family == Family.DEFAULT, expected.isEmpty(), family.title());
@@ -105,7 +106,7 @@ class ReleasedStoreTest {
     for (String key : List.of("format", "identity")) {
       Path store = unpack(JOURNAL_2, folder.resolve(key));
       open(store).close();
-      try (StoreDatabase database = bare(store)) {
+      try (StoreDatabase database = openDatabase(store)) {
         database.putDurably(
             JournalColumns.META, key.getBytes(StandardCharsets.UTF_8), new byte[] {3});
       }
@@ -116,7 +117,7 @@ class ReleasedStoreTest {
     }
   }
 
-  private static StoreDatabase bare(Path store) throws StoreException {
+  private static StoreDatabase openDatabase(Path store) throws StoreException {
     return StoreDatabase.open(
         store, store.resolve("db"), StoreLimits.defaults(), BridgeStore.FAMILIES, Mode.WRITE);
   }

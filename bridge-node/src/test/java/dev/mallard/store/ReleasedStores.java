@@ -76,7 +76,7 @@ final class ReleasedStores {
    * Asserts that the store holds the complete sample, and refuses attestations that conflict with
    * it.
    */
-  static void assertWhole(Path release, Path folder) throws Exception {
+  static void assertComplete(Path release, Path folder) throws Exception {
     try (BridgeStore store = open(folder)) {
       assertEquals(
           new RecoveredSource(

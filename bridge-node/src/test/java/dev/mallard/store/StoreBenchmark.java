@@ -35,7 +35,7 @@ final class StoreBenchmark {
         BridgeStore.open(folder, StoreFixtures.identity(), StoreLimits.defaults())) {
       out.println("resident open: " + resident());
       Semaphore inFlight = new Semaphore(inFlightMax);
-      long begun = System.nanoTime();
+      long startNanos = System.nanoTime();
       for (long sequence = 1; sequence <= bundles; sequence++) {
         inFlight.acquire();
         CompletableFuture<Void> _ =
@@ -44,7 +44,7 @@ final class StoreBenchmark {
                 .whenComplete((nothing, failure) -> inFlight.release());
       }
       inFlight.acquire(inFlightMax);
-      double seconds = (System.nanoTime() - begun) / 1e9;
+      double seconds = (System.nanoTime() - startNanos) / 1e9;
       out.printf(
           Locale.ROOT,
           "%.0f commits/s, %d syncs%n",
@@ -55,9 +55,9 @@ final class StoreBenchmark {
     try (var files = Files.walk(folder.resolve("db"))) {
       out.println("disk bytes: " + files.mapToLong(file -> file.toFile().length()).sum());
     }
-    long begun = System.nanoTime();
+    long startedAt = System.nanoTime();
     BridgeStore.open(folder, StoreFixtures.identity(), StoreLimits.defaults()).close();
-    out.printf(Locale.ROOT, "reopened in %.0f ms%n", (System.nanoTime() - begun) / 1e6);
+    out.printf(Locale.ROOT, "reopened in %.0f ms%n", (System.nanoTime() - startedAt) / 1e6);
   }
 
   private static List<StoreWrite> step(long sequence, int bodyBytes) {
@@ -68,10 +68,14 @@ final class StoreBenchmark {
             StoreFixtures.header(StoreFixtures.OUT, sequence),
             StoreFixtures.body(sequence, bodyBytes)));
     if (sequence > RETAINED) {
-      long behind = sequence - RETAINED;
-      step.add(new StoreWrite.QuackFrontier(StoreFixtures.OUT, behind, StoreFixtures.acks(behind)));
-      step.add(new StoreWrite.InboundExecuted(IN, behind, behind * StoreFixtures.ENTRIES));
-      step.add(new StoreWrite.InboundDropped(IN, behind));
+      long prunedSequence = sequence - RETAINED;
+      step.add(
+          new StoreWrite.QuackFrontier(
+              StoreFixtures.OUT, prunedSequence, StoreFixtures.acks(prunedSequence)));
+      step.add(
+          new StoreWrite.InboundExecuted(
+              IN, prunedSequence, prunedSequence * StoreFixtures.ENTRIES));
+      step.add(new StoreWrite.InboundDropped(IN, prunedSequence));
     }
     step.add(new StoreWrite.Inbound(StoreFixtures.inbound(sequence)));
     return step;

@@ -82,7 +82,7 @@ final class StoreChild implements AutoCloseable {
   }
 
   /** Returns the next line of the child's output, or null at the end of the output. */
-  String line() throws IOException {
+  String readLine() throws IOException {
     return lines.readLine();
   }
 
@@ -138,7 +138,7 @@ final class StoreChild implements AutoCloseable {
    * Updates the message index, so that unsynced writes are interleaved with synced ones, as in a
    * node.
    */
-  private static void tellIndex(MessageIndex index, long number) {
+  private static void updateIndex(MessageIndex index, long number) {
     OutboxEntry entry =
         new OutboxEntry(
             number,
@@ -169,7 +169,7 @@ final class StoreChild implements AutoCloseable {
       while (store.failure().isEmpty()) {
         inFlight.acquire();
         long number = next++;
-        tellIndex(store.messages(), number);
+        updateIndex(store.messages(), number);
         CompletableFuture<Void> _ =
             store
                 .commit(step(number))

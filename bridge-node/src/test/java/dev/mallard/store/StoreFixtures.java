@@ -40,7 +40,7 @@ public final class StoreFixtures {
   public static final StreamId IN = OUT.reverse();
   public static final int ENTRIES = 3;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private StoreFixtures() {}
 
@@ -152,7 +152,7 @@ public final class StoreFixtures {
   }
 
   public static void await(CompletableFuture<Void> future) throws Exception {
-    future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /**
@@ -162,7 +162,7 @@ public final class StoreFixtures {
   public static Throwable failureOf(CompletableFuture<Void> future)
       throws InterruptedException, TimeoutException {
     try {
-      future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       return e.getCause();
     }
@@ -173,11 +173,11 @@ public final class StoreFixtures {
     boolean holds() throws Exception;
   }
 
-  public static void eventually(String what, Condition condition) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+  public static void eventually(String description, Condition condition) throws Exception {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.holds()) {
       if (System.nanoTime() > deadline) {
-        throw new AssertionError("never happened: " + what);
+        throw new AssertionError("never happened: " + description);
       }
       LockSupport.parkNanos(1_000_000);
     }

@@ -100,7 +100,7 @@ class StoreFolderTest {
   }
 
   @Test
-  void whatWasSignedForAStreamOutlastsATimeWithoutIt() throws Exception {
+  void highWaterMarkSurvivesTemporaryRemovalOfItsStream() throws Exception {
     fill();
     open(
             folder(),
@@ -113,7 +113,7 @@ class StoreFolderTest {
   }
 
   @Test
-  void aFolderWithOtherFilesIsRefusedAndLeftAlone() throws Exception {
+  void aFolderWithOtherFilesIsRefusedAndNotModified() throws Exception {
     Files.createDirectories(folder());
     Files.writeString(folder().resolve("holiday.jpg"), "sun");
     assertRefused(folder(), StoreFixtures.identity(), "holiday.jpg", "empty folder");
@@ -121,7 +121,7 @@ class StoreFolderTest {
   }
 
   @Test
-  void anotherProgramsDatabaseIsRefusedAndLeftAlone() throws Exception {
+  void anotherProgramsDatabaseIsRefusedAndNotModified() throws Exception {
     fill();
     Path database = folder().resolve("db");
     try (Options options = new Options()) {
@@ -165,7 +165,7 @@ class StoreFolderTest {
 
   @Test
   @Tag("G-3")
-  void aDamagedWriteAheadLogIsRefusedAndNotCut() throws Exception {
+  void aDamagedWriteAheadLogIsRefusedAndNotTruncated() throws Exception {
     fill();
     Path log = files(folder(), ".log").getLast();
     byte[] bytes = Files.readAllBytes(log);
@@ -179,7 +179,7 @@ class StoreFolderTest {
 
   @Test
   @Tag("G-3")
-  void aRecordThatACrashToreAtTheEndOfTheLogIsNoDamage() throws Exception {
+  void aTornRecordAtTheEndOfTheLogIsTolerated() throws Exception {
     fill();
     Path log = files(folder(), ".log").getLast();
     byte[] bytes = Files.readAllBytes(log);
@@ -201,7 +201,7 @@ class StoreFolderTest {
 
   @Test
   @Tag("G-3")
-  void aDamagedTableFileIsAClearErrorAndNeverAnAnswer() throws Exception {
+  void aDamagedTableFileIsReportedAsCorruption() throws Exception {
     fill();
     try (BridgeStore store = open(folder(), StoreFixtures.identity())) {
       assertEquals(20, store.loadSource(OUT).outbound().size());
@@ -225,7 +225,7 @@ class StoreFolderTest {
   }
 
   @Test
-  void aFolderThatCannotBeMadeIsRefused() throws Exception {
+  void aFolderThatCannotBeCreatedIsRefused() throws Exception {
     Path file = Files.createFile(parent.resolve("file"));
     assertRefused(file.resolve("store"), StoreFixtures.identity(), "writable");
     assertRefused(Path.of("/proc/mallard-store"), StoreFixtures.identity(), "writable");
@@ -233,7 +233,7 @@ class StoreFolderTest {
 
   @Test
   @Tag("G-3")
-  void aCreationThatACrashCutShortIsBegunAnew() throws Exception {
+  void creationInterruptedByACrashIsRestarted() throws Exception {
     Path unfinished = Files.createDirectories(folder().resolve("db.creating"));
     Files.writeString(unfinished.resolve("MANIFEST-000001"), "half");
     open(folder(), StoreFixtures.identity()).close();

@@ -41,7 +41,7 @@ class StoreFullDiskTest {
   /** Simulates a full disk with a file size limit, which needs no privileges. */
   @Test
   @Tag("G-3")
-  void aWriteThatTheDiskRefusesIsNotAcknowledgedAndEndsAllLaterOnes() throws Exception {
+  void aFailedWriteIsNotAcknowledgedAndAllLaterWritesFail() throws Exception {
     Path folder = parent.resolve("store");
     BridgeStore.open(folder, StoreFixtures.identity(), StoreLimits.defaults()).close();
     List<String> wrapper =
@@ -66,7 +66,7 @@ class StoreFullDiskTest {
   @Test
   @Tag("G-3")
   @Tag("system")
-  void aFullFileSystemIsNamedAsSuch() throws Exception {
+  void aFullFileSystemIsReportedAsOutOfSpace() throws Exception {
     assertTrue(canMount(), "this test needs `unshare -rm` to mount a small file system");
     Path disk = Files.createDirectory(parent.resolve("disk"));
     Path folder = disk.resolve("store");
@@ -126,7 +126,7 @@ class StoreFullDiskTest {
 
     static Report of(StoreChild child) throws IOException {
       Report report = new Report();
-      for (String line = child.line(); line != null; line = child.line()) {
+      for (String line = child.readLine(); line != null; line = child.readLine()) {
         report.last = line;
         if (line.startsWith("failed ")) {
           report.failure = line;

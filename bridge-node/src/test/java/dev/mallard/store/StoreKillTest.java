@@ -48,11 +48,11 @@ class StoreKillTest {
     StoreChild.unpackLibrary(library);
     long durable = 0;
     for (int kill = 1; kill <= KILLS; kill++) {
-      String where = "kill " + kill + " of seed " + seed;
-      long acknowledged = killedAfter(random.nextInt(STEPS_BEFORE_KILL_MAX), where);
-      assertTrue(acknowledged == 0 || acknowledged > durable, where);
+      String context = "kill " + kill + " of seed " + seed;
+      long acknowledged = runAndKillAfter(random.nextInt(STEPS_BEFORE_KILL_MAX), context);
+      assertTrue(acknowledged == 0 || acknowledged > durable, context);
       long least = Math.max(durable, acknowledged);
-      durable = checkReopened(folder, least, least + StoreChild.IN_FLIGHT_MAX, where);
+      durable = checkReopened(folder, least, least + StoreChild.IN_FLIGHT_MAX, context);
     }
     assertTrue(durable > 0, "no step was ever durable; seed " + seed);
   }
@@ -60,7 +60,7 @@ class StoreKillTest {
   /** Simulates a power failure, which can truncate the write-ahead log at any byte. */
   @Test
   @Tag("G-3")
-  void aLogThatEndsAnywhereHoldsAPrefixOfTheCommits() throws Exception {
+  void aLogTruncatedAtAnyByteRecoversAPrefixOfTheCommits() throws Exception {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     try (BridgeStore store =
@@ -69,13 +69,13 @@ class StoreKillTest {
         StoreFixtures.await(store.commit(StoreChild.step(number)));
       }
     }
-    byte[] log = Files.readAllBytes(theLog(folder));
+    byte[] log = Files.readAllBytes(writeAheadLog(folder));
     long lastBefore = 0;
     for (int length : random.ints(CUTS, 0, log.length).sorted().toArray()) {
-      String where = "cut at " + length + " of seed " + seed;
+      String context = "cut at " + length + " of seed " + seed;
       Path cut = copy(library.resolve("cut-" + length));
-      Files.write(theLog(cut), Arrays.copyOf(log, length));
-      lastBefore = checkReopened(cut, lastBefore, STEPS_TO_CUT, where);
+      Files.write(writeAheadLog(cut), Arrays.copyOf(log, length));
+      lastBefore = checkReopened(cut, lastBefore, STEPS_TO_CUT, context);
     }
     assertTrue(lastBefore > 0, "no cut left a commit; seed " + seed);
   }
@@ -84,15 +84,15 @@ class StoreKillTest {
    * Runs a child process, kills it once it has acknowledged {@code steps} steps, and returns the
    * number of the last step that it printed.
    */
-  private long killedAfter(int steps, String where) throws Exception {
+  private long runAndKillAfter(int steps, String context) throws Exception {
     long last = 0;
     try (StoreChild child = StoreChild.start(List.of(), library, folder)) {
-      assertEquals("open", child.line(), where);
+      assertEquals("open", child.readLine(), context);
       for (int step = 0; step < steps; step++) {
-        last = StoreChild.acknowledged(child.line()).orElseThrow();
+        last = StoreChild.acknowledged(child.readLine()).orElseThrow();
       }
       child.kill();
-      for (String line = child.line(); line != null; line = child.line()) {
+      for (String line = child.readLine(); line != null; line = child.readLine()) {
         last = StoreChild.acknowledged(line).orElse(last);
       }
     }
@@ -103,22 +103,22 @@ class StoreKillTest {
    * Reopens the store, asserts that all records agree on one last step between {@code least} and
    * {@code most}, and returns that step.
    */
-  private static long checkReopened(Path folder, long least, long most, String where)
+  private static long checkReopened(Path folder, long least, long most, String context)
       throws Exception {
     try (BridgeStore store =
         BridgeStore.open(folder, StoreFixtures.identity(), StoreLimits.defaults())) {
       long last = store.loadSource(OUT).lastSequence();
       assertTrue(
           least <= last && last <= most,
-          () -> where + ": durable " + last + ", expected " + least + " to " + most);
+          () -> context + ": durable " + last + ", expected " + least + " to " + most);
       if (last > 0) {
-        StoreScript.check(store, last, where);
+        StoreScript.check(store, last, context);
       }
       return last;
     }
   }
 
-  private static Path theLog(Path folder) throws IOException {
+  private static Path writeAheadLog(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder.resolve("db"))) {
       return files
           .filter(file -> file.getFileName().toString().endsWith(".log"))
@@ -144,16 +144,16 @@ class StoreKillTest {
   static final class StoreScript {
     private StoreScript() {}
 
-    static void check(BridgeStore store, long last, String where) throws StoreException {
+    static void check(BridgeStore store, long last, String context) throws StoreException {
       RecoveredSource source = store.loadSource(OUT);
       long quacked = Math.max(0, last - StoreChild.QUACK_LAG);
-      assertEquals(Optional.of(StoreFixtures.cursor(last)), source.cursor(), where);
-      assertEquals(Optional.of(StoreFixtures.attestation(OUT, last)), source.highWater(), where);
-      assertEquals(quacked, source.quacked(), where);
+      assertEquals(Optional.of(StoreFixtures.cursor(last)), source.cursor(), context);
+      assertEquals(Optional.of(StoreFixtures.attestation(OUT, last)), source.highWater(), context);
+      assertEquals(quacked, source.quacked(), context);
       assertEquals(
           LongStream.rangeClosed(quacked + 1, last).mapToObj(StoreScript::outbound).toList(),
           source.outbound(),
-          where);
+          context);
       long executed = Math.max(0, last - StoreChild.EXECUTED_LAG);
       assertEquals(
           new RecoveredDestination(
@@ -163,12 +163,12 @@ class StoreKillTest {
                   .mapToObj(sequence -> StoreFixtures.header(IN, sequence))
                   .toList()),
           store.loadDestination(IN),
-          where);
+          context);
       long dropped = Math.max(0, last - StoreChild.DROPPED_LAG);
-      assertEquals(Optional.empty(), store.readInbound(IN, dropped), where);
+      assertEquals(Optional.empty(), store.readInbound(IN, dropped), context);
       for (long sequence = dropped + 1; sequence <= last; sequence++) {
         assertEquals(
-            Optional.of(StoreFixtures.inbound(sequence)), store.readInbound(IN, sequence), where);
+            Optional.of(StoreFixtures.inbound(sequence)), store.readInbound(IN, sequence), context);
       }
     }
 

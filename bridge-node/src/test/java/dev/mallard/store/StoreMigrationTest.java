@@ -2,7 +2,7 @@ package dev.mallard.store;
 
 import static dev.mallard.store.ReleasedStores.INBOXES;
 import static dev.mallard.store.ReleasedStores.JOURNAL_1;
-import static dev.mallard.store.ReleasedStores.assertWhole;
+import static dev.mallard.store.ReleasedStores.assertComplete;
 import static dev.mallard.store.ReleasedStores.files;
 import static dev.mallard.store.ReleasedStores.open;
 import static dev.mallard.store.ReleasedStores.unpack;
@@ -53,7 +53,7 @@ class StoreMigrationTest {
 
   @Test
   @Tag("CERT-1")
-  void journalOneMigratesWholeAndOnlyOnce() throws Exception {
+  void journalOneMigratesCompletelyAndOnlyOnce() throws Exception {
     assertMigrates(folder);
     try (BridgeStore store = open(folder)) {
       await(store.commit(StoreFixtures.built(6)));
@@ -65,7 +65,7 @@ class StoreMigrationTest {
 
   @Test
   @Tag("G-3")
-  void theFilesAfterEveryStepLeadToAWholeStore() throws Exception {
+  void migrationCompletesAfterACrashAtAnyStep() throws Exception {
     List<Path> images = new ArrayList<>();
     migrate(folder, step -> images.add(copyTo(parent.resolve(step))));
     assertEquals(JournalOne.FAMILIES.size() + 3, images.size());
@@ -140,7 +140,7 @@ class StoreMigrationTest {
   }
 
   private void assertMigrates(Path store) throws Exception {
-    assertWhole(JOURNAL_1, store);
+    assertComplete(JOURNAL_1, store);
     assertEquals(original, files(store.resolve(StoreMigration.ORIGINAL)));
   }
 

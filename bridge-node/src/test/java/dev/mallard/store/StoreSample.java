@@ -208,10 +208,10 @@ public final class StoreSample {
                   m.deadlineSeconds(),
                   m.payloadBytes(),
                   m.sourceTransaction(),
-                  m.fate().deliveryTransaction(),
-                  m.fate().receiptTransaction(),
-                  m.fate().outcome(),
-                  new TreeMap<>(m.fate().times()))
+                  m.status().deliveryTransaction(),
+                  m.status().receiptTransaction(),
+                  m.status().outcome(),
+                  new TreeMap<>(m.status().times()))
               .toString());
     }
     for (int seed = 1; seed <= 4; seed++) {

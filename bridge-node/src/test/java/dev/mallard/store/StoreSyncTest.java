@@ -31,22 +31,22 @@ class StoreSyncTest {
   @Test
   @Tag("G-3")
   @Tag("RECV-3")
-  void aCommitIsNotDurableBeforeItsWriteIsOver() throws Exception {
-    CountDownLatch begun = new CountDownLatch(1);
-    CountDownLatch goOn = new CountDownLatch(1);
+  void aCommitDoesNotCompleteBeforeItsWriteFinishes() throws Exception {
+    CountDownLatch writeStarted = new CountDownLatch(1);
+    CountDownLatch resumeWrite = new CountDownLatch(1);
     try (BridgeStore store =
         BridgeStore.open(
             folder,
             StoreFixtures.identity(),
             StoreLimits.defaults(),
-            real -> new HeldDisk(real, begun, goOn),
+            real -> new BlockingDisk(real, writeStarted, resumeWrite),
             Map.of(),
             Map.of())) {
       CompletableFuture<Void> commit =
           store.commit(List.of(new StoreWrite.Inbound(StoreFixtures.inbound(1))));
-      begun.await();
+      writeStarted.await();
       boolean isEarly = commit.isDone();
-      goOn.countDown();
+      resumeWrite.countDown();
       StoreFixtures.await(commit);
       assertFalse(isEarly);
       assertTrue(store.readInbound(IN, 1).isPresent());

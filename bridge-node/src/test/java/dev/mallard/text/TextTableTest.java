@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class TextTableTest {
   @Test
-  void wordsStandLeftAndNumbersRight() {
+  void textIsLeftAlignedAndNumbersAreRightAligned() {
     TextTable table = new TextTable(List.of("name", "count"));
     table.row(List.of("a", "7")).row(List.of("longer", "1000")).row(List.of("none", "-"));
     assertEquals(
@@ -16,12 +16,12 @@ final class TextTableTest {
   }
 
   @Test
-  void aTableWithoutRowsIsItsHead() {
+  void anEmptyTablePrintsOnlyItsTitles() {
     assertEquals(List.of("a  b"), new TextTable(List.of("a", "b")).lines());
   }
 
   @Test
-  void aRowOfAnotherWidthIsRefused() {
+  void aRowWithTheWrongNumberOfCellsIsRefused() {
     TextTable table = new TextTable(List.of("a", "b"));
     assertThrows(IllegalArgumentException.class, () -> table.row(List.of("1")));
   }

@@ -18,7 +18,7 @@ class FrameAssemblerTest {
   private static final int FRAME_BYTES_MAX = 100_000;
 
   @Property(tries = 200)
-  void framesComeOutWholeHoweverTheBytesAreCut(@ForAll long seed) {
+  void framesAreReassembledFromArbitraryChunks(@ForAll long seed) {
     Random random = new Random(seed);
     List<Bytes> frames = new ArrayList<>();
     ByteBuffer sent = ByteBuffer.allocate(1 << 20);
@@ -30,10 +30,10 @@ class FrameAssemblerTest {
     }
     sent.flip();
 
-    assertEquals(frames, cutAndRead(sent, random));
+    assertEquals(frames, readInRandomChunks(sent, random));
   }
 
-  private static List<Bytes> cutAndRead(ByteBuffer sent, Random random) {
+  private static List<Bytes> readInRandomChunks(ByteBuffer sent, Random random) {
     FrameAssembler assembler = new FrameAssembler();
     List<Bytes> frames = new ArrayList<>();
     while (sent.hasRemaining()) {
@@ -52,7 +52,7 @@ class FrameAssemblerTest {
   }
 
   @Test
-  void impossibleLengthsAreTurnedDown() {
+  void outOfRangeLengthsAreRejected() {
     for (int length : new int[] {0, -1, Integer.MIN_VALUE, Integer.MAX_VALUE, 101}) {
       ByteBuffer bytes = ByteBuffer.allocate(4).putInt(0, length);
       FrameAssembler.Step step = new FrameAssembler().read(bytes, 100);
@@ -62,7 +62,7 @@ class FrameAssemblerTest {
   }
 
   @Test
-  void aFrameThatHasBegunShows() {
+  void isMidFrameReportsAnIncompleteFrame() {
     FrameAssembler assembler = new FrameAssembler();
     assertFalse(assembler.isMidFrame());
     assembler.read(ByteBuffer.wrap(new byte[] {0}), 100);

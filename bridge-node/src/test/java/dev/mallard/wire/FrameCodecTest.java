@@ -33,7 +33,7 @@ class FrameCodecTest {
   private final FrameCodec codec = new FrameCodec(LIMITS);
 
   @Property(tries = 500)
-  void whatIsEncodedDecodesToTheSameMessages(@ForAll long seed) {
+  void messagesSurviveARoundTrip(@ForAll long seed) {
     List<PeerMessage> messages = new PeerMessages(seed).some(12);
 
     assertEquals(messages, decode(content(codec.encode(messages))));
@@ -124,16 +124,16 @@ class FrameCodecTest {
   }
 
   @Test
-  void aPromisedLengthIsNotBelieved() {
-    for (int promised : new int[] {Integer.MAX_VALUE, -1, Integer.MIN_VALUE, 1 << 20}) {
+  void aDeclaredLengthBeyondTheFrameIsMalformed() {
+    for (int declared : new int[] {Integer.MAX_VALUE, -1, Integer.MIN_VALUE, 1 << 20}) {
       byte[] content = {WireFormat.BUNDLE, 0, 0, 0, 0, 1, 2, 3};
-      ByteBuffer.wrap(content).putInt(1, promised);
+      ByteBuffer.wrap(content).putInt(1, declared);
       assertMalformed(content);
     }
   }
 
   @Test
-  void aHelloOfAnotherVersionTellsItsVersion() {
+  void aHelloOfAnotherVersionDecodesToItsVersionNumber() {
     byte[] ofVersion2 =
         Bytes.fromHexString("01000000194d4c524402000000032a5c2c4d00000ca5000000019728eb64")
             .toArrayUnsafe();
@@ -158,7 +158,7 @@ class FrameCodecTest {
 
   @Test
   @Tag("SEND-1")
-  void largePayloadsAreNotCopiedIntoAFrameAndOnceOutOfIt() {
+  void largePayloadsAreEncodedWithoutACopyAndDecodedWithOne() {
     PeerMessage.BundleMessage bundle = new PeerMessages(1).bundle(1, 1 << 20);
     byte[] payload = entries(bundle).toArrayUnsafe();
 

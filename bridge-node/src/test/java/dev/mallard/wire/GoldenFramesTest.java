@@ -21,7 +21,7 @@ class GoldenFramesTest {
   private final FrameCodec codec = new FrameCodec(WireLimits.defaults());
 
   @Test
-  void theFormatIsTheOneOfItsVersion() throws IOException {
+  void versionNineMessagesKeepTheirLayout() throws IOException {
     assertGolden(WireFormat.VERSION_MIN, version -> version < WireFormat.VERSION_LINEAR);
   }
 

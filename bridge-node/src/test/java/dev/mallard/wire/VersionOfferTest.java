@@ -40,7 +40,7 @@ class VersionOfferTest {
   }
 
   @Test
-  void controlCharactersAndEmptyRangesMakeNoOffer() {
+  void controlCharactersAndEmptyRangesInvalidateAnOffer() {
     assertThrows(IllegalArgumentException.class, () -> new VersionOffer(9, 10, "1\n2"));
     for (String other :
         List.of(OFFER.replace("302e322e30", "301b322e30"), OFFER.replace("090a", "0a09"))) {

@@ -66,14 +66,14 @@ public record DeliveryBudget(int validatorsMax) {
     if (transactionBytesMax >= TRANSACTION_BYTES_USUAL) {
       return Optional.of(limits);
     }
-    long left =
+    long available =
         transactionBytesMax - FIXED_BYTES - (long) validatorsMax * DeliveryCost.SIGNATURE_BYTES;
-    if (left < DeliveryCost.ENTRY_BYTES + DeliveryCost.payloadBytesMax(validatorsMax)) {
+    if (available < DeliveryCost.ENTRY_BYTES + DeliveryCost.payloadBytesMax(validatorsMax)) {
       return Optional.empty();
     }
-    int entries = (int) Math.min(limits.entriesMax(), left / 2 / DeliveryCost.ENTRY_BYTES);
+    int entries = (int) Math.min(limits.entriesMax(), available / 2 / DeliveryCost.ENTRY_BYTES);
     int payload =
-        (int) Math.min(limits.payloadBytesMax(), left - entries * DeliveryCost.ENTRY_BYTES);
+        (int) Math.min(limits.payloadBytesMax(), available - entries * DeliveryCost.ENTRY_BYTES);
     return Optional.of(new BundleLimits(entries, payload, limits.gasMax()));
   }
 

@@ -72,7 +72,7 @@ public final class DeliveryCost {
    * The divisor for the extra gas that a call needs, because the caller retains 1/64 of its
    * available gas (EIP-150).
    */
-  private static final long CALL_KEEPS_BACK = 62;
+  private static final long CALL_RESERVE_DIVISOR = 62;
 
   /**
    * The calldata size of an entry without its payload: an offset, eight fields, the payload's
@@ -150,8 +150,12 @@ public final class DeliveryCost {
     return PER_ENTRY + PER_PAYLOAD_BYTE * payloadBytes + TABLE_GAS + PER_TABLE_ROW * rows;
   }
 
-  private static long callGas(int payloadBytes, long asked) {
-    return PER_ENTRY + PER_PAYLOAD_BYTE * payloadBytes + asked + asked / CALL_KEEPS_BACK + 1;
+  private static long callGas(int payloadBytes, long requestedGas) {
+    return PER_ENTRY
+        + PER_PAYLOAD_BYTE * payloadBytes
+        + requestedGas
+        + requestedGas / CALL_RESERVE_DIVISOR
+        + 1;
   }
 
   /** Returns the calldata size of an entry. */

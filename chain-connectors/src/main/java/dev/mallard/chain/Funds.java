@@ -51,7 +51,7 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
     return "account "
         + account
         + " has "
-        + coins(balance, RoundingMode.DOWN)
+        + formatNativeTokens(balance, RoundingMode.DOWN)
         + " native tokens"
         + left;
   }
@@ -59,13 +59,14 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
   /** Returns advice for operators on how much to send to the account. */
   public String remedy() {
     return "send "
-        + coins(cost(DELIVERIES_ENOUGH).subtract(balance).max(BigInteger.ONE), RoundingMode.UP)
+        + formatNativeTokens(
+            cost(DELIVERIES_ENOUGH).subtract(balance).max(BigInteger.ONE), RoundingMode.UP)
         + " native tokens or more to "
         + account
         + " on this chain: without them others must deliver in this node's place";
   }
 
-  private static String coins(BigInteger wei, RoundingMode rounding) {
+  private static String formatNativeTokens(BigInteger wei, RoundingMode rounding) {
     return new BigDecimal(wei, DECIMALS)
         .round(new MathContext(DIGITS, rounding))
         .stripTrailingZeros()

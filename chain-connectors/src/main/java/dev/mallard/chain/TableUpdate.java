@@ -34,8 +34,8 @@ public final class TableUpdate {
 
   private static final byte KIND = 3;
   private static final int STAKE_BYTES = 12;
-  private static final int FAULTS_AT = 1 + 2 * Long.BYTES;
-  private static final int HEAD_BYTES = FAULTS_AT + 2 * STAKE_BYTES;
+  private static final int FAULT_MODEL_OFFSET = 1 + 2 * Long.BYTES;
+  private static final int HEADER_BYTES = FAULT_MODEL_OFFSET + 2 * STAKE_BYTES;
   private static final int ROW_BYTES = STAKE_BYTES + BridgeAddress.ADDRESS_BYTES;
 
   private TableUpdate() {}
@@ -73,7 +73,7 @@ public final class TableUpdate {
    * @throws IllegalArgumentException if a stake needs more than 96 bits
    */
   public static Bytes write(StakeTable table, long end) {
-    ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + table.size() * ROW_BYTES);
+    ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + table.size() * ROW_BYTES);
     out.put(KIND).putLong(table.epoch().number()).putLong(end);
     put(out, table.faultModel().u());
     put(out, table.faultModel().r());
@@ -100,24 +100,25 @@ public final class TableUpdate {
    */
   public static Optional<StakeTable> read(RsmId source, OutboxEntry entry) {
     Bytes payload = entry.payload();
-    int rows = payload.size() - HEAD_BYTES;
-    if (!isIn(entry) || rows <= 0 || rows % ROW_BYTES != 0) {
+    int rowsBytes = payload.size() - HEADER_BYTES;
+    if (!isIn(entry) || rowsBytes <= 0 || rowsBytes % ROW_BYTES != 0) {
       return Optional.empty();
     }
     try {
-      List<Validator> validators = new ArrayList<>(rows / ROW_BYTES);
-      for (int at = HEAD_BYTES; at < payload.size(); at += ROW_BYTES) {
+      List<Validator> validators = new ArrayList<>(rowsBytes / ROW_BYTES);
+      for (int offset = HEADER_BYTES; offset < payload.size(); offset += ROW_BYTES) {
         BridgeAddress key =
             BridgeAddress.of(
-                payload.slice(at + STAKE_BYTES, BridgeAddress.ADDRESS_BYTES).toArray());
-        validators.add(new Validator(validators.size(), key, stake(payload, at)));
+                payload.slice(offset + STAKE_BYTES, BridgeAddress.ADDRESS_BYTES).toArray());
+        validators.add(new Validator(validators.size(), key, stake(payload, offset)));
       }
       FaultModel faults =
-          new FaultModel(stake(payload, FAULTS_AT), stake(payload, FAULTS_AT + STAKE_BYTES));
+          new FaultModel(
+              stake(payload, FAULT_MODEL_OFFSET), stake(payload, FAULT_MODEL_OFFSET + STAKE_BYTES));
       Epoch epoch = new Epoch(payload.getLong(1));
       return Optional.of(new StakeTable(source, epoch, validators, faults))
-          .filter(TableUpdate::isTakenByContracts);
-    } catch (IllegalArgumentException unsound) {
+          .filter(TableUpdate::isAcceptedByContracts);
+    } catch (IllegalArgumentException invalid) {
       return Optional.empty();
     }
   }
@@ -126,7 +127,7 @@ public final class TableUpdate {
    * Returns whether the Inbox would accept the set. Nodes must ignore a set that the Inbox rejects,
    * so that both use the same set.
    */
-  private static boolean isTakenByContracts(StakeTable table) {
+  private static boolean isAcceptedByContracts(StakeTable table) {
     boolean isAscending =
         IntStream.range(1, table.size())
             .allMatch(i -> table.replica(i - 1).compareTo(table.replica(i)) < 0);
@@ -135,7 +136,7 @@ public final class TableUpdate {
         && table.total().units().bitLength() <= STAKE_BITS_MAX;
   }
 
-  private static Stake stake(Bytes payload, int at) {
-    return new Stake(payload.slice(at, STAKE_BYTES).toUnsignedBigInteger());
+  private static Stake stake(Bytes payload, int offset) {
+    return new Stake(payload.slice(offset, STAKE_BYTES).toUnsignedBigInteger());
   }
 }

@@ -20,13 +20,13 @@ public final class TimedWait {
    * The poll interval is the elapsed time divided by this number, which bounds the delay that
    * polling adds.
    */
-  private static final int POLL_PART = 4;
+  private static final int POLL_INTERVAL_DIVISOR = 4;
 
   private final Duration timeout;
   private final Consumer<String> progress;
   private final InstantSource clock;
   private final Instant start;
-  private Duration reportAt = REPORT_INTERVAL;
+  private Duration nextReportAt = REPORT_INTERVAL;
 
   /**
    * Starts the wait at the current time.
@@ -54,8 +54,8 @@ public final class TimedWait {
     if (elapsed.compareTo(timeout) >= 0 || Thread.currentThread().isInterrupted()) {
       return false;
     }
-    if (elapsed.compareTo(reportAt) >= 0) {
-      reportAt = elapsed.plus(REPORT_INTERVAL);
+    if (elapsed.compareTo(nextReportAt) >= 0) {
+      nextReportAt = elapsed.plus(REPORT_INTERVAL);
       progress.accept(status + " (" + elapsed.toSeconds() + " of " + timeout.toSeconds() + " s)");
     }
     return true;
@@ -66,11 +66,13 @@ public final class TimedWait {
    * to keep waiting.
    */
   public boolean pause(String status) {
-    boolean goesOn = goesOn(status);
-    if (goesOn) {
-      long millis = Math.clamp(elapsed().toMillis() / POLL_PART, POLL_MILLIS_MIN, POLL_MILLIS_MAX);
+    boolean isWaiting = goesOn(status);
+    if (isWaiting) {
+      long millis =
+          Math.clamp(
+              elapsed().toMillis() / POLL_INTERVAL_DIVISOR, POLL_MILLIS_MIN, POLL_MILLIS_MAX);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
     }
-    return goesOn;
+    return isWaiting;
   }
 }

@@ -78,7 +78,7 @@ public record TokenTransfer(Bytes head) {
     return List.of(sender(), refundTo(), recipient()).stream().distinct().toList();
   }
 
-  private BridgeAddress address(int at) {
-    return BridgeAddress.of(head.slice(at, ADDRESS_BYTES).toArray());
+  private BridgeAddress address(int offset) {
+    return BridgeAddress.of(head.slice(offset, ADDRESS_BYTES).toArray());
   }
 }

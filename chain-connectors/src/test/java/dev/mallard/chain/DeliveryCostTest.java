@@ -22,7 +22,7 @@ final class DeliveryCostTest {
 
   @Test
   @Tag("DLV-1")
-  void modelLeavesRoomAboveWhatIsMeasuredAndNotTwiceAsMuch() {
+  void estimateExceedsMeasuredGasByLessThanAFactorOfTwo() {
     long model = DeliveryCost.certificateGas(100, 67);
     assertTrue(model > MEASURED_WITH_RECEIPT + RESERVE + FIRST_USE, "model " + model);
     assertTrue(model < 2 * MEASURED, "model " + model);
@@ -30,7 +30,7 @@ final class DeliveryCostTest {
 
   @Test
   @Tag("DLV-1")
-  void oneLargeSignerAmongManyIsCoveredToo() {
+  void estimateGrowsWithSetSizeForASingleSigner() {
     assertTrue(DeliveryCost.certificateGas(700, 1) - DeliveryCost.certificateGas(1, 1) > 699 * 50);
   }
 }

@@ -30,7 +30,7 @@ class KeccakAccumulatorTest {
 
   @Test
   @org.junit.jupiter.api.Tag("OUT-1")
-  void keccakIsTheOneOfEthereum() {
+  void keccakMatchesEthereum() {
     assertEquals(
         Hash32.fromHex("0xc5d2460186f7233c927e7db2dcc703c0e500b653ca82273b7bfad8045d85a470"),
         KeccakAccumulator.keccak(new byte[0]));
@@ -38,7 +38,7 @@ class KeccakAccumulatorTest {
 
   @Property(tries = 200)
   @Tag("OUT-1")
-  void equalsWhatAnAbiEncoderAndAnotherKeccakCompute(
+  void matchesAnIndependentAbiEncoderAndKeccak(
       @ForAll @LongRange(min = 1) long index,
       @ForAll @Size(20) byte[] sender,
       @ForAll @Size(20) byte[] recipient,
@@ -84,7 +84,7 @@ class KeccakAccumulatorTest {
 
   @Test
   @org.junit.jupiter.api.Tag("OUT-1")
-  void everyFieldAndTheStreamMatter() {
+  void entryHashDependsOnStreamIndexAndFlags() {
     OutboxEntry entry = entry(7, 1);
     Hash32 hash = accumulator.entryHash(STREAM, entry);
     assertNotEquals(hash, accumulator.entryHash(STREAM.reverse(), entry));
@@ -93,7 +93,7 @@ class KeccakAccumulatorTest {
   }
 
   @Test
-  void anAccountLongerThanAWordHasNoPlace() {
+  void rejectsAnAccountLongerThanAWord() {
     OutboxEntry entry =
         new OutboxEntry(
             1,

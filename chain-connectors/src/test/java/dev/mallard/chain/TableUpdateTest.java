@@ -22,13 +22,14 @@ import org.junit.jupiter.api.Test;
 @Tag("EPOCH-1")
 final class TableUpdateTest {
   private static final RsmId SOURCE = new RsmId(7);
-  private static final BigInteger MUCH = BigInteger.TWO.pow(95);
+  private static final BigInteger LARGE_STAKE = BigInteger.TWO.pow(95);
 
   private static StakeTable table(BigInteger first, long second) {
-    Stake rich = new Stake(first);
+    Stake firstStake = new Stake(first);
     List<Validator> validators =
-        List.of(new Validator(0, key('a'), rich), new Validator(1, key('b'), Stake.of(second)));
-    FaultModel faults = FaultModel.bft(rich.plus(Stake.of(second)));
+        List.of(
+            new Validator(0, key('a'), firstStake), new Validator(1, key('b'), Stake.of(second)));
+    FaultModel faults = FaultModel.bft(firstStake.plus(Stake.of(second)));
     return new StakeTable(SOURCE, new Epoch(3), validators, faults);
   }
 
@@ -37,13 +38,13 @@ final class TableUpdateTest {
   }
 
   private static OutboxEntry entry(int flags, Bytes payload) {
-    Bytes nobody = Bytes.wrap(new byte[20]);
-    return new OutboxEntry(9, nobody, nobody, 0, flags, 0, BigInteger.ZERO, payload);
+    Bytes zeroAddress = Bytes.wrap(new byte[20]);
+    return new OutboxEntry(9, zeroAddress, zeroAddress, 0, flags, 0, BigInteger.ZERO, payload);
   }
 
   @Test
-  void whatAChainWritesIsRead() {
-    StakeTable table = table(MUCH, 5);
+  void updateRoundTrips() {
+    StakeTable table = table(LARGE_STAKE, 5);
     OutboxEntry update = entry(OutboxEntry.SYSTEM, TableUpdate.write(table, 7));
     assertTrue(TableUpdate.isIn(update));
     assertEquals(Optional.of(table), TableUpdate.read(SOURCE, update));
@@ -51,25 +52,25 @@ final class TableUpdateTest {
 
   /** A dapp can send any payload, but only the bridge's contracts can set the system flag. */
   @Test
-  void adappCannotNameValidators() {
+  void dappCannotSendAValidatorSetUpdate() {
     Bytes payload = TableUpdate.write(table(BigInteger.TEN, 5), 7);
     assertFalse(TableUpdate.isIn(entry(OutboxEntry.RECEIPT, payload)));
     assertEquals(Optional.empty(), TableUpdate.read(SOURCE, entry(0, payload)));
   }
 
   @Test
-  void whatNoContractWritesChangesNothing() {
-    Bytes sound = TableUpdate.write(table(BigInteger.TEN, 5), 7);
-    List<Bytes> unsound =
+  void invalidUpdatesAreIgnored() {
+    Bytes valid = TableUpdate.write(table(BigInteger.TEN, 5), 7);
+    List<Bytes> invalid =
         List.of(
             Bytes.of(3),
-            sound.slice(0, 41),
-            sound.slice(0, sound.size() - 1),
-            Bytes.concatenate(sound, sound.slice(41, 32)), // A key is listed twice.
+            valid.slice(0, 41),
+            valid.slice(0, valid.size() - 1),
+            Bytes.concatenate(valid, valid.slice(41, 32)), // A key is listed twice.
             // The fault bound u is 10.
-            Bytes.concatenate(sound.slice(0, 1), Bytes.wrap(new byte[8]), sound.slice(9)),
-            Bytes.concatenate(sound.slice(0, 17), sound.slice(41, 12), sound.slice(29)));
-    for (Bytes payload : unsound) {
+            Bytes.concatenate(valid.slice(0, 1), Bytes.wrap(new byte[8]), valid.slice(9)),
+            Bytes.concatenate(valid.slice(0, 17), valid.slice(41, 12), valid.slice(29)));
+    for (Bytes payload : invalid) {
       OutboxEntry entry = entry(OutboxEntry.SYSTEM, payload);
       assertTrue(TableUpdate.isIn(entry));
       assertEquals(Optional.empty(), TableUpdate.read(SOURCE, entry), payload::toHexString);
@@ -77,8 +78,8 @@ final class TableUpdateTest {
   }
 
   @Test
-  void stakeBeyondWhatContractsTakeIsRefused() {
-    StakeTable table = table(MUCH.shiftLeft(1), 5);
+  void rejectsStakeOverNinetySixBits() {
+    StakeTable table = table(LARGE_STAKE.shiftLeft(1), 5);
     assertThrows(IllegalArgumentException.class, () -> TableUpdate.write(table, 7));
   }
 }

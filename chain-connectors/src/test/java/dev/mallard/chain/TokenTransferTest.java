@@ -27,7 +27,7 @@ final class TokenTransferTest {
   }
 
   @Test
-  void aTransferIsReadAsTheContractWritesIt() {
+  void decodesTheContractEncoding() {
     TokenTransfer transfer = TokenTransfer.read(PLAIN).orElseThrow();
     assertEquals(31337, transfer.homeChain());
     assertEquals(address("11"), transfer.homeToken());
@@ -39,7 +39,7 @@ final class TokenTransferTest {
   }
 
   @Test
-  void aCallNamesWhoSends() {
+  void transferWithACallIncludesTheSender() {
     Bytes call = Bytes.concatenate(PLAIN, Bytes.fromHexString("0x" + "44".repeat(20) + "abcdef"));
     TokenTransfer transfer = TokenTransfer.read(call).orElseThrow();
     assertTrue(transfer.hasCall());
@@ -48,7 +48,7 @@ final class TokenTransferTest {
   }
 
   @Test
-  void whatIsTooShortIsNone() {
+  void truncatedPayloadIsNotATransfer() {
     for (int length : new int[] {0, 99}) {
       assertEquals(Optional.empty(), TokenTransfer.read(PLAIN.slice(0, length)));
     }

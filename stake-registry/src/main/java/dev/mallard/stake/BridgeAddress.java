@@ -13,14 +13,14 @@ public final class BridgeAddress implements Comparable<BridgeAddress> {
 
   public static final BridgeAddress ZERO = new BridgeAddress(0, 0, 0);
 
-  private final long a;
-  private final long b;
-  private final int c;
+  private final long high;
+  private final long middle;
+  private final int low;
 
-  private BridgeAddress(long a, long b, int c) {
-    this.a = a;
-    this.b = b;
-    this.c = c;
+  private BridgeAddress(long high, long middle, int low) {
+    this.high = high;
+    this.middle = middle;
+    this.low = low;
   }
 
   /**
@@ -67,9 +67,9 @@ public final class BridgeAddress implements Comparable<BridgeAddress> {
 
   /** Writes the 20 bytes to {@code target}, starting at {@code offset}. */
   public void copyTo(byte[] target, int offset) {
-    BigEndian.putLong(a, target, offset);
-    BigEndian.putLong(b, target, offset + 8);
-    BigEndian.putInt(c, target, offset + 16);
+    BigEndian.putLong(high, target, offset);
+    BigEndian.putLong(middle, target, offset + 8);
+    BigEndian.putInt(low, target, offset + 16);
   }
 
   /** Returns {@code 0x} followed by 40 lower-case hex digits. */
@@ -79,19 +79,22 @@ public final class BridgeAddress implements Comparable<BridgeAddress> {
 
   @Override
   public int compareTo(BridgeAddress other) {
-    int order = Long.compareUnsigned(a, other.a);
-    order = order != 0 ? order : Long.compareUnsigned(b, other.b);
-    return order != 0 ? order : Integer.compareUnsigned(c, other.c);
+    int order = Long.compareUnsigned(high, other.high);
+    order = order != 0 ? order : Long.compareUnsigned(middle, other.middle);
+    return order != 0 ? order : Integer.compareUnsigned(low, other.low);
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof BridgeAddress that && a == that.a && b == that.b && c == that.c;
+    return other instanceof BridgeAddress that
+        && high == that.high
+        && middle == that.middle
+        && low == that.low;
   }
 
   @Override
   public int hashCode() {
-    return Long.hashCode(a ^ Long.rotateLeft(b, 24)) ^ c;
+    return Long.hashCode(high ^ Long.rotateLeft(middle, 24)) ^ low;
   }
 
   @Override

@@ -21,13 +21,13 @@ public final class EpochTables implements StakeTables {
   private volatile List<EpochStart> starts;
 
   /** The oldest epoch whose validator set is still trusted. */
-  private volatile Epoch believedFrom = Epoch.FIRST;
+  private volatile Epoch oldestTrustedEpoch = Epoch.FIRST;
 
   /**
    * The end of the trusting period of the set that the local chain trusts, in milliseconds since
    * 1970.
    */
-  private long believedUntil = Long.MAX_VALUE;
+  private long trustedUntilMillis = Long.MAX_VALUE;
 
   /**
    * The time last passed to {@code onTime}. It may move backwards, because a clock can be
@@ -36,7 +36,7 @@ public final class EpochTables implements StakeTables {
   private long nowMillis = Long.MIN_VALUE;
 
   /** The epoch that the local chain trusts, whether or not its trusting period has ended. */
-  private Epoch settled = Epoch.FIRST;
+  private Epoch chainTrustedEpoch = Epoch.FIRST;
 
   /** Starts from the initially trusted validator set (weak subjectivity). */
   public EpochTables(StakeTable first) {
@@ -65,9 +65,9 @@ public final class EpochTables implements StakeTables {
    */
   public synchronized boolean settle(BelievedTable believed) {
     Epoch epoch = believed.start().table().epoch();
-    if (epoch.compareTo(settled) >= 0) {
-      settled = epoch;
-      believedUntil = believed.untilMillis().orElse(Long.MAX_VALUE);
+    if (epoch.compareTo(chainTrustedEpoch) >= 0) {
+      chainTrustedEpoch = epoch;
+      trustedUntilMillis = believed.untilMillis().orElse(Long.MAX_VALUE);
       onTime(nowMillis);
     }
     return put(believed.start());
@@ -79,19 +79,20 @@ public final class EpochTables implements StakeTables {
    */
   public synchronized void onTime(long wallMillis) {
     nowMillis = wallMillis;
-    believedFrom = wallMillis > believedUntil ? settled.next() : settled;
+    oldestTrustedEpoch =
+        wallMillis > trustedUntilMillis ? chainTrustedEpoch.next() : chainTrustedEpoch;
   }
 
   @Override
   public boolean isBelieved(Epoch epoch) {
-    return epoch.compareTo(believedFrom) >= 0;
+    return epoch.compareTo(oldestTrustedEpoch) >= 0;
   }
 
   private boolean put(EpochStart start) {
     StakeTable table = start.table();
     Optional<EpochStart> before = start(table.epoch()).filter(one -> one.table().equals(table));
-    boolean isToCome = before.filter(one -> one.bundle() == EpochStart.TO_COME).isPresent();
-    if (before.isPresent() && (!isToCome || start.bundle() == EpochStart.TO_COME)) {
+    boolean isStartUnknown = before.filter(one -> one.bundle() == EpochStart.TO_COME).isPresent();
+    if (before.isPresent() && (!isStartUnknown || start.bundle() == EpochStart.TO_COME)) {
       return false;
     }
     List<EpochStart> all = new ArrayList<>(starts);
@@ -109,14 +110,14 @@ public final class EpochTables implements StakeTables {
    * @return the oldest remaining epoch, or empty if no set was forgotten
    */
   public synchronized Optional<Epoch> onSettled(long bundle) {
-    int old = 0;
-    while (starts.size() - old > KEPT_MAX && starts.get(old + 1).bundle() <= bundle + 1) {
-      old++;
+    int obsolete = 0;
+    while (starts.size() - obsolete > KEPT_MAX && starts.get(obsolete + 1).bundle() <= bundle + 1) {
+      obsolete++;
     }
-    if (old == 0) {
+    if (obsolete == 0) {
       return Optional.empty();
     }
-    starts = List.copyOf(starts.subList(old, starts.size()));
+    starts = List.copyOf(starts.subList(obsolete, starts.size()));
     return Optional.of(starts.getFirst().table().epoch());
   }
 
@@ -136,8 +137,8 @@ public final class EpochTables implements StakeTables {
 
   @Override
   public Optional<StakeTable> signers(Epoch epoch, long bundle) {
-    boolean isOver = epoch.compareTo(at(bundle).epoch()) < 0;
-    return isOver || !isBelieved(epoch) ? Optional.empty() : of(epoch);
+    boolean hasEpochEnded = epoch.compareTo(at(bundle).epoch()) < 0;
+    return hasEpochEnded || !isBelieved(epoch) ? Optional.empty() : of(epoch);
   }
 
   /**

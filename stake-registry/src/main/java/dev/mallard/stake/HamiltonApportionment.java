@@ -40,10 +40,10 @@ public final class HamiltonApportionment {
     if (total.signum() == 0) {
       throw new IllegalArgumentException("slots need a total stake above zero");
     }
-    return share(stakes, BigInteger.valueOf(quantum), total);
+    return apportion(stakes, BigInteger.valueOf(quantum), total);
   }
 
-  private static int[] share(List<Stake> stakes, BigInteger quantum, BigInteger total) {
+  private static int[] apportion(List<Stake> stakes, BigInteger quantum, BigInteger total) {
     int[] slots = new int[stakes.size()];
     BigInteger[] remainders = new BigInteger[stakes.size()];
     int left = quantum.intValue();

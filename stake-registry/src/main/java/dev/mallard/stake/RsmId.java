@@ -28,12 +28,13 @@ public record RsmId(long value) implements Comparable<RsmId> {
   public static RsmId parse(String text) {
     if (!isCanonical(text)) {
       throw new IllegalArgumentException(
-          "an RSM id is a positive decimal number, got " + shown(text));
+          "an RSM id is a positive decimal number, got " + quoteForError(text));
     }
     try {
       return new RsmId(Long.parseLong(text));
     } catch (NumberFormatException tooLarge) {
-      throw new IllegalArgumentException("an RSM id is below 2^63, got " + shown(text), tooLarge);
+      throw new IllegalArgumentException(
+          "an RSM id is below 2^63, got " + quoteForError(text), tooLarge);
     }
   }
 
@@ -41,7 +42,7 @@ public record RsmId(long value) implements Comparable<RsmId> {
    * Quotes the input for an error message, or gives only its length if it is much too long for an
    * id. Callers echo these messages to clients.
    */
-  private static String shown(String text) {
+  private static String quoteForError(String text) {
     return text.length() <= DIGITS_MAX + 1 ? "'" + text + "'" : text.length() + " characters";
   }
 

@@ -20,7 +20,7 @@ final class EpochTablesTest {
   }
 
   @Test
-  void eachTableCertifiesUpToWhereTheNextOneBegins() {
+  void eachSetCertifiesUntilTheNextSetStarts() {
     StakeTable second = of(2, 10, 20);
     StakeTable third = of(3, 1);
     assertTrue(tables.add(new EpochStart(third, 20)));
@@ -35,7 +35,7 @@ final class EpochTablesTest {
   }
 
   @Test
-  void theFirstWordOnAnEpochCountsUntilTheChainSpeaks() {
+  void firstSetAddedForAnEpochWinsUntilTheLocalChainOverridesIt() {
     StakeTable claimed = of(2, 1);
     StakeTable real = of(2, 10, 20);
     assertTrue(tables.add(new EpochStart(claimed, 5)));
@@ -50,7 +50,7 @@ final class EpochTablesTest {
   @Test
   @Tag("EPOCH-5")
   @Tag("EPOCH-8")
-  void onlyWhomTheChainBelievesSignsForWhatIsOld() {
+  void onlyTrustedSetsMaySignOldBundles() {
     StakeTable second = of(2, 10, 20);
     tables.add(new EpochStart(second, 10));
     assertEquals(Optional.of(FIRST), tables.signers(new Epoch(1), 9));
@@ -84,7 +84,7 @@ final class EpochTablesTest {
   /** The source's registry can name a validator set before a stalled stream announces it. */
   @Test
   @Tag("EPOCH-8")
-  void whoWasNamedBeforeCertifiesOnceTheStreamIsThere() {
+  void setKnownInAdvanceCertifiesOnceTheStreamReachesItsEpoch() {
     StakeTable second = of(2, 10, 20);
     assertTrue(tables.add(new EpochStart(second, EpochStart.TO_COME)));
     assertFalse(tables.add(new EpochStart(second, EpochStart.TO_COME)));
@@ -98,7 +98,7 @@ final class EpochTablesTest {
 
   @Test
   @Tag("G-4")
-  void theOldestAreForgottenOnceNothingNeedsThem() {
+  void oldestSetsAreForgottenOnceNoBundleNeedsThem() {
     for (int epoch = 2; epoch <= EpochTables.KEPT_MAX + 1; epoch++) {
       assertTrue(tables.add(new EpochStart(of(epoch, 10 + epoch), 10L * epoch)));
     }

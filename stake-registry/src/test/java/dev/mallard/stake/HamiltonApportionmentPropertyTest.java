@@ -57,15 +57,15 @@ class HamiltonApportionmentPropertyTest {
     for (int i = 0; i < slots.length; i++) {
       assertTrue(!stakes.get(i).isZero() || slots[i] == 0, "zero stake got a slot");
       for (int j = 0; j < slots.length; j++) {
-        boolean isRicher = stakes.get(i).compareTo(stakes.get(j)) > 0;
-        assertTrue(!isRicher || slots[i] >= slots[j], "more stake got fewer slots");
+        boolean hasMoreStake = stakes.get(i).compareTo(stakes.get(j)) > 0;
+        assertTrue(!hasMoreStake || slots[i] >= slots[j], "more stake got fewer slots");
       }
     }
   }
 
   @Property
   @Tag("SCHED-1")
-  void doesNotDependOnInputOrderButForTies(
+  void doesNotDependOnInputOrderExceptForTies(
       @ForAll("stakes") List<Stake> stakes,
       @ForAll @IntRange(min = 1, max = 500) int quantum,
       @ForAll Random random) {
@@ -118,13 +118,13 @@ class HamiltonApportionmentPropertyTest {
   @Property
   @Tag("SCHED-1")
   void givesEverythingToTheOnlyStake(
-      @ForAll @IntRange(min = 0, max = 99) int whose,
+      @ForAll @IntRange(min = 0, max = 99) int holder,
       @ForAll @IntRange(min = 1, max = 5000) int quantum,
       @ForAll("units") BigInteger units) {
     List<Stake> stakes = new ArrayList<>(Collections.nCopies(100, Stake.ZERO));
-    stakes.set(whose, stakeAboveZero(units));
+    stakes.set(holder, stakeAboveZero(units));
     int[] expected = new int[100];
-    expected[whose] = quantum;
+    expected[holder] = quantum;
     assertArrayEquals(expected, HamiltonApportionment.slots(stakes, quantum));
   }
 

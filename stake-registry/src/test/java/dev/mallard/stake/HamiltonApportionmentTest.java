@@ -14,7 +14,7 @@ class HamiltonApportionmentTest {
 
   @Test
   @Tag("SCHED-1")
-  void givesAWhaleAllSlotsThatOthersTooSmallForOneLeave() {
+  void givesAllSlotsToADominantStakeIfTheOthersAreTooSmall() {
     List<Stake> stakes = List.of(Stake.of(1), Stake.of(1_000_000), Stake.of(1), Stake.of(1));
     assertArrayEquals(new int[] {0, 100, 0, 0}, HamiltonApportionment.slots(stakes, 100));
   }
@@ -46,7 +46,7 @@ class HamiltonApportionmentTest {
 
   @Test
   @Tag("SCHED-1")
-  void refusesNoStakeAtAllAndAQuantumOutOfBounds() {
+  void rejectsZeroTotalStakeAndAQuantumOutOfBounds() {
     List<Stake> one = List.of(Stake.of(1));
     assertThrows(IllegalArgumentException.class, () -> HamiltonApportionment.slots(List.of(), 1));
     assertThrows(

@@ -14,7 +14,7 @@ import net.jqwik.api.constraints.Size;
 class IdentityPropertyTest {
 
   @Property
-  void streamIdReadsWhatItWrites(
+  void streamIdRoundTripsThroughText(
       @ForAll @LongRange(min = 1) long source, @ForAll @LongRange(min = 1) long destination) {
     if (source != destination) {
       StreamId stream = new StreamId(new RsmId(source), new RsmId(destination));

@@ -30,12 +30,12 @@ class IdentityTest {
         "1-9223372036854775808",
         "١-٢"
       })
-  void streamIdRefusesAnythingElse(String text) {
+  void streamIdRejectsMalformedText(String text) {
     assertThrows(IllegalArgumentException.class, () -> StreamId.parse(text));
   }
 
   @Test
-  void refusalsDoNotEchoLongText() {
+  void errorMessagesDoNotEchoLongInput() {
     String refusal =
         assertThrows(
                 IllegalArgumentException.class, () -> StreamId.parse("1-" + "9".repeat(10_000)))
@@ -60,7 +60,7 @@ class IdentityTest {
   }
 
   @Test
-  void hexIsTakenInEitherCaseButNothingElse() {
+  void hexIsAcceptedInEitherCaseAndMalformedInputIsRejected() {
     String digits = "f39Fd6e51aad88F6F4ce6aB8827279cffFb92266";
     assertEquals(
         BridgeAddress.fromHex("0x" + digits.toLowerCase(java.util.Locale.ROOT)),

@@ -18,8 +18,7 @@ class QuorumPropertyTest {
 
   @Property
   @Tag("CERT-2")
-  void aliveStakeAlwaysReachesEveryThresholdAndLyingStakeNone(
-      @ForAll("models") FaultedTotal given) {
+  void liveStakeReachesEveryThresholdAndByzantineStakeNone(@ForAll("models") FaultedTotal given) {
     Quorum quorum = given.quorum();
     Stake u = given.faults().u();
     Stake r = given.faults().r();
@@ -32,7 +31,7 @@ class QuorumPropertyTest {
 
   @Property
   @Tag("CERT-2")
-  void anyTwoCertificatesShareMoreStakeThanCanLie(@ForAll("models") FaultedTotal given) {
+  void anyTwoCertificatesOverlapInMoreThanTheByzantineStake(@ForAll("models") FaultedTotal given) {
     BigInteger certificate = given.quorum().certificate().units();
     BigInteger shared = certificate.shiftLeft(1).subtract(given.total().units());
     assertTrue(shared.compareTo(given.faults().r().units()) > 0);

@@ -17,7 +17,7 @@ class QuorumTest {
 
   @Test
   @Tag("CERT-2")
-  void certificateNeedsAllStakeThatIsSureToBeAlive() {
+  void certificateNeedsAllStakeThatIsGuaranteedToBeLive() {
     assertEquals(Stake.of(67), bft.certificate());
     assertTrue(bft.isCertificate(Stake.of(67)));
     assertFalse(bft.isCertificate(Stake.of(66)));
@@ -34,7 +34,7 @@ class QuorumTest {
   @Test
   @Tag("LOSS-1")
   @Tag("GC-2")
-  void complaintsAndAnnouncementsNeedMoreStakeThanCanLie() {
+  void complaintsAndAnnouncementsNeedMoreThanTheByzantineStake() {
     Quorum upRight = upRight(100, 30, 9);
     assertEquals(Stake.of(10), upRight.complaint());
     assertTrue(upRight.isComplaint(Stake.of(10)));
@@ -57,7 +57,7 @@ class QuorumTest {
 
   @Test
   @Tag("SCHED-3")
-  void resendsAreCarriedOnceScaledStakeExceedsWhatBothSidesMayLose() {
+  void resendPairsSufficeOnceScaledStakeExceedsBothFaultBounds() {
     StakeTable four = TestTables.of(1, 1, 1, 1, 1);
     StakeTable ten = TestTables.of(2, 4, 3, 2, 1);
     // The common total is lcm(4, 10) = 20, so u = 1 of 4 scales to 5, and u = 3 of 10 scales to 6.
@@ -80,7 +80,7 @@ class QuorumTest {
   }
 
   @Test
-  void faultModelNamesTheValuesItRefuses() {
+  void faultModelErrorsIncludeTheRejectedValues() {
     FaultModel faults = new FaultModel(Stake.of(34), Stake.of(33));
     var refused =
         assertThrows(IllegalArgumentException.class, () -> faults.requireFor(Stake.of(101)));
@@ -88,10 +88,10 @@ class QuorumTest {
         "total stake must be at least 2u + r + 1 = 102 for u = 34, r = 33, got 101",
         refused.getMessage());
     faults.requireFor(Stake.of(102));
-    var lyingMoreThanFailing =
+    var byzantineAboveFaulty =
         assertThrows(
             IllegalArgumentException.class, () -> new FaultModel(Stake.of(1), Stake.of(2)));
-    assertTrue(lyingMoreThanFailing.getMessage().contains("u = 1, r = 2"));
+    assertTrue(byzantineAboveFaulty.getMessage().contains("u = 1, r = 2"));
   }
 
   private static Quorum upRight(long total, long u, long r) {

@@ -35,18 +35,20 @@ class StakeTableTest {
   void refusesTwoValidatorsWithOneKey() {
     Validator first = new Validator(0, TestTables.key(5), Stake.of(1));
     Validator second = new Validator(1, TestTables.key(5), Stake.of(1));
-    assertTrue(refusal(List.of(first, second)).contains("validators 0 and 1 share the key 0x"));
-  }
-
-  @Test
-  void refusesAValidatorOutOfItsPlace() {
     assertTrue(
-        refusal(List.of(new Validator(1, TestTables.key(1), Stake.of(1)))).contains("place 0"));
+        rejectionMessage(List.of(first, second)).contains("validators 0 and 1 share the key 0x"));
   }
 
   @Test
-  void refusesNoValidatorsAndTooMany() {
-    assertTrue(refusal(List.of()).contains("got 0"));
+  void rejectsAValidatorWhoseIndexDiffersFromItsPosition() {
+    assertTrue(
+        rejectionMessage(List.of(new Validator(1, TestTables.key(1), Stake.of(1))))
+            .contains("place 0"));
+  }
+
+  @Test
+  void rejectsAnEmptyOrOversizedSet() {
+    assertTrue(rejectionMessage(List.of()).contains("got 0"));
     List<Stake> tooMany = Collections.nCopies(StakeTable.VALIDATORS_MAX + 1, Stake.of(1));
     assertThrows(IllegalArgumentException.class, () -> TestTables.of(1, tooMany));
     List<Stake> most = Collections.nCopies(StakeTable.VALIDATORS_MAX, Stake.of(1));
@@ -58,13 +60,13 @@ class StakeTableTest {
     Stake half = new Stake(BigInteger.TWO.pow(255));
     Validator one = new Validator(0, TestTables.key(0), half);
     Validator other = new Validator(1, TestTables.key(1), half);
-    assertTrue(refusal(List.of(one, other)).contains("below 2^256"));
+    assertTrue(rejectionMessage(List.of(one, other)).contains("below 2^256"));
     Validator almost = new Validator(1, TestTables.key(1), half.minus(Stake.of(1)));
     assertEquals(256, tableOf(List.of(one, almost), NO_FAULTS).total().units().bitLength());
   }
 
   @Test
-  void refusesAFaultModelThatTheTotalCannotCarry() {
+  void rejectsAFaultModelThatNeedsMoreTotalStake() {
     List<Stake> four = Collections.nCopies(4, Stake.of(1));
     FaultModel two = new FaultModel(Stake.of(2), Stake.ZERO);
     assertThrows(IllegalArgumentException.class, () -> TestTables.of(1, four, two));
@@ -72,14 +74,14 @@ class StakeTableTest {
   }
 
   @Test
-  void equalsATableWithTheSameRowsOnly() {
+  void equalsOnlyASetWithTheSameRsmAndValidators() {
     assertEquals(TestTables.of(1, 4, 3), TestTables.of(1, 4, 3));
     assertEquals(TestTables.of(1, 4, 3).hashCode(), TestTables.of(1, 4, 3).hashCode());
     assertNotEquals(TestTables.of(1, 4, 3), TestTables.of(1, 3, 4));
     assertNotEquals(TestTables.of(1, 4, 3), TestTables.of(2, 4, 3));
   }
 
-  private static String refusal(List<Validator> validators) {
+  private static String rejectionMessage(List<Validator> validators) {
     String message =
         assertThrows(IllegalArgumentException.class, () -> tableOf(validators, NO_FAULTS))
             .getMessage();

@@ -29,7 +29,7 @@ class StakeTallyTest {
   }
 
   @Test
-  void forgetsWhoIsTakenOut() {
+  void stopsCountingRemovedReplicas() {
     StakeTally tally = new StakeTally(table);
     tally.add(0);
     tally.add(2);
@@ -42,7 +42,7 @@ class StakeTallyTest {
   }
 
   @Test
-  void refusesAReplicaThatTheTableDoesNotHave() {
+  void rejectsAReplicaOutsideTheValidatorSet() {
     StakeTally tally = new StakeTally(table);
     assertThrows(IndexOutOfBoundsException.class, () -> tally.add(4));
     assertThrows(IndexOutOfBoundsException.class, () -> tally.add(-1));

@@ -23,8 +23,8 @@ import java.util.function.Function;
 public final class EventRoutes {
   private final NodeView view;
   private final IndexReads reads;
-  private final Function<MessageRecord, MessageJson> json;
-  private final MessageWatch watch;
+  private final Function<MessageRecord, MessageJson> toJson;
+  private final MessagePoller poller;
   private final EventLimits limits;
 
   /** Creates the routes and subscribes to changes in the message index. */
@@ -36,10 +36,10 @@ public final class EventRoutes {
       EventLimits limits) {
     this.view = view;
     this.reads = reads;
-    this.json = message -> MessageJson.of(message, view, guide);
-    this.watch = new MessageWatch(view, reads, json, eventLoop, limits);
+    this.toJson = message -> MessageJson.of(message, view, guide);
+    this.poller = new MessagePoller(view, reads, toJson, eventLoop, limits);
     this.limits = limits;
-    view.messages().tellChangesTo(watch::onChanges);
+    view.messages().setChangeListener(poller::onChanges);
   }
 
   /**
@@ -49,8 +49,9 @@ public final class EventRoutes {
   public List<Operation> operations() {
     return List.of(
         Operation.get("/v1/messages/:id", this::message, "while"),
-        Operation.get("/v1/messages/:id/events", this::ofOne).producing(EventStream.MEDIA_TYPE),
-        Operation.get("/v1/events", this::ofAll, "account", "stream")
+        Operation.get("/v1/messages/:id/events", this::streamMessage)
+            .producing(EventStream.MEDIA_TYPE),
+        Operation.get("/v1/events", this::streamAllMessages, "account", "stream")
             .producing(EventStream.MEDIA_TYPE));
   }
 
@@ -61,26 +62,26 @@ public final class EventRoutes {
     if (!exchange.checkParameters() || id.isEmpty()) {
       return;
     }
-    Consumer<Optional<MessageRecord>> answer =
+    Consumer<Optional<MessageRecord>> respond =
         found ->
             found
-                .map(json)
+                .map(toJson)
                 .ifPresentOrElse(
                     exchange::sendJson, () -> exchange.sendProblem(Problem.NO_SUCH_MESSAGE));
     reads.read(
         exchange,
         () -> view.messages().find(id.get().stream(), id.get().index()),
         found -> {
-          if (state.isPresent() && LongPoll.isToWait(found, state.get())) {
-            watch.add(
-                new LongPoll(exchange.writer(), id.get(), state.get(), found, answer, limits));
+          if (state.isPresent() && LongPoll.shouldWait(found, state.get())) {
+            poller.add(
+                new LongPoll(exchange.writer(), id.get(), state.get(), found, respond, limits));
           } else {
-            answer.accept(found);
+            respond.accept(found);
           }
         });
   }
 
-  private void ofOne(Exchange exchange) {
+  private void streamMessage(Exchange exchange) {
     Optional<MessageId> id = exchange.messageId();
     if (!exchange.checkParameters() || id.isEmpty()) {
       return;
@@ -88,20 +89,20 @@ public final class EventRoutes {
     if (exchange.request().header("Last-Event-ID").equals(Optional.of(EventStream.FINAL))) {
       exchange.writer().send(Response.empty(204)); // Status 204 tells a browser not to reconnect.
     } else {
-      watch.add(EventStream.of(exchange.writer(), id.get(), limits));
+      poller.add(EventStream.of(exchange.writer(), id.get(), limits));
     }
   }
 
-  private void ofAll(Exchange exchange) {
+  private void streamAllMessages(Exchange exchange) {
     Parameters parameters = exchange.parameters();
     var stream = parameters.optional("stream", Parameters.STREAM_REMEDY, Parameters::stream);
     var account = parameters.optional("account", Parameters.ACCOUNT_REMEDY, Eip55::read);
     if (exchange.checkParameters()) {
-      watch.add(
+      poller.add(
           EventStream.of(
               exchange.writer(),
               any -> stream.isEmpty() || stream.get().equals(any),
-              look -> account.isEmpty() || look.json().concerns(account.get()),
+              snapshot -> account.isEmpty() || snapshot.json().involves(account.get()),
               limits));
     }
   }

@@ -25,22 +25,22 @@ public final class EventStream implements Watcher {
   public static final String FINAL = "final";
 
   private static final Bytes BEGIN = bytes("retry: 2000\n\n");
-  private static final Bytes ALIVE = bytes(":\n\n");
+  private static final Bytes KEEP_ALIVE = bytes(":\n\n");
   private static final Bytes UNKNOWN = bytes("event: unknown\ndata: {}\n\n");
 
   private final ResponseWriter writer;
   private final Optional<MessageId> message;
   private final Predicate<StreamId> streams;
-  private final Predicate<Look> messages;
+  private final Predicate<MessageSnapshot> messages;
   private final long quietNanosMax;
-  private Bytes last = Bytes.EMPTY;
-  private long toldAtNanos;
+  private Bytes lastEvent = Bytes.EMPTY;
+  private long lastSentNanos;
 
   private EventStream(
       ResponseWriter writer,
       Optional<MessageId> message,
       Predicate<StreamId> streams,
-      Predicate<Look> messages,
+      Predicate<MessageSnapshot> messages,
       EventLimits limits) {
     this.writer = writer;
     this.message = message;
@@ -48,7 +48,7 @@ public final class EventStream implements Watcher {
     this.messages = messages;
     this.quietNanosMax = Duration.ofSeconds(limits.quietSecondsMax()).toNanos();
     writer.send(Response.EVENTS);
-    tell(BEGIN);
+    sendEvent(BEGIN);
   }
 
   /** Starts a stream that reports the changes of one message. */
@@ -60,7 +60,7 @@ public final class EventStream implements Watcher {
   static EventStream of(
       ResponseWriter writer,
       Predicate<StreamId> streams,
-      Predicate<Look> messages,
+      Predicate<MessageSnapshot> messages,
       EventLimits limits) {
     return new EventStream(writer, Optional.empty(), streams, messages, limits);
   }
@@ -69,9 +69,9 @@ public final class EventStream implements Watcher {
     return Bytes.wrap(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private void tell(Bytes event) {
-    toldAtNanos = System.nanoTime();
-    writer.tell(event);
+  private void sendEvent(Bytes event) {
+    lastSentNanos = System.nanoTime();
+    writer.sendEvent(event);
   }
 
   @Override
@@ -80,22 +80,22 @@ public final class EventStream implements Watcher {
   }
 
   @Override
-  public boolean isFor(StreamId stream) {
+  public boolean watches(StreamId stream) {
     return streams.test(stream);
   }
 
   @Override
-  public void onLook(Optional<Look> look) {
-    Bytes event = look.map(Look::event).orElse(UNKNOWN);
-    if (look.isPresent() && !messages.test(look.get())) {
+  public void onUpdate(Optional<MessageSnapshot> snapshot) {
+    Bytes event = snapshot.map(MessageSnapshot::event).orElse(UNKNOWN);
+    if (snapshot.isPresent() && !messages.test(snapshot.get())) {
       return;
     }
     if (message.isEmpty()) {
-      tell(event);
-    } else if (!event.equals(last)) {
-      last = event;
-      tell(event);
-      if (look.map(known -> known.json().isFinal()).orElse(false)) {
+      sendEvent(event);
+    } else if (!event.equals(lastEvent)) {
+      lastEvent = event;
+      sendEvent(event);
+      if (snapshot.map(known -> known.json().isFinal()).orElse(false)) {
         writer.end();
       }
     }
@@ -103,13 +103,13 @@ public final class EventStream implements Watcher {
 
   @Override
   public void onSkipped(long count) {
-    tell(bytes("event: skipped\ndata: {\"messages\":" + count + "}\n\n"));
+    sendEvent(bytes("event: skipped\ndata: {\"messages\":" + count + "}\n\n"));
   }
 
   @Override
   public boolean isWaiting() {
-    if (System.nanoTime() - toldAtNanos > quietNanosMax) {
-      tell(ALIVE);
+    if (System.nanoTime() - lastSentNanos > quietNanosMax) {
+      sendEvent(KEEP_ALIVE);
     }
     return writer.isOpen();
   }

@@ -21,8 +21,8 @@ final class LongPoll implements Watcher {
   private final ResponseWriter writer;
   private final MessageId message;
   private final String state;
-  private final Consumer<Optional<MessageRecord>> answer;
-  private final long untilNanos;
+  private final Consumer<Optional<MessageRecord>> respond;
+  private final long deadlineNanos;
   private Optional<MessageRecord> last;
 
   /**
@@ -35,14 +35,14 @@ final class LongPoll implements Watcher {
       MessageId message,
       String state,
       Optional<MessageRecord> last,
-      Consumer<Optional<MessageRecord>> answer,
+      Consumer<Optional<MessageRecord>> respond,
       EventLimits limits) {
     this.writer = writer;
     this.message = message;
     this.state = state;
     this.last = last;
-    this.answer = answer;
-    this.untilNanos = System.nanoTime() + Duration.ofSeconds(limits.pollSecondsMax()).toNanos();
+    this.respond = respond;
+    this.deadlineNanos = System.nanoTime() + Duration.ofSeconds(limits.pollSecondsMax()).toNanos();
   }
 
   /**
@@ -58,7 +58,7 @@ final class LongPoll implements Watcher {
    * Returns whether the poll must keep waiting, because the message is still in {@code state} and
    * is not final.
    */
-  static boolean isToWait(Optional<MessageRecord> message, String state) {
+  static boolean shouldWait(Optional<MessageRecord> message, String state) {
     return stateOf(message).equals(state) && !message.map(MessageState::isFinal).orElse(false);
   }
 
@@ -72,15 +72,15 @@ final class LongPoll implements Watcher {
   }
 
   @Override
-  public boolean isFor(StreamId stream) {
+  public boolean watches(StreamId stream) {
     return false;
   }
 
   @Override
-  public void onLook(Optional<Look> look) {
-    last = look.map(Look::message);
-    if (!isToWait(last, state)) {
-      answer.accept(last);
+  public void onUpdate(Optional<MessageSnapshot> snapshot) {
+    last = snapshot.map(MessageSnapshot::message);
+    if (!shouldWait(last, state)) {
+      respond.accept(last);
     }
   }
 
@@ -89,8 +89,8 @@ final class LongPoll implements Watcher {
 
   @Override
   public boolean isWaiting() {
-    if (System.nanoTime() - untilNanos > 0) {
-      answer.accept(last);
+    if (System.nanoTime() - deadlineNanos > 0) {
+      respond.accept(last);
     }
     return writer.isOpen();
   }

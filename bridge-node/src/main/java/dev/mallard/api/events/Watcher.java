@@ -13,7 +13,7 @@ import org.apache.tuweni.bytes.Bytes;
 public interface Watcher {
   /**
    * Returns the single watched message, or empty if this watcher follows all streams that {@link
-   * #isFor} accepts.
+   * #watches} accepts.
    */
   Optional<MessageId> message();
 
@@ -21,13 +21,13 @@ public interface Watcher {
    * Returns whether this watcher follows the messages of a stream. Applies only if {@link #message}
    * is empty.
    */
-  boolean isFor(StreamId stream);
+  boolean watches(StreamId stream);
 
   /**
    * Receives a message's current state, which may be unchanged. The argument is empty if the node
    * does not know the single watched message.
    */
-  void onLook(Optional<Look> message);
+  void onUpdate(Optional<MessageSnapshot> message);
 
   /** Receives the number of changed messages that were skipped because too many changed at once. */
   void onSkipped(long messages);
@@ -43,5 +43,5 @@ public interface Watcher {
    *
    * @param event the message encoded as a server-sent event
    */
-  record Look(MessageRecord message, MessageJson json, Bytes event) {}
+  record MessageSnapshot(MessageRecord message, MessageJson json, Bytes event) {}
 }

@@ -20,7 +20,7 @@ final class AcceptHeader {
      * Returns how specifically this range matches a media type: 2 for an exact match, 1 for a
      * subtype wildcard, 0 for the full wildcard, and −1 for no match.
      */
-    int closeness(String mediaType) {
+    int specificity(String mediaType) {
       String family = mediaType.substring(0, mediaType.indexOf('/')) + "/*";
       return type.equals(mediaType) ? 2 : type.equals(family) ? 1 : type.equals("*/*") ? 0 : -1;
     }
@@ -67,12 +67,12 @@ final class AcceptHeader {
   }
 
   private double qualityOf(String mediaType) {
-    int closest = -1;
+    int bestSpecificity = -1;
     double quality = 0;
     for (Range range : ranges) {
-      int closeness = range.closeness(mediaType);
-      if (closeness > closest) {
-        closest = closeness;
+      int specificity = range.specificity(mediaType);
+      if (specificity > bestSpecificity) {
+        bestSpecificity = specificity;
         quality = range.quality();
       }
     }

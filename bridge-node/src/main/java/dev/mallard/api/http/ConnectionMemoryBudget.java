@@ -23,7 +23,7 @@ final class ConnectionMemoryBudget {
 
     /**
      * Releases all of this holder's memory immediately, by calling {@link
-     * ConnectionMemoryBudget#leave}.
+     * ConnectionMemoryBudget#release}.
      */
     void evict();
   }
@@ -40,11 +40,11 @@ final class ConnectionMemoryBudget {
     Integer before = holders.put(holder, held);
     add(holder.client(), held - (before == null ? 0 : before));
     while (bytes > bytesMax) {
-      nextToGo().evict();
+      nextToEvict().evict();
     }
   }
 
-  void leave(Holder holder) {
+  void release(Holder holder) {
     Integer held = holders.remove(holder);
     add(holder.client(), held == null ? 0 : -held);
   }
@@ -60,7 +60,7 @@ final class ConnectionMemoryBudget {
    * Returns the next holder to evict. One always exists, because the client that holds the most has
    * at least an equal share.
    */
-  private Holder nextToGo() {
+  private Holder nextToEvict() {
     return holders.keySet().stream()
         .filter(holder -> 2 * shares.getOrDefault(holder.client(), 0L) * shares.size() >= bytes)
         .findFirst()

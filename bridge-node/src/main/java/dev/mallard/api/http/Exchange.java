@@ -7,15 +7,15 @@ import java.util.Optional;
 /**
  * A request as an operation receives it, together with the writer for its response.
  *
- * @param pathText the decoded value of the path's placeholder, or an empty string if the path has
- *     none
+ * @param pathParameter the decoded value of the path's placeholder, or an empty string if the path
+ *     has none
  * @param mediaType the negotiated media type of the response
  * @param isOperator whether the client may see the node's operational state
  */
 public record Exchange(
     Request request,
     Parameters parameters,
-    String pathText,
+    String pathParameter,
     String mediaType,
     boolean isOperator,
     ResponseWriter writer) {
@@ -40,17 +40,17 @@ public record Exchange(
    */
   public Optional<MessageId> messageId() {
     String remedy = "write SOURCE-DESTINATION-INDEX, for example 31337-31338-7";
-    return parameters.path("id", pathText, remedy, MessageId::parse);
+    return parameters.path("id", pathParameter, remedy, MessageId::parse);
   }
 
   /**
    * Returns whether all parameters read so far are valid. If not, also responds with status 400.
    */
   public boolean checkParameters() {
-    if (parameters.mistakes().isEmpty()) {
+    if (parameters.errors().isEmpty()) {
       return true;
     }
-    sendProblem(Problem.badParameters(parameters.mistakes()));
+    sendProblem(Problem.badParameters(parameters.errors()));
     return false;
   }
 }

@@ -50,12 +50,12 @@ public final class HttpListener implements AutoCloseable {
       NodeConfig.Api config,
       ApiLimits limits,
       List<Operation> operations,
-      WebUi page,
-      FaultLog faults)
+      WebUi webUi,
+      InternalErrorLog errorLog)
       throws IOException {
-    Origins origins = new Origins(config.allowedOrigins());
-    RequestFilter filter = new RequestFilter(config, token(config), origins, limits, page);
-    Routes routes = new Routes(vertx, filter, origins, operations, page, faults);
+    OriginPolicy origins = new OriginPolicy(config.allowedOrigins());
+    RequestFilter filter = new RequestFilter(config, token(config), origins, limits, webUi);
+    Routes routes = new Routes(vertx, filter, origins, operations, webUi, errorLog);
     var memory = new ConnectionMemoryBudget(limits.memoryBytes());
     var streams = new ConnectionMemoryBudget(limits.events().streamsMax());
     HttpServerOptions options =
@@ -68,7 +68,8 @@ public final class HttpListener implements AutoCloseable {
     try {
       return vertx
           .createHttpServer(options)
-          .connectionHandler(connection -> Call.guard(connection, limits, memory, streams))
+          .connectionHandler(
+              connection -> SingleRequestConnection.install(connection, limits, memory, streams))
           .requestHandler(routes::handle)
           .invalidRequestHandler(Routes::refuseUnreadable)
           .listen(

@@ -20,22 +20,22 @@ public final class Parameters {
   private static final int NAME_CHARS_MAX = 30;
 
   private final Map<String, List<String>> query;
-  private final List<Mistake> mistakes = new ArrayList<>();
+  private final List<ParameterError> errors = new ArrayList<>();
 
   /**
    * An invalid parameter and the advice on how to correct it.
    *
    * @param parameter the parameter's name, as the OpenAPI document spells it
    */
-  public record Mistake(String parameter, String remedy) {}
+  public record ParameterError(String parameter, String remedy) {}
 
   Parameters(Map<String, List<String>> query, Set<String> known) {
     this.query = query;
     for (String name : new TreeSet<>(query.keySet())) {
       if (!known.contains(name)) {
-        note(printable(name), knownRemedy(known));
+        addError(printable(name), knownRemedy(known));
       } else if (query.getOrDefault(name, List.of()).size() > 1) {
-        note(name, "give it once");
+        addError(name, "give it once");
       }
     }
   }
@@ -69,7 +69,7 @@ public final class Parameters {
     }
     Optional<T> value = value(texts.getFirst(), read);
     if (value.isEmpty()) {
-      note(name, remedy);
+      addError(name, remedy);
     }
     return value;
   }
@@ -79,7 +79,7 @@ public final class Parameters {
    */
   public <T> Optional<T> required(String name, String remedy, Function<String, Optional<T>> read) {
     if (!query.containsKey(name)) {
-      note(name, remedy);
+      addError(name, remedy);
     }
     return optional(name, remedy, read);
   }
@@ -89,7 +89,7 @@ public final class Parameters {
       String name, String text, String remedy, Function<String, Optional<T>> read) {
     Optional<T> value = value(text, read);
     if (value.isEmpty()) {
-      note(name, remedy);
+      addError(name, remedy);
     }
     return value;
   }
@@ -117,12 +117,12 @@ public final class Parameters {
   }
 
   /** Records that a parameter is invalid. */
-  public void note(String name, String remedy) {
-    mistakes.add(new Mistake(name, remedy));
+  public void addError(String name, String remedy) {
+    errors.add(new ParameterError(name, remedy));
   }
 
   /** Returns the errors recorded so far. */
-  public List<Mistake> mistakes() {
-    return mistakes;
+  public List<ParameterError> errors() {
+    return errors;
   }
 }

@@ -18,7 +18,7 @@ public record Problem(
     int status,
     String detail,
     String remedy,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Parameters.Mistake> errors,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Parameters.ParameterError> errors,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Health> reasons,
     @JsonIgnore OptionalInt retryAfterSeconds) {
 
@@ -57,7 +57,7 @@ public record Problem(
           "This node runs beside etcd and serves no bundles, because they hold keys and values.",
           "Read the keys from etcd; /v1/messages shows each message's size and progress.");
 
-  public static final Problem NO_PAGE =
+  public static final Problem NO_WEB_UI =
       of(
           404,
           "no-page",
@@ -113,7 +113,7 @@ public record Problem(
           "The Host header names another host.",
           "Use http://localhost:PORT or http://127.0.0.1:PORT; other names are refused so that web pages cannot read this node by DNS rebinding.");
 
-  public static final Problem TOO_FAST =
+  public static final Problem RATE_LIMITED =
       of(
               429,
               "too-fast",
@@ -146,7 +146,7 @@ public record Problem(
           "This node was not told where the bridge's contracts are.",
           "Name the files that `mallard deploy` wrote in api.chain-files, and restart the node.");
 
-  public static final Problem CHAIN_AWAY =
+  public static final Problem CHAIN_UNREACHABLE =
       of(
               503,
               "chain-away",
@@ -183,7 +183,7 @@ public record Problem(
         type, title, status, detail + " " + sentence, remedy, errors, reasons, retryAfterSeconds);
   }
 
-  static Problem badParameters(List<Parameters.Mistake> errors) {
+  static Problem badParameters(List<Parameters.ParameterError> errors) {
     String detail =
         errors.size() == 1
             ? "Parameter " + errors.getFirst().parameter() + " is wrong."

@@ -43,7 +43,7 @@ public record Request(
   }
 
   /** Returns whether the method is GET or HEAD. */
-  boolean isReading() {
+  boolean isGetOrHead() {
     return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
   }
 }

@@ -21,34 +21,34 @@ final class RequestFilter {
    * The paths that a public node serves without a token. Dapps and users need them, and they do not
    * reveal the node's operational state.
    */
-  private static final Pattern FOR_EVERYBODY =
+  private static final Pattern PUBLIC_PATHS =
       Pattern.compile(
           "/openapi\\.yaml|/v1/(bundles|events|deployment|escrow|governance|quote|transfers|messages(/.*)?)");
 
   private final NodeConfig.Api config;
   private final Optional<ApiToken> token;
-  private final Origins origins;
-  private final WebUi page;
-  private final TokenBuckets<Client> withoutToken;
+  private final OriginPolicy origins;
+  private final WebUi webUi;
+  private final TokenBuckets<Client> anonymousRates;
 
   /**
    * The rate limits of authenticated requests. They are separate, so that anonymous requests cannot
    * use up an operator's rate.
    */
-  private final TokenBuckets<Client> withToken;
+  private final TokenBuckets<Client> authenticatedRates;
 
   RequestFilter(
       NodeConfig.Api config,
       Optional<ApiToken> token,
-      Origins origins,
+      OriginPolicy origins,
       ApiLimits limits,
-      WebUi page) {
+      WebUi webUi) {
     this.config = config;
     this.token = token;
     this.origins = origins;
-    this.withoutToken = rate(limits);
-    this.withToken = rate(limits);
-    this.page = page;
+    this.anonymousRates = rate(limits);
+    this.authenticatedRates = rate(limits);
+    this.webUi = webUi;
   }
 
   private static TokenBuckets<Client> rate(ApiLimits limits) {
@@ -61,7 +61,7 @@ final class RequestFilter {
     if (hasBody(request)) {
       return Optional.of(Problem.BODY_REFUSED);
     }
-    if (config.isLoopback() && !isForLoopback(request)) {
+    if (config.isLoopback() && !hasLoopbackHost(request)) {
       return Optional.of(Problem.FOREIGN_HOST);
     }
     if (origins.isForbidden(request)) {
@@ -71,10 +71,12 @@ final class RequestFilter {
       return Optional.empty();
     }
     boolean isAuthorized = isAuthorized(request);
-    if (!(isAuthorized ? withToken : withoutToken).isWithin(request.client())) {
-      return Optional.of(Problem.TOO_FAST);
+    if (!(isAuthorized ? authenticatedRates : anonymousRates).tryAcquire(request.client())) {
+      return Optional.of(Problem.RATE_LIMITED);
     }
-    return isAuthorized || isOpen(request) ? Optional.empty() : Optional.of(Problem.UNAUTHORIZED);
+    return isAuthorized || isExemptFromToken(request)
+        ? Optional.empty()
+        : Optional.of(Problem.UNAUTHORIZED);
   }
 
   /**
@@ -86,12 +88,12 @@ final class RequestFilter {
   }
 
   /** Returns whether the request may be served without a token. */
-  private boolean isOpen(Request request) {
+  private boolean isExemptFromToken(Request request) {
     return token.isEmpty()
-        || Origins.isPreflight(request)
+        || OriginPolicy.isPreflight(request)
         || (Operation.READY.equals(request.path()) && !request.headers().contains("Authorization"))
         || (config.isPublic()
-            && (page.has(request.path()) || FOR_EVERYBODY.matcher(request.path()).matches()));
+            && (webUi.has(request.path()) || PUBLIC_PATHS.matcher(request.path()).matches()));
   }
 
   private static boolean hasBody(Request request) {
@@ -104,7 +106,7 @@ final class RequestFilter {
    * Returns whether the {@code Host} header names the loopback interface. This defeats DNS
    * rebinding, in which a web page's host name is made to resolve to this machine.
    */
-  private static boolean isForLoopback(Request request) {
+  private static boolean hasLoopbackHost(Request request) {
     List<String> hosts = request.headers().getAll("Host");
     return hosts.size() == 1
         && LOOPBACK_NAME.matcher(hosts.getFirst().toLowerCase(Locale.ROOT)).matches();
@@ -115,6 +117,6 @@ final class RequestFilter {
     return token.isPresent()
         && header != null
         && header.regionMatches(true, 0, BEARER, 0, BEARER.length())
-        && token.get().isPresentedAs(header.substring(BEARER.length()).strip());
+        && token.get().matches(header.substring(BEARER.length()).strip());
   }
 }

@@ -64,7 +64,7 @@ public record Response(int status, Map<String, String> headers, Buffer body, Bod
   /**
    * Returns an API response with status 200 that is meant to be cached and shared by all clients.
    */
-  public static Response kept(String mediaType, String text) {
+  public static Response shared(String mediaType, String text) {
     return of(200, mediaType, Buffer.buffer(text), Body.SHARED).with(DATA_HEADERS);
   }
 

@@ -11,7 +11,7 @@ public interface ResponseWriter {
    * Sends one event of a stream that was started with {@link Response#EVENTS}. A client that reads
    * too slowly is disconnected.
    */
-  void tell(Bytes event);
+  void sendEvent(Bytes event);
 
   /** Ends the event stream. */
   void end();

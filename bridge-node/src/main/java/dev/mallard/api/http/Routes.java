@@ -19,25 +19,27 @@ final class Routes {
 
   private final Router router;
   private final RequestFilter filter;
-  private final Origins origins;
-  private final FaultLog faults;
+  private final OriginPolicy origins;
+  private final InternalErrorLog errorLog;
 
   Routes(
       Vertx vertx,
       RequestFilter filter,
-      Origins origins,
+      OriginPolicy origins,
       List<Operation> operations,
-      WebUi page,
-      FaultLog faults) {
+      WebUi webUi,
+      InternalErrorLog errorLog) {
     this.filter = filter;
     this.origins = origins;
-    this.faults = faults;
+    this.errorLog = errorLog;
     router = Router.router(vertx).errorHandler(400, this::onFailure);
     router.route().handler(this::admit).failureHandler(this::onFailure);
     for (Operation operation : operations) {
       router.route(operation.path()).handler(context -> run(operation, context));
     }
-    router.route().handler(to -> Call.of(to.request()).send(page.response(admitted(to))));
+    router
+        .route()
+        .handler(to -> SingleRequestConnection.of(to.request()).send(webUi.response(admitted(to))));
   }
 
   void handle(HttpServerRequest request) {
@@ -56,27 +58,27 @@ final class Routes {
           case TooLongHttpHeaderException _ -> Problem.tooLong(431);
           case null, default -> Problem.BAD_REQUEST;
         };
-    Call.of(request).send(Response.of(problem));
+    SingleRequestConnection.of(request).send(Response.of(problem));
   }
 
   private void admit(RoutingContext context) {
-    Call call = Call.of(context.request());
-    Optional<Request> read = Request.read(call.client(), context.request());
+    SingleRequestConnection connection = SingleRequestConnection.of(context.request());
+    Optional<Request> read = Request.read(connection.client(), context.request());
     if (read.isEmpty()) {
-      call.send(Response.of(Problem.BAD_REQUEST));
+      connection.send(Response.of(Problem.BAD_REQUEST));
       return;
     }
     Request request = read.get();
     context.response().headers().addAll(origins.headersFor(request));
     Optional<Problem> refused = filter.checkRequest(request);
     if (refused.isPresent()) {
-      call.send(Response.of(refused.get()));
-    } else if (Origins.isPreflight(request)) {
-      call.send(Origins.preflight(request));
+      connection.send(Response.of(refused.get()));
+    } else if (OriginPolicy.isPreflight(request)) {
+      connection.send(OriginPolicy.preflight(request));
     } else if (!request.hasPath(context.normalizedPath())) {
       // The filter checked the path before normalization, so /v1/messages/../status must not reach
       // /v1/status.
-      call.send(Response.of(Problem.NO_SUCH_PATH));
+      connection.send(Response.of(Problem.NO_SUCH_PATH));
     } else {
       context.put(REQUEST, request).next();
     }
@@ -88,13 +90,13 @@ final class Routes {
 
   private void run(Operation operation, RoutingContext context) {
     Request request = admitted(context);
-    Call call = Call.of(context.request());
+    SingleRequestConnection connection = SingleRequestConnection.of(context.request());
     Optional<String> mediaType =
         AcceptHeader.parse(request.header("Accept").orElse("*/*")).choose(operation.mediaTypes());
-    if (!request.isReading()) {
-      call.send(Response.of(Problem.WRONG_METHOD));
+    if (!request.isGetOrHead()) {
+      connection.send(Response.of(Problem.WRONG_METHOD));
     } else if (mediaType.isEmpty()) {
-      call.send(Response.of(Problem.notAcceptable(operation.mediaTypes())));
+      connection.send(Response.of(Problem.notAcceptable(operation.mediaTypes())));
     } else {
       Exchange exchange =
           new Exchange(
@@ -103,7 +105,7 @@ final class Routes {
               context.pathParams().getOrDefault("id", ""),
               mediaType.get(),
               filter.isOperator(request),
-              call);
+              connection);
       if (!operation.parameters().isEmpty() || exchange.checkParameters()) {
         operation.handler().accept(exchange);
       }
@@ -115,9 +117,9 @@ final class Routes {
     Problem problem = context.statusCode() == 404 ? Problem.NO_SUCH_PATH : Problem.BAD_REQUEST;
     Throwable fault = context.failure();
     if (context.statusCode() == 500 && fault != null) {
-      faults.log("Responding to a REST request failed; please report this", fault);
+      errorLog.log("Responding to a REST request failed; please report this", fault);
       problem = Problem.INTERNAL;
     }
-    Call.of(context.request()).send(Response.of(problem));
+    SingleRequestConnection.of(context.request()).send(Response.of(problem));
   }
 }

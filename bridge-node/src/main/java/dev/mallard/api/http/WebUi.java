@@ -31,7 +31,7 @@ public final class WebUi {
   public static final String FOLDER = "dev/mallard/page/";
 
   private static final String INDEX = "index.html";
-  private static final String PACKED = ".gz";
+  private static final String GZIP_SUFFIX = ".gz";
 
   /**
    * The headers of every file. They let the UI communicate only with this node and the user's
@@ -60,44 +60,45 @@ public final class WebUi {
           Map.entry("ico", "image/x-icon"),
           Map.entry("woff2", "font/woff2"));
 
-  private final Map<String, Served> files = new HashMap<>();
+  private final Map<String, StaticFile> files = new HashMap<>();
 
   /** A file's entity tag and its prepared responses: uncompressed, gzipped and 304 Not Modified. */
-  private record Served(String tag, Response whole, Response packed, Response unchanged) {}
+  private record StaticFile(
+      String tag, Response uncompressed, Response gzipped, Response notModified) {}
 
   private WebUi(Map<String, byte[]> contents) {
     contents.forEach((name, bytes) -> {
-      if (!name.endsWith(PACKED)) {
+      if (!name.endsWith(GZIP_SUFFIX)) {
         files.put(
             name.equals(INDEX) ? "/" : "/" + name,
-            served(name, bytes, contents.getOrDefault(name + PACKED, bytes)));
+            prepareFile(name, bytes, contents.getOrDefault(name + GZIP_SUFFIX, bytes)));
       }
     });
   }
 
-  private static Served served(String name, byte[] bytes, byte[] packed) {
+  private static StaticFile prepareFile(String name, byte[] bytes, byte[] gzipped) {
     byte[] digest = PayloadHash.SHA_256.digest(Bytes.wrap(bytes)).toBytes();
     String tag = "\"" + HexFormat.of().formatHex(digest, 0, 16) + "\"";
-    Response unchanged = Response.empty(304).with(Map.of("ETag", "W/" + tag)).with(HEADERS);
-    Response whole = whole(name, bytes).with(unchanged.headers());
-    return new Served(
+    Response notModified = Response.empty(304).with(Map.of("ETag", "W/" + tag)).with(HEADERS);
+    Response uncompressed = fileResponse(name, bytes).with(notModified.headers());
+    return new StaticFile(
         tag,
-        whole,
-        packed.length == bytes.length
-            ? whole
-            : whole(name, packed)
-                .with(unchanged.headers())
+        uncompressed,
+        gzipped.length == bytes.length
+            ? uncompressed
+            : fileResponse(name, gzipped)
+                .with(notModified.headers())
                 .with(Map.of("Content-Encoding", "gzip")),
-        unchanged);
+        notModified);
   }
 
-  private static Response whole(String name, byte[] body) {
+  private static Response fileResponse(String name, byte[] body) {
     return Response.of(200, mediaType(name), Buffer.buffer(body), Response.Body.SHARED);
   }
 
   private static String mediaType(String name) {
-    String ending = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-    return MEDIA_TYPES.getOrDefault(ending, "application/octet-stream");
+    String extension = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    return MEDIA_TYPES.getOrDefault(extension, "application/octet-stream");
   }
 
   /**
@@ -160,18 +161,18 @@ public final class WebUi {
 
   /** Returns the response with the requested file, or an error response. */
   public Response response(Request request) {
-    Served file = files.get(request.path());
+    StaticFile file = files.get(request.path());
     if (file == null) {
-      return Response.of(has(request.path()) ? Problem.NO_PAGE : Problem.NO_SUCH_PATH);
+      return Response.of(has(request.path()) ? Problem.NO_WEB_UI : Problem.NO_SUCH_PATH);
     }
-    if (!request.isReading()) {
+    if (!request.isGetOrHead()) {
       return Response.of(Problem.WRONG_METHOD);
     }
     if (request.header("If-None-Match").orElse("").contains(file.tag())) {
-      return file.unchanged();
+      return file.notModified();
     }
     return request.header("Accept-Encoding").orElse("").contains("gzip")
-        ? file.packed()
-        : file.whole();
+        ? file.gzipped()
+        : file.uncompressed();
   }
 }

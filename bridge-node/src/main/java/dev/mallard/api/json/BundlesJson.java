@@ -76,7 +76,9 @@ public record BundlesJson(List<Bundle> bundles, String next) {
             proof.attestation().epoch().number(),
             proof.attestation().header().toHex(),
             proof.signers().stream().boxed().toList(),
-            proof.signatures().stream().map(one -> one.compact().toHexString()).toList()));
+            proof.signatures().stream()
+                .map(signature -> signature.compact().toHexString())
+                .toList()));
   }
 
   /** Parses an untrusted response, or returns empty if it is malformed. */

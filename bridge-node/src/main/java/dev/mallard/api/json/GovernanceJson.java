@@ -43,7 +43,7 @@ public record GovernanceJson(
   private static Notice notice(Governance.Notice notice) {
     Optional<Instant> due = notice.time();
     return new Notice(
-        notice.kind().word(),
+        notice.kind().label(),
         notice.remote(),
         due.map(Instant::toString),
         due.map(Instant::toEpochMilli),

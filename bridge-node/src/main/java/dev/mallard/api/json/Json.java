@@ -95,7 +95,7 @@ public final class Json {
   public static <T> Optional<T> read(JsonNode tree, Class<T> type) {
     try {
       return Optional.ofNullable(MAPPER.treeToValue(tree, type));
-    } catch (JacksonException another) {
+    } catch (JacksonException mismatch) {
       return Optional.empty();
     }
   }
@@ -120,7 +120,7 @@ public final class Json {
   static String timeOfSeconds(long seconds) {
     try {
       return Instant.ofEpochSecond(seconds).toString();
-    } catch (DateTimeException beyondAllCalendars) {
+    } catch (DateTimeException outOfRange) {
       return Instant.MAX.toString();
     }
   }

@@ -76,7 +76,7 @@ public record MessageJson(
    * revert data.
    */
   public static MessageJson of(MessageRecord message, NodeView view, BridgeGuide guide) {
-    var fate = message.fate();
+    var outcome = message.status();
     Optional<Failure> error = error(message, guide);
     return new MessageJson(
         message.id(),
@@ -84,11 +84,11 @@ public record MessageJson(
         message.index(),
         MessageState.of(message).word(),
         MessageState.isFinal(message),
-        fate.outcome().map(Json::word),
+        outcome.outcome().map(Json::word),
         error.map(Failure::text),
         error,
         view.waitsOn(message),
-        stages(fate.times()),
+        stages(outcome.times()),
         message.sequence(),
         message.epoch(),
         message.sender(),
@@ -96,20 +96,20 @@ public record MessageJson(
         message.has(OutboxEntry.RECEIPT),
         message.has(OutboxEntry.SYSTEM),
         Json.unlessZero(message.deadlineSeconds()).map(Json::timeOfSeconds),
-        message.mayRunAgain(),
+        message.isRetryable(),
         message.payloadBytes(),
         message.transfer().map(transfer -> transferOf(transfer, message)),
         message.sourceTransaction(),
-        fate.deliveryTransaction(),
-        fate.receiptTransaction(),
-        fate.untakenAnswer().map(Object::toString));
+        outcome.deliveryTransaction(),
+        outcome.receiptTransaction(),
+        outcome.untakenAnswer().map(Object::toString));
   }
 
   /**
    * Returns whether the account is the message's sender, or the sender, recipient or refund address
    * of its token transfer.
    */
-  public boolean concerns(BridgeAddress account) {
+  public boolean involves(BridgeAddress account) {
     return sender.equals(Bytes.wrap(account.toBytes()))
         || transfer
             .filter(t -> List.of(t.sender(), t.recipient(), t.refundTo()).contains(account))
@@ -117,12 +117,13 @@ public record MessageJson(
   }
 
   private static Optional<Failure> error(MessageRecord message, BridgeGuide guide) {
-    var fate = message.fate();
-    if (fate.delay().filter(d -> d.state() == TransferDelay.State.CANCELLED).isPresent()) {
+    var outcome = message.status();
+    if (outcome.delay().filter(d -> d.state() == TransferDelay.State.CANCELLED).isPresent()) {
       return Optional.of(CANCELLED);
     }
-    return fate.reason()
-        .filter(data -> !fate.isExecuted())
+    return outcome
+        .reason()
+        .filter(data -> !outcome.isExecuted())
         .map(data -> {
           BridgeGuide.Revert revert = guide.explain(data);
           return new Failure(revert.name(), revert.text(), Optional.of(data));
@@ -137,7 +138,7 @@ public record MessageJson(
         transfer.recipient(),
         transfer.refundTo(),
         transfer.hasCall(),
-        message.waitsAt().flatMap(chain -> message.fate().delay().map(d -> delay(chain, d))));
+        message.delayedOn().flatMap(chain -> message.status().delay().map(d -> delay(chain, d))));
   }
 
   private static Delay delay(RsmId chain, TransferDelay delay) {

@@ -63,7 +63,7 @@ public record PeersJson(String version, List<Side> sides, List<Peer> peers) {
         side.stake().toString(),
         side.connectedStake().toString(),
         side.connectedShare(),
-        Optional.of(side.isEnough()));
+        Optional.of(side.hasQuorum()));
   }
 
   private static Peer peer(NodeView.Peer peer) {

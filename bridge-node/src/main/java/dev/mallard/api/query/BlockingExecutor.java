@@ -16,15 +16,15 @@ import java.util.function.Consumer;
 final class BlockingExecutor implements AutoCloseable {
   private final Executor eventLoop;
   private final ExecutorService workers;
-  private final int waitingMax;
-  private int waiting;
+  private final int pendingMax;
+  private int pending;
 
   /**
    * Creates an executor with a fixed number of threads.
    *
-   * @param waitingMax the maximum number of tasks that are queued or running
+   * @param pendingMax the maximum number of tasks that are queued or running
    */
-  BlockingExecutor(ThreadFactory factory, int threads, int waitingMax, Executor eventLoop) {
+  BlockingExecutor(ThreadFactory factory, int threads, int pendingMax, Executor eventLoop) {
     this.eventLoop = eventLoop;
     this.workers =
         new ThreadPoolExecutor(
@@ -32,25 +32,25 @@ final class BlockingExecutor implements AutoCloseable {
             threads,
             0,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(waitingMax),
+            new ArrayBlockingQueue<>(pendingMax),
             factory,
             new ThreadPoolExecutor.DiscardPolicy()); // Tasks submitted after shutdown are dropped.
-    this.waitingMax = waitingMax;
+    this.pendingMax = pendingMax;
   }
 
   /**
    * Submits a task, or returns false if too many tasks are pending. Must be called on the event
    * loop, where the callbacks also run.
    */
-  <T> boolean run(Callable<T> work, Consumer<T> onDone, Consumer<Exception> onFailure) {
-    if (waiting >= waitingMax) {
+  <T> boolean trySubmit(Callable<T> work, Consumer<T> onDone, Consumer<Exception> onFailure) {
+    if (pending >= pendingMax) {
       return false;
     }
-    waiting++;
+    pending++;
     workers.execute(() -> {
       Callable<T> result = result(work);
       eventLoop.execute(() -> {
-        waiting--;
+        pending--;
         try {
           onDone.accept(result.call());
         } catch (Exception cause) {

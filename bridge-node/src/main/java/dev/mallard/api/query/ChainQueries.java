@@ -3,7 +3,7 @@ package dev.mallard.api.query;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.api.http.Client;
 import dev.mallard.api.http.Exchange;
-import dev.mallard.api.http.FaultLog;
+import dev.mallard.api.http.InternalErrorLog;
 import dev.mallard.api.http.Problem;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.limit.TokenBucket;
@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  */
 public final class ChainQueries implements AutoCloseable {
   /** The maximum number of concurrent queries per stream. */
-  private static final int QUOTES_AT_ONCE = 16;
+  private static final int CONCURRENT_QUOTES_MAX = 16;
 
   private static final int QUOTES_WAITING_MAX = 64;
   private static final int READS_WAITING_MAX = 4;
@@ -40,12 +40,13 @@ public final class ChainQueries implements AutoCloseable {
   private final BridgeGuide guide;
   private final BlockingExecutor reads;
   private final Map<StreamId, BlockingExecutor> quotes = new HashMap<>();
-  private final FaultLog faults;
-  private final TokenBuckets<Client> ofClient;
-  private final TokenBucket ofAll;
+  private final InternalErrorLog errorLog;
+  private final TokenBuckets<Client> clientRates;
+  private final TokenBucket totalRate;
 
   /** Creates the executors. {@link #close} also closes the guide. */
-  public ChainQueries(BridgeGuide guide, Executor eventLoop, ApiLimits limits, FaultLog faults) {
+  public ChainQueries(
+      BridgeGuide guide, Executor eventLoop, ApiLimits limits, InternalErrorLog errorLog) {
     this.guide = guide;
     ThreadFactory threads = Thread.ofVirtual().name("api-chains-", 0).factory();
     this.reads = new BlockingExecutor(threads, 1, READS_WAITING_MAX, eventLoop);
@@ -54,18 +55,18 @@ public final class ChainQueries implements AutoCloseable {
         if (!from.equals(to)) {
           quotes.put(
               new StreamId(from, to),
-              new BlockingExecutor(threads, QUOTES_AT_ONCE, QUOTES_WAITING_MAX, eventLoop));
+              new BlockingExecutor(threads, CONCURRENT_QUOTES_MAX, QUOTES_WAITING_MAX, eventLoop));
         }
       }
     }
-    this.faults = faults;
-    this.ofClient =
+    this.errorLog = errorLog;
+    this.clientRates =
         new TokenBuckets<>(CLIENT_PER_SECOND, CLIENT_BURST, limits.clientsMax(), System::nanoTime);
-    this.ofAll = new TokenBucket(ALL_PER_SECOND, ALL_BURST, System.nanoTime());
+    this.totalRate = new TokenBucket(ALL_PER_SECOND, ALL_BURST, System.nanoTime());
   }
 
   /** Returns whether the guide can query both chains of the stream. */
-  public boolean knows(StreamId stream) {
+  public boolean canQuery(StreamId stream) {
     return quotes.containsKey(stream);
   }
 
@@ -79,28 +80,28 @@ public final class ChainQueries implements AutoCloseable {
   }
 
   /**
-   * Runs a client's query and passes its result to {@code answer} on the event loop. Responds with
-   * a problem instead if a limit is exceeded or the query fails.
+   * Runs a client's query and passes its result to {@code onResult} on the event loop. Responds
+   * with a problem instead if a limit is exceeded or the query fails.
    *
    * @param stream a stream between two of the guide's chains
    */
-  public <T> void ask(
-      Exchange exchange, StreamId stream, Callable<T> question, Consumer<T> answer) {
-    ask(exchange, stream, question, answer, exchange::sendProblem);
+  public <T> void submit(
+      Exchange exchange, StreamId stream, Callable<T> query, Consumer<T> onResult) {
+    submit(exchange, stream, query, onResult, exchange::sendProblem);
   }
 
   /** Runs a query in the same way, but {@code onFailure} responds if the query throws. */
-  public <T> void ask(
+  public <T> void submit(
       Exchange exchange,
       StreamId stream,
-      Callable<T> question,
-      Consumer<T> answer,
+      Callable<T> query,
+      Consumer<T> onResult,
       Consumer<Problem> onFailure) {
-    if (!ofClient.isWithin(exchange.request().client())) {
-      exchange.sendProblem(Problem.TOO_FAST);
-    } else if (!ofAll.isWithin(1, System.nanoTime())
+    if (!clientRates.tryAcquire(exchange.request().client())) {
+      exchange.sendProblem(Problem.RATE_LIMITED);
+    } else if (!totalRate.tryAcquire(1, System.nanoTime())
         || !Objects.requireNonNull(quotes.get(stream))
-            .run(question, answer, cause -> onFailure.accept(problem(cause)))) {
+            .trySubmit(query, onResult, cause -> onFailure.accept(problem(cause)))) {
       exchange.sendProblem(Problem.BUSY);
     }
   }
@@ -108,17 +109,17 @@ public final class ChainQueries implements AutoCloseable {
   /**
    * Runs an occasional query whose result many clients share. The rate limits do not apply to it.
    */
-  public <T> void read(Callable<T> question, Consumer<T> then, Consumer<Problem> onFailure) {
-    if (!reads.run(question, then, cause -> onFailure.accept(problem(cause)))) {
+  public <T> void read(Callable<T> query, Consumer<T> onResult, Consumer<Problem> onFailure) {
+    if (!reads.trySubmit(query, onResult, cause -> onFailure.accept(problem(cause)))) {
       onFailure.accept(Problem.BUSY);
     }
   }
 
   private Problem problem(Exception cause) {
     if (cause instanceof IOException) {
-      return Problem.CHAIN_AWAY;
+      return Problem.CHAIN_UNREACHABLE;
     }
-    faults.log("Asking the chains of api.chain-files failed; please report this", cause);
+    errorLog.log("Asking the chains of api.chain-files failed; please report this", cause);
     return Problem.INTERNAL;
   }
 

@@ -3,7 +3,7 @@ package dev.mallard.api.query;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.api.http.Client;
 import dev.mallard.api.http.Exchange;
-import dev.mallard.api.http.FaultLog;
+import dev.mallard.api.http.InternalErrorLog;
 import dev.mallard.api.http.Problem;
 import dev.mallard.store.kv.StoreException;
 import java.util.ArrayDeque;
@@ -37,14 +37,15 @@ public final class IndexReads implements AutoCloseable {
 
   private final ScheduledExecutorService eventLoop;
   private final BlockingExecutor executor;
-  private final FaultLog faults;
+  private final InternalErrorLog errorLog;
   private final int waitingMax;
 
   /** For each client with a running read or a pause in progress, the reads queued behind it. */
   private final Map<Client, Queue<Runnable>> clients = new HashMap<>();
 
   /** Creates the reader threads. Results are delivered on the given event loop. */
-  public IndexReads(ScheduledExecutorService eventLoop, ApiLimits limits, FaultLog faults) {
+  public IndexReads(
+      ScheduledExecutorService eventLoop, ApiLimits limits, InternalErrorLog errorLog) {
     this.eventLoop = eventLoop;
     this.waitingMax = limits.readsWaitingMax();
     this.executor =
@@ -53,32 +54,32 @@ public final class IndexReads implements AutoCloseable {
             limits.readThreads(),
             limits.readsWaitingMax(),
             eventLoop);
-    this.faults = faults;
+    this.errorLog = errorLog;
   }
 
   /**
-   * Runs {@code read} on a worker thread and passes its result to {@code answer} on the event loop.
-   * Responds with a problem instead if a queue is full or the read fails.
+   * Runs {@code read} on a worker thread and passes its result to {@code onResult} on the event
+   * loop. Responds with a problem instead if a queue is full or the read fails.
    *
    * @param read the read, which throws {@code IllegalArgumentException} for a {@code before} cursor
    *     that no page returned
    */
-  public <T> void read(Exchange exchange, Callable<T> read, Consumer<T> answer) {
+  public <T> void read(Exchange exchange, Callable<T> read, Consumer<T> onResult) {
     Client client = exchange.request().client();
     Queue<Runnable> waiting = clients.get(client);
     if (waiting == null) {
       clients.put(client, new ArrayDeque<>());
-      begin(exchange, read, answer);
+      begin(exchange, read, onResult);
     } else if (waiting.size() + 1 < waitingMax) {
-      waiting.add(() -> begin(exchange, read, answer));
+      waiting.add(() -> begin(exchange, read, onResult));
     } else {
       exchange.sendProblem(Problem.BUSY);
     }
   }
 
-  private <T> void begin(Exchange exchange, Callable<T> read, Consumer<T> answer) {
+  private <T> void begin(Exchange exchange, Callable<T> read, Consumer<T> onResult) {
     Client client = exchange.request().client();
-    Callable<T> readAndGoOn =
+    Callable<T> readAndScheduleNext =
         () -> {
           long began = System.nanoTime();
           try {
@@ -88,7 +89,7 @@ public final class IndexReads implements AutoCloseable {
             var _ = eventLoop.schedule(() -> beginNext(client), pause, TimeUnit.NANOSECONDS);
           }
         };
-    if (!executor.run(readAndGoOn, answer, cause -> onFailure(exchange, cause))) {
+    if (!executor.trySubmit(readAndScheduleNext, onResult, cause -> onFailure(exchange, cause))) {
       exchange.sendProblem(Problem.BUSY);
       beginNext(client);
     }
@@ -108,10 +109,10 @@ public final class IndexReads implements AutoCloseable {
    * Runs a read that belongs to no client. Returns false if the queue is full, in which case the
    * caller must retry later.
    */
-  public <T> boolean read(Callable<T> read, Consumer<T> then, Runnable onFailure) {
-    return executor.run(
+  public <T> boolean read(Callable<T> read, Consumer<T> onResult, Runnable onFailure) {
+    return executor.trySubmit(
         read,
-        then,
+        onResult,
         cause -> {
           log(cause);
           onFailure.run();
@@ -120,7 +121,7 @@ public final class IndexReads implements AutoCloseable {
 
   private void onFailure(Exchange exchange, Exception cause) {
     if (cause instanceof IllegalArgumentException) { // The pagination cursor is invalid.
-      exchange.parameters().note("before", BEFORE_REMEDY);
+      exchange.parameters().addError("before", BEFORE_REMEDY);
       exchange.checkParameters();
     } else {
       log(cause);
@@ -130,7 +131,7 @@ public final class IndexReads implements AutoCloseable {
   }
 
   private void log(Exception cause) {
-    faults.log(
+    errorLog.log(
         cause instanceof StoreException
             ? "The message index cannot be read; look at the disk"
             : "Reading the message index failed; please report this",

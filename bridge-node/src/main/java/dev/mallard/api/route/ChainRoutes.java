@@ -32,9 +32,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The REST operations that read from the chains through a {@link BridgeGuide}. */
 public final class ChainRoutes {
-  private static final Quote.Warning UNWELL =
+  private static final Quote.Warning NODE_UNHEALTHY =
       new Quote.Warning(
-          Quote.Warning.NODE_UNWELL,
+          Quote.Warning.NODE_UNHEALTHY,
           "This node is not well at present, and may know less than others.",
           "Look again later, or ask another node; what is sent is not lost.",
           false);
@@ -50,7 +50,7 @@ public final class ChainRoutes {
   private final IndexReads reads;
   private final BridgeGuide guide;
   private final ChainQueries queries;
-  private final MessageLatency times;
+  private final MessageLatency latency;
 
   private record QuoteJson(
       Optional<BigInteger> fee,
@@ -81,7 +81,7 @@ public final class ChainRoutes {
     this.reads = reads;
     this.guide = guide;
     this.queries = queries;
-    this.times = new MessageLatency(view, System::nanoTime);
+    this.latency = new MessageLatency(view, System::nanoTime);
   }
 
   /**
@@ -118,7 +118,7 @@ public final class ChainRoutes {
           new QuoteParameters(exchange.parameters(), guide.chains()).read();
       if (exchange.checkParameters() && request.isPresent()) {
         StreamId stream = new StreamId(request.get().from(), request.get().to());
-        queries.ask(
+        queries.submit(
             exchange,
             stream,
             () -> json(stream, guide.quote(request.get())),
@@ -156,12 +156,12 @@ public final class ChainRoutes {
     if (isHalted) {
       warnings.add(HALTED);
     } else if (!view.unhealthy().isEmpty()) {
-      warnings.add(UNWELL);
+      warnings.add(NODE_UNHEALTHY);
     }
     return new QuoteJson(
         quote.price().map(Quote.Price::fee),
         quote.price().map(Quote.Price::value),
-        isHalted || overdue.isPresent() ? OptionalLong.empty() : times.seconds(stream),
+        isHalted || overdue.isPresent() ? OptionalLong.empty() : latency.seconds(stream),
         quote.limitSeconds() == 0 ? OptionalLong.empty() : OptionalLong.of(quote.limitSeconds()),
         quote.arrives().map(token -> new Arrival(stream.destination(), token)),
         quote.balance(),
@@ -178,25 +178,25 @@ public final class ChainRoutes {
           () -> view.messages().find(id.get().stream(), id.get().index()),
           found ->
               found.ifPresentOrElse(
-                  message -> askDetails(exchange, id.get(), message),
+                  message -> queryDetails(exchange, id.get(), message),
                   () -> exchange.sendProblem(Problem.NO_SUCH_MESSAGE)));
     }
   }
 
-  private void askDetails(Exchange exchange, MessageId id, MessageRecord message) {
+  private void queryDetails(Exchange exchange, MessageId id, MessageRecord message) {
     Optional<Hash32> sentIn = message.sourceTransaction();
-    if (!queries.knows(id.stream())) {
+    if (!queries.canQuery(id.stream())) {
       exchange.sendProblem(Problem.NO_CHAIN_FILES);
     } else if (sentIn.isEmpty()) {
       exchange.sendProblem(Problem.NO_DETAILS_YET);
     } else {
-      queries.ask(
+      queries.submit(
           exchange,
           id.stream(),
-          () -> guide.details(id, sentIn.get(), message.fate().deliveryTransaction()),
+          () -> guide.details(id, sentIn.get(), message.status().deliveryTransaction()),
           found ->
               found
-                  .filter(details -> isSame(details.entry(), message))
+                  .filter(details -> isSameMessage(details.entry(), message))
                   .ifPresentOrElse(
                       details -> exchange.sendJson(DetailsJson.of(details, guide)),
                       () -> exchange.sendProblem(Problem.NO_DETAILS_YET)));
@@ -207,7 +207,7 @@ public final class ChainRoutes {
    * Returns whether the entry read from the chain is the indexed message. After a reorg or a
    * forgery, two different messages can have the same index.
    */
-  private static boolean isSame(OutboxEntry entry, MessageRecord message) {
+  private static boolean isSameMessage(OutboxEntry entry, MessageRecord message) {
     return entry.sender().equals(message.sender())
         && entry.recipient().equals(message.recipient())
         && entry.payload().size() == message.payloadBytes()

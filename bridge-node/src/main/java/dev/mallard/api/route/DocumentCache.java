@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
 /** Serves a document that is read from the chains once for all clients, and cached briefly. */
 final class DocumentCache {
   /** How long a complete document is cached, and so how long a new token may take to appear. */
-  private static final long GOOD_NANOS = Duration.ofSeconds(15).toNanos();
+  private static final long COMPLETE_TTL_NANOS = Duration.ofSeconds(15).toNanos();
 
   /** How long an incomplete document is cached. */
-  private static final long POOR_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long INCOMPLETE_TTL_NANOS = Duration.ofSeconds(5).toNanos();
 
   private static final int WAITING_MAX = 256;
 
   private final Callable<Document> reader;
   private final ChainQueries queries;
   private final List<Exchange> waiting = new ArrayList<>();
-  private @Nullable Response kept;
-  private long keptUntilNanos;
+  private @Nullable Response cached;
+  private long expiresAtNanos;
 
   /**
    * A document read from the chains.
@@ -42,12 +42,12 @@ final class DocumentCache {
   }
 
   void send(Exchange exchange) {
-    Response known = kept;
+    Response response = cached;
     if (!queries.checkChains(exchange)) {
       return;
     }
-    if (known != null && System.nanoTime() - keptUntilNanos < 0) {
-      exchange.writer().send(known);
+    if (response != null && System.nanoTime() - expiresAtNanos < 0) {
+      exchange.writer().send(response);
     } else if (waiting.size() >= WAITING_MAX) {
       exchange.sendProblem(Problem.BUSY);
     } else {
@@ -59,9 +59,10 @@ final class DocumentCache {
   }
 
   private void onRead(Document document) {
-    Response response = Response.kept(Operation.JSON, Json.write(document.body()));
-    kept = response;
-    keptUntilNanos = System.nanoTime() + (document.isComplete() ? GOOD_NANOS : POOR_NANOS);
+    Response response = Response.shared(Operation.JSON, Json.write(document.body()));
+    cached = response;
+    expiresAtNanos =
+        System.nanoTime() + (document.isComplete() ? COMPLETE_TTL_NANOS : INCOMPLETE_TTL_NANOS);
     respondToAll(response);
   }
 

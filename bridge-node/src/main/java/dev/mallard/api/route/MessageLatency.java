@@ -18,9 +18,9 @@ import java.util.function.LongSupplier;
  * thread-safe, and blocks while it reads the message index.
  */
 final class MessageLatency {
-  private static final long GOOD_NANOS = Duration.ofSeconds(10).toNanos();
-  private static final int MESSAGES = 100;
-  private static final long MILLIS = 1_000;
+  private static final long TTL_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final int SAMPLE_SIZE = 100;
+  private static final long MILLIS_PER_SECOND = 1_000;
 
   private final NodeView view;
   private final LongSupplier nanoClock;
@@ -29,9 +29,9 @@ final class MessageLatency {
    * The cached estimates. Callers pass only streams between configured chains, which bounds the
    * map.
    */
-  private final Map<StreamId, Known> known = new HashMap<>();
+  private final Map<StreamId, Estimate> estimates = new HashMap<>();
 
-  private record Known(OptionalLong seconds, long atNanos) {}
+  private record Estimate(OptionalLong seconds, long atNanos) {}
 
   MessageLatency(NodeView view, LongSupplier nanoClock) {
     this.view = view;
@@ -44,10 +44,10 @@ final class MessageLatency {
    */
   synchronized OptionalLong seconds(StreamId stream) {
     long now = nanoClock.getAsLong();
-    Known last = known.get(stream);
-    if (last == null || now - last.atNanos() > GOOD_NANOS) {
-      last = new Known(read(stream), now);
-      known.put(stream, last);
+    Estimate last = estimates.get(stream);
+    if (last == null || now - last.atNanos() > TTL_NANOS) {
+      last = new Estimate(read(stream), now);
+      estimates.put(stream, last);
     }
     return last.seconds();
   }
@@ -68,10 +68,10 @@ final class MessageLatency {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            MESSAGES);
+            SAMPLE_SIZE);
     List<Long> millis =
         view.messages().search(newest).messages().stream()
-            .map(message -> message.fate().times())
+            .map(message -> message.status().times())
             .filter(times ->
                 times.containsKey(MessageStage.SENT) && times.containsKey(MessageStage.EXECUTED))
             .map(times -> times.get(MessageStage.EXECUTED) - times.get(MessageStage.SENT))
@@ -79,6 +79,7 @@ final class MessageLatency {
             .toList();
     return millis.isEmpty()
         ? OptionalLong.empty()
-        : OptionalLong.of(Math.max(1, Math.ceilDiv(millis.get(millis.size() / 2), MILLIS)));
+        : OptionalLong.of(
+            Math.max(1, Math.ceilDiv(millis.get(millis.size() / 2), MILLIS_PER_SECOND)));
   }
 }

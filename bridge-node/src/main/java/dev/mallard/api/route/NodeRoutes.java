@@ -38,7 +38,7 @@ public record NodeRoutes(NodeView view) {
     String document = openApiDocument();
     return List.of(
         Operation.get("/v1/status", this::status).producing(Operation.JSON, Operation.TEXT),
-        Operation.get("/v1/streams", to -> to.sendJson(Map.of("streams", streams()))),
+        Operation.get("/v1/streams", exchange -> exchange.sendJson(Map.of("streams", streams()))),
         Operation.get("/v1/streams/:id", this::stream),
         Operation.get("/v1/peers", to -> to.sendJson(PeersJson.of(view.status(), view.peers()))),
         Operation.get("/v1/governance", this::governance),
@@ -79,15 +79,15 @@ public record NodeRoutes(NodeView view) {
     Optional<StreamId> id =
         exchange
             .parameters()
-            .path("id", exchange.pathText(), Parameters.STREAM_REMEDY, Parameters::stream);
+            .path("id", exchange.pathParameter(), Parameters.STREAM_REMEDY, Parameters::stream);
     if (exchange.checkParameters() && id.isPresent()) {
       List<StreamJson> streams = streams();
       List<String> ids = streams.stream().map(StreamJson::id).toList();
-      int place = ids.indexOf(id.get().toString());
-      if (place < 0) {
+      int position = ids.indexOf(id.get().toString());
+      if (position < 0) {
         exchange.sendProblem(Problem.noSuchStream(ids));
       } else {
-        exchange.sendJson(streams.get(place));
+        exchange.sendJson(streams.get(position));
       }
     }
   }

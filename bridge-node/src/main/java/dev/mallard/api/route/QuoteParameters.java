@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  * are recorded in the given {@code Parameters}.
  */
 final class QuoteParameters {
-  private static final List<String> OF_MESSAGES = List.of("gas", "flags", "payloadBytes");
-  private static final List<String> OF_TRANSFERS =
+  private static final List<String> MESSAGE_PARAMETERS = List.of("gas", "flags", "payloadBytes");
+  private static final List<String> TRANSFER_PARAMETERS =
       List.of("token", "amount", "callGas", "dataBytes");
 
   /** The names of all query parameters of {@code /v1/quote}. */
@@ -72,12 +72,12 @@ final class QuoteParameters {
     Optional<RsmId> from = chain("from");
     Optional<RsmId> to = chain("to");
     if (from.isPresent() && from.equals(to)) {
-      parameters.note("to", "name another chain than from");
+      parameters.addError("to", "name another chain than from");
     }
     Optional<BridgeAddress> account = account("account");
     Optional<BridgeAddress> recipient = account("recipient");
     boolean isMessage = parameters.has("gas");
-    refuse(isMessage ? OF_TRANSFERS : OF_MESSAGES);
+    refuse(isMessage ? TRANSFER_PARAMETERS : MESSAGE_PARAMETERS);
     Optional<BridgeAddress> token = Optional.empty();
     Optional<BigInteger> amount = Optional.empty();
     if (!isMessage) {
@@ -93,7 +93,7 @@ final class QuoteParameters {
     long gas = isMessage ? number("gas", GAS_MIN, GAS_MAX) : number("callGas", 0, CALL_GAS_MAX);
     long bytes = number(isMessage ? "payloadBytes" : "dataBytes", 0, PAYLOAD_BYTES_MAX);
     long flags = number("flags", 0, FLAGS_MAX);
-    if (!parameters.mistakes().isEmpty()) {
+    if (!parameters.errors().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -115,12 +115,12 @@ final class QuoteParameters {
     names.stream()
         .filter(parameters::has)
         .forEach(name ->
-            parameters.note(
+            parameters.addError(
                 name,
                 "leave it out: messages have "
-                    + String.join(", ", OF_MESSAGES)
+                    + String.join(", ", MESSAGE_PARAMETERS)
                     + "; transfers have "
-                    + String.join(", ", OF_TRANSFERS)));
+                    + String.join(", ", TRANSFER_PARAMETERS)));
   }
 
   private Optional<RsmId> chain(String name) {

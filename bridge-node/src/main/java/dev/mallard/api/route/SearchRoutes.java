@@ -24,7 +24,7 @@ import org.apache.tuweni.bytes.Bytes;
 /** The REST operations that search the message index and return pages of results, newest first. */
 public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
   /** The default page size. */
-  private static final int PAGE_ROWS = 50;
+  private static final int DEFAULT_PAGE_SIZE = 50;
 
   private static final String STATES_REMEDY =
       "write sent, finalized, certified, crossed, held, quacked, executed, delayed, failed, expired or receipt";
@@ -61,7 +61,9 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
                 "sender",
                 "write an account: 0x and its hex digits",
                 text -> matching(ACCOUNT, text).map(Bytes::fromHexString)),
-            parameters.optional("state", STATES_REMEDY, MessageState::parse).map(is -> is::isOf),
+            parameters
+                .optional("state", STATES_REMEDY, MessageState::parse)
+                .map(state -> state::isOf),
             before(parameters),
             limit(parameters));
     if (exchange.checkParameters()) {
@@ -132,7 +134,7 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
             "limit",
             "write a number from 1 to " + max,
             text -> matching(LIMIT, text).map(Integer::valueOf).filter(n -> n >= 1 && n <= max))
-        .orElse(PAGE_ROWS);
+        .orElse(DEFAULT_PAGE_SIZE);
   }
 
   private static Optional<String> matching(Pattern pattern, String text) {

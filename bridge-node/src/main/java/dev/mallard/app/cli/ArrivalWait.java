@@ -73,25 +73,25 @@ final class ArrivalWait {
   Result await(List<ChainFile> chains, MessageId id) {
     String inFlight = "waiting for " + ChainText.label(chains.getLast()) + " to execute it";
     String status;
-    boolean isTold = false;
+    boolean isErrorPrinted = false;
     do {
       status = inFlight;
-      try (MessageTracker records = MessageTracker.open(chains.getFirst(), chains.getLast())) {
-        Optional<Arrival> arrival = records.arrival(id);
+      try (MessageTracker tracker = MessageTracker.open(chains.getFirst(), chains.getLast())) {
+        Optional<Arrival> arrival = tracker.arrival(id);
         while (arrival.isEmpty() && waiting.pause(inFlight)) {
-          arrival = records.arrival(id);
+          arrival = tracker.arrival(id);
         }
         if (arrival.isPresent()) {
-          return end(chains.getLast(), id, arrival.get());
+          return reportArrival(chains.getLast(), id, arrival.get());
         }
-      } catch (IOException away) {
-        if (!isTold) {
-          isTold = true;
-          out.println("  " + away.getMessage());
+      } catch (IOException unreachable) {
+        if (!isErrorPrinted) {
+          isErrorPrinted = true;
+          out.println("  " + unreachable.getMessage());
           out.println(
               "  It is sent and not lost: don't send it again. Waiting until the chain answers …");
         }
-        status = String.valueOf(away.getMessage());
+        status = String.valueOf(unreachable.getMessage());
       }
     } while (waiting.pause(status));
     out.println("not there after " + timeoutSeconds + " s; it is not lost");
@@ -99,11 +99,12 @@ final class ArrivalWait {
     return Result.IN_FLIGHT;
   }
 
-  private Result end(ChainFile destination, MessageId id, Arrival arrival) throws IOException {
+  private Result reportArrival(ChainFile destination, MessageId id, Arrival arrival)
+      throws IOException {
     String transaction = arrival.mark().transaction();
     State state = State.FAILED;
     if (arrival.outcome() == Outcome.EXECUTED) {
-      state = tell(TransferPayout.read(destination, id, transaction), destination, id);
+      state = printPayout(TransferPayout.read(destination, id, transaction), destination, id);
     } else {
       out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
       out.println(
@@ -114,7 +115,7 @@ final class ArrivalWait {
     return new Result(state, transaction);
   }
 
-  private State tell(TransferPayout payout, ChainFile destination, MessageId id) {
+  private State printPayout(TransferPayout payout, ChainFile destination, MessageId id) {
     String chain = ChainText.label(destination);
     return switch (payout.state()) {
       case PAID -> {

@@ -52,7 +52,7 @@ public final class AuditCommand extends BaseCommand {
         coinValue == null || coinValue.signum() > 0,
         "--coin-value " + coinValue + " is not above 0");
     AuditReport report;
-    List<RsmId> unasked;
+    List<RsmId> chainsWithoutStatus;
     try {
       List<ChainFile> chains = files.chains(bridge);
       ChainFile first = chains.getFirst();
@@ -63,17 +63,17 @@ public final class AuditCommand extends BaseCommand {
       report =
           Audit.run(first, second, Optional.ofNullable(coinValue))
               .with(halts.reorgs(), halts.warnings());
-      unasked =
+      chainsWithoutStatus =
           Stream.of(stream, stream.reverse())
-              .filter(way -> !halts.sources().contains(way))
+              .filter(direction -> !halts.sources().contains(direction))
               .map(StreamId::source)
               .toList();
-    } catch (IOException unread) {
-      err().println("mallard: nothing was audited: " + unread.getMessage());
+    } catch (IOException unreadable) {
+      err().println("mallard: nothing was audited: " + unreadable.getMessage());
       return ExitCode.UNAVAILABLE;
     }
-    AuditText.lines(report, unasked).forEach(json::printText);
-    json.print(AuditJson.of(report, unasked));
+    AuditText.lines(report, chainsWithoutStatus).forEach(json::printText);
+    json.print(AuditJson.of(report, chainsWithoutStatus));
     return report.mismatches().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }
 }

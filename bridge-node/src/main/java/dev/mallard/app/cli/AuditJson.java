@@ -46,7 +46,7 @@ record AuditJson(
       Map<AuditReport.InFlight, BigInteger> inFlight,
       BigInteger difference) {}
 
-  static AuditJson of(AuditReport report, List<RsmId> unasked) {
+  static AuditJson of(AuditReport report, List<RsmId> chainsWithoutStatus) {
     return new AuditJson(
         report.mismatches().isEmpty(),
         report.mismatches(),
@@ -54,7 +54,7 @@ record AuditJson(
         report.chains().stream().map(AuditJson::chain).toList(),
         report.streams(),
         report.tokens().stream().map(AuditJson::token).toList(),
-        unasked,
+        chainsWithoutStatus,
         Exposure.missingLimits(report.tokens()),
         report.covers());
   }

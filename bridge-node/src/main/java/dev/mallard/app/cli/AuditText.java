@@ -24,15 +24,15 @@ final class AuditText {
   /**
    * Returns the lines of the report.
    *
-   * @param unasked the chains for which no bridge node returned its status
+   * @param chainsWithoutStatus the chains for which no bridge node returned its status
    */
-  static List<String> lines(AuditReport report, List<RsmId> unasked) {
+  static List<String> lines(AuditReport report, List<RsmId> chainsWithoutStatus) {
     AuditText text = new AuditText();
     report.chains().forEach(text::chain);
     text.streams(report.streams());
     report.tokens().forEach(text::token);
     report.covers().forEach(cover -> text.lines.addAll(EscrowCoverText.lines(cover)));
-    unasked.forEach(text::unasked);
+    chainsWithoutStatus.forEach(text::chainWithoutStatus);
     text.verdict(report);
     return text.lines;
   }
@@ -151,7 +151,7 @@ final class AuditText {
                 .orElse("none"));
   }
 
-  private void unasked(RsmId chain) {
+  private void chainWithoutStatus(RsmId chain) {
     lines.add(
         ("Not checked: whether the bridge nodes of chain " + chain + " have halted its stream.")
             + " Name one with --node; a public node reports only a halt, not its absence.");

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
  * --chain} or found in a folder.
  */
 final class BridgeOptions extends CommandSupport {
-  private static final Path HERE = Path.of("");
+  private static final Path WORKING_DIRECTORY = Path.of("");
   private static final Path LOCAL_NETWORK = Path.of(".mallard/testnet");
 
   /**
@@ -33,7 +33,7 @@ final class BridgeOptions extends CommandSupport {
   private static final String LOCAL_STATE = "network.json";
 
   /** The keystore of the user account that a local test network provides. */
-  private static final String USER = "user.json";
+  private static final String USER_KEYSTORE = "user.json";
 
   /** Matches the {@code bridge} key, which distinguishes a chain file from other TOML files. */
   private static final Pattern CHAIN = Pattern.compile("(?m)^[ \\t]*bridge[ \\t]*=");
@@ -44,7 +44,7 @@ final class BridgeOptions extends CommandSupport {
    * The commands that use the first of two deployments on one chain instead of failing. Release
    * 0.1.0 did so, and scripts may rely on it.
    */
-  private static final Pattern TAKES_FIRST =
+  private static final Pattern COMMANDS_USING_FIRST_DEPLOYMENT =
       Pattern.compile(
           "mallard (status|message|transfer|validator status|council (show|propose|approve))");
 
@@ -70,7 +70,7 @@ final class BridgeOptions extends CommandSupport {
 
   /** Returns all chains in the order of their files, and fails if there are fewer than two. */
   List<ChainFile> chains() throws IOException {
-    List<ChainFile> chains = found();
+    List<ChainFile> chains = findChains();
     if (chains.size() < 2) {
       refuseLocalNetwork("two chains");
       throw new IOException(
@@ -101,7 +101,7 @@ final class BridgeOptions extends CommandSupport {
    * Returns the chains that the files describe, which may be none. Duplicates are dropped, because
    * {@code mallard init} copies chain files.
    */
-  List<ChainFile> found() throws IOException {
+  List<ChainFile> findChains() throws IOException {
     List<ChainFile> chains = new ArrayList<>();
     for (Path file : files.isEmpty() ? filesIn(folder()) : files) {
       ChainFile chain = ChainFile.read(file);
@@ -119,7 +119,9 @@ final class BridgeOptions extends CommandSupport {
     String problem = file + " describes a second deployment on chain " + second.id();
     String remedy = ": name one file for each chain with --chain";
 
-    if (!TAKES_FIRST.matcher(command().getCommandSpec().qualifiedName()).matches()) {
+    if (!COMMANDS_USING_FIRST_DEPLOYMENT
+        .matcher(command().getCommandSpec().qualifiedName())
+        .matches()) {
       throw new IOException(problem + remedy);
     }
     if (ignored.add(file)) {
@@ -132,7 +134,7 @@ final class BridgeOptions extends CommandSupport {
    * than return an empty list.
    */
   List<ChainFile> at(@Nullable Long id) throws IOException {
-    List<ChainFile> chains = found();
+    List<ChainFile> chains = findChains();
     if (chains.isEmpty()) {
       refuseLocalNetwork("a chain");
       throw new IOException("no chain is described here: name its file with --chain");
@@ -175,11 +177,11 @@ final class BridgeOptions extends CommandSupport {
     if (chosen != null) {
       return chosen;
     }
-    boolean isHere =
+    boolean usesWorkingDirectory =
         !files.isEmpty()
-            || Files.exists(HERE.resolve(NodeOptions.CONFIG))
-            || !filesIn(HERE).isEmpty();
-    return isHere ? HERE : LOCAL_NETWORK;
+            || Files.exists(WORKING_DIRECTORY.resolve(NodeOptions.CONFIG))
+            || !filesIn(WORKING_DIRECTORY).isEmpty();
+    return usesWorkingDirectory ? WORKING_DIRECTORY : LOCAL_NETWORK;
   }
 
   private static List<Path> filesIn(Path folder) throws IOException {
@@ -204,7 +206,7 @@ final class BridgeOptions extends CommandSupport {
   private static boolean isChainFile(Path file) throws IOException {
     try {
       return CHAIN.matcher(TABLE.split(TextFile.read(file), 2)[0]).find();
-    } catch (TextFile.UnusableException ofAnotherProgram) {
+    } catch (TextFile.UnusableException unrelatedFile) {
       return false;
     }
   }
@@ -213,8 +215,8 @@ final class BridgeOptions extends CommandSupport {
    * Returns the keystore of a local test network's user, or empty if the folder is not such a
    * network or {@code --chain} was given.
    */
-  Optional<Path> user() throws IOException {
-    Path key = folder().resolve(USER);
+  Optional<Path> testUserKeystore() throws IOException {
+    Path key = folder().resolve(USER_KEYSTORE);
     boolean isLocal = files.isEmpty() && Files.exists(folder().resolve(LOCAL_STATE));
     return isLocal && Files.exists(key) ? Optional.of(key) : Optional.empty();
   }

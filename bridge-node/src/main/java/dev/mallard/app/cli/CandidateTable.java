@@ -27,7 +27,7 @@ final class CandidateTable {
           List.of(
               candidate.key().toHex(),
               Amounts.rounded(candidate.stake()),
-              candidate.isLeftOut() ? "left out" : share(candidate.stake(), epoch.total()),
+              candidate.isExcluded() ? "left out" : share(candidate.stake(), epoch.totalStake()),
               candidate.endpoint().map(Endpoint::toString).orElse("not readable")));
     }
     return table.lines();

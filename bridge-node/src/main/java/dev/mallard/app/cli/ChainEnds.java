@@ -2,9 +2,9 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,15 +33,15 @@ final class ChainEnds implements AutoCloseable {
     return chain;
   }
 
-  ChainEnd open(ChainFile file) throws IOException {
+  WritableChain open(ChainFile file) throws IOException {
     ChainClient chain = connect(file);
     clients.add(chain);
-    return new ChainEnd(file, chain, Wallet.open(chain, key));
+    return new WritableChain(file, chain, Wallet.open(chain, key));
   }
 
   /** Connects to each chain, and returns the connections in the order of the files. */
-  List<ChainEnd> open(List<ChainFile> files) throws IOException {
-    List<ChainEnd> ends = new ArrayList<>();
+  List<WritableChain> open(List<ChainFile> files) throws IOException {
+    List<WritableChain> ends = new ArrayList<>();
     for (ChainFile file : files) {
       ends.add(open(file));
     }

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.chain.Mistake;
-import dev.mallard.config.ConfigReading;
+import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.store.FolderPrivacy;
 import java.util.List;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
       "78 errors in the configuration."
     })
 public final class CheckCommand extends BaseCommand {
-  private final NodeParts parts;
+  private final NodeDependencies parts;
 
   @Mixin private ConfigOptions options = new ConfigOptions();
 
@@ -44,7 +44,7 @@ public final class CheckCommand extends BaseCommand {
    *
    * @param parts opens the node components that {@code --live} tests
    */
-  public CheckCommand(NodeParts parts) {
+  public CheckCommand(NodeDependencies parts) {
     this.parts = parts;
   }
 
@@ -57,7 +57,7 @@ public final class CheckCommand extends BaseCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    ConfigReading reading = withFolderWarning(options.read());
+    ConfigResult reading = withFolderWarning(options.read());
     Optional<NodeConfig> config = options.report(reading);
     List<CheckRow> rows = List.of();
     int code = ExitCode.CONFIG;
@@ -67,19 +67,19 @@ public final class CheckCommand extends BaseCommand {
       code = isLive ? show(rows) : ExitCode.OK;
     }
     List<Mistake> errors =
-        reading instanceof ConfigReading.Unsound unsound ? unsound.mistakes() : List.of();
+        reading instanceof ConfigResult.Invalid unsound ? unsound.errors() : List.of();
     List<String> warnings =
-        reading instanceof ConfigReading.Sound sound ? sound.warnings() : List.of();
+        reading instanceof ConfigResult.Valid sound ? sound.warnings() : List.of();
     json.print(new Report(code == ExitCode.OK, options.file().toString(), errors, warnings, rows));
     return code;
   }
 
-  private static ConfigReading withFolderWarning(ConfigReading reading) {
-    if (!(reading instanceof ConfigReading.Sound(var config, var warnings))) {
+  private static ConfigResult withFolderWarning(ConfigResult reading) {
+    if (!(reading instanceof ConfigResult.Valid(var config, var warnings))) {
       return reading;
     }
     Optional<String> folder = FolderPrivacy.warning(config.dataFolder());
-    return new ConfigReading.Sound(
+    return new ConfigResult.Valid(
         config, Stream.concat(warnings.stream(), folder.stream()).toList());
   }
 

@@ -2,8 +2,8 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.UnconfirmedException;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.transfer.Claimable;
 import dev.mallard.evm.transfer.Claimables;
 import java.io.IOException;
@@ -40,8 +40,8 @@ public final class ClaimCommand extends BaseCommand {
   public Integer call() throws IOException {
     Optional<MessageId> id = Optional.ofNullable(text).map(this::messageId);
     List<ChainFile> files = id.isPresent() ? bridge.of(id.get()) : bridge.chains();
-    try (ChainEnds chains = new ChainEnds(options.open(bridge.user()))) {
-      List<ChainEnd> ends = chains.open(files);
+    try (ChainEnds chains = new ChainEnds(options.open(bridge.testUserKeystore()))) {
+      List<WritableChain> ends = chains.open(files);
       List<Claimable> found =
           id.isPresent()
               ? Claimables.of(id.get(), ends.getFirst(), ends.getLast())
@@ -64,17 +64,17 @@ public final class ClaimCommand extends BaseCommand {
     int code = ExitCode.OK;
     for (Claimable owed : found) {
       switch (owed) {
-        case Claimable.Left left -> println(left.why());
+        case Claimable.Blocked left -> println(left.why());
         case Claimable.Unknown unknown -> {
           err().println("mallard: " + unknown.why());
           code = ExitCode.FAILED;
         }
         case Claimable.Due due -> {
           try {
-            if (options.carryOut(due.work()) == TransactionOptions.End.REFUSED) {
+            if (options.execute(due.plan()) == TransactionOptions.Result.REFUSED) {
               code = ExitCode.FAILED;
             }
-            due.next().get().forEach(this::println);
+            due.nextSteps().get().forEach(this::println);
           } catch (UnconfirmedException pending) {
             throw pending;
           } catch (IOException failure) {

@@ -2,7 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.Amounts;
-import dev.mallard.config.Pasted;
+import dev.mallard.config.PastedText;
 import dev.mallard.stake.BridgeAddress;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -63,8 +63,8 @@ public abstract class CommandSupport {
     return new ParameterException(command(), message);
   }
 
-  protected final void require(boolean holds, String error) {
-    if (!holds) {
+  protected final void require(boolean condition, String error) {
+    if (!condition) {
       throw usageError(error);
     }
   }
@@ -78,8 +78,8 @@ public abstract class CommandSupport {
       BigInteger units = Amounts.units(Amounts.parse(amount), decimals);
       require(units.signum() > 0, "--amount " + amount + " is not above 0");
       return units;
-    } catch (IllegalArgumentException wrong) {
-      throw usageError("--amount '" + amount + "': " + wrong.getMessage());
+    } catch (IllegalArgumentException invalid) {
+      throw usageError("--amount '" + amount + "': " + invalid.getMessage());
     }
   }
 
@@ -90,8 +90,8 @@ public abstract class CommandSupport {
   final BridgeAddress address(String option, String text) {
     try {
       return new Converters.Address().convert(text);
-    } catch (TypeConversionException wrong) {
-      throw usageError(option + " " + wrong.getMessage());
+    } catch (TypeConversionException invalid) {
+      throw usageError(option + " " + invalid.getMessage());
     }
   }
 
@@ -99,7 +99,7 @@ public abstract class CommandSupport {
     String error =
         "'" + text + "' is no message id; write SOURCE-DESTINATION-INDEX, as in 31337-31338-7";
     try {
-      return MessageId.parse(Pasted.trim(text)).orElseThrow(() -> usageError(error));
+      return MessageId.parse(PastedText.trim(text)).orElseThrow(() -> usageError(error));
     } catch (IllegalArgumentException notTwoChains) {
       throw usageError(error);
     }

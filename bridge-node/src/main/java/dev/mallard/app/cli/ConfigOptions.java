@@ -3,7 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.http.ServerTrust;
 import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigReading;
+import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.client.ChainFiles;
 import java.nio.file.Path;
@@ -40,39 +40,37 @@ final class ConfigOptions extends CommandSupport {
   }
 
   /** Reads and validates the configuration, including the chain files that it names. */
-  ConfigReading read() {
-    ConfigReading reading = ConfigFile.read(file, System.getenv(), flags);
-    List<Mistake> mistakes =
-        reading instanceof ConfigReading.Sound sound
-            ? ChainFiles.mistakes(sound.config())
-            : List.of();
-    return mistakes.isEmpty() ? reading : new ConfigReading.Unsound(mistakes);
+  ConfigResult read() {
+    ConfigResult reading = ConfigFile.read(file, System.getenv(), flags);
+    List<Mistake> errors =
+        reading instanceof ConfigResult.Valid valid ? ChainFiles.errors(valid.config()) : List.of();
+    return errors.isEmpty() ? reading : new ConfigResult.Invalid(errors);
   }
 
   /**
    * Prints a valid configuration's warnings, adds its RPC certificate authorities to the trusted
    * ones, and returns it. For an invalid configuration, prints the errors and returns empty.
    */
-  Optional<NodeConfig> report(ConfigReading reading) {
+  Optional<NodeConfig> report(ConfigResult reading) {
     return switch (reading) {
-      case ConfigReading.Sound sound -> {
-        sound.warnings().forEach(this::warn);
-        sound.config().chain().rpcCa().ifPresent(ServerTrust::addRpcCas);
-        yield Optional.of(sound.config());
+      case ConfigResult.Valid valid -> {
+        valid.warnings().forEach(this::warn);
+        valid.config().chain().rpcCa().ifPresent(ServerTrust::addRpcCas);
+        yield Optional.of(valid.config());
       }
-      case ConfigReading.Unsound unsound -> {
-        print(unsound.mistakes());
+      case ConfigResult.Invalid invalid -> {
+        print(invalid.errors());
         yield Optional.empty();
       }
     };
   }
 
-  private void print(List<Mistake> mistakes) {
-    String count = mistakes.size() == 1 ? "1 error" : mistakes.size() + " errors";
+  private void print(List<Mistake> errors) {
+    String count = errors.size() == 1 ? "1 error" : errors.size() + " errors";
     err().println(file + ": " + count);
-    for (Mistake mistake : mistakes) {
-      err().println("  " + mistake.key() + " = " + mistake.value());
-      err().println("    -> " + mistake.remedy());
+    for (Mistake error : errors) {
+      err().println("  " + error.key() + " = " + error.value());
+      err().println("    -> " + error.remedy());
     }
   }
 }

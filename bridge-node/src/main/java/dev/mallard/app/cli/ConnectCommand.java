@@ -7,11 +7,11 @@ import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.admin.MessagePrice;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
@@ -92,7 +92,7 @@ public final class ConnectCommand extends BaseCommand {
       converter = Converters.Address.class,
       description =
           "The bridge key of a registered candidate to exclude; may be given more than once.")
-  private List<BridgeAddress> leaveOut = List.of();
+  private List<BridgeAddress> excludedKeys = List.of();
 
   @Option(
       names = "--hand-over",
@@ -100,7 +100,7 @@ public final class ConnectCommand extends BaseCommand {
         "Then irreversibly makes the chain's validators its administrator: see `mallard council`.",
         "Give it once all other chains are connected."
       })
-  private boolean isHandedOver;
+  private boolean isHandOverRequested;
 
   @Mixin private LimitOptions limitOptions = new LimitOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
@@ -111,13 +111,13 @@ public final class ConnectCommand extends BaseCommand {
     require(
         weiPerGas == null || weiPerGas.signum() >= 0,
         "--wei-per-gas " + weiPerGas + " is negative");
-    Set<BridgeAddress> leftOut = Set.copyOf(leaveOut);
+    Set<BridgeAddress> excluded = Set.copyOf(excludedKeys);
     for (List<Path> pair : List.of(files, files.reversed())) {
       Optional<LedgerFile> ledger = LedgerFile.read(pair.getLast());
       if (ledger.isPresent()) {
         warnOfUnused("for a ledger, which has no native token", "--coin-value");
         warnOfUnused("for a ledger, which has no tokens", LimitOptions.NAMES);
-        return connect(ChainFile.read(pair.getFirst()), ledger.get(), leftOut);
+        return connect(ChainFile.read(pair.getFirst()), ledger.get(), excluded);
       }
     }
     ChainFile left = ChainFile.read(files.getFirst());
@@ -128,9 +128,9 @@ public final class ConnectCommand extends BaseCommand {
       Preflight.require(leftChain, out());
       Preflight.require(rightChain, out());
       return connect(
-          new ChainEnd(left, leftChain, Wallet.open(leftChain, key)),
-          new ChainEnd(right, rightChain, Wallet.open(rightChain, key)),
-          leftOut);
+          new WritableChain(left, leftChain, Wallet.open(leftChain, key)),
+          new WritableChain(right, rightChain, Wallet.open(rightChain, key)),
+          excluded);
     }
   }
 
@@ -138,16 +138,16 @@ public final class ConnectCommand extends BaseCommand {
    * Connects a chain with contracts to a ledger. The ledger's owner registers the chain on the
    * ledger separately.
    */
-  private int connect(ChainFile file, LedgerFile ledger, Set<BridgeAddress> leftOut)
+  private int connect(ChainFile file, LedgerFile ledger, Set<BridgeAddress> excluded)
       throws IOException {
     try (ChainClient chain = ChainClient.connect(file)) {
       Preflight.require(chain, out());
-      ChainEnd here = new ChainEnd(file, chain, Wallet.open(chain, options.open()));
+      WritableChain here = new WritableChain(file, chain, Wallet.open(chain, options.open()));
       ConnectionComparison.requireNoError(DeploymentCheck.run(here));
       if (!here.isAdmin()) {
         throw new IOException(
             "account "
-                + here.admin().address()
+                + here.wallet().address()
                 + " is not the administrator of chain "
                 + file.id()
                 + ": give the key that deployed the contracts, or see `mallard council`");
@@ -157,16 +157,16 @@ public final class ConnectCommand extends BaseCommand {
           "Chain "
               + ledger.id()
               + " pays no fees: this chain's validators pay the gas of all that it sends.");
-      TransactionOptions.End end = options.carryOut(activations(List.of(here), leftOut));
+      TransactionOptions.Result end = options.execute(activations(List.of(here), excluded));
       if (end.isDone()) {
         awaitEpochs(List.of(here));
-        TransactionPlan work =
+        TransactionPlan plan =
             new ChainConnection(here, ledger.id())
-                .work(ledger.validators(), weiPerGas == null ? chain.feePerGas() : weiPerGas);
-        end = options.carryOut(work);
+                .plan(ledger.validators(), weiPerGas == null ? chain.feePerGas() : weiPerGas);
+        end = options.execute(plan);
       }
-      if (end.isDone() && isHandedOver) {
-        end = options.carryOut(CouncilClient.handOver(here));
+      if (end.isDone() && isHandOverRequested) {
+        end = options.execute(CouncilClient.handOver(here));
       }
       if (end.isDone()) {
         println(
@@ -177,45 +177,45 @@ public final class ConnectCommand extends BaseCommand {
     }
   }
 
-  private int connect(ChainEnd left, ChainEnd right, Set<BridgeAddress> leftOut)
+  private int connect(WritableChain left, WritableChain right, Set<BridgeAddress> excluded)
       throws IOException {
     List<Finding> findings = ConnectionComparison.compare(left, right);
     ConnectionComparison.requireNoError(findings);
-    List<ChainEnd> mine = new ArrayList<>();
-    for (ChainEnd end : List.of(left, right)) {
+    List<WritableChain> administered = new ArrayList<>();
+    for (WritableChain end : List.of(left, right)) {
       if (end.isAdmin()) {
-        mine.add(end);
+        administered.add(end);
       }
     }
-    if (mine.isEmpty()) {
+    if (administered.isEmpty()) {
       throw new IOException(
           "account "
-              + left.admin().address()
+              + left.wallet().address()
               + " is the administrator of neither chain: give the key that deployed the contracts, or"
               + " see `mallard council` if the validators administer it");
     }
     ChainCapacity.requireConnectable(left, right);
     ConnectionLimits limits = new ConnectionLimits(left, right, limitOptions);
-    List<Turn> turns =
-        mine.stream()
-            .map(here -> new Turn(here, here.equals(left) ? right : left, limits))
+    List<Side> sides =
+        administered.stream()
+            .map(here -> new Side(here, here.equals(left) ? right : left, limits))
             .toList();
-    for (Turn turn : turns) {
-      turn.connection()
-          .checkTokens(turn.there())
+    for (Side side : sides) {
+      side.connection()
+          .checkTokens(side.there())
           .ifPresent(warning -> println("Warning: " + warning + "."));
     }
-    TransactionOptions.End end = options.carryOut(activations(mine, leftOut));
+    TransactionOptions.Result end = options.execute(activations(administered, excluded));
     if (end.isDone() && !(left.hasEpoch() && right.hasEpoch())) {
       // Opening the stream now saves the administrators one run of this command.
-      Turn only = turns.getFirst();
-      end = options.carryOut(only.connection().opening(only.there()));
+      Side only = sides.getFirst();
+      end = options.execute(only.connection().planOpening(only.there()));
     }
     if (end.isDone()) {
       awaitEpochs(List.of(left, right));
       limits.plan(out());
-      end = advance(turns, left, right);
-    } else if (end == TransactionOptions.End.ONLY_SHOWN) {
+      end = advance(sides, left, right);
+    } else if (end == TransactionOptions.Result.ONLY_SHOWN) {
       println(
           "Later, once both chains have an epoch: connect them, and "
               + limitOptions.describe()
@@ -223,8 +223,8 @@ public final class ConnectCommand extends BaseCommand {
     }
     if (end.isDone()) {
       limits.warnOfMissing(out());
-      end = finish(turns);
-    } else if (end == TransactionOptions.End.ONLY_SHOWN) {
+      end = finish(sides);
+    } else if (end == TransactionOptions.Result.ONLY_SHOWN) {
       printWarnings(findings);
       new GatewayLinking(left, right, options).preview();
     }
@@ -235,7 +235,7 @@ public final class ConnectCommand extends BaseCommand {
    * One side of the connection: {@code here} is a chain that this account administers, and {@code
    * there} is the other chain.
    */
-  private record Turn(ChainEnd here, ChainEnd there, ConnectionLimits limits) {
+  private record Side(WritableChain here, WritableChain there, ConnectionLimits limits) {
     ChainConnection connection() {
       return new ChainConnection(here, there.file().id(), limits.on(here));
     }
@@ -245,30 +245,30 @@ public final class ConnectCommand extends BaseCommand {
    * Runs every stage of the connection that does not have to wait for the other chain's
    * administrator.
    */
-  private TransactionOptions.End advance(List<Turn> turns, ChainEnd left, ChainEnd right)
-      throws IOException {
+  private TransactionOptions.Result advance(
+      List<Side> sides, WritableChain left, WritableChain right) throws IOException {
     MessagePrice price =
         weiPerGas == null
             ? MessagePrice.now(left.chain(), right.chain(), coinValue)
             : new MessagePrice(new BigDecimal(weiPerGas), coinValue);
-    Function<Turn, BigInteger> wei =
-        turn -> turn.here().equals(left) ? price.onFirst() : price.onSecond();
+    Function<Side, BigInteger> wei =
+        side -> side.here().equals(left) ? price.onFirst() : price.onSecond();
     List<String> last = new ArrayList<>();
-    for (Turn turn : turns) { // This also rejects a bad price before any stage runs.
+    for (Side turn : sides) { // This also rejects a bad price before any stage runs.
       for (String step : turn.connection().lastSteps(turn.there(), wei.apply(turn))) {
         last.add("  - on chain " + turn.here().file().id() + ", " + step);
       }
     }
     for (int round = 0; round < ROUNDS_MAX; round++) {
-      List<TransactionPlan> works = new ArrayList<>();
-      for (Turn turn : turns) {
+      List<TransactionPlan> plans = new ArrayList<>();
+      for (Side turn : sides) {
         awaitOpening(turn);
-        works.add(turn.connection().work(turn.there(), wei.apply(turn)));
+        plans.add(turn.connection().plan(turn.there(), wei.apply(turn)));
       }
-      List<Step> steps = works.stream().flatMap(work -> work.steps().stream()).toList();
-      TransactionOptions.End end = options.carryOut(works);
-      if (end == TransactionOptions.End.ONLY_SHOWN) {
-        last.removeIf(line -> steps.stream().anyMatch(step -> line.endsWith(step.what())));
+      List<Step> steps = plans.stream().flatMap(plan -> plan.steps().stream()).toList();
+      TransactionOptions.Result end = options.execute(plans);
+      if (end == TransactionOptions.Result.ONLY_SHOWN) {
+        last.removeIf(line -> steps.stream().anyMatch(step -> line.endsWith(step.description())));
         if (!last.isEmpty()) {
           println("Later, once each chain has the other's validator set:");
           last.forEach(this::println);
@@ -278,14 +278,14 @@ public final class ConnectCommand extends BaseCommand {
         return end;
       }
     }
-    return TransactionOptions.End.DONE;
+    return TransactionOptions.Result.DONE;
   }
 
-  private void awaitOpening(Turn turn) throws IOException {
+  private void awaitOpening(Side side) throws IOException {
     TimedWait wait =
         new TimedWait(FINALITY_TIMEOUT, TransactionOptions.progress(out()), InstantSource.system());
-    String stream = "the stream of chain " + turn.there().file().id();
-    while (turn.connection().waitsForFinality(turn.there())) {
+    String stream = "the stream of chain " + side.there().file().id();
+    while (side.connection().waitsForFinality(side.there())) {
       if (!wait.pause("waiting until " + stream + " is open in a final block")) {
         throw new IOException(
             stream
@@ -300,42 +300,42 @@ public final class ConnectCommand extends BaseCommand {
    * councils. The hand-over requires a finished connection, because this account could not finish
    * it afterwards.
    */
-  private TransactionOptions.End finish(List<Turn> turns) throws IOException {
-    ChainEnd mine = turns.getFirst().here();
-    ChainEnd other = turns.getFirst().there();
-    List<Finding> findings = ConnectionComparison.compare(mine, other);
+  private TransactionOptions.Result finish(List<Side> sides) throws IOException {
+    WritableChain administered = sides.getFirst().here();
+    WritableChain other = sides.getFirst().there();
+    List<Finding> findings = ConnectionComparison.compare(administered, other);
     ConnectionComparison.requireNoError(findings);
-    boolean isMadeHere = turns.getFirst().connection().isMade();
-    boolean isMadeThere = new ChainConnection(other, mine.file().id()).isMade();
-    boolean isDone = isMadeHere && (isMadeThere || turns.size() == 1);
+    boolean isConnectedHere = sides.getFirst().connection().isConnected();
+    boolean isConnectedThere = new ChainConnection(other, administered.file().id()).isConnected();
+    boolean isDone = isConnectedHere && (isConnectedThere || sides.size() == 1);
     printWarnings(findings);
-    if (!isDone && turns.size() == 2) {
+    if (!isDone && sides.size() == 2) {
       throw new IOException(
           "the chains are not connected: resolve the warnings above, then repeat this command");
     }
-    if (isDone && !new GatewayLinking(mine, other, options).afterConnect()) {
-      return TransactionOptions.End.REFUSED;
+    if (isDone && !new GatewayLinking(administered, other, options).afterConnect()) {
+      return TransactionOptions.Result.REFUSED;
     }
-    if (isDone && isHandedOver) {
+    if (isDone && isHandOverRequested) {
       List<TransactionPlan> handOvers = new ArrayList<>();
-      for (Turn turn : turns) {
-        handOvers.add(CouncilClient.handOver(turn.here()));
+      for (Side side : sides) {
+        handOvers.add(CouncilClient.handOver(side.here()));
       }
-      TransactionOptions.End end = options.carryOut(handOvers);
+      TransactionOptions.Result end = options.execute(handOvers);
       if (!end.isDone()) {
         return end;
       }
     }
     boolean isComplete =
         findings.stream().noneMatch(finding -> finding.severity() == Severity.INCOMPLETE);
-    tellNext(mine, other, isDone, isDone && isMadeThere && isComplete);
-    if (!isHandedOver || !isDone) {
+    printNextStep(administered, other, isDone, isDone && isConnectedThere && isComplete);
+    if (!isHandOverRequested || !isDone) {
       println(
           "Your key still administers "
-              + (turns.size() == 1 ? "it" : "them")
+              + (sides.size() == 1 ? "it" : "them")
               + " alone: once all chains are connected, run this again with --hand-over.");
     }
-    return TransactionOptions.End.DONE;
+    return TransactionOptions.Result.DONE;
   }
 
   /** Prints the warnings that connecting the chains does not resolve. */
@@ -348,17 +348,17 @@ public final class ConnectCommand extends BaseCommand {
     }
   }
 
-  private List<TransactionPlan> activations(List<ChainEnd> mine, Set<BridgeAddress> leftOut)
-      throws IOException {
-    FirstEpoch.checkLeftOut(mine, leftOut);
+  private List<TransactionPlan> activations(
+      List<WritableChain> administered, Set<BridgeAddress> excluded) throws IOException {
+    FirstEpoch.checkExcluded(administered, excluded);
     List<TransactionPlan> activations = new ArrayList<>();
-    for (ChainEnd end : mine) {
-      FirstEpoch epoch = FirstEpoch.look(end, leftOut);
+    for (WritableChain end : administered) {
+      FirstEpoch epoch = FirstEpoch.read(end, excluded);
       if (!epoch.candidates().isEmpty()) {
         println("Who has registered on chain " + epoch.chain() + ":");
         CandidateTable.lines(epoch).forEach(line -> println("  " + line));
       }
-      activations.add(epoch.work());
+      activations.add(epoch.plan());
     }
     return activations;
   }
@@ -367,8 +367,8 @@ public final class ConnectCommand extends BaseCommand {
    * Waits until each chain's first epoch is finalized, because a chain is registered from its
    * finalized state. Fails if a chain has no epoch yet.
    */
-  private void awaitEpochs(List<ChainEnd> ends) throws IOException {
-    for (ChainEnd end : ends) {
+  private void awaitEpochs(List<WritableChain> ends) throws IOException {
+    for (WritableChain end : ends) {
       if (!end.hasEpoch()) {
         throw new IOException(
             "chain "
@@ -384,20 +384,24 @@ public final class ConnectCommand extends BaseCommand {
     }
   }
 
-  private void tellNext(ChainEnd mine, ChainEnd other, boolean isMadeHere, boolean isConnected) {
+  private void printNextStep(
+      WritableChain administered,
+      WritableChain other,
+      boolean isConnectedHere,
+      boolean isConnected) {
     if (isConnected) {
       println("The chains are connected. Next, at each validator: mallard check --live");
-    } else if (!isMadeHere) {
+    } else if (!isConnectedHere) {
       println(
           "Chain "
-              + mine.file().id()
+              + administered.file().id()
               + " waits for chain "
               + other.file().id()
               + ". Next: the administrator there runs this command, then you run it again.");
     } else {
       println(
           "Chain "
-              + mine.file().id()
+              + administered.file().id()
               + " has registered the other chain. Next: the administrator there runs this command too.");
     }
   }

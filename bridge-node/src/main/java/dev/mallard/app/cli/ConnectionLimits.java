@@ -5,8 +5,8 @@ import dev.mallard.evm.admin.BridgedAsset;
 import dev.mallard.evm.admin.LimitChoice;
 import dev.mallard.evm.admin.LimitSetup;
 import dev.mallard.evm.admin.TokenSetup;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.WritableChain;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -18,13 +18,14 @@ import java.util.Map;
  * serves one run of the command.
  */
 final class ConnectionLimits {
-  private final ChainEnd left;
-  private final ChainEnd right;
+  private final WritableChain left;
+  private final WritableChain right;
   private final Map<BridgedAsset, LimitChoice> choices;
   private final LimitSetup setup = new LimitSetup();
 
   /** Validates the options against the chains' tokens, before any transaction is sent. */
-  ConnectionLimits(ChainEnd left, ChainEnd right, LimitOptions options) throws IOException {
+  ConnectionLimits(WritableChain left, WritableChain right, LimitOptions options)
+      throws IOException {
     this.left = left;
     this.right = right;
     List<BridgedAsset> assets = new ArrayList<>(BridgedAsset.listed(left, right));
@@ -44,7 +45,7 @@ final class ConnectionLimits {
     setup.notes().forEach(out::println);
   }
 
-  List<AdminChange> on(ChainEnd chain) {
+  List<AdminChange> on(WritableChain chain) {
     return setup.changesOn(chain);
   }
 
@@ -53,13 +54,14 @@ final class ConnectionLimits {
    * TokenBridge.
    */
   void warnOfMissing(PrintWriter out) throws IOException {
-    for (ChainEnd chain : List.of(left, right)) {
+    for (WritableChain chain : List.of(left, right)) {
       if (!TokenSetup.isConnected(chain, chain.equals(left) ? right : left)) {
         continue;
       }
       for (AdminChange change : on(chain)) {
         if (!change.isDone()) {
-          out.println("Still to do on " + ChainText.label(chain.file()) + ": " + change.what());
+          out.println(
+              "Still to do on " + ChainText.label(chain.file()) + ": " + change.description());
           out.println("  Next: its administrator or council runs `mallard token add` for it.");
         }
       }

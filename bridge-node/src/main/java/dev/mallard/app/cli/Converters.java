@@ -26,13 +26,13 @@ final class Converters {
    * Parses a value, and turns the parser's {@code IllegalArgumentException} into picocli's one-line
    * conversion error.
    *
-   * @param verdict the text that precedes the exception's message
+   * @param errorPrefix the text that precedes the exception's message
    */
-  private static <T> T read(String text, Function<String, T> reader, String verdict) {
+  private static <T> T read(String text, Function<String, T> reader, String errorPrefix) {
     try {
       return reader.apply(text);
-    } catch (IllegalArgumentException wrong) {
-      throw new TypeConversionException(verdict + wrong.getMessage());
+    } catch (IllegalArgumentException invalid) {
+      throw new TypeConversionException(errorPrefix + invalid.getMessage());
     }
   }
 
@@ -57,7 +57,7 @@ final class Converters {
   }
 
   /** Parses an amount of the native token, and checks that it can be expressed in wei. */
-  static final class Coins implements ITypeConverter<BigDecimal> {
+  static final class NativeAmount implements ITypeConverter<BigDecimal> {
     @Override
     public BigDecimal convert(String text) {
       BigInteger _ = read(text, amount -> Amounts.toWei(Amounts.parse(amount)));
@@ -69,8 +69,8 @@ final class Converters {
   static final class Url implements ITypeConverter<URI> {
     @Override
     public URI convert(String text) {
-      String verdict = "it takes a URL like http://host:8545, but ";
-      return read(text, url -> Urls.parse(url, Urls.HTTP), verdict);
+      String errorPrefix = "it takes a URL like http://host:8545, but ";
+      return read(text, url -> Urls.parse(url, Urls.HTTP), errorPrefix);
     }
   }
 
@@ -106,7 +106,7 @@ final class Converters {
     @Override
     public Path convert(String text) {
       Path file = new UserPath().convert(text);
-      if (PrivateKeys.isLikeOne(text) && Files.notExists(file)) {
+      if (PrivateKeys.looksLikePrivateKey(text) && Files.notExists(file)) {
         throw new TypeConversionException(
             "it takes a file, and this looks like a private key; see `mallard key import`, and clear your shell's history");
       }

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
 public final class CouncilCommand extends CommandGroup {
 
   /** The options that select the chain whose council a subcommand addresses. */
-  static final class At {
+  static final class ChainSelection {
     @Option(
         names = "--at",
         paramLabel = "CHAIN",
@@ -56,7 +56,7 @@ public final class CouncilCommand extends CommandGroup {
 
     /** Returns the file of another chain of the bridge, given its ID. */
     ChainFile other(String id) throws IOException {
-      return bridge.found().stream()
+      return bridge.findChains().stream()
           .filter(chain -> chain.id().toString().equals(id))
           .findFirst()
           .orElseThrow(() ->
@@ -74,20 +74,20 @@ public final class CouncilCommand extends CommandGroup {
               arity = "0..1",
               description = "Only this proposal, with all who agree.")
           @Nullable Long id,
-      @Mixin At at,
+      @Mixin ChainSelection at,
       @Mixin JsonOption json)
       throws IOException {
     ChainFile file = at.chain();
     try (DeployedChain chain = DeployedChain.connect(file)) {
-      CouncilClient desk = CouncilClient.open(chain);
+      CouncilClient council = CouncilClient.open(chain);
       if (id != null) {
-        Proposal proposal = desk.proposal(id);
-        Map<String, BigDecimal> approvers = desk.agreeing(id);
+        Proposal proposal = council.proposal(id);
+        Map<String, BigDecimal> approvers = council.approvers(id);
         show(proposal, approvers, json);
         json.print(CouncilJson.of(file, proposal, approvers));
         return ExitCode.OK;
       }
-      List<Proposal> proposals = desk.proposals();
+      List<Proposal> proposals = council.proposals();
       if (proposals.isEmpty()) {
         json.printText("Nothing was proposed to the council of chain " + file.id() + ".");
       } else {
@@ -144,16 +144,16 @@ public final class CouncilCommand extends CommandGroup {
               arity = "1..*",
               description = "As in: TokenBridge.cancel 7, or Inbox.renewTable 1002")
           List<String> what,
-      @Mixin At at,
+      @Mixin ChainSelection at,
       @Mixin TransactionOptions options)
       throws IOException {
     CouncilCall call = named(what);
-    return decide(
+    return runAction(
         at,
         options,
-        (chain, desk, wallet) -> {
+        (chain, council, wallet) -> {
           AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
-          return desk.proposing(wallet, call, calls.encode(call, arguments(what), true));
+          return council.planProposal(wallet, call, calls.encode(call, arguments(what), true));
         });
   }
 
@@ -172,7 +172,7 @@ public final class CouncilCommand extends CommandGroup {
               arity = "1..*",
               description = "As in: TokenBridge.setPaused 1002 true, or Inbox.reanchor 1002")
           List<String> what,
-      @Mixin At at,
+      @Mixin ChainSelection at,
       @Mixin TransactionOptions options)
       throws IOException {
     CouncilCall call = named(what);
@@ -180,8 +180,8 @@ public final class CouncilCommand extends CommandGroup {
     try (DeployedChain chain = DeployedChain.connect(at.chain())) {
       AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
       String data = calls.encode(call, arguments(what), false);
-      TransactionPlan work = calls.calling(Wallet.open(chain.chain(), options.open()), call, data);
-      return options.carryOut(work).exitCode();
+      TransactionPlan plan = calls.planCall(Wallet.open(chain.chain(), options.open()), call, data);
+      return options.execute(plan).exitCode();
     }
   }
 
@@ -198,8 +198,8 @@ public final class CouncilCommand extends CommandGroup {
                             .collect(Collectors.joining(", "))));
     try {
       call.check(arguments(what));
-    } catch (IllegalArgumentException misfit) {
-      throw usageError(String.valueOf(misfit.getMessage()));
+    } catch (IllegalArgumentException invalid) {
+      throw usageError(String.valueOf(invalid.getMessage()));
     }
     return call;
   }
@@ -219,41 +219,43 @@ public final class CouncilCommand extends CommandGroup {
       @Parameters(paramLabel = "NO", description = "As `mallard council show` says.") long id,
       @Option(names = "--not", description = "Disagrees, or does not agree any more.")
           boolean isRefused,
-      @Mixin At at,
+      @Mixin ChainSelection at,
       @Mixin TransactionOptions options)
       throws IOException {
-    return decide(
+    return runAction(
         at,
         options,
-        (chain, desk, wallet) -> {
-          Proposal proposal = desk.proposal(id);
+        (chain, council, wallet) -> {
+          Proposal proposal = council.proposal(id);
           if (proposal.isMade()) {
             throw new IOException(proposal.text() + " is done already");
           }
           if (proposal.isReady() && !isRefused) {
-            desk.checkToken(id, at::other, this::warn);
-            return desk.making(wallet, id);
+            council.verifyTokenProposal(id, at::other, this::warn);
+            return council.planExecution(wallet, id);
           }
           if (!isRefused) {
-            desk.checkTable(id, at::other, this::warn);
+            council.verifyProposal(id, at::other, this::warn);
           }
-          return desk.approving(wallet, id, !isRefused);
+          return council.planApproval(wallet, id, !isRefused);
         });
   }
 
   /** Plans the transactions of one validator's action in the council. */
   @FunctionalInterface
-  private interface Act {
-    TransactionPlan work(DeployedChain chain, CouncilClient desk, Wallet wallet) throws IOException;
+  private interface CouncilAction {
+    TransactionPlan plan(DeployedChain chain, CouncilClient council, Wallet wallet)
+        throws IOException;
   }
 
-  private int decide(At at, TransactionOptions options, Act act) throws IOException {
+  private int runAction(ChainSelection at, TransactionOptions options, CouncilAction action)
+      throws IOException {
 
     try (DeployedChain chain = DeployedChain.connect(at.chain())) {
-      CouncilClient desk = CouncilClient.open(chain);
+      CouncilClient council = CouncilClient.open(chain);
       Wallet wallet = Wallet.open(chain.chain(), options.open());
-      TransactionPlan work = act.work(chain, desk, wallet);
-      TransactionOptions.End end = options.carryOut(work);
+      TransactionPlan plan = action.plan(chain, council, wallet);
+      TransactionOptions.Result end = options.execute(plan);
       if (end.isDone()) {
         println("See what becomes of it with `mallard council show`.");
       }

@@ -50,8 +50,14 @@ record CouncilJson(RsmId chain, List<Vote> proposals, List<Call> calls) {
     return new Detail(chain.id(), vote(proposal), rows);
   }
 
-  private static Vote vote(Proposal one) {
-    return new Vote(one.id(), one.text(), state(one), one.agreed(), one.needed(), one.readyAt());
+  private static Vote vote(Proposal proposal) {
+    return new Vote(
+        proposal.id(),
+        proposal.text(),
+        state(proposal),
+        proposal.agreed(),
+        proposal.needed(),
+        proposal.readyAt());
   }
 
   private static String state(Proposal proposal) {

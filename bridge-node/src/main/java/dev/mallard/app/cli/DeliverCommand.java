@@ -3,9 +3,9 @@ package dev.mallard.app.cli;
 import dev.mallard.chain.MessageId;
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.evm.message.SelfDelivery;
 import java.io.IOException;
@@ -32,21 +32,22 @@ public final class DeliverCommand extends BaseCommand {
   @Parameters(paramLabel = "ID", description = "SOURCE-DESTINATION-INDEX, as in 31337-31338-7.")
   private String text = "";
 
-  @Mixin private NodeUrlOptions asked = new NodeUrlOptions();
+  @Mixin private NodeUrlOptions nodeOptions = new NodeUrlOptions();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
   @Override
   public Integer call() throws IOException {
     MessageId id = messageId(text);
-    List<ChainFile> chains = bridge.found();
+    List<ChainFile> chains = bridge.findChains();
     ChainFile destination = BridgeOptions.named(chains, id.stream().destination());
     Optional<ChainFile> source = ChainFile.find(chains, id.stream().source());
     try (HttpClient http = NodeApi.newHttpClient();
         ChainClient chain = ChainClient.connect(destination)) {
-      List<NodeApi> nodes = asked.nodes(bridge.folder(), http);
-      Wallet payer = Wallet.open(chain, options.open(bridge.user()));
-      SelfDelivery delivery = new SelfDelivery(new ChainEnd(destination, chain, payer), id, nodes);
+      List<NodeApi> nodes = nodeOptions.nodes(bridge.folder(), http);
+      Wallet payer = Wallet.open(chain, options.open(bridge.testUserKeystore()));
+      SelfDelivery delivery =
+          new SelfDelivery(new WritableChain(destination, chain, payer), id, nodes);
       boolean wasDone = delivery.isDone();
       if (!wasDone) {
         if (source.isPresent() && isUnsent(id, source.get(), destination)) {
@@ -55,7 +56,7 @@ public final class DeliverCommand extends BaseCommand {
         if (nodes.isEmpty()) {
           throw new IOException("name a node of either chain with --node URL");
         }
-        TransactionOptions.End end = options.carryOut(delivery.work());
+        TransactionOptions.Result end = options.execute(delivery.plan());
         if (!end.isDone()) {
           return end.exitCode();
         }
@@ -78,16 +79,16 @@ public final class DeliverCommand extends BaseCommand {
    * chain.
    */
   private static boolean isUnsent(MessageId id, ChainFile source, ChainFile destination) {
-    try (MessageTracker records = MessageTracker.open(source, destination)) {
-      return records.count().sent() < id.index();
+    try (MessageTracker tracker = MessageTracker.open(source, destination)) {
+      return tracker.count().sent() < id.index();
     } catch (IOException unreachable) {
       return false;
     }
   }
 
   private static String outcome(MessageId id, ChainFile source, ChainFile destination) {
-    try (MessageTracker records = MessageTracker.open(source, destination)) {
-      return records
+    try (MessageTracker tracker = MessageTracker.open(source, destination)) {
+      return tracker
           .arrival(id)
           .map(arrival ->
               ": "

@@ -5,11 +5,11 @@ import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.config.Amounts;
 import dev.mallard.config.Urls;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.PrivateRpcFile;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.DeployedSettings;
 import dev.mallard.evm.deploy.RegistryRules;
@@ -84,7 +84,7 @@ public final class DeployCommand extends BaseCommand {
   @Option(
       names = "--bond-min",
       paramLabel = "AMOUNT",
-      converter = Converters.Coins.class,
+      converter = Converters.NativeAmount.class,
       description = "Least stake of a validator (default: ${DEFAULT-VALUE}).")
   private BigDecimal bondMin = BigDecimal.ONE;
 
@@ -94,7 +94,7 @@ public final class DeployCommand extends BaseCommand {
       description =
           "Where validators have their stake: 'bonds' in the StakeRegistry (default), or the"
               + " 'staking-module' of a Cosmos chain.")
-  private Place place = Place.BONDS;
+  private StakeLocation stakeLocation = StakeLocation.BONDS;
 
   @Option(
       names = "--unbonding-days",
@@ -124,7 +124,7 @@ public final class DeployCommand extends BaseCommand {
   @Option(
       names = "--stake-floor",
       paramLabel = "AMOUNT",
-      converter = Converters.Coins.class,
+      converter = Converters.NativeAmount.class,
       description = "Least total stake of an epoch (default: half of the first epoch's).")
   private BigDecimal stakeFloor = BigDecimal.ZERO;
 
@@ -149,7 +149,7 @@ public final class DeployCommand extends BaseCommand {
   }
 
   /** The holder of the validators' stake: the StakeRegistry, or the chain's staking module. */
-  private enum Place {
+  private enum StakeLocation {
     BONDS,
     STAKING_MODULE;
 
@@ -168,25 +168,26 @@ public final class DeployCommand extends BaseCommand {
   public Integer call() throws IOException {
     RegistryRules rules = rules();
     Safeguards safeguards = safeguards();
-    Optional<ChainFile> begun =
+    Optional<ChainFile> existing =
         Files.exists(file) ? Optional.of(ChainFile.read(file)) : Optional.empty();
-    ChainProfile overrides = profile.over(begun.map(ChainFile::profile).orElse(ChainProfile.NONE));
+    ChainProfile overrides =
+        profile.applyTo(existing.map(ChainFile::profile).orElse(ChainProfile.NONE));
     try (ChainClient chain = ChainClient.connect(rpc, overrides)) {
       Preflight.require(chain, out());
       println("Profile: " + chain.profile().toToml().strip().replace("\n", ", "));
       Wallet admin = Wallet.open(chain, options.open());
-      ChainFile plan = plan(chain, admin, begun, overrides);
-      ChainEnd here = new ChainEnd(plan, chain, admin);
+      ChainFile plan = plan(chain, admin, existing, overrides);
+      WritableChain here = new WritableChain(plan, chain, admin);
       ContractDeployment deployment =
           new ContractDeployment(
               here, guardian == null ? admin.address() : guardian.toHex(), rules, safeguards);
-      requireKept(new DeployedSettings(here), rules);
+      requireUnchangedSettings(new DeployedSettings(here), rules);
       deployment.describePermanent().forEach(line -> println("Permanent: " + line + "."));
       deployment.describeSafeguards().forEach(line -> println("Safeguard: " + line + "."));
-      List<Step> steps = new ArrayList<>(deployment.work().steps());
+      List<Step> steps = new ArrayList<>(deployment.transactionPlan().steps());
       steps.addAll(gateway(here));
-      save(plan, begun);
-      TransactionOptions.End end = options.carryOut(admin.plan(steps));
+      save(plan, existing);
+      TransactionOptions.Result end = options.execute(admin.plan(steps));
       if (end.isDone()) {
         println("The contracts are on chain " + plan.id() + "; " + file + " says where.");
         println("Next: give " + file + " to the chain's validators, for `mallard init`.");
@@ -200,7 +201,7 @@ public final class DeployCommand extends BaseCommand {
    * it reads the finished Outbox. A running bridge gets no gateway automatically, because earlier
    * releases reject a chain file with the gateway's key.
    */
-  private List<Step> gateway(ChainEnd end) throws IOException {
+  private List<Step> gateway(WritableChain end) throws IOException {
     ChainClient chain = end.chain();
     Optional<BridgeAddress> named = end.file().gateway();
     if (named.isPresent() && chain.hasCode(named.get().toHex())) {
@@ -212,11 +213,13 @@ public final class DeployCommand extends BaseCommand {
       return List.of();
     }
     println("Permanent: " + GatewayContract.describePermanent(end) + ".");
-    return List.of(GatewayContract.installation(end, installed -> installed.write(file)));
+    return List.of(GatewayContract.installStep(end, installed -> installed.write(file)));
   }
 
   private Safeguards safeguards() {
-    require(growthDays == null || place == Place.BONDS, "--growth-days is for --stake bonds");
+    require(
+        growthDays == null || stakeLocation == StakeLocation.BONDS,
+        "--growth-days is for --stake bonds");
     require(
         stakeFloor.compareTo(STAKE_MAX) <= 0,
         "--stake-floor " + stakeFloor + " is not between 0 and " + STAKE_MAX);
@@ -239,22 +242,23 @@ public final class DeployCommand extends BaseCommand {
     require(
         bondMin.signum() > 0 && bondMin.compareTo(STAKE_MAX) <= 0,
         "--bond-min " + bondMin + " is not above 0 and at most " + STAKE_MAX);
-    BigInteger least = Amounts.toWei(bondMin);
-    if (place == Place.BONDS) {
+    BigInteger bondMinWei = Amounts.toWei(bondMin);
+    if (stakeLocation == StakeLocation.BONDS) {
       require(unbondingDays == null, "--unbonding-days is for --stake staking-module");
-      return RegistryRules.usual(least);
+      return RegistryRules.defaults(bondMinWei);
     }
     Duration unbonding =
         unbondingDays == null ? RegistryRules.UNBONDING_USUAL : Duration.ofDays(unbondingDays);
     try {
-      return RegistryRules.withStakingModule(least, unbonding);
+      return RegistryRules.withStakingModule(bondMinWei, unbonding);
     } catch (IllegalArgumentException tooShort) {
       throw usageError("--unbonding-days: " + tooShort.getMessage());
     }
   }
 
   /** Fails if an option contradicts a setting that an earlier run has already deployed. */
-  private void requireKept(DeployedSettings deployed, RegistryRules rules) throws IOException {
+  private void requireUnchangedSettings(DeployedSettings deployed, RegistryRules rules)
+      throws IOException {
 
     if (guardian != null) {
       deployed.requireGuardian(guardian);
@@ -271,7 +275,7 @@ public final class DeployCommand extends BaseCommand {
    * Writes the chain file. This happens before the first transaction, so that an interrupted run
    * can resume from the file.
    */
-  private void save(ChainFile plan, Optional<ChainFile> begun) throws IOException {
+  private void save(ChainFile plan, Optional<ChainFile> existing) throws IOException {
     if (!plan.rpc().equals(plan.publicRpc())) {
       println(
           file
@@ -281,43 +285,47 @@ public final class DeployCommand extends BaseCommand {
               + PrivateRpcFile.beside(file).path()
               + ".");
     }
-    if (begun.isPresent() && !begun.get().tokens().equals(plan.tokens())) {
+    if (existing.isPresent() && !existing.get().tokens().equals(plan.tokens())) {
       println(
           file
               + " lists more tokens now: `mallard connect` registers them, or `mallard token add` after the hand-over.");
     }
-    if (!options.isDryRun() && !begun.equals(Optional.of(plan))) {
+    if (!options.isDryRun() && !existing.equals(Optional.of(plan))) {
       plan.write(file);
     }
   }
 
   private ChainFile plan(
-      ChainClient chain, Wallet admin, Optional<ChainFile> begun, ChainProfile overrides)
+      ChainClient chain, Wallet admin, Optional<ChainFile> existing, ChainProfile overrides)
       throws IOException {
-    if (begun.isPresent() && begun.get().id().value() != chain.chainId()) {
+    if (existing.isPresent() && existing.get().id().value() != chain.chainId()) {
       throw new IOException(
           file
               + " is of chain "
-              + begun.get().id()
+              + existing.get().id()
               + ", and "
               + HttpEndpoint.name(rpc)
               + " serves "
               + chain.chainId()
               + ": name another file");
     }
-    ChainFile places =
-        begun.isPresent() ? begun.get() : ContractDeployment.plan(chain, rpc, admin, List.of());
-    if (ContractDeployment.isAbandoned(new ChainEnd(places, chain, admin))) {
+    ChainFile planned =
+        existing.isPresent()
+            ? existing.get()
+            : ContractDeployment.predictChainFile(chain, rpc, admin, List.of());
+    if (ContractDeployment.isAbandoned(new WritableChain(planned, chain, admin))) {
       println(
           "An earlier release left its contracts unfinished. They hold nothing, so the"
               + " deployment begins again, at new addresses.");
-      places = ContractDeployment.plan(chain, rpc, admin, places.tokens()).with(places.listing());
+      planned =
+          ContractDeployment.predictChainFile(chain, rpc, admin, planned.tokens())
+              .with(planned.listing());
     }
     boolean isPrivate =
         listing.listing().publicRpc().isPresent() || !rpc.equals(Urls.withoutSecrets(rpc));
-    ChainFile reached = isPrivate ? places.privatelyAt(rpc) : places;
-    return reached
-        .with(listing.listing().over(reached.listing()))
+    ChainFile withRpc = isPrivate ? planned.withPrivateRpc(rpc) : planned;
+    return withRpc
+        .with(listing.listing().over(withRpc.listing()))
         .withTokens(tokens)
         .with(chain.probe().toRecord().overriddenBy(overrides));
   }

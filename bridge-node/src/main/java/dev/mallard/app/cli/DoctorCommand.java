@@ -40,14 +40,14 @@ public final class DoctorCommand extends BaseCommand {
   public Integer call() throws IOException {
     warnOfUnused("here: doctor asks only nodes", "--chain");
     try (HttpClient http = NodeApi.newHttpClient()) {
-      Map<String, NodeApi> asked = nodes.nodes(bridge.folder(), http);
-      if (asked.isEmpty()) {
+      Map<String, NodeApi> clients = nodes.nodes(bridge.folder(), http);
+      if (clients.isEmpty()) {
         throw new IOException(
             "there is no node.toml here: name it with --config, or start a local network with"
                 + " `mallard testnet up`");
       }
       List<Node> rows = new ArrayList<>();
-      asked.forEach((name, node) -> rows.add(examine(name, node)));
+      clients.forEach((name, node) -> rows.add(examine(name, node)));
       boolean isReady = rows.stream().allMatch(Node::ready);
       json.print(new Report(isReady, rows));
       return isReady ? ExitCode.OK : ExitCode.FAILED;

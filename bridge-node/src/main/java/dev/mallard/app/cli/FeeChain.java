@@ -60,8 +60,8 @@ record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile p
         chain.close();
         failure =
             new IOException("its RPC serves chain " + chain.chainId() + ": check the address");
-      } catch (IOException away) {
-        failure = away;
+      } catch (IOException unreachable) {
+        failure = unreachable;
       }
     }
     throw failure;

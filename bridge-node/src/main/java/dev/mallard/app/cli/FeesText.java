@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Formats a validator's fees on one remote chain as a table. */
 final class FeesText {
-  private static final MathContext SHOWN = new MathContext(6, RoundingMode.DOWN);
+  private static final MathContext DISPLAY_PRECISION = new MathContext(6, RoundingMode.DOWN);
 
   private static final List<Function<EpochFees, BigInteger>> COLUMNS =
       List.of(EpochFees::byStake, EpochFees::forDeliveries, EpochFees::paid, EpochFees::due);
@@ -34,6 +34,6 @@ final class FeesText {
   /** Returns the sum of a column in native tokens, rounded down to six significant digits. */
   static String sum(List<EpochFees> epochs, Function<EpochFees, BigInteger> column) {
     BigInteger wei = epochs.stream().map(column).reduce(BigInteger.ZERO, BigInteger::add);
-    return Amounts.ofWei(wei, SHOWN);
+    return Amounts.ofWei(wei, DISPLAY_PRECISION);
   }
 }

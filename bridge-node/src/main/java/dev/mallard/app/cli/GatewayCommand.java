@@ -3,10 +3,10 @@ package dev.mallard.app.cli;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.Amounts;
 import dev.mallard.config.Eip55;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.gateway.GatewayContract;
@@ -51,7 +51,7 @@ public final class GatewayCommand extends CommandGroup {
    * The options that identify a credit: the application whose messages it pays for, and that
    * application's chain.
    */
-  static final class Credit {
+  static final class CreditOptions {
     @Option(
         names = "--app",
         paramLabel = "ADDRESS",
@@ -71,8 +71,8 @@ public final class GatewayCommand extends CommandGroup {
 
   /** Plans a deposit to, or a withdrawal from, the paying account's credit. */
   @FunctionalInterface
-  private interface Change {
-    TransactionPlan plan(GatewayContract gateway, ChainEnd end) throws IOException;
+  private interface CreditChange {
+    TransactionPlan plan(GatewayContract gateway, WritableChain end) throws IOException;
   }
 
   @Command(
@@ -94,7 +94,7 @@ public final class GatewayCommand extends CommandGroup {
       throws IOException {
     ChainFile file = ChainFile.read(path);
     try (ChainEnds chains = new ChainEnds(options.open())) {
-      ChainEnd end = chains.open(file);
+      WritableChain end = chains.open(file);
       ConnectionComparison.requireNoError(DeploymentCheck.run(end));
       if (file.gateway().isPresent() && !isReplaced) {
         BridgeAddress present = GatewayContract.open(end).address();
@@ -107,13 +107,13 @@ public final class GatewayCommand extends CommandGroup {
               println(path + " will no longer name the gateway " + Eip55.checksummed(old) + "."));
       println("Permanent: " + GatewayContract.describePermanent(end) + ".");
       Step step =
-          GatewayContract.installation(
+          GatewayContract.installStep(
               end,
               installed -> {
                 println("  the gateway is " + Eip55.checksummed(installed.gateway().orElseThrow()));
                 installed.write(path);
               });
-      TransactionOptions.End result = options.carryOut(end.plan(List.of(step)));
+      TransactionOptions.Result result = options.execute(end.plan(List.of(step)));
       if (result.isDone()) {
         println(
             "Next, once the other chain has one too: mallard gateway link " + path + " OTHER.toml");
@@ -145,21 +145,21 @@ public final class GatewayCommand extends CommandGroup {
     List<ChainFile> files =
         List.of(ChainFile.read(paths.getFirst()), ChainFile.read(paths.getLast()));
     try (ChainEnds chains = new ChainEnds(options.open())) {
-      List<ChainEnd> ends = chains.open(files);
+      List<WritableChain> ends = chains.open(files);
       GatewayLinking linking = new GatewayLinking(ends.getFirst(), ends.getLast(), options);
       GatewayLink link = linking.check();
-      if (link.state() != GatewayLink.State.LINKED && link.works(ends).isEmpty()) {
+      if (link.state() != GatewayLink.State.LINKED && link.planLinks(ends).isEmpty()) {
         throw new IOException(link.detail());
       }
-      TransactionOptions.End result = linking.link(link);
-      if (result == TransactionOptions.End.ONLY_SHOWN && isSealed) {
+      TransactionOptions.Result result = linking.link(link);
+      if (result == TransactionOptions.Result.ONLY_SHOWN && isSealed) {
         println("Once both are linked, --seal ends this account's role.");
       }
       if (!result.isDone()) {
         return result.exitCode();
       }
       link = linking.check();
-      linking.tell(link);
+      linking.printState(link);
       if (isSealed && link.state() != GatewayLink.State.LINKED) {
         throw new IOException(
             "nothing was sealed: repeat this command once both gateways are linked");
@@ -168,12 +168,12 @@ public final class GatewayCommand extends CommandGroup {
     }
   }
 
-  private int seal(List<ChainEnd> ends, TransactionOptions options) throws IOException {
-    List<TransactionPlan> works = new ArrayList<>();
-    for (ChainEnd end : ends) {
+  private int seal(List<WritableChain> ends, TransactionOptions options) throws IOException {
+    List<TransactionPlan> plans = new ArrayList<>();
+    for (WritableChain end : ends) {
       GatewayContract gateway = GatewayContract.open(end);
-      if (gateway.isAdministeredBy(end.admin())) {
-        works.add(gateway.sealing(end.admin()));
+      if (gateway.isAdministeredBy(end.wallet())) {
+        plans.add(gateway.planSeal(end.wallet()));
       } else {
         println(
             "The gateway of chain "
@@ -184,7 +184,7 @@ public final class GatewayCommand extends CommandGroup {
                     .orElse(" is sealed."));
       }
     }
-    return options.carryOut(works).exitCode();
+    return options.execute(plans).exitCode();
   }
 
   @Command(
@@ -199,35 +199,37 @@ public final class GatewayCommand extends CommandGroup {
               names = "--amount",
               paramLabel = "AMOUNT",
               required = true,
-              converter = Converters.Coins.class,
+              converter = Converters.NativeAmount.class,
               description = "In native tokens, as in 0.05.")
           BigDecimal amount,
-      @Mixin Credit credit,
+      @Mixin CreditOptions credit,
       @Mixin TransactionOptions options)
       throws IOException {
     require(amount.signum() > 0, "--amount " + amount + " is not above 0");
-    return change(
+    return changeCredit(
         credit,
         options,
-        (gateway, end) -> gateway.deposit(end.admin(), credit.app, Amounts.toWei(amount)));
+        (gateway, end) -> gateway.planDeposit(end.wallet(), credit.app, Amounts.toWei(amount)));
   }
 
   @Command(
       name = "withdraw",
       description = "Take back the account's whole credit for one application.",
       mixinStandardHelpOptions = true)
-  int withdraw(@Mixin Credit credit, @Mixin TransactionOptions options) throws IOException {
-    return change(credit, options, (gateway, end) -> gateway.withdrawal(end.admin(), credit.app));
+  int withdraw(@Mixin CreditOptions credit, @Mixin TransactionOptions options) throws IOException {
+    return changeCredit(
+        credit, options, (gateway, end) -> gateway.planWithdrawal(end.wallet(), credit.app));
   }
 
-  private int change(Credit credit, TransactionOptions options, Change change) throws IOException {
+  private int changeCredit(CreditOptions credit, TransactionOptions options, CreditChange change)
+      throws IOException {
     ChainFile file = credit.bridge.at(credit.at).getFirst();
-    try (ChainEnds chains = new ChainEnds(options.open(credit.bridge.user()))) {
-      ChainEnd end = chains.open(file);
+    try (ChainEnds chains = new ChainEnds(options.open(credit.bridge.testUserKeystore()))) {
+      WritableChain end = chains.open(file);
       GatewayContract gateway = GatewayContract.open(end);
-      TransactionOptions.End result = options.carryOut(change.plan(gateway, end));
+      TransactionOptions.Result result = options.execute(change.plan(gateway, end));
       if (result.isDone()) {
-        BigInteger left = gateway.credit(BridgeAddress.fromHex(end.admin().address()), credit.app);
+        BigInteger left = gateway.credit(BridgeAddress.fromHex(end.wallet().address()), credit.app);
         println("The credit is now " + Amounts.rounded(left) + " native tokens.");
       }
       return result.exitCode();
@@ -253,13 +255,13 @@ public final class GatewayCommand extends CommandGroup {
     Hash32 id = Hash32.fromHex("0x" + hex.substring(2));
     List<ChainFile> files =
         bridge.at(null).stream().filter(file -> file.gateway().isPresent()).toList();
-    try (ChainEnds chains = new ChainEnds(options.open(bridge.user()))) {
-      for (ChainEnd end : chains.open(files)) {
-        TransactionPlan work =
+    try (ChainEnds chains = new ChainEnds(options.open(bridge.testUserKeystore()))) {
+      for (WritableChain end : chains.open(files)) {
+        TransactionPlan plan =
             new GatewayMessages(GatewayContract.open(end))
-                .payment(end.admin(), id, sent -> println("sent " + sent));
-        if (!work.steps().isEmpty()) {
-          return options.carryOut(work).exitCode();
+                .planPayment(end.wallet(), id, sent -> println("sent " + sent));
+        if (!plan.steps().isEmpty()) {
+          return options.execute(plan).exitCode();
         }
       }
     }
@@ -279,11 +281,11 @@ public final class GatewayCommand extends CommandGroup {
       @Mixin TransactionOptions options)
       throws IOException {
     MessageId id = messageId(text);
-    ChainFile file = BridgeOptions.named(bridge.found(), id.stream().destination());
-    try (ChainEnds chains = new ChainEnds(options.open(bridge.user()))) {
-      ChainEnd end = chains.open(file);
+    ChainFile file = BridgeOptions.named(bridge.findChains(), id.stream().destination());
+    try (ChainEnds chains = new ChainEnds(options.open(bridge.testUserKeystore()))) {
+      WritableChain end = chains.open(file);
       GatewayMessages messages = new GatewayMessages(GatewayContract.open(end));
-      return options.carryOut(messages.retry(end.admin(), id)).exitCode();
+      return options.execute(messages.planRetry(end.wallet(), id)).exitCode();
     }
   }
 }

@@ -1,13 +1,13 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.gateway.GatewayLink;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Links two chains' gateways, on each side whose gateway the account administers. */
-record GatewayLinking(ChainEnd one, ChainEnd other, TransactionOptions options) {
+record GatewayLinking(WritableChain one, WritableChain other, TransactionOptions options) {
   /**
    * Links the gateways as part of {@code mallard connect}. A missing or invalid gateway is
    * reported, but does not fail that command.
@@ -15,11 +15,11 @@ record GatewayLinking(ChainEnd one, ChainEnd other, TransactionOptions options) 
    * @return false if the user declined
    */
   boolean afterConnect() throws IOException {
-    TransactionOptions.End end = link(check());
+    TransactionOptions.Result end = link(check());
     if (end.isDone()) {
-      tell(check());
+      printState(check());
     }
-    return end != TransactionOptions.End.REFUSED;
+    return end != TransactionOptions.Result.REFUSED;
   }
 
   /**
@@ -29,11 +29,11 @@ record GatewayLinking(ChainEnd one, ChainEnd other, TransactionOptions options) 
   void preview() throws IOException {
     GatewayLink link = check();
     if (!link.lacksOnlyLinks()) {
-      tell(link);
+      printState(link);
       return;
     }
     List<String> lines = new ArrayList<>();
-    for (ChainEnd end : List.of(one, other)) {
+    for (WritableChain end : List.of(one, other)) {
       for (String step : link.stepsAfterConnection(end)) {
         lines.add("  - on chain " + end.id() + ", " + step);
       }
@@ -48,11 +48,11 @@ record GatewayLinking(ChainEnd one, ChainEnd other, TransactionOptions options) 
     return GatewayLink.check(one, other);
   }
 
-  TransactionOptions.End link(GatewayLink link) throws IOException {
-    return options.carryOut(link.works(List.of(one, other)));
+  TransactionOptions.Result link(GatewayLink link) throws IOException {
+    return options.execute(link.planLinks(List.of(one, other)));
   }
 
-  void tell(GatewayLink link) {
+  void printState(GatewayLink link) {
     options.println(
         switch (link.state()) {
           case LINKED -> "The ERC-7786 gateways are linked and verified.";

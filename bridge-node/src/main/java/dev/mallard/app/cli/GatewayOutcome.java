@@ -63,8 +63,9 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
       GatewayContract gateway = GatewayContract.open(new DeployedChain(destination, chain));
       return new GatewayOutcome(
           new GatewayMessages(gateway).failure(id, fromBlock), Optional.empty());
-    } catch (IOException unread) {
-      return new GatewayOutcome(Optional.empty(), Optional.of(String.valueOf(unread.getMessage())));
+    } catch (IOException unreadable) {
+      return new GatewayOutcome(
+          Optional.empty(), Optional.of(String.valueOf(unreadable.getMessage())));
     }
   }
 

@@ -150,8 +150,8 @@ final class GatewayStatusCommand extends BaseCommand {
     List<GatewayMessages.Failed> failed = messages.failed(blocks, Optional.ofNullable(app));
     unpaid.forEach(message -> json.printText("  " + line(message)));
     failed.forEach(message -> json.printText("  " + line(message)));
-    boolean isCut = Math.max(unpaid.size(), failed.size()) == GatewayMessages.LISTED_MAX;
-    if (isCut) {
+    boolean isTruncated = Math.max(unpaid.size(), failed.size()) == GatewayMessages.LISTED_MAX;
+    if (isTruncated) {
       json.printText(
           "  These are the newest "
               + GatewayMessages.LISTED_MAX
@@ -172,7 +172,7 @@ final class GatewayStatusCommand extends BaseCommand {
         failed.stream()
             .map(one -> new Failed(one.parties(), one.id().toString(), one.reason(), one.isVoid()))
             .toList(),
-        isCut);
+        isTruncated);
   }
 
   private static String line(GatewayMessages.Unpaid message) {

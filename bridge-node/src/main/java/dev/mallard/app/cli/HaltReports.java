@@ -44,7 +44,7 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
     try (HttpClient http = NodeApi.newHttpClient()) {
       List<IoFuture<HaltReports>> reports =
           nodes(options, folder, http).stream()
-              .map(node -> IoFuture.ask(() -> ask(node, isChosen, first, second)))
+              .map(node -> IoFuture.start(() -> queryNode(node, isChosen, first, second)))
               .toList();
       for (IoFuture<HaltReports> report : reports) {
         all.addAll(report.get());
@@ -69,24 +69,24 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
     }
   }
 
-  private static HaltReports ask(Node node, boolean isChosen, ChainFile first, ChainFile second)
-      throws IOException {
+  private static HaltReports queryNode(
+      Node node, boolean isChosen, ChainFile first, ChainFile second) throws IOException {
     NodeApi api = node.api();
     StreamId stream = new StreamId(first.id(), second.id());
-    IoFuture<Boolean> isForeign =
-        IoFuture.ask(() -> isOfAnotherBridge(node, List.of(first, second)));
+    IoFuture<Boolean> isOtherBridge =
+        IoFuture.start(() -> servesAnotherBridge(node, List.of(first, second)));
     HaltReports report = empty();
     try {
       report.addHalts(api, List.of(stream, stream.reverse()));
     } catch (InterruptedIOException stopped) {
       throw stopped;
-    } catch (IOException unread) {
+    } catch (IOException unreadable) {
       if (isChosen) {
         report.failures.add(
-            name(api) + " returned no status of this connection: it " + unread.getMessage());
+            name(api) + " returned no status of this connection: it " + unreadable.getMessage());
       }
     }
-    if (isForeign.get()) {
+    if (isOtherBridge.get()) {
       String note = name(api) + " is ignored: its contracts are not those in the chain files";
       return new HaltReports(List.of(), List.of(note), List.of());
     }
@@ -97,7 +97,7 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
    * Returns whether the node serves other contracts than the chain files name, or false if that
    * cannot be determined. Chain IDs do not suffice, because a bridge and its successor share them.
    */
-  private static boolean isOfAnotherBridge(Node node, List<ChainFile> files) {
+  private static boolean servesAnotherBridge(Node node, List<ChainFile> files) {
     try {
       for (JsonNode chain : node.api().read("/v1/deployment").path("chains")) {
         for (ChainFile file : files) {
@@ -129,7 +129,7 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
       addStatus(node, streams);
     } catch (NodeApi.UnauthorizedException noToken) {
       List<IoFuture<List<String>>> quotes =
-          streams.stream().map(stream -> IoFuture.ask(() -> warningCodes(node, stream))).toList();
+          streams.stream().map(stream -> IoFuture.start(() -> warningCodes(node, stream))).toList();
       addQuotes(node, streams, quotes);
     }
   }
@@ -175,27 +175,28 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
    */
   private void addQuotes(NodeApi node, List<StreamId> streams, List<IoFuture<List<String>>> quotes)
       throws IOException {
-    List<String> doubts = new ArrayList<>();
+    List<String> inconclusive = new ArrayList<>();
     for (int i = 0; i < streams.size(); i++) {
       try {
         List<String> codes = quotes.get(i).get();
         if (codes.contains(Warning.STREAM_HALTED)) {
           sources.add(streams.get(i));
           addHalt(node, streams.get(i), "finalized blocks were replaced", /* isReorg= */ true);
-        } else if (codes.contains(Warning.NODE_UNWELL)) {
+        } else if (codes.contains(Warning.NODE_UNHEALTHY)) {
           // A halted node of version 0.2.0 reports only this warning.
-          doubts.add("reports that it is unwell, which may be a halt");
+          inconclusive.add("reports that it is unwell, which may be a halt");
         }
       } catch (InterruptedIOException stopped) {
         throw stopped;
       } catch (NodeApi.UnauthorizedException notPublic) {
-        doubts.add(notPublic.getMessage() + ", and does not set api.public");
-      } catch (IOException unread) {
-        doubts.add("needs a token for its status, and for a quote " + unread.getMessage());
+        inconclusive.add(notPublic.getMessage() + ", and does not set api.public");
+      } catch (IOException unreadable) {
+        inconclusive.add(
+            "needs a token for its status, and for a quote " + unreadable.getMessage());
       }
     }
-    if (faults.isEmpty() && !doubts.isEmpty()) {
-      throw new IOException(doubts.getFirst());
+    if (faults.isEmpty() && !inconclusive.isEmpty()) {
+      throw new IOException(inconclusive.getFirst());
     }
   }
 

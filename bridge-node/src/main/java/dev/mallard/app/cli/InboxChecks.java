@@ -19,20 +19,20 @@ import java.util.Optional;
  * The live checks of the local contracts: that they match the configuration and know each remote
  * chain, and that the account that pays for deliveries has enough funds.
  */
-record InboxChecks(NodeConfig config, NodeParts parts) {
+record InboxChecks(NodeConfig config, NodeDependencies parts) {
 
   List<CheckRow> run(Optional<BridgeAddress> key) {
     List<CheckRow> rows = new ArrayList<>();
     try (ChainConnector chain = parts.connect(config)) {
       if (key.isPresent()) {
         int chains = Math.max(1, config.remotes().size());
-        chain.funds(key.get(), chains).ifPresent(funds -> rows.add(coins(funds)));
+        chain.funds(key.get(), chains).ifPresent(funds -> rows.add(checkBalance(funds)));
       }
       for (NodeConfig.Remote remote : config.remotes()) {
         rows.addAll(run(chain, remote.id()));
       }
-    } catch (IOException away) {
-      rows.add(CheckRow.fail("contracts", away, "see the rpc rows above"));
+    } catch (IOException unreachable) {
+      rows.add(CheckRow.fail("contracts", unreachable, "see the rpc rows above"));
     }
     return rows;
   }
@@ -42,8 +42,8 @@ record InboxChecks(NodeConfig config, NodeParts parts) {
     StreamId incoming = new StreamId(source, config.chain().id());
     List<CheckRow> rows = new ArrayList<>();
     try {
-      for (Mistake mistake : chain.mistakes(incoming.reverse())) {
-        rows.add(CheckRow.fail("chain." + mistake.key(), mistake.value(), mistake.remedy()));
+      for (Mistake error : chain.mistakes(incoming.reverse())) {
+        rows.add(CheckRow.fail("chain." + error.key(), error.value(), error.remedy()));
       }
       InboxState state = chain.inbox(incoming, chain.heads().finalized().ref());
       rows.add(
@@ -69,7 +69,7 @@ record InboxChecks(NodeConfig config, NodeParts parts) {
     return rows;
   }
 
-  private static CheckRow coins(Funds funds) {
+  private static CheckRow checkBalance(Funds funds) {
     return funds.isEnoughFor(Funds.DELIVERIES_MIN)
         ? CheckRow.ok("coins", funds.describe())
         : CheckRow.fail("coins", funds.describe(), funds.remedy());

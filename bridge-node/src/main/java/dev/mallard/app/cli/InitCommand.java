@@ -78,21 +78,21 @@ public final class InitCommand extends BaseCommand {
               ledger -> ledgers.append(NodeFolder.remoteOf(ledger.id(), ledger.contacts())),
               () -> withContracts.add(file));
     }
-    List<ChainFile> others = others(local, withContracts);
-    Endpoint reached = endpoint();
+    List<ChainFile> remoteChains = readRemoteChains(local, withContracts);
+    Endpoint publicEndpoint = endpoint();
     NodeFolder node = listen.folder();
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
     node.writeChain(local);
-    for (ChainFile other : others) {
+    for (ChainFile other : remoteChains) {
       node.writeChain(other);
     }
     boolean isNew =
         node.writeConfig(
             NodeFolder.configOf(
-                    rpc == null ? local : local.at(rpc),
-                    others,
+                    rpc == null ? local : local.withRpc(rpc),
+                    remoteChains,
                     data == null ? Path.of("data") : data.toAbsolutePath(),
-                    reached,
+                    publicEndpoint,
                     listen.host(),
                     listen.apiPort(),
                     RpcCaOption.file(command(), System.getenv()))
@@ -106,33 +106,35 @@ public final class InitCommand extends BaseCommand {
             : node.config() + " was there already and stays as it is.");
     if (!isNew) {
       warnOfUnused("on an existing node.toml: set chain.rpc-ca-file there", "--rpc-ca-file");
-      tellMissing(node, others);
+      printMissingRemotes(node, remoteChains);
     }
     println("Next: mallard validator join --bond AMOUNT --key OWNER.json");
     println("      (without --bond where a staking module holds the stake)");
     return ExitCode.OK;
   }
 
-  private static List<ChainFile> others(ChainFile local, List<Path> remotes) throws IOException {
+  private static List<ChainFile> readRemoteChains(ChainFile local, List<Path> remotes)
+      throws IOException {
     Set<RsmId> ids = new HashSet<>(Set.of(local.id()));
-    List<ChainFile> others = new ArrayList<>();
+    List<ChainFile> remoteChains = new ArrayList<>();
     for (Path file : remotes) {
       ChainFile other = ChainFile.read(file);
       if (!ids.add(other.id())) {
         throw new IOException(file + " is of chain " + other.id() + " again: name each chain once");
       }
-      others.add(other);
+      remoteChains.add(other);
     }
-    return others;
+    return remoteChains;
   }
 
   /**
    * Prints the section to add for each remote chain that an existing {@code node.toml} lacks, such
    * as a chain connected after the file was written.
    */
-  private void tellMissing(NodeFolder node, List<ChainFile> others) throws IOException {
+  private void printMissingRemotes(NodeFolder node, List<ChainFile> remoteChains)
+      throws IOException {
     String written = TextFile.read(node.config()).toLowerCase(Locale.ROOT);
-    for (ChainFile other : others) {
+    for (ChainFile other : remoteChains) {
       if (!written.contains(other.inbox().toHex())) {
         println("To serve chain " + other.id() + " too, add this to it:");
         println(NodeFolder.remoteOf(other));

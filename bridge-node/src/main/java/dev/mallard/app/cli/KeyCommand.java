@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class KeyCommand extends CommandGroup {
   private final Terminal terminal;
-  private final int work;
+  private final int scryptCost;
 
   /** Creates the command with this process's terminal and the default scrypt cost. */
   public KeyCommand() {
@@ -49,11 +49,11 @@ public final class KeyCommand extends CommandGroup {
   /**
    * Creates the command with the given terminal.
    *
-   * @param work the scrypt cost parameter N for new keystores
+   * @param scryptCost the scrypt cost parameter N for new keystores
    */
-  KeyCommand(Terminal terminal, int work) {
+  KeyCommand(Terminal terminal, int scryptCost) {
     this.terminal = terminal;
-    this.work = work;
+    this.scryptCost = scryptCost;
   }
 
   @Override
@@ -72,7 +72,7 @@ public final class KeyCommand extends CommandGroup {
       description = "Generate a key, and write its keystore.",
       mixinStandardHelpOptions = true)
   int create(@Mixin NewKeystore keystore, @Mixin JsonOption json) throws IOException {
-    keystore.requireFree();
+    keystore.requireAvailable();
     return save(BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom()), keystore, json);
   }
 
@@ -107,10 +107,10 @@ public final class KeyCommand extends CommandGroup {
                           "there is no terminal to type the key on: give --private-key-file"));
       try {
         return PrivateKeys.parse(text, SignatureSchemes.fastest());
-      } catch (IllegalArgumentException wrong) {
+      } catch (IllegalArgumentException invalid) {
         throw new IOException(
-            (hex == null ? "that is" : hex + " has") + " no private key: " + wrong.getMessage(),
-            wrong);
+            (hex == null ? "that is" : hex + " has") + " no private key: " + invalid.getMessage(),
+            invalid);
       }
     }
   }
@@ -124,13 +124,13 @@ public final class KeyCommand extends CommandGroup {
     require(
         source.hex == null || source.keystore == null,
         "give --private-key-file or --keystore, not both");
-    keystore.requireFree();
+    keystore.requireAvailable();
     return save(source.read(terminal), keystore, json);
   }
 
   private int save(BridgeKey key, NewKeystore keystore, JsonOption json) throws IOException {
-    Optional<Path> password = keystore.write(key, terminal, work);
-    String address = identify(key, keystore.file(), json);
+    Optional<Path> password = keystore.write(key, terminal, scryptCost);
+    String address = printIdentity(key, keystore.file(), json);
     password.ifPresent(file -> json.printText("Password  in " + file));
     json.printText(
         "Back up the keystore and its password. For gas, fund the account with `mallard key send`.");
@@ -139,7 +139,7 @@ public final class KeyCommand extends CommandGroup {
   }
 
   /** Prints a key's address and keystore path, and returns the checksummed address. */
-  private static String identify(BridgeKey key, Path keystore, JsonOption json) {
+  private static String printIdentity(BridgeKey key, Path keystore, JsonOption json) {
     String address = Eip55.checksummed(key.address());
     json.printText("Address   " + address);
     json.printText("Keystore  " + keystore);
@@ -170,7 +170,7 @@ public final class KeyCommand extends CommandGroup {
       @Mixin JsonOption json)
       throws IOException {
     BridgeKey key = TransactionOptions.open(terminal, keystore, passwordFile);
-    String address = identify(key, keystore, json);
+    String address = printIdentity(key, keystore, json);
     List<Balance> balances = new ArrayList<>();
     for (Path file : Objects.requireNonNullElse(chains, List.<Path>of())) {
       try (ChainClient chain = ChainEnds.connect(ChainFile.read(file))) {

@@ -97,7 +97,7 @@ final class KeySendCommand extends BaseCommand {
   private int send(List<ChainClient> chains, BridgeKey key, BigInteger wei) throws IOException {
 
     Set<Long> ids = new HashSet<>();
-    List<TransactionPlan> works = new ArrayList<>();
+    List<TransactionPlan> plans = new ArrayList<>();
     for (ChainClient chain : chains) {
       if (!ids.add(chain.chainId())) {
         throw new IOException("chain " + chain.chainId() + " is named twice");
@@ -107,10 +107,10 @@ final class KeySendCommand extends BaseCommand {
       for (BridgeAddress recipient : recipients) {
         steps.add(step(chain, payer, recipient, wei));
       }
-      works.add(new TransactionPlan(payer, wei.multiply(BigInteger.valueOf(steps.size())), steps));
+      plans.add(new TransactionPlan(payer, wei.multiply(BigInteger.valueOf(steps.size())), steps));
     }
 
-    TransactionOptions.End end = options.carryOut(works);
+    TransactionOptions.Result end = options.execute(plans);
     json.print(new Report(Eip55.checksummed(key.address()), transfers));
     return end.exitCode();
   }

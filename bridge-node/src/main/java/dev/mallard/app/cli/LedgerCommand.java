@@ -8,7 +8,7 @@ import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerMessage;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.log.LogLedger;
-import dev.mallard.config.Pasted;
+import dev.mallard.config.PastedText;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
@@ -67,7 +67,7 @@ public final class LedgerCommand extends CommandGroup {
       },
       mixinStandardHelpOptions = true)
   int members(
-      @Mixin LedgerOptions place,
+      @Mixin LedgerOptions ledgerOptions,
       @Option(names = "--id", paramLabel = "ID", required = true, description = "The chain's id.")
           long id,
       @Option(
@@ -82,29 +82,30 @@ public final class LedgerCommand extends CommandGroup {
       int at = member.indexOf('@');
       BridgeAddress key = address("--member", member.substring(0, Math.max(0, at)));
       Endpoint endpoint =
-          Endpoint.parse(Pasted.trim(member.substring(at + 1)))
+          Endpoint.parse(PastedText.trim(member.substring(at + 1)))
               .orElseThrow(
                   () -> usageError("--member '" + member + "' does not end with host:port"));
       require(
           nodes.put(key, endpoint.toString()) == null, "--member names " + key.toHex() + " twice");
     }
     require(id > 0, "--id " + id + " is not above 0");
-    if ("file".equals(place.url.getScheme()) && Files.notExists(Path.of(place.url.getPath()))) {
-      LogLedger.create(Path.of(place.url.getPath()));
+    if ("file".equals(ledgerOptions.url.getScheme())
+        && Files.notExists(Path.of(ledgerOptions.url.getPath()))) {
+      LogLedger.create(Path.of(ledgerOptions.url.getPath()));
     }
-    try (LedgerDesk desk =
-        new LedgerDesk(new RsmId(id), Ledgers.open(place.url), InstantSource.system())) {
-      if (desk.ledger() instanceof EtcdLedger) {
+    try (LedgerDesk client =
+        new LedgerDesk(new RsmId(id), Ledgers.open(ledgerOptions.url), InstantSource.system())) {
+      if (client.ledger() instanceof EtcdLedger) {
         throw usageError("an etcd cluster needs no such list: start a node beside each member");
       }
-      desk.name(nodes);
+      client.name(nodes);
       return done(
           "Chain "
               + id
               + " has these "
               + nodes.size()
               + " members in epoch "
-              + desk.table().table().epoch()
+              + client.table().table().epoch()
               + ".");
     } catch (IllegalArgumentException refused) {
       throw new IOException(refused.getMessage(), refused);
@@ -115,8 +116,8 @@ public final class LedgerCommand extends CommandGroup {
       name = "describe",
       description = "Print the file that another chain needs to connect to this one.",
       mixinStandardHelpOptions = true)
-  int describe(@Mixin LedgerOptions place) throws IOException {
-    return place.use(desk -> done(LedgerFile.of(desk).toToml().strip()));
+  int describe(@Mixin LedgerOptions ledgerOptions) throws IOException {
+    return ledgerOptions.withClient(client -> done(LedgerFile.of(client).toToml().strip()));
   }
 
   @Command(
@@ -128,7 +129,7 @@ public final class LedgerCommand extends CommandGroup {
       },
       mixinStandardHelpOptions = true)
   int connect(
-      @Mixin LedgerOptions place,
+      @Mixin LedgerOptions ledgerOptions,
       @Parameters(
               index = "1",
               paramLabel = "CHAIN",
@@ -139,35 +140,37 @@ public final class LedgerCommand extends CommandGroup {
       throw new NoSuchFileException(file.toString());
     }
     Optional<LedgerFile> ledger = LedgerFile.read(file);
-    return place.use(desk -> {
+    return ledgerOptions.withClient(client -> {
       NamedTable validators =
-          ledger.isPresent() ? ledger.get().validators() : validatorsOf(ChainFile.read(file), desk);
+          ledger.isPresent()
+              ? ledger.get().validators()
+              : validatorsOf(ChainFile.read(file), client);
       RsmId other = validators.table().rsm();
       return done(
-          desk.connect(validators, ledger.isEmpty())
+          client.connect(validators, ledger.isEmpty())
               ? "Chain "
-                  + desk.rsm()
+                  + client.rsm()
                   + " trusts the "
                   + validators.table().size()
                   + " validators of chain "
                   + other
                   + " now. The other side has to connect too."
               : "Chain "
-                  + desk.rsm()
+                  + client.rsm()
                   + " knows epoch "
-                  + desk.link(other).believed().epoch()
+                  + client.link(other).believed().epoch()
                   + " of chain "
                   + other
                   + " already; nothing has changed.");
     });
   }
 
-  private static NamedTable validatorsOf(ChainFile file, LedgerDesk desk) throws IOException {
+  private static NamedTable validatorsOf(ChainFile file, LedgerDesk client) throws IOException {
     try (ChainClient chain = ChainClient.connect(file)) {
       DeployedChain source = new DeployedChain(file, chain);
       ConnectionComparison.requireNoError(DeploymentCheck.run(source));
       Optional<NamedTable> first =
-          desk.links().containsKey(file.id()) ? Optional.empty() : source.firstSet(desk.rsm());
+          client.links().containsKey(file.id()) ? Optional.empty() : source.firstSet(client.rsm());
       if (first.isPresent()) {
         return first.get();
       }
@@ -183,7 +186,7 @@ public final class LedgerCommand extends CommandGroup {
       description = "Publish keys of an etcd cluster to a contract on a connected chain.",
       mixinStandardHelpOptions = true)
   int publish(
-      @Mixin LedgerOptions place,
+      @Mixin LedgerOptions ledgerOptions,
       @Option(
               names = "--contract",
               paramLabel = "ADDRESS",
@@ -208,11 +211,11 @@ public final class LedgerCommand extends CommandGroup {
               defaultValue = "300000",
               description = "For each message (default: ${DEFAULT-VALUE}).")
           long gas,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH)
+      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
           @Nullable Long with)
       throws IOException {
-    return place.use(desk -> {
-      LedgerOptions.sharing(desk, with)
+    return ledgerOptions.withClient(client -> {
+      LedgerOptions.sharing(client, with)
           .declare(Rules.ofContract(address("--contract", contract), gas, Key.of(out), Key.of(in)));
       return done("The keys below " + out + " go to the contract now, and then their changes.");
     });
@@ -223,15 +226,15 @@ public final class LedgerCommand extends CommandGroup {
       description = "End a mirror, a reconciliation or a publication on this side. The keys stay.",
       mixinStandardHelpOptions = true)
   int unshare(
-      @Mixin LedgerOptions place,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH)
+      @Mixin LedgerOptions ledgerOptions,
+      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
           @Nullable Long with)
       throws IOException {
-    return place.use(desk -> {
-      Sharing sharing = LedgerOptions.sharing(desk, with);
+    return ledgerOptions.withClient(client -> {
+      Sharing sharing = LedgerOptions.sharing(client, with);
       sharing.declare(Rules.of(Rules.Kind.NOTHING, List.of()));
       return done(
-          "Chain " + desk.rsm() + " shares no keys with chain " + sharing.other() + " any more.");
+          "Chain " + client.rsm() + " shares no keys with chain " + sharing.other() + " any more.");
     });
   }
 
@@ -240,7 +243,7 @@ public final class LedgerCommand extends CommandGroup {
       description = "Send a message to a connected file; etcd accepts only shared keys.",
       mixinStandardHelpOptions = true)
   int send(
-      @Mixin LedgerOptions place,
+      @Mixin LedgerOptions ledgerOptions,
       @Option(names = "--to", paramLabel = "ID", required = true, description = "The other chain.")
           long to,
       @Option(names = "--text", paramLabel = "TEXT", required = true, description = "What it says.")
@@ -252,14 +255,14 @@ public final class LedgerCommand extends CommandGroup {
             BridgeAddress.ZERO,
             0,
             Bytes.wrap(text.getBytes(StandardCharsets.UTF_8)));
-    return place.use(desk ->
+    return ledgerOptions.withClient(client ->
         done(
             "Sent as message "
-                + desk.rsm()
+                + client.rsm()
                 + "-"
                 + to
                 + "-"
-                + desk.send(new RsmId(to), List.of(message))
+                + client.send(new RsmId(to), List.of(message))
                 + "."));
   }
 }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
       "What is there already stays."
     })
 final class LedgerInitCommand extends BaseCommand {
-  @Mixin private LedgerOptions place = new LedgerOptions();
+  @Mixin private LedgerOptions ledgerOptions = new LedgerOptions();
 
   @Option(
       names = "--id",
@@ -63,12 +63,12 @@ final class LedgerInitCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     require(id > 0, "--id " + id + " is not above 0");
-    Endpoint reached = listen.endpoint(endpoint);
+    Endpoint advertised = listen.endpoint(endpoint);
     // Opening the ledger fails early if its URL refers to a missing file.
-    Ledgers.open(place.url).close();
-    StringBuilder others = new StringBuilder();
+    Ledgers.open(ledgerOptions.url).close();
+    StringBuilder remoteSections = new StringBuilder();
     for (String remote : remotes) {
-      others.append(remote(remote));
+      remoteSections.append(remoteSection(remote));
     }
     NodeFolder node = listen.folder();
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
@@ -76,10 +76,10 @@ final class LedgerInitCommand extends BaseCommand {
         node.writeConfig(
             NodeFolder.configOf(
                 new RsmId(id),
-                place.url,
-                others.toString(),
+                ledgerOptions.url,
+                remoteSections.toString(),
                 protection,
-                reached,
+                advertised,
                 listen.host(),
                 listen.apiPort()));
     return done(
@@ -87,13 +87,13 @@ final class LedgerInitCommand extends BaseCommand {
         node.config()
             + (isNew
                 ? " is written."
-                : " was there already and stays as it is. It must have:\n" + others),
+                : " was there already and stays as it is. It must have:\n" + remoteSections),
         "Next: mallard run --config "
             + node.config()
             + ", and the same beside every other member.");
   }
 
-  private String remote(String text) throws IOException {
+  private String remoteSection(String text) throws IOException {
     Path file = Path.of(text);
     if (Files.exists(file)) {
       Optional<LedgerFile> ledger = LedgerFile.read(file);

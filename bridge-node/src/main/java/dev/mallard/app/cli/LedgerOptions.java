@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** The command-line argument that selects a ledger, with helpers that open it. */
 final class LedgerOptions {
-  static final String WITH = "The other chain's id, if several are connected.";
+  static final String WITH_DESCRIPTION = "The other chain's id, if several are connected.";
 
   @Parameters(
       index = "0",
@@ -39,11 +39,11 @@ final class LedgerOptions {
 
   /** An operation on an open ledger client that returns the command's exit code. */
   interface Action {
-    int run(LedgerDesk desk) throws IOException;
+    int run(LedgerDesk client) throws IOException;
   }
 
-  int use(Action action) throws IOException {
-    return use(url, action);
+  int withClient(Action action) throws IOException {
+    return withClient(url, action);
   }
 
   /**
@@ -51,11 +51,11 @@ final class LedgerOptions {
    * by which the ledger rejects a request, becomes an {@code IOException}, so that the user sees an
    * ordinary error message.
    */
-  static int use(URI url, Action action) throws IOException {
-    try (LedgerDesk desk = open(url)) {
-      return action.run(desk);
-    } catch (IllegalArgumentException refused) {
-      throw new IOException(refused.getMessage(), refused);
+  static int withClient(URI url, Action action) throws IOException {
+    try (LedgerDesk client = open(url)) {
+      return action.run(client);
+    } catch (IllegalArgumentException rejected) {
+      throw new IOException(rejected.getMessage(), rejected);
     }
   }
 
@@ -63,11 +63,12 @@ final class LedgerOptions {
     return LedgerDesk.of(Ledgers.open(url), InstantSource.system());
   }
 
-  static EtcdLedger etcd(LedgerDesk desk) throws IOException {
-    if (desk.ledger() instanceof EtcdLedger etcd) {
+  static EtcdLedger etcd(LedgerDesk client) throws IOException {
+    if (client.ledger() instanceof EtcdLedger etcd) {
       return etcd;
     }
-    throw new IOException(desk.ledger().name() + " has no keys to share: this command is for etcd");
+    throw new IOException(
+        client.ledger().name() + " has no keys to share: this command is for etcd");
   }
 
   /**
@@ -76,26 +77,26 @@ final class LedgerOptions {
    *
    * @throws IOException if not exactly one chain matches
    */
-  static Sharing sharing(LedgerDesk desk, @Nullable Long with) throws IOException {
-    List<Sharing> all = Sharing.all(etcd(desk), desk);
-    List<Sharing> meant = new ArrayList<>();
+  static Sharing sharing(LedgerDesk client, @Nullable Long with) throws IOException {
+    List<Sharing> all = Sharing.all(etcd(client), client);
+    List<Sharing> matches = new ArrayList<>();
     for (Sharing each : all) {
       if (with == null
           ? all.size() == 1 || !each.rules().isEnded()
           : each.other().value() == with) {
-        meant.add(each);
+        matches.add(each);
       }
     }
-    if (meant.size() != 1) {
+    if (matches.size() != 1) {
       throw new IOException(
           "chain "
-              + desk.rsm()
+              + client.rsm()
               + (all.isEmpty()
                   ? " is connected to no other yet: see `mallard ledger --help`"
                   : " is connected to "
                       + all.stream().map(Sharing::other).toList()
                       + ": name one of them with --with"));
     }
-    return meant.getFirst();
+    return matches.getFirst();
   }
 }

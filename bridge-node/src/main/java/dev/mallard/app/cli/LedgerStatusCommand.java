@@ -57,23 +57,23 @@ final class LedgerStatusCommand extends BaseCommand {
 
   @Mixin private JsonOption json = new JsonOption();
 
-  private final Map<RsmId, LedgerDesk> desks = new LinkedHashMap<>();
+  private final Map<RsmId, LedgerDesk> clients = new LinkedHashMap<>();
   private final List<String> errors = new ArrayList<>();
-  private boolean isWell = true;
+  private boolean isHealthy = true;
 
   @Override
   public Integer call() throws IOException {
     List<LedgerJson.Chain> chains = new ArrayList<>();
     try {
       urls.forEach(this::open);
-      for (LedgerDesk desk : desks.values()) {
-        chains.add(show(desk));
+      for (LedgerDesk client : clients.values()) {
+        chains.add(show(client));
       }
     } finally {
-      desks.values().forEach(LedgerDesk::close);
+      clients.values().forEach(LedgerDesk::close);
     }
-    json.print(new LedgerJson(isWell, chains, errors));
-    return isWell ? ExitCode.OK : ExitCode.FAILED;
+    json.print(new LedgerJson(isHealthy, chains, errors));
+    return isHealthy ? ExitCode.OK : ExitCode.FAILED;
   }
 
   /**
@@ -82,65 +82,72 @@ final class LedgerStatusCommand extends BaseCommand {
    */
   private void open(URI url) {
     try {
-      LedgerDesk desk = LedgerOptions.open(url);
-      if (desks.putIfAbsent(desk.rsm(), desk) != null) {
-        warn(desk.ledger().name() + " is chain " + desk.rsm() + " again, and is left out");
-        desk.close();
+      LedgerDesk client = LedgerOptions.open(url);
+      if (clients.putIfAbsent(client.rsm(), client) != null) {
+        warn(client.ledger().name() + " is chain " + client.rsm() + " again, and is left out");
+        client.close();
       }
-    } catch (IOException away) {
-      isWell = false;
-      errors.add(String.valueOf(away.getMessage()));
-      json.printText("FAIL " + away.getMessage());
+    } catch (IOException unreachable) {
+      isHealthy = false;
+      errors.add(String.valueOf(unreachable.getMessage()));
+      json.printText("FAIL " + unreachable.getMessage());
     }
   }
 
-  private LedgerJson.Chain show(LedgerDesk desk) throws IOException {
-    StakeTable table = desk.table().table();
+  private LedgerJson.Chain show(LedgerDesk client) throws IOException {
+    StakeTable table = client.table().table();
 
     json.printText(
         "chain "
-            + desk.rsm()
+            + client.rsm()
             + " at "
-            + desk.ledger().name()
+            + client.ledger().name()
             + ": "
             + table.size()
             + " nodes in epoch "
             + table.epoch());
     Optional<LedgerJson.Database> database = Optional.empty();
-    if (desk.ledger() instanceof EtcdLedger etcd) {
+    if (client.ledger() instanceof EtcdLedger etcd) {
       EtcdStatus status = etcd.member().status();
       row("etcd " + status.version(), new Capacity(status).toString());
       database = Optional.of(LedgerJson.Database.of(status));
     }
-    if (desk.links().isEmpty()) {
+    if (client.links().isEmpty()) {
       row("connected to", "no other chain yet");
     }
     List<LedgerJson.Link> links = new ArrayList<>();
-    for (Map.Entry<RsmId, LinkState> link : new TreeMap<>(desk.links()).entrySet()) {
-      links.add(show(desk, link.getKey(), link.getValue()));
+    for (Map.Entry<RsmId, LinkState> link : new TreeMap<>(client.links()).entrySet()) {
+      links.add(show(client, link.getKey(), link.getValue()));
     }
     return new LedgerJson.Chain(
-        database, desk.rsm(), desk.ledger().name(), table.size(), table.epoch().number(), links);
+        database,
+        client.rsm(),
+        client.ledger().name(),
+        table.size(),
+        table.epoch().number(),
+        links);
   }
 
-  private LedgerJson.Link show(LedgerDesk desk, RsmId other, LinkState link) throws IOException {
+  private LedgerJson.Link show(LedgerDesk client, RsmId other, LinkState link) throws IOException {
     long sent = link.sent().count();
     long received = link.accepted().count();
     row("with chain " + other, sent + " messages sent, " + received + " received");
-    Optional<Long> digestsFrom = desk.digestsFrom(other);
+    Optional<Long> digestsFrom = client.digestsFrom(other);
     digestsFrom.ifPresent(block -> row("ledger", "holds only digests since block " + block));
-    LedgerDesk there = desks.get(other); // Detecting a rollback needs both ledgers.
+    LedgerDesk otherClient = clients.get(other); // Detecting a rollback needs both ledgers.
     Optional<LedgerJson.Problem> rollback =
-        there == null ? Optional.empty() : StreamHistory.rollback(desk, there).map(this::show);
+        otherClient == null
+            ? Optional.empty()
+            : StreamHistory.rollback(client, otherClient).map(this::show);
     Optional<LedgerJson.SharedKeys> sharing =
-        desk.ledger() instanceof EtcdLedger etcd
-            ? Optional.of(show(new Sharing(etcd, desk, other), rollback.isPresent()))
+        client.ledger() instanceof EtcdLedger etcd
+            ? Optional.of(show(new Sharing(etcd, client, other), rollback.isPresent()))
             : Optional.empty();
     return new LedgerJson.Link(other, sent, received, digestsFrom, rollback, sharing);
   }
 
   private LedgerJson.Problem show(SharingStatus.Trouble trouble) {
-    isWell = false;
+    isHealthy = false;
     row("LOOK", trouble.what());
     row("", "-> " + trouble.remedy());
     return new LedgerJson.Problem(trouble.what(), trouble.remedy());
@@ -167,7 +174,7 @@ final class LedgerStatusCommand extends BaseCommand {
     }
     Optional<LedgerJson.Lag> lag =
         rules.isPrimary() && !isRolledBack ? showLag(sharing, status) : Optional.empty();
-    status.findings().forEach((key, what) -> row("finding", key + ": " + what));
+    status.findings().forEach((key, detail) -> row("finding", key + ": " + detail));
     if (status.findingsCount() > FINDINGS_SHOWN) {
       row("", "and " + (status.findingsCount() - FINDINGS_SHOWN) + " more");
     }
@@ -185,15 +192,16 @@ final class LedgerStatusCommand extends BaseCommand {
         status, lag, bump.map(RevisionBump::amount), trouble.map(this::show));
   }
 
-  private Optional<LedgerJson.Lag> showLag(Sharing primary, SharingStatus here) throws IOException {
-    LedgerDesk desk = desks.get(primary.other());
-    if (desk == null) {
+  private Optional<LedgerJson.Lag> showLag(Sharing primary, SharingStatus primaryStatus)
+      throws IOException {
+    LedgerDesk client = clients.get(primary.other());
+    if (client == null) {
       row("lag", "is known only with the other cluster's address too");
       return Optional.empty();
     }
     SharingStatus copy =
-        SharingStatus.of(new Sharing(LedgerOptions.etcd(desk), desk, primary.desk().rsm()), 1);
-    boolean isPromoted = copy.rules().isPrimary() && here.sentRevision() > 0;
+        SharingStatus.of(new Sharing(LedgerOptions.etcd(client), client, primary.desk().rsm()), 1);
+    boolean isPromoted = copy.rules().isPrimary() && primaryStatus.sentRevision() > 0;
     if (copy.point().revision() == 0
         || !(isPromoted || copy.point().term() == copy.rules().term())) {
       return Optional.empty();

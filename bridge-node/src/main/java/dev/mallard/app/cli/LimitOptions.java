@@ -75,13 +75,14 @@ final class LimitOptions extends CommandSupport {
     List<String> unused = new ArrayList<>(limits.stream().filter(t -> t.contains("=")).toList());
     Map<BridgedAsset, LimitChoice> choices = new LinkedHashMap<>();
     for (BridgedAsset asset : assets) {
-      List<String> own = limits.stream().filter(text -> names(text, asset)).toList();
-      require(own.size() <= 1, "more than one --limit names " + asset.metadata().symbol());
-      unused.removeAll(own);
+      List<String> specific = limits.stream().filter(text -> refersTo(text, asset)).toList();
+      require(specific.size() <= 1, "more than one --limit names " + asset.metadata().symbol());
+      unused.removeAll(specific);
       Optional<BigInteger> capacity =
           isUnlimited
               ? Optional.of(BigInteger.ZERO)
-              : (own.isEmpty() ? general : own).stream().findFirst().map(t -> capacity(t, asset));
+              : (specific.isEmpty() ? general : specific)
+                  .stream().findFirst().map(t -> capacity(t, asset));
       choices.put(asset, new LimitChoice(capacity, Duration.ofHours(refillHours)));
     }
     if (!unused.isEmpty()) {
@@ -94,7 +95,7 @@ final class LimitOptions extends CommandSupport {
     return choices;
   }
 
-  private static boolean names(String option, BridgedAsset asset) {
+  private static boolean refersTo(String option, BridgedAsset asset) {
     int split = option.lastIndexOf('=');
     if (split < 0) {
       return false;
@@ -121,8 +122,8 @@ final class LimitOptions extends CommandSupport {
       require(
           units.bitLength() <= LimitChoice.BITS_MAX, subject + " is more than a limit can hold");
       return units;
-    } catch (IllegalArgumentException wrong) {
-      throw usageError(subject + ": " + wrong.getMessage());
+    } catch (IllegalArgumentException invalid) {
+      throw usageError(subject + ": " + invalid.getMessage());
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.config.Pasted;
+import dev.mallard.config.PastedText;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.registry.Endpoint;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ final class ListenOptions extends CommandSupport {
   }
 
   String host() {
-    return Pasted.trim(host);
+    return PastedText.trim(host);
   }
 
   int apiPort() {
@@ -48,7 +48,7 @@ final class ListenOptions extends CommandSupport {
    * the node could not start are usage errors.
    */
   Endpoint endpoint(String text) {
-    Optional<Endpoint> endpoint = Endpoint.parse(Pasted.trim(text));
+    Optional<Endpoint> endpoint = Endpoint.parse(PastedText.trim(text));
     require(
         endpoint.isPresent(), "--endpoint '" + text + "' is no host:port that others could reach");
     require(

@@ -24,19 +24,19 @@ import tools.jackson.databind.JsonNode;
  */
 final class LiveCheck {
   private final NodeConfig config;
-  private final NodeParts parts;
+  private final NodeDependencies dependencies;
 
   private final List<CheckRow> rows = new ArrayList<>();
 
-  LiveCheck(NodeConfig config, NodeParts parts) {
+  LiveCheck(NodeConfig config, NodeDependencies dependencies) {
     this.config = config;
-    this.parts = parts;
+    this.dependencies = dependencies;
   }
 
   List<CheckRow> run() throws InterruptedException {
     EvmChain.of(config.chain())
         .ifPresent(contracts -> rows.addAll(new RpcChecks(config.chain(), contracts).run()));
-    for (HealthCheck check : config.chain().place().liveChecks()) {
+    for (HealthCheck check : config.chain().familyConfig().liveChecks()) {
       rows.add(
           check.ok()
               ? CheckRow.warning(check.component(), check.detail(), check.remedy())
@@ -47,7 +47,7 @@ final class LiveCheck {
     if (local.isPresent() && key.isPresent()) {
       rows.add(membership(local.get(), key.get().address()));
     }
-    rows.addAll(new InboxChecks(config, parts).run(key.map(BridgeSigner::address)));
+    rows.addAll(new InboxChecks(config, dependencies).run(key.map(BridgeSigner::address)));
     rows.addAll(new RemoteChecks(config).run());
     if (local.isPresent()
         && key.isPresent()
@@ -61,7 +61,7 @@ final class LiveCheck {
 
   private Optional<BridgeSigner> bridgeKey() {
     try {
-      BridgeSigner opened = parts.bridgeKey(config);
+      BridgeSigner opened = dependencies.bridgeKey(config);
       rows.add(CheckRow.ok("bridge key", "signs, address " + opened.address()));
       return Optional.of(opened);
     } catch (IOException locked) {
@@ -141,14 +141,15 @@ final class LiveCheck {
       remote
           .registry()
           .flatMap(registry -> remoteRegistry(remote, registry))
-          .ifPresent(there -> targets.addAll(PeerChecks.Target.of(there, self)));
+          .ifPresent(
+              remoteValidators -> targets.addAll(PeerChecks.Target.of(remoteValidators, self)));
     }
     return new PeerChecks(new PeerProbe(key, config.chain().id(), config.signsFor())).run(targets);
   }
 
   private Optional<Registry> localRegistry() {
     try {
-      Registry registry = parts.localRegistry(config);
+      Registry registry = dependencies.localRegistry(config);
       rows.add(
           CheckRow.ok(
               "registry",
@@ -172,8 +173,8 @@ final class LiveCheck {
     }
   }
 
-  private static String remedy(IOException unreadable, String usual) {
-    return unreadable instanceof NoEpochException ? NoEpochException.REMEDY : usual;
+  private static String remedy(IOException unreadable, String defaultRemedy) {
+    return unreadable instanceof NoEpochException ? NoEpochException.REMEDY : defaultRemedy;
   }
 
   /**
@@ -183,7 +184,7 @@ final class LiveCheck {
   private Optional<Registry> remoteRegistry(
       NodeConfig.Remote remote, NodeConfig.RemoteRegistry registry) {
     try {
-      return Optional.of(parts.remoteRegistry(remote.id(), registry));
+      return Optional.of(dependencies.remoteRegistry(remote.id(), registry));
     } catch (IOException unreadable) {
       rows.add(
           CheckRow.fail(

@@ -3,12 +3,12 @@ package dev.mallard.app.cli;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
-import dev.mallard.client.MessageLife;
+import dev.mallard.client.MessageLifecycle;
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.evm.message.MessageTracker.Arrival;
-import dev.mallard.evm.message.MessageTracker.Mark;
+import dev.mallard.evm.message.MessageTracker.ChainLocation;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -65,7 +65,7 @@ public final class MessageCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     MessageId id = messageId(text);
-    if (askNodes(id) || askChains(id)) {
+    if (showFromNodes(id) || showFromChains(id)) {
       return ExitCode.OK;
     }
     json.printText(
@@ -82,15 +82,15 @@ public final class MessageCommand extends BaseCommand {
   }
 
   /** Prints the message's status if a node knows the message, and returns whether one did. */
-  private boolean askNodes(MessageId id) throws IOException {
+  private boolean showFromNodes(MessageId id) throws IOException {
     try (HttpClient http = NodeApi.newHttpClient()) {
-      Map<String, NodeApi> asked = nodes.nodes(bridge.folder(), http);
-      Optional<MessageLife> life = MessageLife.read(asked, id.toString());
-      if (life.isPresent()) {
-        GatewayOutcome gateway = askGateway(id, life.get(), asked.values());
-        show(id, life.get().lines(), life.get().summary(), gateway);
+      Map<String, NodeApi> apis = nodes.nodes(bridge.folder(), http);
+      Optional<MessageLifecycle> lifecycle = MessageLifecycle.read(apis, id.toString());
+      if (lifecycle.isPresent()) {
+        GatewayOutcome gateway = gatewayOutcome(id, lifecycle.get(), apis.values());
+        show(id, lifecycle.get().lines(), lifecycle.get().summary(), gateway);
       }
-      return life.isPresent();
+      return lifecycle.isPresent();
     }
   }
 
@@ -99,18 +99,18 @@ public final class MessageCommand extends BaseCommand {
    * destination chain if no node serves message details, as is the case for a node without chain
    * files.
    */
-  private GatewayOutcome askGateway(MessageId id, MessageLife life, Collection<NodeApi> asked)
-      throws IOException {
-    if (!life.field("outcome").equals(Optional.of("executed"))
-        || life.field("transfer").isPresent()) {
+  private GatewayOutcome gatewayOutcome(
+      MessageId id, MessageLifecycle lifecycle, Collection<NodeApi> apis) throws IOException {
+    if (!lifecycle.field("outcome").equals(Optional.of("executed"))
+        || lifecycle.field("transfer").isPresent()) {
       return GatewayOutcome.NONE;
     }
-    Optional<GatewayOutcome> told = GatewayOutcome.ofNodes(id, asked);
-    if (told.isPresent()) {
-      return told.get();
+    Optional<GatewayOutcome> reported = GatewayOutcome.ofNodes(id, apis);
+    if (reported.isPresent()) {
+      return reported.get();
     }
-    return ChainFile.find(bridge.found(), id.stream().destination())
-        .map(file -> GatewayOutcome.ofRecipient(id, file, life.field("recipient").orElse("")))
+    return ChainFile.find(bridge.findChains(), id.stream().destination())
+        .map(file -> GatewayOutcome.ofRecipient(id, file, lifecycle.field("recipient").orElse("")))
         .orElse(GatewayOutcome.NONE);
   }
 
@@ -118,19 +118,19 @@ public final class MessageCommand extends BaseCommand {
    * Prints the message's status as read from both chains. Returns false if a chain file is missing
    * or the source has not sent the message.
    */
-  private boolean askChains(MessageId id) throws IOException {
-    List<ChainFile> chains = bridge.found();
+  private boolean showFromChains(MessageId id) throws IOException {
+    List<ChainFile> chains = bridge.findChains();
     Optional<ChainFile> source = ChainFile.find(chains, id.stream().source());
     Optional<ChainFile> destination = ChainFile.find(chains, id.stream().destination());
     if (source.isEmpty() || destination.isEmpty()) {
       return false;
     }
-    try (MessageTracker records = MessageTracker.open(source.get(), destination.get())) {
-      Optional<Mark> departure = records.departure(id);
+    try (MessageTracker tracker = MessageTracker.open(source.get(), destination.get())) {
+      Optional<ChainLocation> departure = tracker.departure(id);
       if (departure.isEmpty()) {
         return false;
       }
-      Optional<Arrival> arrival = records.arrival(id);
+      Optional<Arrival> arrival = tracker.arrival(id);
       GatewayOutcome gateway =
           arrival
               .filter(arrived -> arrived.outcome() == Outcome.EXECUTED)
@@ -141,12 +141,14 @@ public final class MessageCommand extends BaseCommand {
     }
   }
 
-  private static List<String> lines(MessageId id, Mark departure, Optional<Arrival> arrival) {
+  private static List<String> lines(
+      MessageId id, ChainLocation departure, Optional<Arrival> arrival) {
     List<String> lines = new ArrayList<>();
-    lines.add("message " + id + ": " + arrival.map(MessageCommand::word).orElse("on its way"));
+    lines.add(
+        "message " + id + ": " + arrival.map(MessageCommand::outcomeName).orElse("on its way"));
     lines.add(line("sent", id.stream().source(), departure));
     arrival.ifPresent(arrived -> {
-      lines.add(line(word(arrived), id.stream().destination(), arrived.mark()));
+      lines.add(line(outcomeName(arrived), id.stream().destination(), arrived.mark()));
       if (!arrived.reason().isEmpty()) {
         lines.add("  reason: " + arrived.reason());
       }
@@ -154,31 +156,31 @@ public final class MessageCommand extends BaseCommand {
     return lines;
   }
 
-  private static OnChains describe(Mark departure, Optional<Arrival> arrival) {
+  private static OnChains describe(ChainLocation departure, Optional<Arrival> arrival) {
     List<Stage> stages = new ArrayList<>();
     stages.add(new Stage("sent", departure.at(), departure.block()));
-    Optional<Mark> delivery = arrival.map(Arrival::mark);
+    Optional<ChainLocation> delivery = arrival.map(Arrival::mark);
     delivery.ifPresent(mark -> stages.add(new Stage("executed", mark.at(), mark.block())));
-    Optional<String> outcome = arrival.map(MessageCommand::word);
+    Optional<String> outcome = arrival.map(MessageCommand::outcomeName);
     return new OnChains(
         outcome.orElse("sent"),
         stages,
         departure.transaction(),
         outcome,
-        delivery.map(Mark::transaction),
+        delivery.map(ChainLocation::transaction),
         arrival.map(Arrival::reason).filter(reason -> !reason.isEmpty()));
   }
 
-  private static String word(Arrival arrival) {
+  private static String outcomeName(Arrival arrival) {
     Outcome outcome = arrival.outcome();
     return outcome.name().toLowerCase(Locale.ROOT);
   }
 
-  private static String line(String what, RsmId chain, Mark mark) {
+  private static String line(String stage, RsmId chain, ChainLocation mark) {
     return String.format(
         Locale.ROOT,
         "  %-8s  %s  chain %s, block %d%n            transaction %s",
-        what,
+        stage,
         mark.at(),
         chain,
         mark.block(),

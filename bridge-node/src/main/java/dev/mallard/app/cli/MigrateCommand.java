@@ -3,9 +3,9 @@ package dev.mallard.app.cli;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.Amounts;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.transfer.BridgeSuccession;
 import dev.mallard.evm.transfer.Migration;
 import dev.mallard.evm.transfer.MigratorContract;
@@ -99,9 +99,9 @@ public final class MigrateCommand extends BaseCommand {
         !withdraw || (migrator != null && from != null), "--withdraw needs --migrator and --from");
     List<ChainFile> next = successorFiles();
     List<ChainFile> old = oldFiles(next);
-    BridgeKey key = options.open(bridge.user());
+    BridgeKey key = options.open(bridge.testUserKeystore());
     try (ChainEnds chains = new ChainEnds(key)) {
-      List<ChainEnd> ends = chains.open(old);
+      List<WritableChain> ends = chains.open(old);
       BridgeSuccession bridges =
           new BridgeSuccession(ends.getFirst(), ends.getLast(), next.getFirst(), next.getLast());
       bridges.verify();
@@ -109,12 +109,12 @@ public final class MigrateCommand extends BaseCommand {
         return withdrawFees(migrator(bridges));
       }
       BridgeAddress named = NATIVE.equals(token) ? BridgeAddress.ZERO : address("--token", token);
-      for (BridgeSuccession way :
+      for (BridgeSuccession direction :
           from == null ? List.of(bridges, bridges.reversed()) : List.of(bridges)) {
-        Optional<BridgeAddress> wrapped = way.wrapped(named);
-        if (wrapped.isPresent() && way.balance(wrapped.get()).signum() > 0) {
+        Optional<BridgeAddress> wrapped = direction.wrapped(named);
+        if (wrapped.isPresent() && direction.balance(wrapped.get()).signum() > 0) {
           BridgeAddress to = recipient == null ? key.address() : recipient;
-          return migrate(way, wrapped.get(), to);
+          return migrate(direction, wrapped.get(), to);
         }
       }
       throw new IOException(
@@ -166,7 +166,7 @@ public final class MigrateCommand extends BaseCommand {
     if (contract.prepaid().signum() == 0) {
       println("The account has no prepaid fees in this Migrator.");
     }
-    return options.carryOut(contract.withdrawal()).exitCode();
+    return options.execute(contract.planWithdrawal()).exitCode();
   }
 
   private int migrate(BridgeSuccession bridges, BridgeAddress wrapped, BridgeAddress to)
@@ -183,10 +183,10 @@ public final class MigrateCommand extends BaseCommand {
     }
     MigratorContract contract = migrator(bridges);
     Migration migration = new Migration(bridges, contract, wrapped, units, to);
-    RsmId here = bridges.newHolder().id();
+    RsmId holderChain = bridges.newHolder().id();
     println(
         "On chain "
-            + here
+            + holderChain
             + ", "
             + Amounts.format(units, decimals)
             + " of token "
@@ -198,7 +198,7 @@ public final class MigrateCommand extends BaseCommand {
             + ".");
     List<Quote.Warning> warnings = new ArrayList<>(migration.warnings());
     warnings.addAll(streamWarnings(bridges));
-    if (!TransferCommand.show(warnings, out())) {
+    if (!TransferCommand.printWarnings(warnings, out())) {
       return ExitCode.FAILED;
     }
     println(
@@ -212,15 +212,15 @@ public final class MigrateCommand extends BaseCommand {
             + (migration.isNative()
                 ? "; the second comes out of the amount."
                 : "; the second is prepaid twice over."));
-    TransactionOptions.End end = options.carryOut(migration.works());
-    if (!end.isDone()) {
-      return end.exitCode();
+    TransactionOptions.Result result = options.execute(migration.plans());
+    if (!result.isDone()) {
+      return result.exitCode();
     }
     println("sent " + migration.firstLeg() + " through the old bridge");
     if (!migration.isNative()) {
       println(
           "Once it has arrived, take the unused fee back: repeat with  --withdraw --from "
-              + here
+              + holderChain
               + " --migrator "
               + contract.address().toHex());
     }

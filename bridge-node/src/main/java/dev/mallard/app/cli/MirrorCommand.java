@@ -66,15 +66,16 @@ public final class MirrorCommand extends CommandGroup {
               description = "Accepts a copy without authentication, which can't refuse writes.")
           boolean mayBeUnfenced)
       throws IOException {
-    try (LedgerDesk here = LedgerOptions.open(primaryUrl);
-        LedgerDesk there = LedgerOptions.open(copyUrl)) {
-      if (here.rsm().equals(there.rsm())) {
+    try (LedgerDesk primaryClient = LedgerOptions.open(primaryUrl);
+        LedgerDesk copyClient = LedgerOptions.open(copyUrl)) {
+      if (primaryClient.rsm().equals(copyClient.rsm())) {
         throw new IOException(
             "--primary and --copy are both chain "
-                + here.rsm()
+                + primaryClient.rsm()
                 + ": name two clusters, with an id each");
       }
-      Sharing primary = new Sharing(LedgerOptions.etcd(here), here, there.rsm());
+      Sharing primary =
+          new Sharing(LedgerOptions.etcd(primaryClient), primaryClient, copyClient.rsm());
       List<Share> shares =
           prefixes == null && primary.rules().isPrimary()
               ? primary.rules().shares()
@@ -84,20 +85,25 @@ public final class MirrorCommand extends CommandGroup {
       Optional<List<String>> roles =
           Mirror.start(
               primary,
-              new Sharing(LedgerOptions.etcd(there), there, here.rsm()),
+              new Sharing(LedgerOptions.etcd(copyClient), copyClient, primaryClient.rsm()),
               shares,
               mayOverwrite,
               mayBeUnfenced);
       return done(
-          "Chain " + there.rsm() + " is the copy of chain " + here.rsm() + " now: " + shares,
+          "Chain "
+              + copyClient.rsm()
+              + " is the copy of chain "
+              + primaryClient.rsm()
+              + " now: "
+              + shares,
           roles
-              .map(taken ->
+              .map(revoked ->
                   "Only roles root and mallard may write there"
-                      + (taken.isEmpty() ? "." : "; " + String.join(", ", taken) + " no more."))
+                      + (revoked.isEmpty() ? "." : "; " + String.join(", ", revoked) + " no more."))
               .orElse("It can't refuse writes; they are reported."),
           "Next: mallard mirror status PRIMARY COPY");
-    } catch (IllegalArgumentException refused) {
-      throw new IOException(refused.getMessage(), refused);
+    } catch (IllegalArgumentException rejected) {
+      throw new IOException(rejected.getMessage(), rejected);
     }
   }
 
@@ -114,7 +120,7 @@ public final class MirrorCommand extends CommandGroup {
       },
       mixinStandardHelpOptions = true)
   int promote(
-      @Mixin LedgerOptions place,
+      @Mixin LedgerOptions ledgerOptions,
       @Option(
               names = "--force",
               description = "Also while changes still arrive, or during the first snapshot.")
@@ -126,17 +132,17 @@ public final class MirrorCommand extends CommandGroup {
               description =
                   "If the primary still responds, no change may arrive for this long (default: ${DEFAULT-VALUE}).")
           int quietSeconds,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH)
+      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
           @Nullable Long with)
       throws IOException {
     require(quietSeconds >= 0, "--quiet-seconds is negative");
-    return place.use(desk -> {
-      Sharing copy = LedgerOptions.sharing(desk, with);
+    return ledgerOptions.withClient(client -> {
+      Sharing copy = LedgerOptions.sharing(client, with);
       Rules before = copy.rules();
       if (before.kind() != Rules.Kind.MIRROR) {
         throw new IOException(
             "chain "
-                + desk.rsm()
+                + client.rsm()
                 + " is no copy of chain "
                 + copy.other()
                 + ": there is nothing to promote");
@@ -147,10 +153,10 @@ public final class MirrorCommand extends CommandGroup {
       RecoveryPoint point = Mirror.promote(copy, isForced, Duration.ofSeconds(quietSeconds));
       long findings = SharingStatus.of(copy, 1).findingsCount();
       if (before.isPrimary()) {
-        println("Chain " + desk.rsm() + " is a primary already.");
+        println("Chain " + client.rsm() + " is a primary already.");
       } else {
         println(
-            "Chain " + desk.rsm() + " is the primary now, and takes writes.",
+            "Chain " + client.rsm() + " is the primary now, and takes writes.",
             "It has of chain "
                 + copy.other()
                 + ": "
@@ -161,12 +167,12 @@ public final class MirrorCommand extends CommandGroup {
             "When that one is back, `mirror status` with both counts what was lost, and",
             "`mirror start --overwrite` makes it the copy.");
       }
-      RevisionBump.pending(copy).ifPresent(this::guide);
+      RevisionBump.pending(copy).ifPresent(this::printRevisionBumpGuide);
       return ExitCode.OK;
     });
   }
 
-  private void guide(RevisionBump bump) {
+  private void printRevisionBumpGuide(RevisionBump bump) {
     println(
         "",
         bump.isKubernetes()

@@ -54,32 +54,38 @@ final class MirrorVerifyCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    return LedgerOptions.use(
-        primaryUrl, here -> LedgerOptions.use(copyUrl, there -> verify(here, there)));
+    return LedgerOptions.withClient(
+        primaryUrl,
+        primaryClient ->
+            LedgerOptions.withClient(copyUrl, copyClient -> verify(primaryClient, copyClient)));
   }
 
-  private int verify(LedgerDesk here, LedgerDesk there) throws IOException {
-    Sharing primary = new Sharing(LedgerOptions.etcd(here), here, there.rsm());
-    Sharing copy = new Sharing(LedgerOptions.etcd(there), there, here.rsm());
+  private int verify(LedgerDesk primaryClient, LedgerDesk copyClient) throws IOException {
+    Sharing primary =
+        new Sharing(LedgerOptions.etcd(primaryClient), primaryClient, copyClient.rsm());
+    Sharing copy = new Sharing(LedgerOptions.etcd(copyClient), copyClient, primaryClient.rsm());
 
-    Optional<SharingStatus.Trouble> rollback = StreamHistory.rollback(here, there);
+    Optional<SharingStatus.Trouble> rollback = StreamHistory.rollback(primaryClient, copyClient);
     rollback.ifPresent(trouble -> {
       json.printText("FAIL " + trouble.what());
       json.printText("     -> " + trouble.remedy());
     });
-    Verification found = Verification.of(primary, copy, rollback.isPresent());
-    found.first().forEach((key, how) -> json.printText("  " + key + ": " + how));
+    Verification verification = Verification.of(primary, copy, rollback.isPresent());
+    verification
+        .first()
+        .forEach((key, difference) -> json.printText("  " + key + ": " + difference));
     json.printText(
-        (found.differences() == 0
-                ? "All " + found.keys() + " keys are equal"
-                : found.differences() + " of " + found.keys() + " keys differ")
+        (verification.differences() == 0
+                ? "All " + verification.keys() + " keys are equal"
+                : verification.differences() + " of " + verification.keys() + " keys differ")
             + " in the primary's revision "
-            + found.revision()
+            + verification.revision()
             + ".");
     Optional<Long> laterChanges = Optional.empty();
     if (rollback.isEmpty()) {
       Mirror.Lag lag =
-          Mirror.lag(primary, new RecoveryPoint(0, found.revision(), /* isWhole= */ true, 0));
+          Mirror.lag(
+              primary, new RecoveryPoint(0, verification.revision(), /* isWhole= */ true, 0));
       laterChanges = Optional.of(lag.changes());
       if (lag.changes() > 0 || !lag.isExact()) {
         json.printText(
@@ -87,20 +93,20 @@ final class MirrorVerifyCommand extends BaseCommand {
                 + lag.changes()
                 + " later changes were not compared.");
       }
-      if (found.differences() > 0) {
+      if (verification.differences() > 0) {
         json.printText("`mallard mirror start` resynchronizes the copy.");
       }
     }
-    boolean isEqual = rollback.isEmpty() && found.differences() == 0;
+    boolean isEqual = rollback.isEmpty() && verification.differences() == 0;
     json.print(
         new Report(
             rollback.map(trouble -> new LedgerJson.Problem(trouble.what(), trouble.remedy())),
             laterChanges,
             isEqual,
-            found.revision(),
-            found.keys(),
-            found.differences(),
-            LedgerJson.Finding.all(found.first())));
+            verification.revision(),
+            verification.keys(),
+            verification.differences(),
+            LedgerJson.Finding.all(verification.first())));
     return isEqual ? ExitCode.OK : ExitCode.FAILED;
   }
 }

@@ -38,11 +38,11 @@ final class NewKeystore {
    * Fails if the file exists or would be its own password file. Call this before prompting for any
    * secret.
    */
-  void requireFree() throws IOException {
+  void requireAvailable() throws IOException {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new IOException(file + " exists already, and is never replaced: name another file");
     }
-    if (file.equals(TransactionOptions.beside(file))) {
+    if (file.equals(TransactionOptions.defaultPasswordFile(file))) {
       throw new IOException(file + " would be its own password file: end its name with .json");
     }
   }
@@ -56,7 +56,8 @@ final class NewKeystore {
   Optional<Path> write(BridgeKey key, Terminal terminal, int work) throws IOException {
     SecureRandom random = new SecureRandom();
     Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
-    Path source = Objects.requireNonNullElse(passwordFile, TransactionOptions.beside(file));
+    Path source =
+        Objects.requireNonNullElse(passwordFile, TransactionOptions.defaultPasswordFile(file));
     if (passwordFile == null && Files.notExists(source)) {
       Optional<String> typed = askPassword(terminal, source);
       if (typed.isPresent()) {
@@ -69,11 +70,11 @@ final class NewKeystore {
     return Optional.of(source);
   }
 
-  private static Optional<String> askPassword(Terminal terminal, Path otherwise)
+  private static Optional<String> askPassword(Terminal terminal, Path defaultPasswordFile)
       throws IOException {
     Optional<String> typed =
         terminal
-            .askSecret("New password (empty: generate one into " + otherwise + "): ")
+            .askSecret("New password (empty: generate one into " + defaultPasswordFile + "): ")
             .filter(password -> !password.isBlank());
     if (typed.isPresent() && !typed.equals(terminal.askSecret("Repeat it: "))) {
       throw new IOException("the two passwords differ, and nothing was written");

@@ -85,8 +85,8 @@ public final class NodeCommand extends BaseCommand {
       LOG.info("Stopping");
       node.close();
       LOG.info("Stopped");
-    } catch (Exception notInOrder) {
-      LOG.error("The node did not stop in order; the next start recovers", notInOrder);
+    } catch (Exception failure) {
+      LOG.error("The node did not stop in order; the next start recovers", failure);
     } finally {
       stopped.countDown();
     }

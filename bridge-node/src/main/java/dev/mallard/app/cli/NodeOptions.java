@@ -2,7 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigReading;
+import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -50,16 +50,16 @@ final class NodeOptions {
   /** Returns the configuration of each selected node, by node name. */
   Map<String, NodeConfig> configs(Path folder) throws IOException {
     Map<String, NodeConfig> nodes = new TreeMap<>();
-    for (Path file : files.isEmpty() ? found(folder) : files) {
+    for (Path file : files.isEmpty() ? findConfigFiles(folder) : files) {
       switch (ConfigFile.read(file, System.getenv(), Map.of())) {
-        case ConfigReading.Sound sound ->
+        case ConfigResult.Valid valid ->
             nodes.put(
-                nodes.containsKey(nameOf(file)) ? file.toString() : nameOf(file), sound.config());
-        case ConfigReading.Unsound unsound ->
+                nodes.containsKey(nameOf(file)) ? file.toString() : nameOf(file), valid.config());
+        case ConfigResult.Invalid invalid ->
             throw new IOException(
                 file
                     + " has errors ("
-                    + unsound.mistakes().getFirst().key()
+                    + invalid.errors().getFirst().key()
                     + "): see `mallard check --config "
                     + file
                     + "`");
@@ -68,7 +68,7 @@ final class NodeOptions {
     return nodes;
   }
 
-  private static List<Path> found(Path folder) throws IOException {
+  private static List<Path> findConfigFiles(Path folder) throws IOException {
     Path own = folder.resolve(CONFIG);
     if (Files.exists(own)) {
       return List.of(own);
@@ -76,8 +76,8 @@ final class NodeOptions {
     List<Path> found = new ArrayList<>();
     Path nodes = folder.resolve(NODES);
     if (Files.isDirectory(nodes)) {
-      try (DirectoryStream<Path> homes = Files.newDirectoryStream(nodes)) {
-        homes.forEach(home -> found.add(home.resolve(CONFIG)));
+      try (DirectoryStream<Path> nodeFolders = Files.newDirectoryStream(nodes)) {
+        nodeFolders.forEach(nodeFolder -> found.add(nodeFolder.resolve(CONFIG)));
       }
     }
     found.removeIf(config -> !Files.exists(config));

@@ -20,6 +20,6 @@ public final class PauseCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    return switches.turn(/* pauses= */ true);
+    return switches.apply(/* pauses= */ true);
   }
 }

@@ -1,13 +1,13 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
-import dev.mallard.config.Pasted;
+import dev.mallard.config.PastedText;
 import dev.mallard.evm.admin.PauseSwitch;
 import dev.mallard.evm.admin.PauseSwitch.Part;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ final class PauseOptions extends CommandSupport {
       names = "--contract",
       paramLabel = "NAME",
       split = ",",
-      converter = PartReader.class,
+      converter = PartConverter.class,
       description =
           "TokenBridge, Inbox or Outbox (default: pause the TokenBridge, resume all three).")
   private List<Part> parts = List.of();
@@ -51,15 +51,15 @@ final class PauseOptions extends CommandSupport {
   @Mixin private TransactionOptions options = new TransactionOptions();
 
   private boolean isAnyGuarded;
-  private boolean isAnyForeign;
+  private boolean hasOtherGuardian;
   private boolean hasFailed;
 
   /** Parses a contract's name, ignoring case and hyphens. */
-  static final class PartReader implements ITypeConverter<Part> {
+  static final class PartConverter implements ITypeConverter<Part> {
     @Override
     public Part convert(String text) {
       return Stream.of(Part.values())
-          .filter(part -> part.toString().equalsIgnoreCase(Pasted.trim(text).replace("-", "")))
+          .filter(part -> part.toString().equalsIgnoreCase(PastedText.trim(text).replace("-", "")))
           .findFirst()
           .orElseThrow(() ->
               new TypeConversionException("'" + text + "': write TokenBridge, Inbox or Outbox"));
@@ -70,7 +70,7 @@ final class PauseOptions extends CommandSupport {
    * Pauses or resumes the selected contracts, and returns the exit code. A failure on one chain
    * does not stop the others, which matters in an emergency.
    */
-  int turn(boolean pauses) throws IOException {
+  int apply(boolean pauses) throws IOException {
     require(at == null || !at.equals(with), "--at and --with name the same chain");
     List<ChainFile> files =
         bridge.at(at).stream().filter(file -> with == null || file.id().value() != with).toList();
@@ -81,66 +81,67 @@ final class PauseOptions extends CommandSupport {
     BridgeKey key = options.open();
     for (ChainFile file : files) {
       try (ChainEnds chains = new ChainEnds(key)) {
-        turn(pauses, chains.open(file));
+        apply(pauses, chains.open(file));
       } catch (IOException failure) {
         fail("chain " + file.id() + ": " + failure.getMessage());
       }
     }
-    boolean lacksRole = isAnyForeign && (at != null || !isAnyGuarded);
+    boolean lacksRole = hasOtherGuardian && (at != null || !isAnyGuarded);
     return hasFailed || lacksRole ? ExitCode.FAILED : ExitCode.OK;
   }
 
-  private void turn(boolean pauses, ChainEnd end) throws IOException {
-    List<PauseSwitch> turned = new ArrayList<>();
+  private void apply(boolean pauses, WritableChain end) throws IOException {
+    List<PauseSwitch> changed = new ArrayList<>();
     List<Step> steps = new ArrayList<>();
-    boolean isAnyMeant = false;
-    for (PauseSwitch one : switches(pauses, end)) {
-      if (!pauses && !one.isOn()) {
+    boolean isAnySelected = false;
+    for (PauseSwitch pauseSwitch : switches(pauses, end)) {
+      if (!pauses && !pauseSwitch.isPaused()) {
         continue;
       }
-      isAnyMeant = true;
-      Optional<String> other = one.otherGuardian(pauses);
+      isAnySelected = true;
+      Optional<String> other = pauseSwitch.otherGuardian(pauses);
       if (other.isPresent()) {
-        isAnyForeign = true;
+        hasOtherGuardian = true;
         println(
             "Not "
                 + (pauses ? "paused" : "resumed")
                 + " for chain "
-                + one.remote()
+                + pauseSwitch.remote()
                 + ": "
                 + other.get());
         continue;
       }
       isAnyGuarded = true;
       try {
-        steps.addAll(pauses ? one.pausing() : one.resuming());
-        turned.add(one);
+        steps.addAll(pauses ? pauseSwitch.planPause() : pauseSwitch.planResume());
+        changed.add(pauseSwitch);
       } catch (IOException refused) {
         fail(String.valueOf(refused.getMessage()));
       }
     }
-    if (!isAnyMeant) {
+    if (!isAnySelected) {
       println("There is no pause to end on chain " + end.file().id() + ".");
     }
     if (pauses && !steps.isEmpty()) {
       println(
           "A pause ends within 7 days. The next must wait nine times its length, and at least 9 hours.");
     }
-    TransactionPlan work = end.plan(steps);
-    TransactionOptions.End result = options.carryOut(work);
-    hasFailed |= result == TransactionOptions.End.REFUSED;
+    TransactionPlan plan = end.plan(steps);
+    TransactionOptions.Result result = options.execute(plan);
+    hasFailed |= result == TransactionOptions.Result.REFUSED;
     if (result.isDone()) {
-      for (PauseSwitch one : turned) {
-        println(one.state());
+      for (PauseSwitch element : changed) {
+        println(element.state());
       }
     }
   }
 
-  private List<PauseSwitch> switches(boolean pauses, ChainEnd end) throws IOException {
-    List<Part> usual = pauses ? List.of(Part.TOKEN_BRIDGE) : List.of(Part.values());
+  private List<PauseSwitch> switches(boolean pauses, WritableChain end) throws IOException {
+    List<Part> defaults = pauses ? List.of(Part.TOKEN_BRIDGE) : List.of(Part.values());
     List<PauseSwitch> switches =
-        PauseSwitch.of(end, parts.isEmpty() ? usual : parts.stream().distinct().toList()).stream()
-            .filter(one -> with == null || one.remote() == with)
+        PauseSwitch.of(end, parts.isEmpty() ? defaults : parts.stream().distinct().toList())
+            .stream()
+            .filter(pauseSwitch -> with == null || pauseSwitch.remote() == with)
             .toList();
     if (switches.isEmpty()) {
       throw new IOException(
@@ -149,8 +150,8 @@ final class PauseOptions extends CommandSupport {
     return switches;
   }
 
-  private void fail(String why) {
+  private void fail(String reason) {
     hasFailed = true;
-    err().println("mallard: " + why);
+    err().println("mallard: " + reason);
   }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.Future;
 
 /** Probes peers to check that each is at its registered endpoint and accepts this node. */
 record PeerChecks(PeerProbe probe) {
-  private static final int VISITS_MAX = 8;
+  private static final int CONCURRENT_PROBES_MAX = 8;
 
   /**
    * A peer to probe.
@@ -40,12 +40,12 @@ record PeerChecks(PeerProbe probe) {
   }
 
   List<CheckRow> run(List<Target> targets) throws InterruptedException {
-    List<Future<CheckRow>> visits = new ArrayList<>();
+    List<Future<CheckRow>> futures = new ArrayList<>();
     List<CheckRow> rows = new ArrayList<>();
-    try (ExecutorService visitors = Executors.newFixedThreadPool(VISITS_MAX)) {
-      targets.forEach(target -> visits.add(visitors.submit(() -> check(target))));
-      for (Future<CheckRow> visit : visits) {
-        rows.add(visit.get());
+    try (ExecutorService executor = Executors.newFixedThreadPool(CONCURRENT_PROBES_MAX)) {
+      targets.forEach(target -> futures.add(executor.submit(() -> check(target))));
+      for (Future<CheckRow> future : futures) {
+        rows.add(future.get());
       }
     } catch (ExecutionException bug) {
       throw new IllegalStateException(bug);
@@ -60,31 +60,31 @@ record PeerChecks(PeerProbe probe) {
           "its registry entry names no host and port",
           "ask its operator to run `mallard validator join` again");
     }
-    Endpoint where = target.endpoint().get();
+    Endpoint endpoint = target.endpoint().get();
     try {
-      PeerProbe.Answer answer = probe.ask(where, target.rsm());
-      if (!answer.replica().rsm().equals(target.rsm())
-          || !target.key().map(answer.replica().key()::equals).orElse(true)) {
+      PeerProbe.Answer response = probe.probe(endpoint, target.rsm());
+      if (!response.replica().rsm().equals(target.rsm())
+          || !target.key().map(response.replica().key()::equals).orElse(true)) {
         return CheckRow.fail(
             target.name(),
-            where
+            endpoint
                 + ": validator "
-                + answer.replica().key()
+                + response.replica().key()
                 + " of chain "
-                + answer.replica().rsm()
+                + response.replica().rsm()
                 + " is there",
             "its endpoint is another node's: ask its operator");
       }
-      return answer.isUnderstood()
-          ? CheckRow.ok(target.name(), where + " accepts this node")
+      return response.isCompatible()
+          ? CheckRow.ok(target.name(), endpoint + " accepts this node")
           : CheckRow.fail(
               target.name(),
-              where + " signs for " + answer.signsFor(),
+              endpoint + " signs for " + response.signsFor(),
               "correct chain.inbox or the inbox of its [[remote]], or ask its operator to");
-    } catch (IOException silent) {
+    } catch (IOException unreachable) {
       return CheckRow.fail(
           target.name(),
-          where + ": " + silent.getMessage(),
+          endpoint + ": " + unreachable.getMessage(),
           "ask its operator whether it runs, and look at firewalls between; the bridge works without it as long as enough stake is connected");
     }
   }

@@ -90,17 +90,17 @@ public final class PriceCommand extends BaseCommand {
       ConnectionComparison.requireNoError(DeploymentCheck.run(second));
       ConnectionComparison.requireNoError(ConnectionComparison.compareBindings(first, second));
       List<PriceJson.Findings> directions = read(pin(first), pin(second));
-      PrintWriter text = isSet ? options.dialog() : json.text();
+      PrintWriter text = isSet ? options.progressWriter() : json.text();
       PriceText.lines(directions, isSet).forEach(text::println);
       if (!isSet) {
         json.print(PriceJson.of(directions, List.of()));
         return ExitCode.OK;
       }
       try (ChainEnds ends = new ChainEnds(options.open())) {
-        PriceSetting setting = new PriceSetting(options, ends, isDerived());
+        PriceUpdater updater = new PriceUpdater(options, ends, isDerived());
         int exitCode =
-            setting.carryOut(directions.stream().flatMap(one -> one.change().stream()).toList());
-        json.print(PriceJson.of(directions, setting.calls()));
+            updater.execute(directions.stream().flatMap(one -> one.change().stream()).toList());
+        json.print(PriceJson.of(directions, updater.calls()));
         return exitCode;
       }
     }
@@ -123,14 +123,14 @@ public final class PriceCommand extends BaseCommand {
         weiPerGas == null || from != null || coinValue != null,
         "each chain has its own wei: give --wei-per-gas with --from, or with --coin-value");
     require(
-        !isSet || hasWantedPrice(),
+        !isSet || hasTargetPrice(),
         "--set needs a price: give --coin-value to derive it, or --wei-per-gas, or --message-gas");
     if (!isSet) {
       warnOfUnused("without --set", TransactionOptions.NAMES);
     }
   }
 
-  private boolean hasWantedPrice() {
+  private boolean hasTargetPrice() {
     return coinValue != null || weiPerGas != null || messageGas != null;
   }
 
@@ -166,15 +166,15 @@ public final class PriceCommand extends BaseCommand {
           Optional.ofNullable(coinValue)
               .map(value -> isFirst ? value : BigDecimal.ONE.divide(value, MathContext.DECIMAL128));
       Optional<PriceChange> change =
-          hasWantedPrice()
-              ? Optional.of(PriceChange.plan(stream, wanted(stream, rate, isFirst)))
+          hasTargetPrice()
+              ? Optional.of(PriceChange.plan(stream, targetPrice(stream, rate, isFirst)))
               : Optional.empty();
       directions.add(new PriceJson.Findings(stream, rate, change));
     }
     return directions;
   }
 
-  private Price wanted(StreamPrice stream, Optional<BigDecimal> rate, boolean isFirst)
+  private Price targetPrice(StreamPrice stream, Optional<BigDecimal> rate, boolean isFirst)
       throws IOException {
     long gas = messageGas == null ? stream.usualMessageGas() : messageGas;
     BigInteger wei = stream.price().weiPerGas();

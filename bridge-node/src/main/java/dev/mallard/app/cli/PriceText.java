@@ -121,7 +121,7 @@ final class PriceText {
         coverage
             .breakEvenRate()
             .map(breakEven ->
-                rate.map(given -> " if " + worth + Coverage.shown(given))
+                rate.map(given -> " if " + worth + Coverage.formatRate(given))
                         .orElse(" only if " + worth + "at least " + breakEven)
                     + (" of " + destination))
             .orElse(" at any rate");

@@ -53,7 +53,7 @@ public final class ProbeCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
 
-    EvmNode node = new EvmNode(rpc, overrides.over(ChainProfile.NONE));
+    EvmNode node = new EvmNode(rpc, overrides.applyTo(ChainProfile.NONE));
     try {
       return show(node.chainId(), node.probe(true));
     } catch (IOException failed) {

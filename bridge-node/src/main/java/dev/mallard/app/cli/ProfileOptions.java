@@ -28,7 +28,7 @@ final class ProfileOptions extends CommandSupport {
    * Returns {@code base} with the command-line overrides applied. An invalid override is a usage
    * error.
    */
-  ChainProfile over(ChainProfile base) {
+  ChainProfile applyTo(ChainProfile base) {
     Map<ProfileKey, String> values = new HashMap<>(base.settings());
     settings.forEach((name, value) -> values.put(key(name), value));
     if (finality != null) {

@@ -35,7 +35,7 @@ public final class ReconcileCommand extends CommandGroup {
       },
       mixinStandardHelpOptions = true)
   int start(
-      @Mixin LedgerOptions place,
+      @Mixin LedgerOptions ledgerOptions,
       @Option(
               names = "--ours",
               paramLabel = "PREFIX",
@@ -52,7 +52,7 @@ public final class ReconcileCommand extends CommandGroup {
               names = "--overwrite",
               description = "Lets keys that are below --theirs now be replaced or deleted.")
           boolean mayOverwrite,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH)
+      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
           @Nullable Long with)
       throws IOException {
     List<Share> shares =
@@ -64,8 +64,8 @@ public final class ReconcileCommand extends CommandGroup {
             .sorted(Comparator.comparing(Share::here))
             .toList();
     require(!shares.isEmpty(), "give a prefix with --ours, --theirs or --both");
-    return place.use(desk -> {
-      Sharing sharing = LedgerOptions.sharing(desk, with);
+    return ledgerOptions.withClient(client -> {
+      Sharing sharing = LedgerOptions.sharing(client, with);
       Rules rules = Rules.of(Rules.Kind.RECONCILE, shares);
       if (!mayOverwrite) {
         sharing.checkNothingLost(rules);

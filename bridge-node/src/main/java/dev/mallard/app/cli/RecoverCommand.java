@@ -34,8 +34,8 @@ public final class RecoverCommand extends CommandGroup {
    * A subcommand's action on one stream. It returns false to make the command exit with a failure.
    */
   @FunctionalInterface
-  private interface Visit {
-    boolean succeeds(DeployedChain source, DeployedChain destination) throws IOException;
+  private interface StreamAction {
+    boolean run(DeployedChain source, DeployedChain destination) throws IOException;
   }
 
   /** The options that select the streams to process. */
@@ -48,38 +48,38 @@ public final class RecoverCommand extends CommandGroup {
 
     @Mixin private BridgeOptions bridge = new BridgeOptions();
 
-    private int visit(Visit visit) throws IOException {
+    private int forEach(StreamAction action) throws IOException {
       List<DeployedChain> chains = new ArrayList<>();
       try {
         for (ChainFile file : bridge.chains()) {
           chains.add(new DeployedChain(file, ChainClient.connect(file)));
         }
-        return visit(chains, visit);
+        return forEach(chains, action);
       } finally {
         chains.forEach(chain -> chain.chain().close());
       }
     }
 
-    private int visit(List<DeployedChain> chains, Visit visit) throws IOException {
+    private int forEach(List<DeployedChain> chains, StreamAction action) throws IOException {
       Long only = from;
-      boolean isAny = false;
-      boolean isGood = true;
+      boolean hasStream = false;
+      boolean isSuccess = true;
       for (DeployedChain source : chains) {
         for (DeployedChain destination : chains) {
           if ((only == null || source.file().id().value() == only)
               && destination.receivesFrom(source)) {
-            isAny = true;
-            isGood &= visit.succeeds(source, destination);
+            hasStream = true;
+            isSuccess &= action.run(source, destination);
           }
         }
       }
-      if (!isAny) {
+      if (!hasStream) {
         throw new IOException(
             only == null
                 ? "these chains are not connected"
                 : "none of these chains receives from chain " + only);
       }
-      return isGood ? ExitCode.OK : ExitCode.FAILED;
+      return isSuccess ? ExitCode.OK : ExitCode.FAILED;
     }
   }
 
@@ -95,14 +95,14 @@ public final class RecoverCommand extends CommandGroup {
   int status(@Mixin Streams streams, @Mixin JsonOption json) throws IOException {
     List<RecoveryStatus.Report> rows = new ArrayList<>();
     int code =
-        streams.visit((source, destination) -> {
+        streams.forEach((source, destination) -> {
           RecoveryStatus status = new RecoveryStatus(Divergence.read(source, destination));
           if (json.isChosen()) {
             rows.add(status.report());
           } else {
             status.lines().forEach(json::printText);
           }
-          return status.isSound();
+          return status.isHealthy();
         });
     json.print(new Report(code == ExitCode.OK, rows));
     return code;
@@ -117,11 +117,11 @@ public final class RecoverCommand extends CommandGroup {
       mixinStandardHelpOptions = true)
   int report(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
     BridgeKey key = options.open();
-    return streams.visit((source, destination) -> {
-      TransactionPlan work =
+    return streams.forEach((source, destination) -> {
+      TransactionPlan plan =
           FalseCertificates.read(Divergence.read(source, destination))
-              .reporting(Wallet.open(source.chain(), key));
-      return carryOut(work, options, name(source, destination) + ": no signer to slash");
+              .planReport(Wallet.open(source.chain(), key));
+      return execute(plan, options, name(source, destination) + ": no signer to slash");
     });
   }
 
@@ -134,11 +134,11 @@ public final class RecoverCommand extends CommandGroup {
       mixinStandardHelpOptions = true)
   int unwind(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
     BridgeKey key = options.open();
-    return streams.visit((source, destination) -> {
-      TransactionPlan work =
-          Rewind.finishing(
+    return streams.forEach((source, destination) -> {
+      TransactionPlan plan =
+          Rewind.planCompletion(
               Divergence.read(source, destination), Wallet.open(destination.chain(), key));
-      return carryOut(work, options, name(source, destination) + ": nothing to unwind");
+      return execute(plan, options, name(source, destination) + ": nothing to unwind");
     });
   }
 
@@ -146,12 +146,12 @@ public final class RecoverCommand extends CommandGroup {
     return "Chain " + source.file().id() + " to chain " + destination.file().id();
   }
 
-  private boolean carryOut(TransactionPlan work, TransactionOptions options, String ifEmpty)
+  private boolean execute(TransactionPlan plan, TransactionOptions options, String ifEmpty)
       throws IOException {
-    if (work.steps().isEmpty()) {
+    if (plan.steps().isEmpty()) {
       println(ifEmpty);
       return true;
     }
-    return options.carryOut(work) != TransactionOptions.End.REFUSED;
+    return options.execute(plan) != TransactionOptions.Result.REFUSED;
   }
 }

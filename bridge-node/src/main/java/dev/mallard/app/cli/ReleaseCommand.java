@@ -2,7 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.MessageId;
-import dev.mallard.config.Pasted;
+import dev.mallard.config.PastedText;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
@@ -88,7 +88,7 @@ public final class ReleaseCommand extends BaseCommand {
   public Integer call() throws IOException {
     List<ChainFile> files = chains();
     Optional<BridgeKey> key =
-        isListing ? Optional.empty() : Optional.of(options.open(bridge.user()));
+        isListing ? Optional.empty() : Optional.of(options.open(bridge.testUserKeystore()));
     for (ChainFile file : files) {
       try (ChainClient client = ChainEnds.connect(file)) {
         DeployedChain chain = new DeployedChain(file, client);
@@ -122,7 +122,7 @@ public final class ReleaseCommand extends BaseCommand {
 
   /** Parses and validates the arguments, and returns the chains that may hold the payouts. */
   private List<ChainFile> chains() throws IOException {
-    Optional<String> typed = Optional.ofNullable(text).map(Pasted::trim);
+    Optional<String> typed = Optional.ofNullable(text).map(PastedText::trim);
     number = typed.filter(id -> id.matches("[0-9]{1,19}")).map(BigInteger::new);
     transfer = typed.filter(id -> number.isEmpty()).map(id -> messageId(id));
     require(isListing || !json.isChosen(), "--json goes with --list");
@@ -159,10 +159,10 @@ public final class ReleaseCommand extends BaseCommand {
 
   private void release(DelayedPayouts delayed, List<Payout> payouts, Wallet payer)
       throws IOException {
-    Optional<BridgeAddress> instead = Optional.ofNullable(to);
+    Optional<BridgeAddress> alternateRecipient = Optional.ofNullable(to);
     List<Payout> ready = new ArrayList<>();
     for (Payout payout : payouts) {
-      Optional<String> obstacle = delayed.obstacle(payout, payer.address(), instead);
+      Optional<String> obstacle = delayed.obstacle(payout, payer.address(), alternateRecipient);
       if (obstacle.isEmpty() && text == null) {
         obstacle = delayed.obstacle(payout);
       }
@@ -170,11 +170,11 @@ public final class ReleaseCommand extends BaseCommand {
         ready.add(payout);
       } else {
         isRefused |= text != null;
-        json.printText(delayed.refusal(payout, obstacle.get()));
+        json.printText(delayed.describeObstacle(payout, obstacle.get()));
       }
     }
-    TransactionPlan work = delayed.releasing(ready, payer, instead);
-    isRefused |= options.carryOut(work) == TransactionOptions.End.REFUSED;
+    TransactionPlan plan = delayed.planRelease(ready, payer, alternateRecipient);
+    isRefused |= options.execute(plan) == TransactionOptions.Result.REFUSED;
   }
 
   private void list(DeployedChain chain, List<Payout> payouts) throws IOException {
@@ -189,7 +189,7 @@ public final class ReleaseCommand extends BaseCommand {
               + ", from chain "
               + payout.remote()
               + ": "
-              + delayed.amount(payout)
+              + delayed.describeAmount(payout)
               + " to "
               + payout.recipient());
       json.printText("  " + obstacle.map(why -> "waits: " + why).orElse("ready"));

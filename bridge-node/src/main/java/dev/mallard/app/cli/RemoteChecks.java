@@ -23,7 +23,7 @@ import java.util.Set;
 
 /** Compares the local contracts with those of each remote chain whose RPC the node can reach. */
 final class RemoteChecks {
-  private static final String NAME_FILES =
+  private static final String CHAIN_FILES_REMEDY =
       "name both chain files in api.chain-files, each with an rpc that answers";
 
   private final NodeConfig config;
@@ -42,7 +42,7 @@ final class RemoteChecks {
       try {
         compare(remote);
       } catch (IOException unknown) {
-        notCompared(remote, String.valueOf(unknown.getMessage()), NAME_FILES);
+        notCompared(remote, String.valueOf(unknown.getMessage()), CHAIN_FILES_REMEDY);
       }
     }
     return List.copyOf(rows);
@@ -51,22 +51,22 @@ final class RemoteChecks {
   private void compare(NodeConfig.Remote remote) throws IOException {
     Optional<EvmChain> own = EvmChain.of(config.chain());
     boolean isLedger = remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox());
-    String byHand = "confirm its validator set with its operators";
+    String manualRemedy = "confirm its validator set with its operators";
     if (own.isEmpty()) {
-      notCompared(remote, "this chain has no contracts", byHand);
+      notCompared(remote, "this chain has no contracts", manualRemedy);
       return;
     }
     List<ChainFile> files = ChainFiles.read(config);
-    DeployedChain here = local(own.get(), ChainFile.find(files, config.chain().id()));
-    try (ChainClient _ = here.chain()) {
-      add(DeploymentCheck.run(here));
+    DeployedChain localChain = local(own.get(), ChainFile.find(files, config.chain().id()));
+    try (ChainClient _ = localChain.chain()) {
+      add(DeploymentCheck.run(localChain));
       if (isLedger) {
-        notCompared(remote, "that chain has no contracts", byHand);
+        notCompared(remote, "that chain has no contracts", manualRemedy);
         return;
       }
-      DeployedChain there = remote(remote, ChainFile.find(files, remote.id()));
-      try (ChainClient _ = there.chain()) {
-        add(ConnectionComparison.compare(here, there));
+      DeployedChain remoteChain = remote(remote, ChainFile.find(files, remote.id()));
+      try (ChainClient _ = remoteChain.chain()) {
+        add(ConnectionComparison.compare(localChain, remoteChain));
       }
     }
   }
@@ -99,7 +99,7 @@ final class RemoteChecks {
     remote.registry().ifPresent(registry -> rpcs.addAll(registry.rpcUrls()));
     file.ifPresent(known -> rpcs.add(known.rpc()));
     if (file.isPresent()) {
-      return open(rpcs, file.get().profile(), (rpc, chain) -> file.get().at(rpc));
+      return open(rpcs, file.get().profile(), (rpc, chain) -> file.get().withRpc(rpc));
     }
     BridgeAddress registry =
         remote
@@ -132,25 +132,25 @@ final class RemoteChecks {
 
   /** Builds a deployment's chain file for an RPC endpoint that has been connected to. */
   @FunctionalInterface
-  private interface Description {
-    ChainFile at(URI rpc, ChainClient chain) throws IOException;
+  private interface ChainFileFactory {
+    ChainFile create(URI rpc, ChainClient chain) throws IOException;
   }
 
   /** Connects through the first RPC endpoint that responds. The caller must close the client. */
-  private static DeployedChain open(List<URI> rpcs, ChainProfile profile, Description description)
+  private static DeployedChain open(List<URI> rpcs, ChainProfile profile, ChainFileFactory factory)
       throws IOException {
     IOException last = new IOException("no RPC node is configured");
     for (URI rpc : rpcs) {
       try {
         ChainClient chain = ChainClient.connect(rpc, profile);
         try {
-          return new DeployedChain(description.at(rpc, chain), chain);
+          return new DeployedChain(factory.create(rpc, chain), chain);
         } catch (IOException unreadable) {
           chain.close();
           throw unreadable;
         }
-      } catch (IOException away) {
-        last = away;
+      } catch (IOException unreachable) {
+        last = unreachable;
       }
     }
     throw last;
@@ -168,11 +168,11 @@ final class RemoteChecks {
     }
   }
 
-  private void notCompared(NodeConfig.Remote remote, String why, String remedy) {
+  private void notCompared(NodeConfig.Remote remote, String reason, String remedy) {
     rows.add(
         CheckRow.warning(
             "connection to chain " + remote.id(),
-            "could not compare the two sides: " + why,
+            "could not compare the two sides: " + reason,
             remedy));
   }
 }

@@ -18,6 +18,6 @@ public final class ResumeCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    return switches.turn(/* pauses= */ false);
+    return switches.apply(/* pauses= */ false);
   }
 }

@@ -1,9 +1,9 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.MessageRetry;
 import java.io.IOException;
 import java.util.List;
@@ -36,14 +36,14 @@ public final class RetryCommand extends BaseCommand {
   public Integer call() throws IOException {
     MessageId id = messageId(text);
     List<ChainFile> files = bridge.of(id);
-    try (ChainEnds chains = new ChainEnds(options.open(bridge.user()))) {
-      List<ChainEnd> ends = chains.open(files);
+    try (ChainEnds chains = new ChainEnds(options.open(bridge.testUserKeystore()))) {
+      List<WritableChain> ends = chains.open(files);
       Optional<TransactionPlan> retry = MessageRetry.plan(id, ends.getFirst(), ends.getLast());
       if (retry.isEmpty()) {
         println("Message " + id + " was executed: there is nothing to retry.");
         return ExitCode.OK;
       }
-      return options.carryOut(retry.get()).exitCode();
+      return options.execute(retry.get()).exitCode();
     }
   }
 }

@@ -30,97 +30,98 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
   }
 
   private void check(EvmNode node, List<CheckRow> rows) {
-    String part = "rpc " + node.name();
+    String component = "rpc " + node.name();
     try {
-      rows.add(chainId(part, node.chainId()));
+      rows.add(chainId(component, node.chainId()));
       ProbeReport report = node.probe(false);
-      rows.add(head(part, node.block("latest"), report));
-      rows.addAll(profile(part, report));
+      rows.add(head(component, node.block("latest"), report));
+      rows.addAll(profile(component, report));
       if (report.problems().isEmpty()) {
-        rows.add(finalized(part, node.block("finalized")));
+        rows.add(finalized(component, node.block("finalized")));
       }
-      rows.add(outbox(part, node));
-      rows.add(code(part, "inbox", contracts.inbox(), node));
-      rows.add(code(part, "registry", contracts.registry(), node));
+      rows.add(outbox(component, node));
+      rows.add(code(component, "inbox", contracts.inbox(), node));
+      rows.add(code(component, "registry", contracts.registry(), node));
       if (contracts.bridge().isPresent()) {
-        rows.add(code(part, "bridge", contracts.bridge().get(), node));
+        rows.add(code(component, "bridge", contracts.bridge().get(), node));
       }
     } catch (IOException unusable) {
       rows.add(
           CheckRow.fail(
-              part,
+              component,
               "does not answer as a chain node should: " + unusable.getMessage(),
               "check that the chain's node runs and serves its RPC to this machine, or correct chain.rpc-urls"));
     }
   }
 
-  private CheckRow chainId(String part, long found) {
+  private CheckRow chainId(String component, long found) {
     return found == chain.id().value()
-        ? CheckRow.ok(part, "reachable, chain " + found)
+        ? CheckRow.ok(component, "reachable, chain " + found)
         : CheckRow.fail(
-            part,
+            component,
             "serves chain " + found + ", not " + chain.id(),
             "correct chain.rpc-urls or chain.id");
   }
 
-  private static List<CheckRow> profile(String part, ProbeReport report) {
+  private static List<CheckRow> profile(String component, ProbeReport report) {
     List<CheckRow> rows = new ArrayList<>();
     Preflight.problems(report)
-        .forEach(problem -> rows.add(CheckRow.fail(part, "fails the probe", problem)));
+        .forEach(problem -> rows.add(CheckRow.fail(component, "fails the probe", problem)));
     if (rows.isEmpty()) {
-      rows.add(CheckRow.ok(part, "passes the probe"));
+      rows.add(CheckRow.ok(component, "passes the probe"));
     }
-    report.warnings().forEach(warning -> rows.add(CheckRow.ok(part, "warning: " + warning)));
+    report.warnings().forEach(warning -> rows.add(CheckRow.ok(component, "warning: " + warning)));
     return rows;
   }
 
-  private CheckRow head(String part, Optional<BlockHead> head, ProbeReport report) {
+  private CheckRow head(String component, Optional<BlockHead> head, ProbeReport report) {
     if (head.isEmpty()) {
-      return CheckRow.fail(part, "has no block", "wait until the chain's node has synchronised");
+      return CheckRow.fail(
+          component, "has no block", "wait until the chain's node has synchronised");
     }
     long age = Math.max(0, Instant.now().getEpochSecond() - head.get().timestampSeconds());
     String detail =
         String.format(Locale.ROOT, "newest block %d is %d s old", head.get().ref().number(), age);
     if (!report.profile().hasEmptyBlocks().orElse(true)) {
-      return CheckRow.ok(part, detail + "; the chain builds no empty blocks");
+      return CheckRow.ok(component, detail + "; the chain builds no empty blocks");
     }
     return age <= chain.headAgeSecondsMax()
-        ? CheckRow.ok(part, detail)
+        ? CheckRow.ok(component, detail)
         : CheckRow.fail(
-            part,
+            component,
             detail + ", more than chain.head-age-seconds-max = " + chain.headAgeSecondsMax(),
             "look whether the chain's node is synchronised and this machine's clock is right; if the chain builds blocks only for transactions, set chain.empty-blocks = false");
   }
 
-  private static CheckRow finalized(String part, Optional<BlockHead> finalized) {
+  private static CheckRow finalized(String component, Optional<BlockHead> finalized) {
     return finalized
-        .map(block -> CheckRow.ok(part, "finalized block " + block.ref().number()))
+        .map(block -> CheckRow.ok(component, "finalized block " + block.ref().number()))
         .orElse(
             CheckRow.fail(
-                part,
+                component,
                 "knows no finalized block",
                 "use a node that serves the block tag \"finalized\", or wait for its first one"));
   }
 
-  private CheckRow outbox(String part, EvmNode node) throws IOException {
+  private CheckRow outbox(String component, EvmNode node) throws IOException {
     BridgeAddress outbox = contracts.outbox();
     if (!node.hasCode(outbox)) {
-      return code(part, "outbox", outbox, node);
+      return code(component, "outbox", outbox, node);
     }
     ContractsVersion version = node.contractsVersion(outbox);
     String detail = "contract outbox at " + outbox.toHex() + ", contracts version " + version;
     return version
         .problem()
-        .map(remedy -> CheckRow.fail(part, detail, remedy))
-        .orElse(CheckRow.ok(part, detail));
+        .map(remedy -> CheckRow.fail(component, detail, remedy))
+        .orElse(CheckRow.ok(component, detail));
   }
 
-  private static CheckRow code(String part, String name, BridgeAddress address, EvmNode node)
+  private static CheckRow code(String component, String name, BridgeAddress address, EvmNode node)
       throws IOException {
     return node.hasCode(address)
-        ? CheckRow.ok(part, "contract " + name + " at " + address.toHex())
+        ? CheckRow.ok(component, "contract " + name + " at " + address.toHex())
         : CheckRow.fail(
-            part,
+            component,
             "no contract at " + address.toHex(),
             "correct chain." + name + ", or deploy it on this chain");
   }

@@ -47,21 +47,21 @@ public final class StatusCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
 
-    List<ChainFile> chains = bridge.found();
+    List<ChainFile> chains = bridge.findChains();
     try (HttpClient http = NodeApi.newHttpClient()) {
-      Map<String, NodeApi> asked = nodes.nodes(bridge.folder(), http);
-      if (chains.size() < 2 && asked.isEmpty()) {
+      Map<String, NodeApi> apis = nodes.nodes(bridge.folder(), http);
+      if (chains.size() < 2 && apis.isEmpty()) {
         throw new IOException(
             "there is neither a node.toml here nor the files of several chains: name them with --config"
                 + " or --chain, or start a local network with `mallard testnet up`");
       }
       List<Traffic> streams = chains.size() > 1 ? showTraffic(chains) : List.of();
       json.printText("");
-      if (asked.size() == 1 && !json.isChosen()) {
-        return showWhole(asked.values().iterator().next());
+      if (apis.size() == 1 && !json.isChosen()) {
+        return showFullStatus(apis.values().iterator().next());
       }
       List<Node> rows = new ArrayList<>();
-      asked.forEach((name, node) -> rows.add(show(name, node)));
+      apis.forEach((name, node) -> rows.add(show(name, node)));
       boolean isReady = rows.stream().allMatch(Node::ready);
       json.print(new Report(isReady, streams, rows));
       return isReady ? ExitCode.OK : ExitCode.FAILED;
@@ -106,14 +106,14 @@ public final class StatusCommand extends BaseCommand {
   }
 
   /** Prints a single node's own status text, and returns the exit code. */
-  private int showWhole(NodeApi node) {
+  private int showFullStatus(NodeApi node) {
     String absent = "no node answers at " + node.url() + ": start it with `mallard run`";
     println(node.statusText().orElse(absent));
     return node.isReady() ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private Node show(String name, NodeApi node) {
-    Optional<String> problem = Optional.of(node.unready()).filter(why -> !why.isEmpty());
+    Optional<String> problem = Optional.of(node.notReadyReason()).filter(why -> !why.isEmpty());
     json.printText(name + "  " + problem.map(why -> "NOT READY  " + why).orElse("ready"));
     // A node that is not ready may not respond, and a second request would double the wait.
     Optional<JsonNode> status =

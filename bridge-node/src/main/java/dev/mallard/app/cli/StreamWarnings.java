@@ -105,8 +105,8 @@ final class StreamWarnings {
       unchecked(stream, subject, "the RPCs took over " + timeout.toSeconds() + " s");
     } catch (ExecutionException failed) {
       Throwable cause = failed.getCause();
-      String why = String.valueOf(cause instanceof IOException ? cause.getMessage() : cause);
-      unchecked(stream, subject, Printable.of(why));
+      String reason = String.valueOf(cause instanceof IOException ? cause.getMessage() : cause);
+      unchecked(stream, subject, Printable.of(reason));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
@@ -137,11 +137,11 @@ final class StreamWarnings {
         : "Tokens and refunds may never come back. ";
   }
 
-  private void unchecked(StreamId stream, String subject, String why) {
+  private void unchecked(StreamId stream, String subject, String reason) {
     warnings.add(
         new Warning(
             UNCHECKED,
-            sentence("stream " + stream + " was not checked for " + subject + ": " + why),
+            sentence("stream " + stream + " was not checked for " + subject + ": " + reason),
             "Run `mallard audit` before you send a large amount.",
             false));
   }

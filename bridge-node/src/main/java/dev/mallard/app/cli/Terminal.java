@@ -9,18 +9,18 @@ public interface Terminal {
    * Prints a prompt and returns the line that the user types; empty if there is no terminal or its
    * input has ended.
    */
-  Optional<String> ask(String question);
+  Optional<String> ask(String prompt);
 
   /** Like {@link #ask}, but does not echo the input. */
-  Optional<String> askSecret(String question);
+  Optional<String> askSecret(String prompt);
 
   /** Returns the terminal of this process. */
   static Terminal ofProcess() {
     Optional<Console> console = Optional.ofNullable(System.console()).filter(Console::isTerminal);
     return new Terminal() {
       @Override
-      public Optional<String> ask(String question) {
-        return console.map(there -> there.readLine("%s", question));
+      public Optional<String> ask(String prompt) {
+        return console.map(tty -> tty.readLine("%s", prompt));
       }
 
       @Override

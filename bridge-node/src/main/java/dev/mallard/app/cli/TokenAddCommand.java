@@ -3,9 +3,9 @@ package dev.mallard.app.cli;
 import dev.mallard.evm.admin.LimitChoice;
 import dev.mallard.evm.admin.LimitSetup;
 import dev.mallard.evm.admin.TokenSetup;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "Name, symbol and decimals are read from the token, and are permanent.",
       "Proposes a rate limit for each direction that never had one."
     },
-    footer = {"", TokenCommand.WHO})
+    footer = {"", TokenCommand.SIGNERS_HELP})
 final class TokenAddCommand extends BaseCommand {
   private static final String IF_MISSING =
       "For a token that reports none; otherwise it must be the token's own.";
@@ -85,33 +85,34 @@ final class TokenAddCommand extends BaseCommand {
     List<ChainFile> named = to.stream().map(id -> choice.chain("--to", id, files)).toList();
     List<ChainFile> origins = from == null ? files : List.of(choice.chain("--from", from, files));
     try (ChainEnds chains = new ChainEnds(changes.key())) {
-      List<ChainEnd> ends =
+      List<WritableChain> ends =
           chains.open(
               files.stream()
                   .filter(file -> named.isEmpty() || named.contains(file) || origins.contains(file))
                   .toList());
-      ChainEnd origin =
+      WritableChain origin =
           origin(ends.stream().filter(end -> origins.contains(end.file())).toList(), address);
       require(
           !named.contains(origin.file()),
           "--to " + origin.file().id() + " is the token's origin chain: name another one");
-      List<ChainEnd> destinations = destinations(origin, ends, named);
-      TokenSetup.Addition addition = TokenSetup.adding(origin, address, destinations, given);
+      List<WritableChain> destinations = destinations(origin, ends, named);
+      TokenSetup.Addition addition = TokenSetup.planAddition(origin, address, destinations, given);
       LimitChoice limit = limitOptions.choose(List.of(addition.asset())).values().iterator().next();
       LimitSetup limits = new LimitSetup();
-      for (ChainEnd destination : destinations) {
+      for (WritableChain destination : destinations) {
         limits.add(addition.asset(), destination, limit);
       }
-      return changes.carryOut(addition.changes(), limits, "The token is registered.");
+      return changes.execute(addition.changes(), limits, "The token is registered.");
     }
   }
 
-  private ChainEnd origin(List<ChainEnd> candidates, BridgeAddress address) throws IOException {
+  private WritableChain origin(List<WritableChain> candidates, BridgeAddress address)
+      throws IOException {
     if (candidates.size() == 1) {
       return candidates.getFirst();
     }
-    List<ChainEnd> found = new ArrayList<>();
-    for (ChainEnd end : candidates) {
+    List<WritableChain> found = new ArrayList<>();
+    for (WritableChain end : candidates) {
       if (end.chain().hasCode(address.toHex())) {
         found.add(end);
       }
@@ -127,10 +128,10 @@ final class TokenAddCommand extends BaseCommand {
     return found.getFirst();
   }
 
-  private static List<ChainEnd> destinations(
-      ChainEnd origin, List<ChainEnd> ends, List<ChainFile> named) throws IOException {
-    List<ChainEnd> destinations = new ArrayList<>();
-    for (ChainEnd end : ends) {
+  private static List<WritableChain> destinations(
+      WritableChain origin, List<WritableChain> ends, List<ChainFile> named) throws IOException {
+    List<WritableChain> destinations = new ArrayList<>();
+    for (WritableChain end : ends) {
       if (named.isEmpty() ? TokenSetup.isConnected(origin, end) : named.contains(end.file())) {
         destinations.add(end);
       }

@@ -54,8 +54,8 @@ final class TokenChanges {
    * @param done the message to print once all changes are done
    * @return the exit code
    */
-  int carryOut(List<AdminChange> changes, String done) throws IOException {
-    return carryOut(changes, new LimitSetup(), done);
+  int execute(List<AdminChange> changes, String done) throws IOException {
+    return execute(changes, new LimitSetup(), done);
   }
 
   /**
@@ -63,18 +63,18 @@ final class TokenChanges {
    * limits, and returns the exit code. A limit that another party has yet to set is reported, but
    * does not fail the command once the token is registered.
    */
-  int carryOut(List<AdminChange> required, LimitSetup limits, String done) throws IOException {
-    PrintWriter out = options.dialog();
+  int execute(List<AdminChange> required, LimitSetup limits, String done) throws IOException {
+    PrintWriter out = options.progressWriter();
     limits.notes().forEach(out::println);
     List<AdminChange> changes = new ArrayList<>(required);
     changes.addAll(limits.changes());
-    List<TransactionPlan> works = new ArrayList<>();
-    boolean takesPart = false;
+    List<TransactionPlan> plans = new ArrayList<>();
+    boolean canParticipate = false;
     for (AdminChange change : changes) {
-      works.add(change.work());
-      takesPart |= !works.getLast().steps().isEmpty() || change.hasRole();
+      plans.add(change.plan());
+      canParticipate |= !plans.getLast().steps().isEmpty() || change.hasRole();
     }
-    TransactionOptions.End end = options.carryOut(works);
+    TransactionOptions.Result result = options.execute(plans);
     List<Step> steps = new ArrayList<>();
     boolean isComplete = true;
     boolean hasRequired = true;
@@ -84,18 +84,19 @@ final class TokenChanges {
       steps.add(
           new Step(
               change.chain().id(),
-              change.what(),
+              change.description(),
               change.chain().bridge(),
               change.data(),
               status.state(),
               status.proposal(),
               status.next()));
-      boolean isOnlyPlanned = !end.isDone() && !works.get(i).steps().isEmpty();
+      boolean isOnlyPlanned = !result.isDone() && !plans.get(i).steps().isEmpty();
       if (status.state() != AdminChange.State.DONE) {
         isComplete = false;
         hasRequired &= i >= required.size();
         if (!isOnlyPlanned) {
-          out.println("Still to do on " + ChainText.label(change.chain()) + ": " + change.what());
+          out.println(
+              "Still to do on " + ChainText.label(change.chain()) + ": " + change.description());
           out.println("  Next: " + status.next() + ".");
         }
       }
@@ -104,11 +105,11 @@ final class TokenChanges {
       out.println(done);
     } else if (hasRequired) {
       out.println(done + " Its rate limits are not all set yet.");
-    } else if (!takesPart) {
+    } else if (!canParticipate) {
       out.println("This account is neither an administrator nor a validator on a council there.");
     }
     output.print(new Report(hasRequired, isComplete, steps, limits.notes()));
-    return end != TransactionOptions.End.REFUSED && (hasRequired || takesPart)
+    return result != TransactionOptions.Result.REFUSED && (hasRequired || canParticipate)
         ? ExitCode.OK
         : ExitCode.FAILED;
   }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Resolves the tokens and chains named on the command line. An invalid name is a usage error. */
-record TokenChoice(CommandSupport typed) {
+record TokenChoice(CommandSupport command) {
   static final String NATIVE = "native";
 
   /**
@@ -28,16 +28,16 @@ record TokenChoice(CommandSupport typed) {
       return Optional.of(BridgeAddress.ZERO);
     }
     return ADDRESS.matcher(text).find()
-        ? Optional.of(typed.address(option, text))
+        ? Optional.of(command.address(option, text))
         : Optional.empty();
   }
 
   /** Returns the only token in {@code found}. No match, or more than one, is a usage error. */
   TokenCatalog.Entry only(String option, String text, List<TokenCatalog.Entry> found) {
     String subject = option + " '" + text + "' ";
-    typed.require(
+    command.require(
         !found.isEmpty(), subject + "is no token of this bridge: see `mallard token list`");
-    typed.require(
+    command.require(
         found.size() == 1,
         subject
             + "may be "
@@ -54,7 +54,7 @@ record TokenChoice(CommandSupport typed) {
         .filter(chain -> chain.id().value() == id)
         .findFirst()
         .orElseThrow(() ->
-            typed.usageError(
+            command.usageError(
                 (option + " " + id + " is none of the chains here: ")
                     + chains.stream().map(ChainFile::id).toList()));
   }

@@ -12,7 +12,7 @@ public final class TokenCommand extends CommandGroup {
   /**
    * The help footer of the subcommands that make changes; it explains which accounts must run them.
    */
-  static final String WHO =
+  static final String SIGNERS_HELP =
       "Before the hand-over, run it with each chain's administrator key. Afterwards each validator"
           + " runs it with its bridge key: the first proposes, the others approve, and after the"
           + " council's delay any account repeats it. Exits with 1 if the account can take no part.";

@@ -3,10 +3,10 @@ package dev.mallard.app.cli;
 import dev.mallard.config.Amounts;
 import dev.mallard.evm.admin.LimitChoice;
 import dev.mallard.evm.admin.TokenSetup;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.transfer.TokenCatalog;
 import dev.mallard.evm.transfer.TokenCatalog.Entry;
 import dev.mallard.stake.BridgeAddress;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "Set or remove a token's rate limit in one direction.",
       "The destination delays what exceeds it, by a week at most."
     },
-    footer = {"", TokenCommand.WHO})
+    footer = {"", TokenCommand.SIGNERS_HELP})
 final class TokenLimitCommand extends BaseCommand {
   @Parameters(
       paramLabel = "TOKEN",
@@ -94,9 +94,9 @@ final class TokenLimitCommand extends BaseCommand {
               + ", one smallest unit a second");
     }
     try (ChainEnds chains = new ChainEnds(changes.key())) {
-      ChainEnd end = chains.open(direction.destination());
-      return changes.carryOut(
-          List.of(TokenSetup.limiting(entry, direction.source(), end, atOnce, perSecond)),
+      WritableChain end = chains.open(direction.destination());
+      return changes.execute(
+          List.of(TokenSetup.setLimit(entry, direction.source(), end, atOnce, perSecond)),
           isRemoved ? "There is no limit." : "The limit is set.");
     }
   }
@@ -160,8 +160,8 @@ final class TokenLimitCommand extends BaseCommand {
       require(
           units.bitLength() <= LimitChoice.BITS_MAX, subject + " is more than a limit can hold");
       return units;
-    } catch (IllegalArgumentException wrong) {
-      throw usageError(subject + ": " + wrong.getMessage());
+    } catch (IllegalArgumentException invalid) {
+      throw usageError(subject + ": " + invalid.getMessage());
     }
   }
 }

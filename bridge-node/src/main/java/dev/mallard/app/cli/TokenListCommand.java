@@ -71,16 +71,16 @@ final class TokenListCommand extends BaseCommand {
     TokenMetadata token = entry.metadata();
     json.printText(
         (token.symbol().isEmpty() ? "unnamed" : token.symbol()) + ": " + token.describe());
-    json.printText("  origin   " + place(entry.origin(), entry.address()));
+    json.printText("  origin   " + location(entry.origin(), entry.address()));
     for (Wrapped wrapped : entry.wrapped()) {
-      json.printText("  wrapped  " + place(wrapped.chain(), wrapped.address()));
+      json.printText("  wrapped  " + location(wrapped.chain(), wrapped.address()));
       json.printText(limit(entry.origin(), wrapped.chain(), wrapped.limit(), token));
       json.printText(limit(wrapped.chain(), entry.origin(), wrapped.returnLimit(), token));
     }
     entry.warnings().forEach(warning -> json.printText("  Warning: " + warning + "."));
   }
 
-  private static String place(ChainFile chain, BridgeAddress address) {
+  private static String location(ChainFile chain, BridgeAddress address) {
     return (address.equals(BridgeAddress.ZERO) ? TokenChoice.NATIVE : address.toHex())
         + " on "
         + ChainText.label(chain);

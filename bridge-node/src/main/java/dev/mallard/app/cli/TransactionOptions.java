@@ -35,7 +35,7 @@ final class TransactionOptions extends CommandSupport {
         "The paying account's keystore, from `mallard key`, geth or a wallet. Its password is in FILE",
         "with the ending .password, or in --password-file, or is asked for."
       })
-  private @Nullable Path chosen;
+  private @Nullable Path keystore;
 
   @Option(names = "--password-file", paramLabel = "FILE", description = "One line: the password.")
   private @Nullable Path passwordFile;
@@ -52,7 +52,7 @@ final class TransactionOptions extends CommandSupport {
   static final List<String> NAMES = List.of("--key", "--password-file", "--yes", "--dry-run");
 
   /** The result of executing a transaction plan. */
-  enum End {
+  enum Result {
     DONE,
     ONLY_SHOWN,
     REFUSED;
@@ -75,11 +75,14 @@ final class TransactionOptions extends CommandSupport {
     return open(Optional.empty());
   }
 
-  /** Opens the keystore given with {@code --key}, or else the default keystore {@code usual}. */
-  BridgeKey open(Optional<Path> usual) throws IOException {
+  /**
+   * Opens the keystore given with {@code --key}, or else the default keystore {@code
+   * defaultKeystore}.
+   */
+  BridgeKey open(Optional<Path> defaultKeystore) throws IOException {
     Path key =
-        Optional.ofNullable(chosen)
-            .or(() -> usual)
+        Optional.ofNullable(keystore)
+            .or(() -> defaultKeystore)
             .orElseThrow(
                 () -> new IOException("give the keystore of the paying account with --key"));
     return open(terminal, key, passwordFile);
@@ -98,9 +101,10 @@ final class TransactionOptions extends CommandSupport {
               + key
               + " does not exist; `mallard key new` and `mallard key import` make one");
     }
-    Path beside = beside(key);
-    if (file != null || Files.exists(beside)) {
-      return BridgeKeystore.load(key, file == null ? beside : file, SignatureSchemes.fastest());
+    Path defaultFile = defaultPasswordFile(key);
+    if (file != null || Files.exists(defaultFile)) {
+      return BridgeKeystore.load(
+          key, file == null ? defaultFile : file, SignatureSchemes.fastest());
     }
     String password =
         terminal
@@ -110,13 +114,13 @@ final class TransactionOptions extends CommandSupport {
                     "no password for "
                         + key
                         + ": write it into "
-                        + beside
+                        + defaultFile
                         + ", readable for you alone"));
     return BridgeKeystore.open(key, password, SignatureSchemes.fastest());
   }
 
   /** Returns a keystore's default password file: its path with the extension {@code .password}. */
-  static Path beside(Path key) {
+  static Path defaultPasswordFile(Path key) {
     String name = String.valueOf(key.getFileName());
     int dot = name.lastIndexOf('.');
     return key.resolveSibling((dot < 0 ? name : name.substring(0, dot)) + ".password");
@@ -126,41 +130,41 @@ final class TransactionOptions extends CommandSupport {
    * Returns the writer for the plan and its progress: standard error if {@code --json} occupies
    * standard output, and otherwise standard output.
    */
-  PrintWriter dialog() {
+  PrintWriter progressWriter() {
     return command().getParseResult().matchedOptionValue("--json", false) ? err() : out();
   }
 
-  End carryOut(TransactionPlan work) throws IOException {
-    return carryOut(List.of(work));
+  Result execute(TransactionPlan plan) throws IOException {
+    return execute(List.of(plan));
   }
 
   /** Shows the steps that remain in the plans, asks for confirmation, and executes them. */
-  End carryOut(List<TransactionPlan> works) throws IOException {
-    PrintWriter out = dialog();
+  Result execute(List<TransactionPlan> plans) throws IOException {
+    PrintWriter out = progressWriter();
     List<TransactionPlan> open = new ArrayList<>();
-    for (TransactionPlan work : works) {
-      TransactionPlan left = work.open();
-      if (!left.steps().isEmpty()) {
-        open.add(left);
-        show(left, out);
+    for (TransactionPlan plan : plans) {
+      TransactionPlan remaining = plan.remaining();
+      if (!remaining.steps().isEmpty()) {
+        open.add(remaining);
+        show(remaining, out);
       }
     }
     if (open.isEmpty()) {
-      return End.DONE;
+      return Result.DONE;
     }
     if (dryRun) {
-      return End.ONLY_SHOWN;
+      return Result.ONLY_SHOWN;
     }
     // A default key holds none of the user's own funds, so only a key given with --key needs
     // confirmation.
-    if (!yes && chosen != null && !isAgreed()) {
-      return End.REFUSED;
+    if (!yes && keystore != null && !isConfirmed()) {
+      return Result.REFUSED;
     }
     for (TransactionPlan work : open) {
       work.chain().reportTo(progress(out));
-      work.carryOut(step -> progress(out).accept("done: " + step.what()));
+      work.execute(step -> progress(out).accept("done: " + step.description()));
     }
-    return End.DONE;
+    return Result.DONE;
   }
 
   /** Returns a consumer that prints each progress line immediately, indented. */
@@ -168,7 +172,7 @@ final class TransactionOptions extends CommandSupport {
     return line -> out.println("  " + line);
   }
 
-  private boolean isAgreed() throws IOException {
+  private boolean isConfirmed() throws IOException {
     return terminal
         .ask("Go on? [y/N] ")
         .orElseThrow(() -> new IOException("there is no terminal to confirm on: add --yes"))
@@ -177,13 +181,13 @@ final class TransactionOptions extends CommandSupport {
         .startsWith("y");
   }
 
-  private static void show(TransactionPlan work, PrintWriter out) throws IOException {
-    Wallet payer = work.payer();
-    BigInteger balance = work.chain().balance(payer.address());
-    BigInteger cost = work.cost();
-    out.println("On chain " + work.chain().chainId() + ", account " + payer.address() + " will");
-    for (Step step : work.steps()) {
-      out.println("  - " + step.what());
+  private static void show(TransactionPlan plan, PrintWriter out) throws IOException {
+    Wallet payer = plan.payer();
+    BigInteger balance = plan.chain().balance(payer.address());
+    BigInteger cost = plan.cost();
+    out.println("On chain " + plan.chain().chainId() + ", account " + payer.address() + " will");
+    for (Step step : plan.steps()) {
+      out.println("  - " + step.description());
     }
     out.println(
         "  for about "
@@ -196,7 +200,7 @@ final class TransactionOptions extends CommandSupport {
           "account "
               + payer.address()
               + " on chain "
-              + work.chain().chainId()
+              + plan.chain().chainId()
               + " has "
               + Amounts.rounded(balance)
               + " native tokens and needs about "

@@ -2,12 +2,12 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.evm.transfer.TokenCatalog;
 import dev.mallard.evm.transfer.Transfer;
@@ -40,12 +40,12 @@ import picocli.CommandLine.Option;
       "For a Safe or another smart account, --sender prints the calls, and --follow finds the transfer."
     })
 public final class TransferCommand extends BaseCommand {
-  private static final String COIN = TokenChoice.NATIVE;
-  private static final List<String> OF_A_KEY = List.of("--key", "--password-file");
-  private static final List<String> OF_A_NEW_TRANSFER =
+  private static final String NATIVE = TokenChoice.NATIVE;
+  private static final List<String> KEY_OPTIONS = List.of("--key", "--password-file");
+  private static final List<String> NEW_TRANSFER_OPTIONS =
       List.of("--amount", "--token", "--recipient", "--deadline", "--data", "--gas", "--to");
 
-  private static final long MILLIS = 1000;
+  private static final long MILLIS_PER_SECOND = 1000;
   private static final long CALL_GAS = 150_000;
 
   private final TokenChoice choice = new TokenChoice(this);
@@ -58,9 +58,9 @@ public final class TransferCommand extends BaseCommand {
 
   @Option(
       names = "--token",
-      paramLabel = COIN + "|ADDRESS|SYMBOL",
+      paramLabel = NATIVE + "|ADDRESS|SYMBOL",
       description = "The chain's native token, or an ERC-20 token (default: ${DEFAULT-VALUE}).")
-  private String token = COIN;
+  private String token = NATIVE;
 
   @Option(
       names = "--recipient",
@@ -136,57 +136,58 @@ public final class TransferCommand extends BaseCommand {
   public Integer call() throws IOException {
     require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
 
-    TransferReport report = new TransferReport(options.dialog());
-    boolean isWell;
+    TransferReport report = new TransferReport(options.progressWriter());
+    boolean isSuccess;
     if (followed != null) {
-      isWell = follow(followed.strip(), report);
+      isSuccess = follow(followed.strip(), report);
     } else if (sender != null) {
-      isWell = printCalls(sender, report);
+      isSuccess = printCalls(sender, report);
     } else {
-      isWell = send(report);
+      isSuccess = send(report);
     }
     output.print(report.json());
-    return isWell ? ExitCode.OK : ExitCode.FAILED;
+    return isSuccess ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private boolean send(TransferReport report) throws IOException {
-    List<ChainFile> chains = ordered(bridge.chains());
-    BridgeKey key = options.open(bridge.user());
+    List<ChainFile> chains = sourceAndDestination(bridge.chains());
+    BridgeKey key = options.open(bridge.testUserKeystore());
     try (ChainClient source = ChainClient.connect(chains.getFirst())) {
-      ChainEnd here = new ChainEnd(chains.getFirst(), source, Wallet.open(source, key));
+      WritableChain sourceChain =
+          new WritableChain(chains.getFirst(), source, Wallet.open(source, key));
       TransferRequest request = request(chains, source, key.address());
       List<Call> calls = plan(chains, source, request, key.address(), report);
       if (calls.isEmpty()) {
         return false;
       }
-      Transfer transfer = new Transfer(here, chains.getLast(), request);
-      TransactionOptions.End end = options.carryOut(transfer.work(calls));
-      return end.isDone()
+      Transfer transfer = new Transfer(sourceChain, chains.getLast(), request);
+      TransactionOptions.Result result = options.execute(transfer.plan(calls));
+      return result.isDone()
           ? track(chains.getFirst(), List.of(transfer.sent()), chains, report)
-          : end == TransactionOptions.End.ONLY_SHOWN;
+          : result == TransactionOptions.Result.ONLY_SHOWN;
     }
   }
 
   private boolean printCalls(BridgeAddress account, TransferReport report) throws IOException {
-    refuse(OF_A_KEY, "--sender");
+    refuse(KEY_OPTIONS, "--sender");
     require(!wait, "--sender sends nothing: wait afterwards, with --follow HASH --wait");
     require(
         recipient != null,
         "--sender needs --recipient: a smart account's address may belong to nobody on the other"
             + " chain");
-    List<ChainFile> chains = ordered(bridge.chains());
+    List<ChainFile> chains = sourceAndDestination(bridge.chains());
     try (ChainClient source = ChainClient.connect(chains.getFirst())) {
       List<Call> calls = plan(chains, source, request(chains, source, account), account, report);
       if (!calls.isEmpty()) {
-        report.print(account.toHex(), chains.getFirst(), calls);
+        report.printCalls(account.toHex(), chains.getFirst(), calls);
       }
       return !calls.isEmpty();
     }
   }
 
   private boolean follow(String hash, TransferReport report) throws IOException {
-    refuse(OF_A_KEY, "--follow");
-    refuse(OF_A_NEW_TRANSFER, "--follow");
+    refuse(KEY_OPTIONS, "--follow");
+    refuse(NEW_TRANSFER_OPTIONS, "--follow");
     refuse(NodeUrlOptions.NAMES, "--follow");
     require(
         hash.matches("(?i)0x[0-9a-f]{64}"),
@@ -214,9 +215,9 @@ public final class TransferCommand extends BaseCommand {
             + " user operation");
   }
 
-  private void refuse(List<String> names, String beside) {
+  private void refuse(List<String> names, String mode) {
     for (String name : names) {
-      require(!isGiven(name), name + " has no meaning with " + beside + ", which sends nothing");
+      require(!isGiven(name), name + " has no meaning with " + mode + ", which sends nothing");
     }
   }
 
@@ -228,7 +229,7 @@ public final class TransferCommand extends BaseCommand {
       ChainFile source, List<TransferSent> all, List<ChainFile> chains, TransferReport report)
       throws IOException {
     ArrivalWait waiting = new ArrivalWait(timeoutSeconds, report.out());
-    boolean isWell = true;
+    boolean isSuccess = true;
     for (TransferSent sent : all) {
       report.sent(source, sent);
       ArrivalWait.Result result = ArrivalWait.Result.IN_FLIGHT;
@@ -239,11 +240,11 @@ public final class TransferCommand extends BaseCommand {
                 .orElseThrow(
                     () -> new IOException("give the file of chain " + other + " with --chain"));
         result = waiting.await(List.of(source, destination), sent.id());
-        isWell &= result.hasArrived();
+        isSuccess &= result.hasArrived();
       }
-      report.ended(sent, result);
+      report.recordResult(sent, result);
     }
-    return isWell;
+    return isSuccess;
   }
 
   /**
@@ -257,21 +258,23 @@ public final class TransferCommand extends BaseCommand {
       BridgeAddress account,
       TransferReport report)
       throws IOException {
-    DeployedChain here = new DeployedChain(chains.getFirst(), source);
-    TransferCalls calls = new TransferCalls(here, chains.getLast(), request, account);
+    DeployedChain sourceChain = new DeployedChain(chains.getFirst(), source);
+    TransferCalls calls = new TransferCalls(sourceChain, chains.getLast(), request, account);
     report.fee(chains.getFirst(), calls.fee());
     List<Quote.Warning> warnings;
-    try (QuoteService guide = QuoteService.open(chains)) {
+    try (QuoteService quotes = QuoteService.open(chains)) {
       warnings =
-          guide
-              .quote(request.asked(account, chains.getFirst().id(), chains.getLast().id()))
+          quotes
+              .quote(request.toQuoteRequest(account, chains.getFirst().id(), chains.getLast().id()))
               .warnings();
-    } catch (IOException away) {
-      report.out().println("  " + away.getMessage() + ": what waits for it there is not known.");
+    } catch (IOException unreachable) {
+      report
+          .out()
+          .println("  " + unreachable.getMessage() + ": what waits for it there is not known.");
       warnings = calls.localWarnings();
     }
     boolean isPossible = report.warnings(warnings);
-    isPossible &= report.warnings(streamWarnings(here, chains.getLast(), request.token()));
+    isPossible &= report.warnings(streamWarnings(sourceChain, chains.getLast(), request.token()));
     if (!isPossible) {
       report.out().println("Nothing was sent.");
     }
@@ -290,7 +293,7 @@ public final class TransferCommand extends BaseCommand {
   }
 
   /** Prints the warnings, and returns true if none of them is fatal. */
-  static boolean show(List<Quote.Warning> warnings, PrintWriter out) {
+  static boolean printWarnings(List<Quote.Warning> warnings, PrintWriter out) {
     warnings.forEach(warning -> out.println("  " + warning.text() + " " + warning.remedy()));
     return warnings.stream().noneMatch(Quote.Warning::isFatal);
   }
@@ -299,11 +302,11 @@ public final class TransferCommand extends BaseCommand {
    * Returns the source and destination chains, in that order, as selected by {@code --from} and
    * {@code --to}.
    */
-  private List<ChainFile> ordered(List<ChainFile> chains) {
+  private List<ChainFile> sourceAndDestination(List<ChainFile> chains) {
     ChainFile source =
         from != null
             ? choice.chain("--from", from, chains)
-            : chains.stream().filter(chain -> !isOf(chain, to)).findFirst().orElseThrow();
+            : chains.stream().filter(chain -> !hasId(chain, to)).findFirst().orElseThrow();
     ChainFile destination =
         to != null
             ? choice.chain("--to", to, chains)
@@ -312,7 +315,7 @@ public final class TransferCommand extends BaseCommand {
     return List.of(source, destination);
   }
 
-  private static boolean isOf(ChainFile chain, @Nullable Long id) {
+  private static boolean hasId(ChainFile chain, @Nullable Long id) {
     return id != null && chain.id().value() == id;
   }
 
@@ -357,7 +360,7 @@ public final class TransferCommand extends BaseCommand {
 
   private TransferRequest request(List<ChainFile> chains, ChainClient source, BridgeAddress account)
       throws IOException {
-    Bytes call = bytes();
+    Bytes call = callData();
     BridgeAddress sent = token(chains);
     BigInteger units = units(amount, decimals(chains, source, sent));
     require(
@@ -368,12 +371,12 @@ public final class TransferCommand extends BaseCommand {
         sent,
         units,
         recipient == null ? account : address("--recipient", recipient),
-        deadline == 0 ? 0 : System.currentTimeMillis() / MILLIS + deadline,
+        deadline == 0 ? 0 : System.currentTimeMillis() / MILLIS_PER_SECOND + deadline,
         gas != null ? gas : call.isEmpty() ? 0 : CALL_GAS,
         call);
   }
 
-  private Bytes bytes() {
+  private Bytes callData() {
     try {
       require(data.startsWith("0x"), "--data '" + data + "' doesn't begin with 0x");
       return Bytes.fromHexString(data);

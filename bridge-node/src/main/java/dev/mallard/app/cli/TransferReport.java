@@ -62,7 +62,7 @@ final class TransferReport {
   /** Records and prints the warnings, and returns true if none of them is fatal. */
   boolean warnings(List<Quote.Warning> found) {
     warnings.addAll(found);
-    return TransferCommand.show(found, out);
+    return TransferCommand.printWarnings(found, out);
   }
 
   /** Records the planned calls for the JSON report, without printing them. */
@@ -73,7 +73,7 @@ final class TransferReport {
   }
 
   /** Prints the calls that an external wallet must make for the transfer. */
-  void print(String sender, ChainFile source, List<Call> planned) {
+  void printCalls(String sender, ChainFile source, List<Call> planned) {
     out.println(
         "On " + ChainText.label(source) + ", have account " + sender + " make, in this order:");
     for (Call call : planned) {
@@ -93,7 +93,7 @@ final class TransferReport {
   }
 
   /** Records a transfer's final state for the JSON report, without printing it. */
-  void ended(TransferSent sent, ArrivalWait.Result result) {
+  void recordResult(TransferSent sent, ArrivalWait.Result result) {
     transfers.add(
         new Transfer(
             sent.id().toString(),

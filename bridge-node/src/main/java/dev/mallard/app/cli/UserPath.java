@@ -14,8 +14,8 @@ public final class UserPath implements ITypeConverter<Path> {
   public Path convert(String text) {
     try {
       return UserPaths.resolve(Path.of(""), text);
-    } catch (IllegalArgumentException wrong) {
-      throw new TypeConversionException(wrong.getMessage());
+    } catch (IllegalArgumentException invalid) {
+      throw new TypeConversionException(invalid.getMessage());
     }
   }
 }

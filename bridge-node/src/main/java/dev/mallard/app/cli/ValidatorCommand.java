@@ -69,14 +69,14 @@ public final class ValidatorCommand extends CommandGroup {
       @Option(
               names = "--bond",
               paramLabel = "AMOUNT",
-              converter = Converters.Coins.class,
+              converter = Converters.NativeAmount.class,
               description =
                   "What is bonded, in all (default: what is, or else the least that the registry takes).")
           Optional<BigDecimal> bond,
       @Option(
               names = "--fund",
               paramLabel = "AMOUNT",
-              converter = Converters.Coins.class,
+              converter = Converters.NativeAmount.class,
               defaultValue = "0",
               description =
                   "Fills the bridge key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")
@@ -87,21 +87,21 @@ public final class ValidatorCommand extends CommandGroup {
     return change(
         config,
         options,
-        owned -> {
-          Preflight.require(owned.chain(), out());
+        context -> {
+          Preflight.require(context.chain(), out());
           Endpoint endpoint =
-              owned
+              context
                   .node()
                   .net()
                   .endpoint()
                   .orElseThrow(() ->
                       new IOException(
                           config.file() + ": write net.endpoint, where others reach this node"));
-          BigInteger possible = possible(owned, bond(bond, owned.registration()));
-          requireUnused(owned, owned.key().address(), isUnused);
+          BigInteger allowed = allowedBond(context, bond(bond, context.registration()));
+          requireUnused(context, context.key().address(), isUnused);
           return List.of(
-              owned.registration().joining(owned.key(), endpoint, possible),
-              owned.registration().funding(Amounts.toWei(fund)));
+              context.registration().planJoin(context.key(), endpoint, allowed),
+              context.registration().planFunding(Amounts.toWei(fund)));
         });
   }
 
@@ -109,26 +109,27 @@ public final class ValidatorCommand extends CommandGroup {
    * Returns as much of the wanted bond as the cap on new stake allows, and prints an explanation if
    * that is less.
    */
-  private BigInteger possible(Owned owned, BigInteger wanted) throws IOException {
-    EpochOutlook outlook = owned.outlook();
-    BondPlan plan = owned.registration().plan(outlook, wanted);
-    new LimitsText(outlook)
-        .explain(plan, outlook.member(owned.key().address()).orElseThrow(), wanted)
+  private BigInteger allowedBond(ValidatorContext context, BigInteger wanted) throws IOException {
+    EpochOutlook outlook = context.outlook();
+    BondPlan plan = context.registration().bondPlan(outlook, wanted);
+    new StakeLimitsText(outlook)
+        .explain(plan, outlook.member(context.key().address()).orElseThrow(), wanted)
         .forEach(this::println);
     return plan instanceof BondPlan.Part part ? part.bond() : wanted;
   }
 
   /** Refuses to register a key that could be slashed because it was used in another deployment. */
-  private void requireUnused(Owned owned, BridgeAddress key, boolean isVouchedFor)
+  private void requireUnused(ValidatorContext context, BridgeAddress key, boolean isVouchedFor)
       throws IOException {
-    if (!isVouchedFor && !owned.registration(key).isRegistered()) {
-      new KeyReuse(owned.chain(), owned.contracts().registry(), err()::println).requireSafe(key);
+    if (!isVouchedFor && !context.registration(key).isRegistered()) {
+      new KeyReuse(context.chain(), context.contracts().registry(), err()::println)
+          .requireSafe(key);
     }
   }
 
   private static BigInteger bond(Optional<BigDecimal> chosen, Registration registration)
       throws IOException {
-    if (registration.isStakeElsewhere()) {
+    if (registration.hasStakingModule()) {
       if (chosen.isPresent()) {
         throw new IOException(
             "--bond: this chain's staking module holds the stake; delegate to your validator there,"
@@ -136,14 +137,14 @@ public final class ValidatorCommand extends CommandGroup {
       }
       return BigInteger.ZERO;
     }
-    BigInteger least = registration.bondMin();
-    BigInteger given = chosen.map(Amounts::toWei).orElse(least);
-    if (given.compareTo(least) < 0) {
+    BigInteger minimum = registration.bondMin();
+    BigInteger given = chosen.map(Amounts::toWei).orElse(minimum);
+    if (given.compareTo(minimum) < 0) {
       throw new IOException(
           "--bond "
               + Amounts.rounded(given)
               + " is below the registry's least bond, "
-              + Amounts.rounded(least));
+              + Amounts.rounded(minimum));
     }
     return given;
   }
@@ -161,11 +162,11 @@ public final class ValidatorCommand extends CommandGroup {
     return change(
         config,
         options,
-        owned -> {
-          TransactionPlan leaving = owned.registration().leaving();
-          EpochOutlook outlook = owned.outlook();
-          new LimitsText(outlook)
-              .leaving(outlook.member(owned.key().address()).orElseThrow())
+        context -> {
+          TransactionPlan leaving = context.registration().planLeave();
+          EpochOutlook outlook = context.outlook();
+          new StakeLimitsText(outlook)
+              .exitWarning(outlook.member(context.key().address()).orElseThrow())
               .ifPresent(err()::println);
           return List.of(leaving);
         });
@@ -198,7 +199,7 @@ public final class ValidatorCommand extends CommandGroup {
       @Option(
               names = "--fund",
               paramLabel = "AMOUNT",
-              converter = Converters.Coins.class,
+              converter = Converters.NativeAmount.class,
               defaultValue = "0",
               description =
                   "Fills the other key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")
@@ -211,15 +212,15 @@ public final class ValidatorCommand extends CommandGroup {
     return change(
         config,
         options,
-        owned -> {
-          if (fund.signum() == 0 && owned.chain().balance(account).signum() == 0) {
+        context -> {
+          if (fund.signum() == 0 && context.chain().balance(account).signum() == 0) {
             throw new IOException(
                 "account " + account + " of the new key has no balance to pay with: add --fund 1");
           }
-          TransactionPlan replacement = owned.registration().replacement(next);
-          requireUnused(owned, next.address(), isUnused);
+          TransactionPlan replacement = context.registration().planKeyRotation(next);
+          requireUnused(context, next.address(), isUnused);
           return List.of(
-              owned.registration(next.address()).funding(Amounts.toWei(fund)), replacement);
+              context.registration(next.address()).planFunding(Amounts.toWei(fund)), replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
         "If others reach it elsewhere: mallard validator join --config NEW/node.toml",
@@ -235,20 +236,20 @@ public final class ValidatorCommand extends CommandGroup {
     return change(
         config,
         options,
-        owned -> {
-          EpochOutlook outlook = owned.outlook();
-          EpochOutlook.Member own = outlook.member(owned.key().address()).orElseThrow();
+        context -> {
+          EpochOutlook outlook = context.outlook();
+          EpochOutlook.Member own = outlook.member(context.key().address()).orElseThrow();
           if (own.isListed()) {
             throw new IOException(
                 "the node of "
                     + own.key().toHex()
                     + " has not left: `mallard validator leave` first");
           }
-          if (own.freeAt().filter(free -> !free.isAfter(outlook.now())).isEmpty()) {
+          if (own.unbondsAt().filter(free -> !free.isAfter(outlook.now())).isEmpty()) {
             throw new IOException(
-                "the bond is free from " + own.freeAt().orElseThrow() + ": try again then");
+                "the bond is free from " + own.unbondsAt().orElseThrow() + ": try again then");
           }
-          return List.of(owned.registration().withdrawal());
+          return List.of(context.registration().planWithdrawal());
         });
   }
 
@@ -256,14 +257,14 @@ public final class ValidatorCommand extends CommandGroup {
    * A node's configuration and bridge key, a connection to its chain, and the account that owns its
    * bond.
    */
-  private record Owned(
+  private record ValidatorContext(
       NodeConfig node, EvmChain contracts, ChainClient chain, Wallet owner, BridgeSigner key) {
     Registration registration() {
       return registration(key.address());
     }
 
-    Registration registration(BridgeAddress any) {
-      return new Registration(contracts.registry(), owner, any);
+    Registration registration(BridgeAddress bridgeKey) {
+      return new Registration(contracts.registry(), owner, bridgeKey);
     }
 
     EpochOutlook outlook() throws IOException {
@@ -274,16 +275,16 @@ public final class ValidatorCommand extends CommandGroup {
   /** Plans the transactions of a subcommand. */
   @FunctionalInterface
   private interface Change {
-    List<TransactionPlan> works(Owned owned) throws IOException;
+    List<TransactionPlan> plans(ValidatorContext context) throws IOException;
   }
 
   /**
    * Executes a change, prints what it means for the node's operator, and returns the exit code.
    *
-   * @param more additional lines to print after a successful change
+   * @param extraLines additional lines to print after a successful change
    */
   private int change(
-      ConfigOptions config, TransactionOptions options, Change change, String... more)
+      ConfigOptions config, TransactionOptions options, Change change, String... extraLines)
       throws IOException {
     Optional<NodeConfig> read = config.load();
     if (read.isEmpty()) {
@@ -295,21 +296,22 @@ public final class ValidatorCommand extends CommandGroup {
     try (ChainClient chain =
         ChainClient.connect(
             contracts.rpcUrls().getFirst(), contracts.profile(), contracts.outbox())) {
-      Owned owned = new Owned(node, contracts, chain, Wallet.open(chain, options.open()), key);
-      TransactionOptions.End end = options.carryOut(change.works(owned));
-      if (end.isDone()) {
-        EpochOutlook outlook = owned.outlook();
+      ValidatorContext context =
+          new ValidatorContext(node, contracts, chain, Wallet.open(chain, options.open()), key);
+      TransactionOptions.Result result = options.execute(change.plans(context));
+      if (result.isDone()) {
+        EpochOutlook outlook = context.outlook();
         new ValidatorText(outlook).advice(key.address(), 0).forEach(this::println);
         if (outlook.member(key.address()).orElseThrow().isListed()) {
-          tellAccount(chain, key.address());
+          printBalance(chain, key.address());
         }
-        List.of(more).forEach(this::println);
+        List.of(extraLines).forEach(this::println);
       }
-      return end.exitCode();
+      return result.exitCode();
     }
   }
 
-  private void tellAccount(ChainClient chain, BridgeAddress key) throws IOException {
+  private void printBalance(ChainClient chain, BridgeAddress key) throws IOException {
     BigInteger balance = chain.balance(key.toHex());
     println(
         "Its deliveries are paid by its account, which has "

@@ -108,16 +108,16 @@ final class ValidatorFeesCommand extends BaseCommand {
   public Integer call() throws IOException {
     Optional<BridgeAddress> key = chosenKey;
     require(toEpoch.orElse(1L) >= 1, "--to-epoch: the first epoch is 1");
-    boolean isOwn =
+    boolean hasNodeConfig =
         isGiven("--config")
             || (Files.exists(config.file()) && (key.isEmpty() || !bridge.isChosen()));
     if (!claims) {
       warnOfUnused("without --claim", TransactionOptions.NAMES);
       warnOfUnused("without --claim", "--include-small");
     }
-    if (!isOwn) {
+    if (!hasNodeConfig) {
       warnOfUnused("without a node.toml", "--set");
-      return ofFiles(
+      return processFromChainFiles(
           key.orElseThrow(() ->
               new IOException(
                   "there is no node.toml here: name one with --config, or a validator with --bridge-key")));
@@ -126,15 +126,15 @@ final class ValidatorFeesCommand extends BaseCommand {
     if (node.isEmpty()) {
       return ExitCode.CONFIG;
     }
-    return ofNode(
+    return processFromConfig(
         node.get(),
         key.isPresent()
             ? key.get()
             : node.get().identity().key().open(SignatureSchemes.fastest()).address());
   }
 
-  private int ofNode(NodeConfig node, BridgeAddress key) throws IOException {
-    List<ChainFile> chosen = bridge.isChosen() ? bridge.found() : List.of();
+  private int processFromConfig(NodeConfig node, BridgeAddress key) throws IOException {
+    List<ChainFile> chosen = bridge.isChosen() ? bridge.findChains() : List.of();
     List<ChainFile> configured = ChainFiles.read(node);
     List<FeeChain> chains = new ArrayList<>();
     for (NodeConfig.Remote remote : node.remotes()) {
@@ -144,50 +144,56 @@ final class ValidatorFeesCommand extends BaseCommand {
         chains.add(FeeChain.of(remote, chosen, configured));
       }
     }
-    return visit(chains, key, (chain, client) -> List.of(node.chain().id()));
+    return processChains(chains, key, (chain, client) -> List.of(node.chain().id()));
   }
 
   /**
    * Processes the fees on the chains given by chain files. Without a node configuration the key's
    * own chain is unknown, so every connected chain is tried.
    */
-  private int ofFiles(BridgeAddress key) throws IOException {
-    List<FeeChain> chains = bridge.found().stream().map(FeeChain::of).toList();
+  private int processFromChainFiles(BridgeAddress key) throws IOException {
+    List<FeeChain> chains = bridge.findChains().stream().map(FeeChain::of).toList();
     if (chains.isEmpty()) {
       throw new IOException("fees are held on the remote chain: give its file with --chain");
     }
-    return visit(
+    return processChains(
         chains,
         key,
         (chain, client) -> {
-          List<RsmId> homes = FeeAccount.earners(client, chain.inbox());
-          if (homes.isEmpty()) {
+          List<RsmId> validatorChains = FeeAccount.earners(client, chain.inbox());
+          if (validatorChains.isEmpty()) {
             note("Chain " + chain.id() + " is not connected to any chain.");
           }
-          for (RsmId other : homes) {
+          for (RsmId other : validatorChains) {
             if (chains.stream().noneMatch(given -> given.id().equals(other))) {
               note("Fees held on chain " + other + " are not shown: add its file with --chain.");
             }
           }
-          return homes;
+          return validatorChains;
         });
   }
 
   /** Lists the chains as whose validator the key may have earned fees on a given paying chain. */
   @FunctionalInterface
-  private interface Homes {
+  private interface ValidatorChains {
     List<RsmId> on(FeeChain chain, ChainClient client) throws IOException;
   }
 
-  private int visit(List<FeeChain> chains, BridgeAddress key, Homes homes) throws IOException {
+  private int processChains(
+      List<FeeChain> chains, BridgeAddress key, ValidatorChains validatorChains)
+      throws IOException {
     payer = claims ? Optional.of(options.open()) : Optional.empty();
     report("Fees of bridge key " + key.toHex() + ", in the paying chain's native tokens.");
     boolean isComplete = true;
     for (FeeChain chain : chains) {
       report("");
       try (ChainClient client = chain.connect()) {
-        for (RsmId home : homes.on(chain, client)) {
-          isComplete &= settle(client, home, new FeeAccount(client, chain.inbox(), home, key));
+        for (RsmId validatorChain : validatorChains.on(chain, client)) {
+          isComplete &=
+              settle(
+                  client,
+                  validatorChain,
+                  new FeeAccount(client, chain.inbox(), validatorChain, key));
         }
       } catch (IOException failed) {
         isComplete = false;
@@ -203,8 +209,9 @@ final class ValidatorFeesCommand extends BaseCommand {
    * Shows a fee account and, with {@code --claim}, claims what is due. Returns false if the user
    * declined.
    */
-  private boolean settle(ChainClient client, RsmId home, FeeAccount account) throws IOException {
-    String title = "On chain " + client.chainId() + ", as a validator of chain " + home;
+  private boolean settle(ChainClient client, RsmId validatorChain, FeeAccount account)
+      throws IOException {
+    String title = "On chain " + client.chainId() + ", as a validator of chain " + validatorChain;
     long last = toEpoch.isPresent() ? toEpoch.get() : account.newestEpoch();
     if (last <= 0) {
       note(title + ": the chains are not connected.");
@@ -214,7 +221,8 @@ final class ValidatorFeesCommand extends BaseCommand {
     List<EpochFees> earned = account.read(first, last);
     List<Earned> rows = earned.stream().map(Earned::of).toList();
     accounts.add(
-        new Account(client.chainId(), home, first, last, due(earned), BigInteger.ZERO, rows));
+        new Account(
+            client.chainId(), validatorChain, first, last, due(earned), BigInteger.ZERO, rows));
     String epochs = last == 1 ? ", epoch 1:" : ", epochs " + first + " to " + last + ":";
     report(title + epochs + (earned.isEmpty() ? " nothing earned." : ""));
     if (!earned.isEmpty()) {
@@ -240,23 +248,23 @@ final class ValidatorFeesCommand extends BaseCommand {
 
   private boolean claim(ChainClient client, FeeAccount account, List<EpochFees> due, BridgeKey from)
       throws IOException {
-    BigInteger least = includesSmall ? BigInteger.ZERO : account.claimCost();
-    List<EpochFees> small = due.stream().filter(fees -> fees.due().compareTo(least) < 0).toList();
+    BigInteger minimum = includesSmall ? BigInteger.ZERO : account.claimCost();
+    List<EpochFees> small = due.stream().filter(fees -> fees.due().compareTo(minimum) < 0).toList();
     List<EpochFees> worthwhile = due.stream().filter(fees -> !small.contains(fees)).toList();
     if (!small.isEmpty()) {
       report(
           "Skipping "
               + (small.size() == 1 ? "1 epoch" : small.size() + " epochs")
               + " with less due than the "
-              + Amounts.rounded(least)
+              + Amounts.rounded(minimum)
               + " native tokens that a claim may cost; --include-small claims that too.");
     }
     if (worthwhile.isEmpty()) {
       return true;
     }
-    TransactionOptions.End end =
-        options.carryOut(account.claim(Wallet.open(client, from), worthwhile));
-    if (end.isDone()) {
+    TransactionOptions.Result result =
+        options.execute(account.planClaim(Wallet.open(client, from), worthwhile));
+    if (result.isDone()) {
       accounts.add(accounts.removeLast().withClaimed(due(worthwhile)));
       report(
           "Claimed "
@@ -265,7 +273,7 @@ final class ValidatorFeesCommand extends BaseCommand {
               + client.chainId()
               + ".");
     }
-    return end != TransactionOptions.End.REFUSED;
+    return result != TransactionOptions.Result.REFUSED;
   }
 
   private void note(String line) {
@@ -278,6 +286,6 @@ final class ValidatorFeesCommand extends BaseCommand {
    * given: a claim still shows its plan and transactions, on standard error.
    */
   private void report(String line) {
-    (claims ? options.dialog() : json.text()).println(line);
+    (claims ? options.progressWriter() : json.text()).println(line);
   }
 }

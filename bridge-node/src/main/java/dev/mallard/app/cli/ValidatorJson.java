@@ -49,7 +49,7 @@ record ValidatorJson(
     Started started =
         new Started(
             outlook.startedAt(),
-            outlook.isKnownEverywhere(),
+            outlook.isConfirmedByAllChains(),
             outlook.obstacle().isEmpty(),
             outlook.obstacle());
     return new ValidatorJson(
@@ -57,7 +57,7 @@ record ValidatorJson(
         outlook.version().toString(),
         outlook.epoch(),
         outlook.total(),
-        outlook.isStakeElsewhere(),
+        outlook.hasStakingModule(),
         outlook.epoch() > 0 ? Optional.of(started) : Optional.empty(),
         outlook.limits().map(ValidatorJson::limits),
         outlook.endWithoutSilent(),
@@ -70,7 +70,9 @@ record ValidatorJson(
     return new Limits(
         limits.floor(),
         limits.needsAdmission(),
-        limits.cap().map(cap -> new Cap(cap.allowance(), cap.room(), cap.period().toSeconds())));
+        limits
+            .cap()
+            .map(cap -> new Cap(cap.allowance(), cap.available(), cap.period().toSeconds())));
   }
 
   private static Validator validator(EpochOutlook outlook, Member member) {
@@ -81,8 +83,8 @@ record ValidatorJson(
         member.isActive(),
         outlook.isStaying(member),
         member.isSlashed(),
-        member.isAwake(),
+        member.hasRecentHeartbeat(),
         member.isListed() ? Optional.of(member.countsFrom()) : Optional.empty(),
-        member.freeAt());
+        member.unbondsAt());
   }
 }

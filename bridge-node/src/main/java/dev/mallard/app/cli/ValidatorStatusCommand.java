@@ -49,12 +49,13 @@ final class ValidatorStatusCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     Optional<OwnNode> own = Optional.empty();
-    boolean isOwn = isGiven("--config") || (!bridge.isChosen() && Files.exists(config.file()));
-    List<ChainFile> chains = isOwn ? List.of() : bridge.found();
+    boolean hasNodeConfig =
+        isGiven("--config") || (!bridge.isChosen() && Files.exists(config.file()));
+    List<ChainFile> chains = hasNodeConfig ? List.of() : bridge.findChains();
     warnOfUnused(
-        isOwn ? "with --config" : "without a node.toml",
-        isOwn ? List.of("--chain", "--dir") : List.of("--set"));
-    if (isOwn) {
+        hasNodeConfig ? "with --config" : "without a node.toml",
+        hasNodeConfig ? List.of("--chain", "--dir") : List.of("--set"));
+    if (hasNodeConfig) {
       Optional<NodeConfig> node = config.load();
       if (node.isEmpty()) {
         return ExitCode.CONFIG;
@@ -81,7 +82,7 @@ final class ValidatorStatusCommand extends BaseCommand {
     EvmChain chain = EvmChain.require(node.chain());
     EpochOutlook outlook = show(chain.rpcUrls().getFirst(), chain.registry(), Optional.of(key));
     json.printText("");
-    long held = held(node);
+    long held = unexecutedBundles(node);
     List<String> advice = new ValidatorText(outlook).advice(key, held);
     advice.forEach(json::printText);
     return new OwnNode(key, outlook.member(key).orElseThrow().hasLeft() && held == 0, advice);
@@ -103,7 +104,7 @@ final class ValidatorStatusCommand extends BaseCommand {
    * Returns the number of bundles that the node holds and its chain has not executed; 0 if the node
    * is not running.
    */
-  private static long held(NodeConfig node) throws IOException {
+  private static long unexecutedBundles(NodeConfig node) throws IOException {
     try (HttpClient http = NodeApi.newHttpClient()) {
       List<NodeFigures.Destination> destinations =
           NodeApi.of(node.api(), http).figures().map(NodeFigures::destinations).orElse(List.of());

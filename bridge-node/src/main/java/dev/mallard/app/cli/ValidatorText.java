@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class ValidatorText {
   /** Amounts are shown in wei if all stakes and bonds are below this value, as on test chains. */
-  private static final BigInteger COINS_MIN = BigInteger.TEN.pow(12);
+  private static final BigInteger WEI_DISPLAY_THRESHOLD = BigInteger.TEN.pow(12);
 
   private final EpochOutlook outlook;
   private final boolean isInWei;
@@ -30,7 +30,8 @@ final class ValidatorText {
 
   static boolean isInWei(EpochOutlook outlook) {
     return outlook.members().stream()
-        .allMatch(member -> member.stake().max(member.bonded()).compareTo(COINS_MIN) < 0);
+        .allMatch(
+            member -> member.stake().max(member.bonded()).compareTo(WEI_DISPLAY_THRESHOLD) < 0);
   }
 
   /** Returns a warning for each known weakness of the contracts' version. */
@@ -56,7 +57,7 @@ final class ValidatorText {
               + ", "
               + age()
               + " old. "
-              + (outlook.isKnownEverywhere()
+              + (outlook.isConfirmedByAllChains()
                   ? "All connected chains know these validators."
                   : "Not all connected chains know these validators yet."));
       lines.add(
@@ -65,7 +66,7 @@ final class ValidatorText {
               .map(why -> "It can't end now: " + why + ".")
               .orElse("It can end now."));
     }
-    lines.addAll(new LimitsText(outlook).lines());
+    lines.addAll(new StakeLimitsText(outlook).lines());
     if (!outlook.members().isEmpty()) {
       lines.add("");
       lines.addAll(table());
@@ -94,8 +95,8 @@ final class ValidatorText {
               member.key().toHex(),
               member.isActive() ? amount(member.stake()) : "-",
               member.isActive() ? CandidateTable.share(member.stake(), outlook.total()) : "-",
-              node(member),
-              next(member)));
+              heartbeatState(member),
+              nextEpochState(member)));
     }
     return table.lines();
   }
@@ -104,18 +105,18 @@ final class ValidatorText {
    * Returns a member's heartbeat state, or a dash if it needs no heartbeat: before the first epoch,
    * or after it has left.
    */
-  private String node(Member member) {
+  private String heartbeatState(Member member) {
     boolean isNeeded = outlook.epoch() > 0 && (member.isActive() || member.isListed());
-    return isNeeded ? member.isAwake() ? "awake" : "silent" : "-";
+    return isNeeded ? member.hasRecentHeartbeat() ? "awake" : "silent" : "-";
   }
 
   private String amount(BigInteger wei) {
     return isInWei ? wei.toString() : Amounts.rounded(wei);
   }
 
-  private String next(Member member) {
+  private String nextEpochState(Member member) {
     if (member.isSlashed()) {
-      return outlook.isStakeElsewhere()
+      return outlook.hasStakingModule()
           ? "tombstoned for misbehaviour"
           : "tombstoned and slashed for misbehaviour";
     }
@@ -125,11 +126,11 @@ final class ValidatorText {
     if (!outlook.isStaying(member) && member.stakeBehind().signum() > 0) {
       return "is left out: silent for 30 days";
     }
-    if (member.isHeir()) {
+    if (member.isReplacement()) {
       return "takes over " + amount(member.bonded()) + " from another key";
     }
     if (member.isActive() && member.bonded().equals(member.stake())) {
-      return member.isAwake()
+      return member.hasRecentHeartbeat()
           ? "stays"
           : "stays; left out if still silent after " + member.silentAfter();
     }
@@ -138,11 +139,11 @@ final class ValidatorText {
         + (member.countsFrom().isAfter(outlook.now()) && outlook.epoch() > 0
             ? ", not before " + member.countsFrom()
             : "")
-        + (member.isAwake() || outlook.epoch() == 0 ? "" : ", once its node runs");
+        + (member.hasRecentHeartbeat() || outlook.epoch() == 0 ? "" : ", once its node runs");
   }
 
   private String bond(Member member) {
-    if (outlook.isStakeElsewhere()) {
+    if (outlook.hasStakingModule()) {
       return "its stake does not count";
     }
     if (member.bonded().signum() == 0) {
@@ -152,12 +153,12 @@ final class ValidatorText {
         + amount(member.bonded())
         + (isInWei ? " wei" : " native tokens")
         + member
-            .freeAt()
+            .unbondsAt()
             .filter(free -> free.isAfter(outlook.now()))
             .map(free ->
                 " is free from "
                     + free
-                    + (member.isBelieved() ? ", or sooner once all connected chains know it" : ""))
+                    + (member.isTrusted() ? ", or sooner once all connected chains know it" : ""))
             .orElse(" is free");
   }
 
@@ -178,18 +179,18 @@ final class ValidatorText {
    */
   private Optional<String> liability(Member member) {
     return member
-        .freeAt()
+        .unbondsAt()
         .filter(free -> !member.isSlashed() && free.isAfter(outlook.now()))
         .map(free ->
             "Key "
                 + member.key().toHex()
-                + (outlook.isStakeElsewhere()
+                + (outlook.hasStakingModule()
                     ? " can get its operator tombstoned until "
                     : " can get the whole bond slashed until ")
                 + free
-                + (member.isBelieved()
+                + (member.isTrusted()
                     ? ", or, if that is sooner, until "
-                        + LimitsText.period(outlook.evidence())
+                        + StakeLimitsText.period(outlook.evidence())
                         + " after all connected chains have confirmed an epoch without it"
                     : "")
                 + ": keep it secret.");
@@ -197,7 +198,7 @@ final class ValidatorText {
 
   private List<String> duty(Member own, long held) {
     String node = "The node of " + own.key().toHex();
-    if (own.isSlashed() && outlook.isStakeElsewhere()) {
+    if (own.isSlashed() && outlook.hasStakingModule()) {
       return List.of(
           node + " is tombstoned (permanently excluded): the key signed what the chain never sent.",
           "The stake of its operator does not count any more, with another key either.");
@@ -215,7 +216,7 @@ final class ValidatorText {
           node + " leaves with the end of this epoch. Keep it running: others need it.",
           "`mallard validator status` says when it may be stopped, and when its bond is free.");
     }
-    if (own.isBelieved()) {
+    if (own.isTrusted()) {
       return List.of(
           node + " has left. Keep it running until all connected chains know that:",
           "`mallard validator status` says when.");
@@ -224,7 +225,7 @@ final class ValidatorText {
       return List.of(
           node + " has left. Keep it running: it holds " + held + " bundles that others may need.");
     }
-    if (own.bonded().signum() == 0 || outlook.isStakeElsewhere()) {
+    if (own.bonded().signum() == 0 || outlook.hasStakingModule()) {
       return List.of(node + " is no validator, and may be stopped.");
     }
     return List.of(
@@ -233,14 +234,14 @@ final class ValidatorText {
   }
 
   private String staying(Member own) {
-    if (!own.isAwake()) {
+    if (!own.hasRecentHeartbeat()) {
       return " validates, but has not said for a day that it runs: look at `mallard check --live`.";
     }
     return " validates.";
   }
 
   private String joining(Member own) {
-    if (own.isHeir()) {
+    if (own.isReplacement()) {
       return " validates from the next epoch on, in the place of another key.";
     }
     return outlook.epoch() == 0

@@ -20,16 +20,16 @@ public final class AckSchedule {
   static final int SWEEP_STEPS_MAX = 8;
 
   private final int sources;
-  private final int untoldBundlesMax;
-  private final long untoldBytesMax;
+  private final int unackedBundlesMax;
+  private final long unackedBytesMax;
   private final int stepReplicas;
   private final long ackIntervalMillis;
   private final long heartbeatMillis;
   private final long[] sentAt;
-  private final long[] askedAt;
-  private final long[] answerGapMillis;
-  private final BitSet asking = new BitSet();
-  private final BitSet told = new BitSet();
+  private final long[] requestedAt;
+  private final long[] responseGapMillis;
+  private final BitSet requesting = new BitSet();
+  private final BitSet sentOnce = new BitSet();
   private IntPredicate isSwept = replica -> true;
   private int next;
   private int owed;
@@ -38,8 +38,8 @@ public final class AckSchedule {
 
   // These count the data that has become durable since the last step. They can trigger a step
   // early, because the source's window may fill up before the next step is due.
-  private int untoldBundles;
-  private long untoldBytes;
+  private int unackedBundles;
+  private long unackedBytes;
 
   /**
    * Creates a schedule in which an ack is due to every source replica.
@@ -53,14 +53,14 @@ public final class AckSchedule {
     this.stepReplicas = (sources + SWEEP_STEPS_MAX - 1) / SWEEP_STEPS_MAX;
     this.ackIntervalMillis = parameters.ackIntervalMillis();
     this.heartbeatMillis = parameters.heartbeatMillis();
-    this.untoldBundlesMax = parameters.ackBundles();
-    this.untoldBytesMax = parameters.ackBytes();
+    this.unackedBundlesMax = parameters.ackBundles();
+    this.unackedBytesMax = parameters.ackBytes();
     this.sentAt = new long[sources];
-    this.askedAt = new long[sources];
-    this.answerGapMillis = new long[sources];
+    this.requestedAt = new long[sources];
+    this.responseGapMillis = new long[sources];
     this.next = self % sources;
     this.owed = sources;
-    resetPace();
+    resetBackoff();
   }
 
   /**
@@ -74,12 +74,12 @@ public final class AckSchedule {
   /** Records that an ack was sent to a source replica, possibly outside this schedule. */
   public void onSent(int replica, long now) {
     sentAt[replica] = now;
-    told.set(replica);
+    sentOnce.set(replica);
   }
 
   /** Resets the back-off between responses to ack requests, for all source replicas. */
-  public void resetAnswers() {
-    Arrays.fill(answerGapMillis, 2 * ackIntervalMillis);
+  public void resetResponseBackoff() {
+    Arrays.fill(responseGapMillis, 2 * ackIntervalMillis);
   }
 
   /**
@@ -88,28 +88,28 @@ public final class AckSchedule {
    */
   public void onProgress() {
     owed = sources;
-    resetPace();
+    resetBackoff();
   }
 
   /** Records that a bundle has become durable. */
   public void onDurable(int sizeBytes) {
-    untoldBundles++;
-    untoldBytes += sizeBytes;
+    unackedBundles++;
+    unackedBytes += sizeBytes;
   }
 
   /**
    * Returns whether enough data is unacknowledged to take the next step without waiting for the ack
    * interval.
    */
-  private boolean isPressing() {
-    return untoldBundles >= untoldBundlesMax || untoldBytes >= untoldBytesMax;
+  private boolean isUrgent() {
+    return unackedBundles >= unackedBundlesMax || unackedBytes >= unackedBytesMax;
   }
 
   /**
    * Resets the back-off between sweeps, so that gaps are reported promptly. Called when a bundle
    * beyond the cumulative ack number has been received, or announced by a quorum.
    */
-  public void onNews() {
+  public void resetSweepBackoff() {
     sweepGapMillis = 2 * ackIntervalMillis;
   }
 
@@ -117,10 +117,10 @@ public final class AckSchedule {
    * Records that a source replica appears to lack an ack. The replica is sent one soon, unless a
    * sweep reaches it first.
    */
-  public void onAsked(int replica, long now) {
-    if (!asking.get(replica)) {
-      asking.set(replica);
-      askedAt[replica] = now;
+  public void onRequested(int replica, long now) {
+    if (!requesting.get(replica)) {
+      requesting.set(replica);
+      requestedAt[replica] = now;
     }
   }
 
@@ -128,19 +128,20 @@ public final class AckSchedule {
    * Sends the acks that are due.
    *
    * @param isOutstanding whether bundles beyond the cumulative ack number are known to exist
-   * @param isStillAsking tests whether a replica that requested an ack still appears to lack one
+   * @param isStillRequesting tests whether a replica that requested an ack still appears to lack
+   *     one
    */
   public void sendDue(
-      long now, boolean isOutstanding, IntPredicate isStillAsking, IntConsumer sendAck) {
+      long now, boolean isOutstanding, IntPredicate isStillRequesting, IntConsumer sendAck) {
     sendStep(now, isOutstanding, sendAck);
-    answer(now, isStillAsking, sendAck);
+    respondToRequests(now, isStillRequesting, sendAck);
   }
 
   /**
    * Returns whether only heartbeats are due: the sweep is complete and no ack request is pending.
    */
   public boolean isSettled() {
-    return owed == 0 && asking.isEmpty();
+    return owed == 0 && requesting.isEmpty();
   }
 
   private void sendStep(long now, boolean isOutstanding, IntConsumer sendAck) {
@@ -149,14 +150,14 @@ public final class AckSchedule {
       owed = sources;
       sweepGapMillis = Math.min(2 * sweepGapMillis, heartbeatMillis);
     }
-    if (owed > 0 && (isPressing() || sinceStep >= ackIntervalMillis)) {
+    if (owed > 0 && (isUrgent() || sinceStep >= ackIntervalMillis)) {
       lastStepAt = now;
-      untoldBundles = 0;
-      untoldBytes = 0;
+      unackedBundles = 0;
+      unackedBytes = 0;
       int count = Math.min(stepReplicas, owed);
       owed -= count;
       for (int i = 0; i < count; i++) {
-        if (isSwept.test(next) || !told.get(next)) {
+        if (isSwept.test(next) || !sentOnce.get(next)) {
           sendNext(now, sendAck);
         } else {
           next = (next + 1) % sources;
@@ -174,13 +175,14 @@ public final class AckSchedule {
     send(replica, now, sendAck);
   }
 
-  private void answer(long now, IntPredicate isStillAsking, IntConsumer sendAck) {
-    for (int i = asking.nextSetBit(0); i >= 0; i = asking.nextSetBit(i + 1)) {
-      if (sentAt[i] > askedAt[i] || !isStillAsking.test(i)) {
-        asking.clear(i);
-      } else if (now - askedAt[i] >= ackIntervalMillis && now - sentAt[i] >= answerGapMillis[i]) {
-        asking.clear(i);
-        answerGapMillis[i] = Math.min(2 * answerGapMillis[i], heartbeatMillis);
+  private void respondToRequests(long now, IntPredicate isStillRequesting, IntConsumer sendAck) {
+    for (int i = requesting.nextSetBit(0); i >= 0; i = requesting.nextSetBit(i + 1)) {
+      if (sentAt[i] > requestedAt[i] || !isStillRequesting.test(i)) {
+        requesting.clear(i);
+      } else if (now - requestedAt[i] >= ackIntervalMillis
+          && now - sentAt[i] >= responseGapMillis[i]) {
+        requesting.clear(i);
+        responseGapMillis[i] = Math.min(2 * responseGapMillis[i], heartbeatMillis);
         send(i, now, sendAck);
       }
     }
@@ -191,8 +193,8 @@ public final class AckSchedule {
     sendAck.accept(replica);
   }
 
-  private void resetPace() {
+  private void resetBackoff() {
     sweepGapMillis = 2 * ackIntervalMillis;
-    resetAnswers();
+    resetResponseBackoff();
   }
 }

@@ -25,10 +25,10 @@ public final class CollectorAcks {
   private final LastCrossing[] samples;
 
   private int next;
-  private boolean isHurried;
+  private boolean isFlushRequested;
   private long lastStepAt = StepClock.LONG_AGO;
-  private int untoldBundles;
-  private long untoldBytes;
+  private int unackedBundles;
+  private long unackedBytes;
 
   /** Creates a tracker for {@code sources} source replicas, with no acks due. */
   public CollectorAcks(int sources, C3bParameters parameters) {
@@ -46,8 +46,8 @@ public final class CollectorAcks {
    *     collectors can measure its delay; otherwise {@code LastCrossing.NONE}
    */
   public void onDurable(List<Integer> collectors, LastCrossing sample, int sizeBytes) {
-    untoldBundles++;
-    untoldBytes += sizeBytes;
+    unackedBundles++;
+    unackedBytes += sizeBytes;
     for (int collector : collectors) {
       owed.set(collector);
       if (samples[collector].equals(LastCrossing.NONE)) {
@@ -57,8 +57,8 @@ public final class CollectorAcks {
   }
 
   /** Makes the next step send all due acks, ignoring the limit per step. */
-  public void hurry() {
-    isHurried = true;
+  public void flushOnNextStep() {
+    isFlushRequested = true;
   }
 
   /**
@@ -74,16 +74,16 @@ public final class CollectorAcks {
    * or {@code LastCrossing.NONE}, and the collector's index.
    */
   public void sendDue(long now, ObjIntConsumer<LastCrossing> send) {
-    boolean isPressing =
-        untoldBundles >= parameters.ackBundles() || untoldBytes >= parameters.ackBytes();
-    if (owed.isEmpty() || (!isPressing && now - lastStepAt < parameters.ackIntervalMillis())) {
+    boolean isUrgent =
+        unackedBundles >= parameters.ackBundles() || unackedBytes >= parameters.ackBytes();
+    if (owed.isEmpty() || (!isUrgent && now - lastStepAt < parameters.ackIntervalMillis())) {
       return;
     }
     lastStepAt = now;
-    untoldBundles = 0;
-    untoldBytes = 0;
-    int count = isHurried ? samples.length : stepReplicas;
-    isHurried = false;
+    unackedBundles = 0;
+    unackedBytes = 0;
+    int count = isFlushRequested ? samples.length : stepReplicas;
+    isFlushRequested = false;
     for (int sent = 0; sent < count && !owed.isEmpty(); sent++) {
       int collector = owed.nextSetBit(owed.length() > next ? next : 0);
       owed.clear(collector);

@@ -15,9 +15,9 @@ public final class Invariant {
    *
    * @throws IllegalStateException if {@code holds} is false
    */
-  public static void check(boolean holds, Supplier<String> what) {
+  public static void check(boolean holds, Supplier<String> description) {
     if (!holds) {
-      throw new IllegalStateException("invariant broken: " + what.get());
+      throw new IllegalStateException("invariant broken: " + description.get());
     }
   }
 }

@@ -14,9 +14,9 @@ package dev.mallard.c3b.loss;
 final class LossTimer {
   private static final int VARIATION_FACTOR = 4;
   private static final long QUICK_FACTOR = 8;
-  private static final long PATIENCE_FACTOR = 2;
+  private static final long INITIAL_TIMEOUT_FACTOR = 2;
   private static final int DOUBLINGS_MAX = 20;
-  private static final int ROUNDS_A_DOUBLING = 2;
+  private static final int ROUNDS_PER_DOUBLING = 2;
 
   private final long initialMillis;
   private final long minMillis;
@@ -57,7 +57,7 @@ final class LossTimer {
   }
 
   /** Resets the timer to the initial timeout if the samples have led to a longer one. */
-  void forgetIfSlow() {
+  void resetIfSlow() {
     if (timeoutMillis() > initialMillis) {
       isMeasured = false;
       quick = new QuickDelays();
@@ -79,9 +79,9 @@ final class LossTimer {
         isMeasured
             ? Math.min(
                 smoothedEighths / 8 + VARIATION_FACTOR * (variationQuarters / 4),
-                Math.max(QUICK_FACTOR * quick.millis(), PATIENCE_FACTOR * initialMillis))
+                Math.max(QUICK_FACTOR * quick.millis(), INITIAL_TIMEOUT_FACTOR * initialMillis))
             : initialMillis;
     long base = Math.clamp(measured, minMillis, maxMillis);
-    return Math.min(base << Math.min(round / ROUNDS_A_DOUBLING, DOUBLINGS_MAX), maxMillis);
+    return Math.min(base << Math.min(round / ROUNDS_PER_DOUBLING, DOUBLINGS_MAX), maxMillis);
   }
 }

@@ -25,7 +25,7 @@ final class SlowPairs {
    */
   static final int LOSSES_MAX = 4;
 
-  private static final int PATIENCE_FACTOR = 2;
+  private static final int INITIAL_TIMEOUT_FACTOR = 2;
 
   private static final class SlowPair {
     private final LossTimer delays;
@@ -38,7 +38,7 @@ final class SlowPairs {
 
   private final long initialMillis;
   private final long minMillis;
-  private final long patienceMillisMax;
+  private final long timeoutMillisMax;
   private final LinkedHashMap<SendPair, SlowPair> slow = new LinkedHashMap<>();
 
   /**
@@ -51,14 +51,14 @@ final class SlowPairs {
   public SlowPairs(long initialMillis, long minMillis, long maxMillis) {
     this.initialMillis = initialMillis;
     this.minMillis = minMillis;
-    this.patienceMillisMax = Math.min(PATIENCE_FACTOR * initialMillis, maxMillis);
+    this.timeoutMillisMax = Math.min(INITIAL_TIMEOUT_FACTOR * initialMillis, maxMillis);
   }
 
   /**
    * Returns the time that a slow pair is allowed before its bundles can be overdue, or 0 if the
    * pair is not known to be slow.
    */
-  public long patienceMillis(SendPair pair) {
+  public long timeoutMillis(SendPair pair) {
     SlowPair known = slow.get(pair);
     return known == null ? 0 : known.delays.timeoutMillis();
   }
@@ -67,7 +67,7 @@ final class SlowPairs {
    * Returns whether the pair is known to be slow enough to explain the delay, in which case the
    * delay says nothing about the acknowledging replica.
    */
-  public boolean isExplaining(SendPair pair, long delayMillis) {
+  public boolean isExpectedDelay(SendPair pair, long delayMillis) {
     SlowPair known = slow.get(pair);
     return known != null && delayMillis <= known.delays.timeoutMillis();
   }
@@ -80,12 +80,12 @@ final class SlowPairs {
    */
   public void onCrossing(SendPair pair, long delayMillis, boolean isInTime) {
     SlowPair known = slow.get(pair);
-    boolean isWorthWaiting = delayMillis <= patienceMillisMax;
+    boolean isWorthWaiting = delayMillis <= timeoutMillisMax;
     if (!isWorthWaiting || (known == null && isInTime)) {
       return;
     }
     if (known == null) {
-      known = new SlowPair(new LossTimer(initialMillis, minMillis, patienceMillisMax));
+      known = new SlowPair(new LossTimer(initialMillis, minMillis, timeoutMillisMax));
       slow.put(pair, known);
     }
     known.losses = 0;

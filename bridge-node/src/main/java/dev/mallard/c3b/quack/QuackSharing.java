@@ -64,7 +64,7 @@ public final class QuackSharing {
   }
 
   /** Returns whether the quack frontier is due to be shared now, and if so records it as shared. */
-  public boolean take(long quacked, long now) {
+  public boolean takeIfDue(long quacked, long now) {
     if (now < dueAt) {
       return false;
     }

@@ -71,13 +71,13 @@ public final class QuackTracker {
    * they form the quack certificate ([QUACK-2]).
    */
   public Map<ReplicaId, SignedAck> proofs() {
-    Map<ReplicaId, SignedAck> behind = new TreeMap<>();
+    Map<ReplicaId, SignedAck> supporting = new TreeMap<>();
     for (int i = 0; i < proofs.length; i++) {
       SignedAck proof = proofs[i];
       if (proof != null && frontier.valueOf(i) >= quacked()) {
-        behind.put(destination.replica(i), proof);
+        supporting.put(destination.replica(i), proof);
       }
     }
-    return behind;
+    return supporting;
   }
 }

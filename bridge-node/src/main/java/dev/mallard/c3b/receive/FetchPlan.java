@@ -26,24 +26,24 @@ public final class FetchPlan {
 
   private final ReplicaId self;
   private final int batchBundles;
-  private final long patienceMillisMin;
-  private final long patienceMillisMax;
+  private final long timeoutMillisMin;
+  private final long timeoutMillisMax;
   private final List<Request> requests = new ArrayList<>();
 
   /** The peers that did not respond to their last request. Other peers are asked first. */
-  private final Set<ReplicaId> silent = new HashSet<>();
+  private final Set<ReplicaId> unresponsive = new HashSet<>();
 
   /** The current validators of the local chain, excluding this replica. */
-  private Group present = new Group(List.of());
+  private Group current = new Group(List.of());
 
   /**
    * The former validators of the local chain. Each may be the only holder of a bundle that was
    * quacked before it left.
    */
-  private Group former = present;
+  private Group former = current;
 
   /** The source's validators, which retain quacked bundles for some time. */
-  private Group origin = present;
+  private Group sourceReplicas = current;
 
   private int turn;
 
@@ -57,51 +57,53 @@ public final class FetchPlan {
     }
   }
 
-  private long patienceMillis;
+  private long timeoutMillis;
 
   /**
    * Creates a plan without any peers; {@code onPeers} supplies them.
    *
    * @param batchBundles the maximum number of bundles in one request
    */
-  public FetchPlan(
-      ReplicaId self, int batchBundles, long patienceMillisMin, long patienceMillisMax) {
+  public FetchPlan(ReplicaId self, int batchBundles, long timeoutMillisMin, long timeoutMillisMax) {
     this.self = self;
     this.batchBundles = batchBundles;
-    this.patienceMillisMin = patienceMillisMin;
-    this.patienceMillisMax = patienceMillisMax;
-    this.patienceMillis = patienceMillisMin;
+    this.timeoutMillisMin = timeoutMillisMin;
+    this.timeoutMillisMax = timeoutMillisMax;
+    this.timeoutMillis = timeoutMillisMin;
   }
 
   /**
    * Replaces the peers that can be asked, and drops requests to any others.
    *
-   * @param now the current validator set of the local chain
-   * @param left the former validators of the local chain, the most recently departed first
+   * @param validators the current validator set of the local chain
+   * @param formerValidators the former validators of the local chain, the most recently departed
+   *     first
    * @param source the validators of the source
    */
-  public void onPeers(StakeTable now, List<ReplicaId> left, List<ReplicaId> source) {
-    List<ReplicaId> others = new ArrayList<>(now.replicas());
+  public void onPeers(
+      StakeTable validators, List<ReplicaId> formerValidators, List<ReplicaId> source) {
+    List<ReplicaId> others = new ArrayList<>(validators.replicas());
     int own = others.indexOf(self);
     if (own >= 0) { // Each replica starts with the peers that follow it in the set.
       Collections.rotate(others, -own);
       others.removeFirst();
     }
-    present = new Group(others);
-    former = new Group(left.stream().filter(replica -> !replica.equals(self)).toList());
-    origin = new Group(source);
+    current = new Group(others);
+    former = new Group(formerValidators.stream().filter(replica -> !replica.equals(self)).toList());
+    sourceReplicas = new Group(source);
     turn = 0;
     requests.removeIf(request -> !isPeer(request.peer()));
-    silent.removeIf(peer -> !isPeer(peer));
+    unresponsive.removeIf(peer -> !isPeer(peer));
   }
 
   private boolean isPeer(ReplicaId replica) {
-    return Stream.of(present, former, origin).anyMatch(group -> group.peers.contains(replica));
+    return Stream.of(current, former, sourceReplicas)
+        .anyMatch(group -> group.peers.contains(replica));
   }
 
   /** Resets the request timeout to its minimum, because bundles are arriving. */
   public void onProgress() {
-    patienceMillis = patienceMillisMin;
+    timeoutMillis = timeoutMillisMin;
   }
 
   /** Returns the number of requests in flight. */
@@ -118,12 +120,12 @@ public final class FetchPlan {
    * @param isMissing tests whether a bundle is neither held nor being verified or written
    */
   public @Nullable Request next(long now, long from, long to, LongPredicate isMissing) {
-    retire(now, isMissing);
+    removeFinishedRequests(now, isMissing);
     if (requests.size() >= REQUESTS_MAX) {
       return null;
     }
     long start = from;
-    while (start <= to && (!isMissing.test(start) || isAsked(start))) {
+    while (start <= to && (!isMissing.test(start) || isRequested(start))) {
       start++;
     }
     if (start > to) {
@@ -137,16 +139,16 @@ public final class FetchPlan {
     if (peer == null) {
       return null;
     }
-    Request request = new Request(peer, start, count, now + patienceMillis);
+    Request request = new Request(peer, start, count, now + timeoutMillis);
     requests.add(request);
     return request;
   }
 
   private boolean isWanted(long sequence, long to, LongPredicate isMissing) {
-    return sequence <= to && isMissing.test(sequence) && !isAsked(sequence);
+    return sequence <= to && isMissing.test(sequence) && !isRequested(sequence);
   }
 
-  private boolean isAsked(long sequence) {
+  private boolean isRequested(long sequence) {
     return requests.stream().anyMatch(r -> sequence >= r.from() && sequence < r.from() + r.count());
   }
 
@@ -157,8 +159,8 @@ public final class FetchPlan {
    * requests, each would keep going to the same peer, because the other peer is busy.
    */
   private @Nullable ReplicaId nextPeer() {
-    List<Group> groups = List.of(present, former, origin);
-    ReplicaId next = nextPeer(present, false);
+    List<Group> groups = List.of(current, former, sourceReplicas);
+    ReplicaId next = nextPeer(current, false);
     for (int i = 0; next == null && i < groups.size(); i++) {
       turn = (turn + 1) % groups.size();
       Group group = groups.get(turn);
@@ -174,13 +176,13 @@ public final class FetchPlan {
 
   /**
    * Returns the group's next peer that has no request in flight, or null if there is none.
-   * Unresponsive peers are skipped unless {@code mayBeSilent} is set.
+   * Unresponsive peers are skipped unless {@code includeUnresponsive} is set.
    */
-  private @Nullable ReplicaId nextPeer(Group group, boolean mayBeSilent) {
+  private @Nullable ReplicaId nextPeer(Group group, boolean includeUnresponsive) {
     for (int i = 1; i <= group.peers.size(); i++) {
       int place = Math.floorMod(group.last + i, group.peers.size());
       ReplicaId peer = group.peers.get(place);
-      if ((mayBeSilent || !silent.contains(peer))
+      if ((includeUnresponsive || !unresponsive.contains(peer))
           && requests.stream().noneMatch(request -> request.peer().equals(peer))) {
         group.last = place;
         return peer;
@@ -193,21 +195,21 @@ public final class FetchPlan {
    * Removes fulfilled and expired requests, updates which peers count as unresponsive, and doubles
    * the timeout if a request expired.
    */
-  private void retire(long now, LongPredicate isMissing) {
+  private void removeFinishedRequests(long now, LongPredicate isMissing) {
     for (Request request : requests) {
-      if (isAnswered(request, isMissing)) {
-        silent.remove(request.peer());
+      if (isFulfilled(request, isMissing)) {
+        unresponsive.remove(request.peer());
       } else if (now >= request.expiresAt()) {
-        silent.add(request.peer());
+        unresponsive.add(request.peer());
       }
     }
-    requests.removeIf(request -> isAnswered(request, isMissing));
+    requests.removeIf(request -> isFulfilled(request, isMissing));
     if (requests.removeIf(request -> now >= request.expiresAt())) {
-      patienceMillis = Math.min(2 * patienceMillis, patienceMillisMax);
+      timeoutMillis = Math.min(2 * timeoutMillis, timeoutMillisMax);
     }
   }
 
-  private static boolean isAnswered(Request request, LongPredicate isMissing) {
+  private static boolean isFulfilled(Request request, LongPredicate isMissing) {
     for (int i = 0; i < request.count(); i++) {
       if (isMissing.test(request.from() + i)) {
         return false;

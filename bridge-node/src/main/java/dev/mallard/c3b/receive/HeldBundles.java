@@ -93,7 +93,7 @@ public final class HeldBundles {
   public void hold(BundleHeader header) {
     if (!isHeld(header.sequence())) {
       beyond.put(header.sequence(), header);
-      absorb();
+      advanceCumulative();
     }
   }
 
@@ -114,7 +114,7 @@ public final class HeldBundles {
       lastIndex = count;
       accumulator = header == null ? null : header.accAfter();
       beyond.headMap(sequence, true).clear();
-      absorb();
+      advanceCumulative();
     } else if (sequence == cumulative) {
       Invariant.check(
           count == lastIndex,
@@ -129,7 +129,7 @@ public final class HeldBundles {
     return true;
   }
 
-  private void absorb() {
+  private void advanceCumulative() {
     while (!beyond.isEmpty() && beyond.firstKey() == cumulative + 1) {
       BundleHeader header = beyond.pollFirstEntry().getValue();
       Invariant.check(

@@ -57,26 +57,28 @@ public final class OfferCheck {
    */
   public OfferVerdict check(ReplicaId from, BundleHeader header) {
     if (!header.stream().equals(stream)) {
-      return new OfferVerdict.False(PeerFault.UNKNOWN_STREAM);
+      return new OfferVerdict.Invalid(PeerFault.UNKNOWN_STREAM);
     }
     // A bundle of an epoch that is no longer trusted skips this check, because the trusted
     // validators can re-sign it ([EPOCH-8]).
     if (sources.isBelieved(header.epoch())
         && sources.of(header.epoch(), header.sequence()).isEmpty()) {
       boolean isAhead = header.epoch().compareTo(newest.epoch()) > 0;
-      return isAhead ? new OfferVerdict.Useless() : new OfferVerdict.False(PeerFault.UNKNOWN_EPOCH);
+      return isAhead
+          ? new OfferVerdict.Premature()
+          : new OfferVerdict.Invalid(PeerFault.UNKNOWN_EPOCH);
     }
     if (header.sequence() > last()) {
       return isBeyondAnyWindow(from, header.sequence())
-          ? new OfferVerdict.False(PeerFault.OUTSIDE_WINDOW)
-          : new OfferVerdict.Useless();
+          ? new OfferVerdict.Invalid(PeerFault.OUTSIDE_WINDOW)
+          : new OfferVerdict.Premature();
     }
     if (held.isHeld(header.sequence())) {
       return new OfferVerdict.Held();
     }
     return held.isContinuous(header)
         ? new OfferVerdict.Wanted()
-        : new OfferVerdict.False(PeerFault.BROKEN_CONTINUITY);
+        : new OfferVerdict.Invalid(PeerFault.BROKEN_CONTINUITY);
   }
 
   /**

@@ -14,8 +14,8 @@ public sealed interface OfferVerdict {
    * The bundle cannot be accepted yet, because this replica or its chain lags behind. The sender is
    * not at fault.
    */
-  record Useless() implements OfferVerdict {}
+  record Premature() implements OfferVerdict {}
 
   /** The bundle is invalid: no correct peer would have sent it. */
-  record False(PeerFault fault) implements OfferVerdict {}
+  record Invalid(PeerFault fault) implements OfferVerdict {}
 }

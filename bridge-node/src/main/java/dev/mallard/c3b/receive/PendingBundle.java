@@ -61,8 +61,8 @@ public final class PendingBundle {
 
   /** Returns the total size of the unverified copies, in bytes. */
   public long offeredBytes() {
-    Offer present = offer;
-    return (present == null ? 0 : present.sizeBytes())
+    Offer current = offer;
+    return (current == null ? 0 : current.sizeBytes())
         + alternates.stream().mapToLong(Offer::sizeBytes).sum();
   }
 

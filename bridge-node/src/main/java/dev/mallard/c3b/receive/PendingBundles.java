@@ -66,15 +66,15 @@ public final class PendingBundles {
     if (offeredBytes > 0 && offeredBytes + offer.sizeBytes() > offeredBytesMax) {
       return false;
     }
-    PendingBundle ahead = pending.get(sequence);
-    if (ahead == null) {
+    PendingBundle existing = pending.get(sequence);
+    if (existing == null) {
       pending.put(sequence, new PendingBundle(offer, stage));
       offeredBytes += offer.sizeBytes();
       offers++;
       return true;
     }
     // A peer that has sent an invalid copy must not occupy a slot that a correct peer needs.
-    if (!isRefused(sequence, from) && ahead.addAlternate(offer)) {
+    if (!isRefused(sequence, from) && existing.addAlternate(offer)) {
       offeredBytes += offer.sizeBytes();
       offers++;
     }

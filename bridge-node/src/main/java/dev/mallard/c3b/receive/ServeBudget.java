@@ -16,7 +16,7 @@ public final class ServeBudget {
    * The number of bundles added to each peer's budget for every bundle that this replica stores. It
    * exceeds one because responses can be lost.
    */
-  private static final int TIMES = 2;
+  private static final int BUDGET_PER_BUNDLE = 2;
 
   private final long refillMillis;
   private final long bundlesMax;
@@ -47,18 +47,20 @@ public final class ServeBudget {
    * may lack.
    */
   public void onHeld(long more) {
-    Arrays.setAll(bundles, i -> Math.min(bundlesMax, bundles[i] + TIMES * more));
+    Arrays.setAll(bundles, i -> Math.min(bundlesMax, bundles[i] + BUDGET_PER_BUNDLE * more));
   }
 
-  /** Deducts up to {@code asked} bundles from a peer's budget, and returns the number granted. */
-  public int takeBundles(int peer, int asked) {
-    int granted = (int) Math.min(asked, bundles[peer]);
+  /**
+   * Deducts up to {@code requested} bundles from a peer's budget, and returns the number granted.
+   */
+  public int takeBundles(int peer, int requested) {
+    int granted = (int) Math.min(requested, bundles[peer]);
     bundles[peer] -= granted;
     return granted;
   }
 
   /** Consumes one of the peer's request tokens, and returns whether one was available. */
-  public boolean take(int peer, long now) {
+  public boolean tryAcquireRequest(int peer, long now) {
     long earned = (now - refilledAt[peer]) / refillMillis;
     if (earned > 0) {
       tokens[peer] = (int) Math.min(BURST_REQUESTS, tokens[peer] + earned);

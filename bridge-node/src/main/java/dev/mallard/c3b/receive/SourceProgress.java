@@ -35,8 +35,8 @@ public final class SourceProgress {
   public boolean onAnnounced(int replica, long newTop, long newQuacked) {
     topClaimed = Math.max(topClaimed, newTop);
     quackedClaimed = Math.max(quackedClaimed, newQuacked);
-    boolean isNews = top.raise(replica, newTop);
-    return quacked.raise(replica, newQuacked) || isNews;
+    boolean hasTopAdvanced = top.raise(replica, newTop);
+    return quacked.raise(replica, newQuacked) || hasTopAdvanced;
   }
 
   /**

@@ -26,7 +26,7 @@ public final class TransmissionSchedule implements Schedule {
    * The least common multiple of the two sides' numbers of slot owners. Without extra rotation,
    * pairs would repeat with this period.
    */
-  private final int pairsInTurn;
+  private final int pairPeriod;
 
   /**
    * Creates the schedule between two validator sets.
@@ -38,7 +38,7 @@ public final class TransmissionSchedule implements Schedule {
     this.receivers = new SlotRing(destination, quantum);
     this.retransmission = new RetransmissionPairs(source, destination);
     BigInteger senderCount = BigInteger.valueOf(senders.owners());
-    this.pairsInTurn =
+    this.pairPeriod =
         senders.owners()
             / senderCount.gcd(BigInteger.valueOf(receivers.owners())).intValueExact()
             * receivers.owners();
@@ -74,7 +74,7 @@ public final class TransmissionSchedule implements Schedule {
 
   /**
    * Returns the receiver slot of bundle k: {@code (t(k mod q_s) + ⌊k / q_s⌋) mod q_r}. Without the
-   * rotation t, the same pairs would repeat every {@code pairsInTurn} bundles. So after each such
+   * rotation t, the same pairs would repeat every {@code pairPeriod} bundles. So after each such
    * period, t rotates the receivers by one more place, within runs of slots that contain each
    * receiver once. An incomplete run at the end of a quantum is not rotated.
    */
@@ -83,8 +83,8 @@ public final class TransmissionSchedule implements Schedule {
     int run = receivers.owners();
     int begin = slot - slot % run;
     boolean isWhole = begin + run <= senders.size();
-    int turned = isWhole ? begin + (slot + slot / pairsInTurn) % run : slot;
+    int rotated = isWhole ? begin + (slot + slot / pairPeriod) % run : slot;
     long rotation = sequence / senders.size();
-    return (int) ((turned + rotation) % receivers.size());
+    return (int) ((rotated + rotation) % receivers.size());
   }
 }

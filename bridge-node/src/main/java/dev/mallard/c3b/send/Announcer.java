@@ -22,8 +22,8 @@ public final class Announcer {
   private final int stepReplicas;
   private final long gapMillisMin;
   private final long gapMillisMax;
-  private final long[] answeredAt;
-  private final long[] answerGapMillis;
+  private final long[] respondedAt;
+  private final long[] responseGapMillis;
   private int next;
   private int owed;
   private long sweepGapMillis;
@@ -42,19 +42,19 @@ public final class Announcer {
     this.stepReplicas = (receivers + SWEEP_STEPS_MAX - 1) / SWEEP_STEPS_MAX;
     this.gapMillisMin = gapMillisMin;
     this.gapMillisMax = Math.max(gapMillisMin, gapMillisMax);
-    this.answeredAt = new long[receivers];
-    this.answerGapMillis = new long[receivers];
+    this.respondedAt = new long[receivers];
+    this.responseGapMillis = new long[receivers];
     this.next = self % receivers;
     this.owed = receivers;
     this.sweepGapMillis = gapMillisMin;
-    Arrays.fill(answerGapMillis, gapMillisMin);
+    Arrays.fill(responseGapMillis, gapMillisMin);
   }
 
   /**
    * Postpones the next sweep and resets its back-off, because a bundle was acknowledged or
    * certified.
    */
-  public void onNews(long now) {
+  public void onProgress(long now) {
     silentSince = now;
     sweepGapMillis = gapMillisMin;
   }
@@ -63,7 +63,7 @@ public final class Announcer {
    * Resets the back-off of responses to lagging replicas, because the quack frontier has advanced.
    */
   public void onQuacked() {
-    Arrays.fill(answerGapMillis, gapMillisMin);
+    Arrays.fill(responseGapMillis, gapMillisMin);
   }
 
   /**
@@ -93,10 +93,10 @@ public final class Announcer {
    * Sends an announcement, with exponential back-off, to a replica whose ack lags behind bundles
    * that were quacked some time ago ([GC-2]).
    */
-  public void answer(int replica, long now, IntConsumer announce) {
-    if (now - answeredAt[replica] >= answerGapMillis[replica]) {
-      answeredAt[replica] = now;
-      answerGapMillis[replica] = Math.min(2 * answerGapMillis[replica], gapMillisMax);
+  public void respondToLagging(int replica, long now, IntConsumer announce) {
+    if (now - respondedAt[replica] >= responseGapMillis[replica]) {
+      respondedAt[replica] = now;
+      responseGapMillis[replica] = Math.min(2 * responseGapMillis[replica], gapMillisMax);
       announce.accept(replica);
     }
   }

@@ -101,7 +101,7 @@ public final class OutboundBundle {
    * Marks the bundle as quacked if its holders have reached the quack threshold, and returns
    * whether this call did so ([QUACK-1]).
    */
-  public boolean isNewlyQuacked() {
+  public boolean tryMarkQuacked() {
     if (isQuacked || !holders.reaches(quorum.quack())) {
       return false;
     }
@@ -153,12 +153,12 @@ public final class OutboundBundle {
   }
 
   /**
-   * Returns this sender's resend schedule for the bundle, which {@code first} creates on first use
-   * ([LOSS-3]).
+   * Returns this sender's resend schedule for the bundle, which {@code factory} creates on first
+   * use ([LOSS-3]).
    */
-  public ResendTurn turn(Supplier<ResendTurn> first) {
+  public ResendTurn turn(Supplier<ResendTurn> factory) {
     if (turn == null) {
-      turn = first.get();
+      turn = factory.get();
     }
     return turn;
   }
@@ -177,7 +177,7 @@ public final class OutboundBundle {
    * Assigns the first transmission to a substitute pair, because a replica of the scheduled pair is
    * offline ([DLV-5]).
    */
-  public void onStandIn(SendPair other) {
+  public void onSubstituted(SendPair other) {
     pair = other;
   }
 

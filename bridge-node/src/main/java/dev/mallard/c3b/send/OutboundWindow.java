@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
 public final class OutboundWindow {
   private final int bundlesMax;
   private final long bytesMax;
-  private final @Nullable OutboundBundle[] flight;
+  private final @Nullable OutboundBundle[] inFlightBundles;
   private final Queue<CertifiedBundle> waiting = new ArrayDeque<>();
   private @Nullable Epoch epoch;
   private long quacked;
   private long last;
-  private long flightBytes;
+  private long inFlightBytes;
   private long waitingBytes;
 
   public OutboundWindow(int bundlesMax, long bytesMax, long quacked) {
     this.bundlesMax = bundlesMax;
     this.bytesMax = bytesMax;
-    this.flight = new @Nullable OutboundBundle[bundlesMax];
+    this.inFlightBundles = new @Nullable OutboundBundle[bundlesMax];
     this.quacked = quacked;
     this.last = quacked;
   }
@@ -54,7 +54,7 @@ public final class OutboundWindow {
     if (first == null || inFlight() >= bundlesMax) {
       return null;
     }
-    boolean isFull = flightBytes + first.body().sizeBytes() > bytesMax;
+    boolean isFull = inFlightBytes + first.body().sizeBytes() > bytesMax;
     if (inFlight() > 0 && (isFull || !first.header().epoch().equals(epoch))) {
       return null;
     }
@@ -69,8 +69,8 @@ public final class OutboundWindow {
     Invariant.check(
         bundle.sequence() == last + 1, () -> "bundle " + bundle.sequence() + " after " + last);
     last = bundle.sequence();
-    flight[slot(last)] = bundle;
-    flightBytes += bundle.sizeBytes();
+    inFlightBundles[slot(last)] = bundle;
+    inFlightBytes += bundle.sizeBytes();
   }
 
   /**
@@ -80,8 +80,8 @@ public final class OutboundWindow {
   public void onQuacked(long frontier) {
     for (long k = quacked + 1; k <= Math.min(frontier, last); k++) {
       OutboundBundle bundle = get(k);
-      flightBytes -= bundle == null ? 0 : bundle.sizeBytes();
-      flight[slot(k)] = null;
+      inFlightBytes -= bundle == null ? 0 : bundle.sizeBytes();
+      inFlightBundles[slot(k)] = null;
     }
     quacked = frontier;
     last = Math.max(last, frontier);
@@ -92,11 +92,11 @@ public final class OutboundWindow {
 
   /** Returns the bundle in flight with the given sequence number, or null if there is none. */
   public @Nullable OutboundBundle get(long sequence) {
-    return sequence > quacked && sequence <= last ? flight[slot(sequence)] : null;
+    return sequence > quacked && sequence <= last ? inFlightBundles[slot(sequence)] : null;
   }
 
   /** Returns the bundles in flight, in sequence order. */
-  public List<CertifiedBundle> flight() {
+  public List<CertifiedBundle> inFlightBundles() {
     return LongStream.rangeClosed(quacked + 1, last)
         .mapToObj(this::get)
         .filter(Objects::nonNull)
@@ -127,13 +127,13 @@ public final class OutboundWindow {
   }
 
   /** Returns the number of payload bytes in flight ([SEND-2]). */
-  public long flightBytes() {
-    return flightBytes;
+  public long inFlightBytes() {
+    return inFlightBytes;
   }
 
   /** Returns whether the window has capacity for more bundles, counting the queued ones. */
   public boolean isOpen() {
-    return inFlight() + waiting.size() < bundlesMax && flightBytes + waitingBytes < bytesMax;
+    return inFlight() + waiting.size() < bundlesMax && inFlightBytes + waitingBytes < bytesMax;
   }
 
   /** Checks that the bundle and byte limits hold, and that the byte count is consistent. */
@@ -142,10 +142,11 @@ public final class OutboundWindow {
         inFlight() >= 0 && inFlight() <= bundlesMax,
         () -> inFlight() + " bundles in flight of " + bundlesMax);
     Invariant.check(
-        flightBytes >= 0 && (flightBytes <= bytesMax || inFlight() == 1),
-        () -> flightBytes + " bytes in flight of " + bytesMax);
+        inFlightBytes >= 0 && (inFlightBytes <= bytesMax || inFlight() == 1),
+        () -> inFlightBytes + " bytes in flight of " + bytesMax);
     Invariant.check(
-        inFlight() > 0 || flightBytes == 0, () -> flightBytes + " bytes of no bundle in flight");
+        inFlight() > 0 || inFlightBytes == 0,
+        () -> inFlightBytes + " bytes of no bundle in flight");
   }
 
   private int slot(long sequence) {

@@ -11,15 +11,15 @@ import java.util.List;
  * the order repeats one position at a time, with exponential back-off.
  */
 public final class ResendTurn {
-  private static final int STEPS_A_TIMEOUT = 3;
+  private static final int STEPS_PER_TIMEOUT = 3;
   private static final int PAIRS_AT_ONCE = 8;
-  private static final int QUICK_PLACES = 2 * PAIRS_AT_ONCE - 1;
+  private static final int QUICK_POSITIONS = 2 * PAIRS_AT_ONCE - 1;
   private static final int DOUBLINGS_MAX = 20;
   private static final long QUEUE_UNIT_BYTES = 256 << 10;
   private static final long QUEUE_UNIT_MILLIS = 125;
-  private static final long NO_PLACE = Long.MAX_VALUE;
+  private static final long NO_POSITION = Long.MAX_VALUE;
 
-  private final List<SendPair> walk;
+  private final List<SendPair> resendOrder;
   private final int self;
   private final long timeoutMillis;
   private final long timeoutMillisMax;
@@ -28,24 +28,28 @@ public final class ResendTurn {
   private long startAt;
 
   /** This sender's next position in the resend order. Positions beyond the end wrap around. */
-  private long place;
+  private long position;
 
   private boolean isPostponed;
 
   /**
    * Creates the resend schedule of an overdue bundle.
    *
-   * @param walk the bundle's pairs in resend order
+   * @param resendOrder the bundle's pairs in resend order
    * @param overdueAt the time at which the bundle's first timeout expired
    */
   public ResendTurn(
-      List<SendPair> walk, int self, long overdueAt, long timeoutMillis, long timeoutMillisMax) {
-    this.walk = walk;
+      List<SendPair> resendOrder,
+      int self,
+      long overdueAt,
+      long timeoutMillis,
+      long timeoutMillisMax) {
+    this.resendOrder = resendOrder;
     this.self = self;
     this.startAt = overdueAt;
     this.timeoutMillis = timeoutMillis;
     this.timeoutMillisMax = timeoutMillisMax;
-    this.place = ownPlaceAfter(0);
+    this.position = ownPositionAfter(0);
   }
 
   /**
@@ -62,7 +66,7 @@ public final class ResendTurn {
    * acks.
    */
   public boolean isDue(long now) {
-    return place != NO_PLACE && now >= dueAt();
+    return position != NO_POSITION && now >= dueAt();
   }
 
   /**
@@ -70,62 +74,63 @@ public final class ResendTurn {
    * enough stake complains. A turn that was missed by a long time, as after a partition, is
    * rescheduled first; otherwise all senders would resend all bundles at once.
    */
-  public List<SendPair> take(long now) {
-    if (isDue(now) && !isPostponed && now - dueAt() > STEPS_A_TIMEOUT * timeoutMillis) {
+  public List<SendPair> takeDuePairs(long now) {
+    if (isDue(now) && !isPostponed && now - dueAt() > STEPS_PER_TIMEOUT * timeoutMillis) {
       isPostponed = true;
-      startAt = now - (place < walk.size() ? 0 : lapStartMillis(place / walk.size()));
+      startAt =
+          now - (position < resendOrder.size() ? 0 : lapStartMillis(position / resendOrder.size()));
     }
     List<SendPair> due = new ArrayList<>();
-    while (isDue(now) && due.size() < Math.min(PAIRS_AT_ONCE, walk.size())) {
-      due.add(pairAt(place));
-      place = ownPlaceAfter(place);
+    while (isDue(now) && due.size() < Math.min(PAIRS_AT_ONCE, resendOrder.size())) {
+      due.add(pairAt(position));
+      position = ownPositionAfter(position);
       isPostponed = false;
     }
     return due;
   }
 
   private long dueAt() {
-    long lap = place / walk.size();
+    long lap = position / resendOrder.size();
     return startAt
         + (lap == 0
-            ? delayMillis(place, timeoutMillis)
-            : lapStartMillis(lap) + (place % walk.size() + 1) * paceMillis(lap));
+            ? delayMillis(position, timeoutMillis)
+            : lapStartMillis(lap) + (position % resendOrder.size() + 1) * intervalMillis(lap));
   }
 
   /**
    * Returns how long after position 1 the given position is due, in the first pass through the
    * resend order.
    */
-  private static long delayMillis(long place, long timeoutMillis) {
-    if (place <= QUICK_PLACES) {
-      int step = Long.SIZE - 1 - Long.numberOfLeadingZeros(Math.max(place, 1));
-      return step * timeoutMillis / STEPS_A_TIMEOUT;
+  private static long delayMillis(long position, long timeoutMillis) {
+    if (position <= QUICK_POSITIONS) {
+      int step = Long.SIZE - 1 - Long.numberOfLeadingZeros(Math.max(position, 1));
+      return step * timeoutMillis / STEPS_PER_TIMEOUT;
     }
-    return (1 + Math.ceilDiv(place - QUICK_PLACES, PAIRS_AT_ONCE)) * timeoutMillis;
+    return (1 + Math.ceilDiv(position - QUICK_POSITIONS, PAIRS_AT_ONCE)) * timeoutMillis;
   }
 
   private long lapStartMillis(long lap) {
-    long millis = delayMillis(walk.size() - 1L, timeoutMillis);
+    long millis = delayMillis(resendOrder.size() - 1L, timeoutMillis);
     for (long before = 1; before < lap; before++) {
-      millis += walk.size() * paceMillis(before);
+      millis += resendOrder.size() * intervalMillis(before);
     }
     return millis;
   }
 
-  private long paceMillis(long lap) {
+  private long intervalMillis(long lap) {
     return Math.min(timeoutMillis << Math.min(lap - 1, DOUBLINGS_MAX), timeoutMillisMax);
   }
 
-  private long ownPlaceAfter(long last) {
-    for (long next = last + 1; next <= last + walk.size(); next++) {
+  private long ownPositionAfter(long last) {
+    for (long next = last + 1; next <= last + resendOrder.size(); next++) {
       if (pairAt(next).sender() == self) {
         return next;
       }
     }
-    return NO_PLACE;
+    return NO_POSITION;
   }
 
-  private SendPair pairAt(long any) {
-    return walk.get((int) (any % walk.size()));
+  private SendPair pairAt(long index) {
+    return resendOrder.get((int) (index % resendOrder.size()));
   }
 }

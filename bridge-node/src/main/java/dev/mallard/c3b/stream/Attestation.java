@@ -20,7 +20,7 @@ public record Attestation(
    * Returns a copy of this attestation for another epoch, whose validators can then re-sign the
    * bundle ([EPOCH-8]).
    */
-  public Attestation in(Epoch other) {
+  public Attestation withEpoch(Epoch other) {
     return new Attestation(stream, other, sequence, count, acc, header);
   }
 }

@@ -2,12 +2,12 @@ package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.evm.admin.CouncilCall.Given;
+import dev.mallard.evm.admin.CouncilCall.Invocation;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainTime;
@@ -46,7 +46,7 @@ public final class AdminCalls {
   static final String REGISTER_WRAPPED = "TokenBridge.registerWrapped";
   private static final long CALL_GAS = 1_500_000;
 
-  private final DeployedChain here;
+  private final DeployedChain local;
   private final IoFunction<String, ChainFile> chains;
   private final Consumer<String> warnings;
 
@@ -57,9 +57,9 @@ public final class AdminCalls {
    * @param warnings receives warnings about calls that are allowed but unusual
    */
   public AdminCalls(
-      DeployedChain here, IoFunction<String, ChainFile> chains, Consumer<String> warnings) {
+      DeployedChain local, IoFunction<String, ChainFile> chains, Consumer<String> warnings) {
     this.warnings = warnings;
-    this.here = here;
+    this.local = local;
     this.chains = chains;
   }
 
@@ -71,45 +71,49 @@ public final class AdminCalls {
    */
   public String encode(CouncilCall call, List<String> arguments, boolean isByCouncil)
       throws IOException {
-    Optional<String> refusal = call.refusal(here.version(), isByCouncil);
+    Optional<String> refusal = call.refusal(local.version(), isByCouncil);
     if (refusal.isPresent()) {
       throw new IOException(refusal.get());
     }
     String data =
-        namesRemote(call) ? completed(call, arguments) : call.encode(arguments, new byte[0]);
+        namesRemote(call)
+            ? encodeWithRemoteData(call, arguments)
+            : call.encode(arguments, new byte[0]);
     verify(
         CouncilCall.read(call.contract(), Numeric.hexStringToByteArray(data))
-            .orElse(new Given(call, arguments, "0x")),
+            .orElse(new Invocation(call, arguments, "0x")),
         "this call",
         isByCouncil);
     return data;
   }
 
   private static boolean namesRemote(CouncilCall call) {
-    return call.namesTable() || call.name().equals(OPEN);
+    return call.hasValidatorSet() || call.name().equals(OPEN);
   }
 
-  private String completed(CouncilCall call, List<String> arguments) throws IOException {
-    try (DeployedChain there = DeployedChain.connect(chains.apply(arguments.getFirst()))) {
+  private String encodeWithRemoteData(CouncilCall call, List<String> arguments) throws IOException {
+    try (DeployedChain remote = DeployedChain.connect(chains.apply(arguments.getFirst()))) {
       if (call.name().equals(OPEN)) {
         return call.encode(
-            call.needsCompletion(arguments) ? opening(there) : arguments, new byte[0]);
+            call.needsCompletion(arguments) ? openArguments(remote) : arguments, new byte[0]);
       }
       BigInteger first =
-          call.name().equals(ADD_SOURCE) ? there.firstEpoch(here.number()) : BigInteger.ZERO;
-      byte[] table = there.tableUpdate(first.signum() > 0 ? first : there.finalEpoch());
+          call.name().equals(ADD_SOURCE) ? remote.firstEpoch(local.number()) : BigInteger.ZERO;
+      byte[] table = remote.tableUpdate(first.signum() > 0 ? first : remote.finalEpoch());
       return call.encode(
-          call.needsCompletion(arguments) ? anchoring(Divergence.read(there, here)) : arguments,
+          call.needsCompletion(arguments)
+              ? reanchorArguments(Divergence.read(remote, local))
+              : arguments,
           table);
     }
   }
 
-  private List<String> opening(DeployedChain there) throws IOException {
-    BridgeAddress outbox = ChainConnection.namedOutbox(here, there);
-    return List.of(there.id().toString(), outbox.toHex(), there.file().inbox().toHex());
+  private List<String> openArguments(DeployedChain remote) throws IOException {
+    BridgeAddress outbox = ChainConnection.namedOutbox(local, remote);
+    return List.of(remote.id().toString(), outbox.toHex(), remote.file().inbox().toHex());
   }
 
-  private static List<String> anchoring(Divergence divergence) {
+  private static List<String> reanchorArguments(Divergence divergence) {
     Divergence.Anchor anchor = divergence.anchor();
     return List.of(
         divergence.source().id().toString(),
@@ -122,32 +126,33 @@ public final class AdminCalls {
    *
    * @param subject the name of the call in error messages
    */
-  void verify(Given given, String subject, boolean isByCouncil) throws IOException {
-    CouncilCall call = given.call();
+  void verify(Invocation invocation, String subject, boolean isByCouncil) throws IOException {
+    CouncilCall call = invocation.call();
     if (call.name().equals("Outbox.setBridge")
-        && !isSame(given.arguments().getFirst(), here.file().bridge().toHex())) {
+        && !isSame(invocation.arguments().getFirst(), local.file().bridge().toHex())) {
       throw new IOException(subject + " names another TokenBridge than the chain file does");
     }
     if (call.name().equals(BIND_PEER) || call.name().equals(REGISTER_WRAPPED)) {
-      verifyBinding(given, subject, isByCouncil);
+      verifyBinding(invocation, subject, isByCouncil);
     }
     if (!namesRemote(call)) {
       return;
     }
-    try (DeployedChain there = DeployedChain.connect(chains.apply(given.arguments().getFirst()))) {
+    try (DeployedChain remote =
+        DeployedChain.connect(chains.apply(invocation.arguments().getFirst()))) {
       if (call.name().equals(OPEN)) {
-        requireSame(given, opening(there), subject);
-        ConnectionComparison.requireNoError(ConnectionComparison.compare(here, there));
+        requireSame(invocation, openArguments(remote), subject);
+        ConnectionComparison.requireNoError(ConnectionComparison.compare(local, remote));
       } else {
-        requireGenuineSet(given, there, subject);
+        requireGenuineSet(invocation, remote, subject);
       }
       if (call.name().equals(ADD_SOURCE)) {
-        requireFirstSet(given, there, subject);
-      } else if (call.namesTable() && here.version().has(NOTICE)) {
-        verifyReplacement(given, there, subject);
+        requireFirstSet(invocation, remote, subject);
+      } else if (call.hasValidatorSet() && local.version().has(NOTICE)) {
+        verifyReplacement(invocation, remote, subject);
       }
       if (call.name().equals(ADD_SOURCE) || call.name().equals(OPEN)) {
-        checkBundleLimits(there);
+        checkBundleLimits(remote);
       }
     }
   }
@@ -157,10 +162,11 @@ public final class AdminCalls {
    * corrected later. For a council, a missing remote chain file is only a warning, because its
    * scripts need not have that file.
    */
-  private void verifyBinding(Given given, String subject, boolean isByCouncil) throws IOException {
+  private void verifyBinding(Invocation invocation, String subject, boolean isByCouncil)
+      throws IOException {
     ChainFile file;
     try {
-      file = chains.apply(given.arguments().getFirst());
+      file = chains.apply(invocation.arguments().getFirst());
     } catch (IOException missing) {
       if (!isByCouncil) {
         throw missing;
@@ -168,14 +174,14 @@ public final class AdminCalls {
       warnings.accept(subject + " is permanent, and was not verified: " + missing.getMessage());
       return;
     }
-    try (DeployedChain there = DeployedChain.connect(file)) {
-      if (given.call().name().equals(REGISTER_WRAPPED)) {
-        requireOriginal(given, there, subject);
+    try (DeployedChain remote = DeployedChain.connect(file)) {
+      if (invocation.call().name().equals(REGISTER_WRAPPED)) {
+        requireOriginal(invocation, remote, subject);
         return;
       }
-      requireSame(given, List.of(there.id().toString(), file.bridge().toHex()), subject);
-      ConnectionComparison.requireNoError(ConnectionComparison.compare(here, there));
-      if (!RemoteSet.areRight(here, there)) {
+      requireSame(invocation, List.of(remote.id().toString(), file.bridge().toHex()), subject);
+      ConnectionComparison.requireNoError(ConnectionComparison.compare(local, remote));
+      if (!RemoteSet.areBothValid(local, remote)) {
         throw new IOException(
             subject
                 + " would allow deposits before both Inboxes trust the other chain's validator"
@@ -184,10 +190,10 @@ public final class AdminCalls {
     }
   }
 
-  private void requireOriginal(Given given, DeployedChain there, String subject)
+  private void requireOriginal(Invocation invocation, DeployedChain remote, String subject)
       throws IOException {
-    List<String> arguments = given.arguments();
-    OriginToken.read(there, BridgeAddress.fromHex(arguments.get(1)))
+    List<String> arguments = invocation.arguments();
+    OriginToken.read(remote, BridgeAddress.fromHex(arguments.get(1)))
         .verifyAllowingRename(
             new TokenMetadata(
                 arguments.get(2),
@@ -197,12 +203,17 @@ public final class AdminCalls {
         .ifPresent(warnings);
   }
 
-  private static void requireSame(Given given, List<String> computed, String subject)
+  private static void requireSame(Invocation invocation, List<String> computed, String subject)
       throws IOException {
-    Given expected = new Given(given.call(), computed, given.table());
-    if (!expected.data().equals(given.data())) {
+    Invocation expected = new Invocation(invocation.call(), computed, invocation.table());
+    if (!expected.data().equals(invocation.data())) {
       throw new IOException(
-          subject + " is `" + given.text() + "`, but the chains give `" + expected.text() + "`");
+          subject
+              + " is `"
+              + invocation.text()
+              + "`, but the chains give `"
+              + expected.text()
+              + "`");
     }
   }
 
@@ -210,15 +221,16 @@ public final class AdminCalls {
    * Throws unless the call names a validator set from the remote registry. Any epoch passes this
    * check, because the source's epoch may end while the council votes.
    */
-  private static void requireGenuineSet(Given given, DeployedChain there, String subject)
+  private static void requireGenuineSet(Invocation invocation, DeployedChain remote, String subject)
       throws IOException {
-    BigInteger epoch = given.epoch();
-    boolean isEpoch = epoch.signum() > 0 && epoch.compareTo(ask(there.registry().epoch())) <= 0;
-    if (!isEpoch || !Numeric.toHexString(there.tableUpdate(epoch)).equals(given.table())) {
+    BigInteger epoch = invocation.epoch();
+    boolean isEpoch =
+        epoch.signum() > 0 && epoch.compareTo(callView(remote.registry().epoch())) <= 0;
+    if (!isEpoch || !Numeric.toHexString(remote.tableUpdate(epoch)).equals(invocation.table())) {
       throw new IOException(
           subject
               + " names others than validate chain "
-              + there.id()
+              + remote.id()
               + ": its proposer wants to speak for that chain. Don't agree");
     }
   }
@@ -227,61 +239,61 @@ public final class AdminCalls {
    * Throws unless both streams are open and the call names the remote stream's first epoch. Version
    * 2 contracts accept the first validator set only once, so that epoch must be final.
    */
-  private void requireFirstSet(Given given, DeployedChain there, String subject)
+  private void requireFirstSet(Invocation invocation, DeployedChain remote, String subject)
       throws IOException {
-    if (!here.version().has(OPENING)) {
+    if (!local.version().has(OPENING)) {
       return;
     }
-    if (here.firstEpoch(there.number()).signum() == 0) {
-      throw new IOException("first carry out `" + OPEN + " " + there.id() + "` on this chain");
+    if (local.firstEpoch(remote.number()).signum() == 0) {
+      throw new IOException("first carry out `" + OPEN + " " + remote.id() + "` on this chain");
     }
-    BigInteger first = there.firstEpoch(here.number());
-    if (!there.isOpenInFinalBlock(here.number())) {
-      String missing = there.version().has(OPENING) ? OPEN : ADD_SOURCE;
+    BigInteger first = remote.firstEpoch(local.number());
+    if (!remote.isOpenInFinalBlock(local.number())) {
+      String missing = remote.version().has(OPENING) ? OPEN : ADD_SOURCE;
       throw new IOException(
           "first carry out `"
               + missing
               + " "
-              + here.id()
+              + local.id()
               + "` on chain "
-              + there.id()
+              + remote.id()
               + ", and wait until that is final");
     }
-    if (!first.equals(given.epoch())) {
+    if (!first.equals(invocation.epoch())) {
       throw new IOException(
           subject
               + " names epoch "
-              + given.epoch()
+              + invocation.epoch()
               + ", but the stream from chain "
-              + there.id()
+              + remote.id()
               + " begins in epoch "
               + first);
     }
   }
 
-  private void verifyReplacement(Given given, DeployedChain there, String subject)
+  private void verifyReplacement(Invocation invocation, DeployedChain remote, String subject)
       throws IOException {
-    ReplacementNotice notice = ReplacementNotice.read(here, here.version(), there.number());
-    if (notice.isLapsed(ChainTime.now(here.chain()))) {
+    ReplacementNotice notice = ReplacementNotice.read(local, local.version(), remote.number());
+    if (notice.isLapsed(ChainTime.now(local.chain()))) {
       throw new IOException(
           notice.describeLapse() + ": start the notice again with Outbox.announceReplacement");
     }
-    Divergence divergence = Divergence.read(there, here);
-    if (given.call().name().equals(REANCHOR)) {
+    Divergence divergence = Divergence.read(remote, local);
+    if (invocation.call().name().equals(REANCHOR)) {
       if (!divergence.hasDiverged() && !divergence.hasForgedSet()) {
         throw new IOException(
             "the Inbox agrees with chain "
-                + there.id()
+                + remote.id()
                 + ", so there is nothing to rewind: Inbox.renewTable replaces only the set");
       }
-      requireSame(given, anchoring(divergence), subject);
+      requireSame(invocation, reanchorArguments(divergence), subject);
     } else if (divergence.hasDiverged()) {
       throw new IOException(
           "the Inbox has diverged from chain "
-              + there.id()
+              + remote.id()
               + ", which a new set alone does not repair: use Inbox.reanchor");
     }
-    requireTrustworthy(given, there, FalseCertificates.read(divergence), subject);
+    requireTrustworthy(invocation, remote, FalseCertificates.read(divergence), subject);
   }
 
   /**
@@ -289,35 +301,37 @@ public final class AdminCalls {
    * be Byzantine has signed a forgery or is slashed.
    */
   private void requireTrustworthy(
-      Given given, DeployedChain there, FalseCertificates certificates, String subject)
+      Invocation invocation, DeployedChain remote, FalseCertificates certificates, String subject)
       throws IOException {
-    String set = subject + " names the validator set of epoch " + given.epoch();
-    long end = RemoteSet.of(there, given.epoch()).map(NamedTable::endSeconds).orElse(0L);
-    if (BigInteger.valueOf(end).compareTo(ChainTime.now(here.chain())) < 0) {
+    String set = subject + " names the validator set of epoch " + invocation.epoch();
+    long end = RemoteSet.of(remote, invocation.epoch()).map(NamedTable::endSeconds).orElse(0L);
+    if (BigInteger.valueOf(end).compareTo(ChainTime.now(local.chain())) < 0) {
       throw new IOException(
-          set + ", which has expired: chain " + there.id() + " must finalize a later epoch first");
+          set + ", which has expired: chain " + remote.id() + " must finalize a later epoch first");
     }
-    if (certificates.taint(given.epoch())) {
+    if (certificates.exceedsFaultBound(invocation.epoch())) {
       throw new IOException(
           set
               + ", of which a third or more signed a forgery: chain "
-              + there.id()
+              + remote.id()
               + " must finalize an epoch with new validators first");
     }
   }
 
   /** Throws if the bundles of either chain would not fit a transaction on the other ([OUT-3]). */
-  private void checkBundleLimits(DeployedChain there) throws IOException {
-    var _ = ChainCapacity.choose(there, here.chain()); // Receipts must fit the reverse stream too.
-    Optional<ChainCapacity.Choice> choice = ChainCapacity.choose(here, there.chain());
-    if (choice.isPresent() && !choice.get().isRecorded()) {
+  private void checkBundleLimits(DeployedChain remote) throws IOException {
+    var _ =
+        ChainCapacity.chooseLimits(
+            remote, local.chain()); // Receipts must fit the reverse stream too.
+    Optional<ChainCapacity.Choice> choice = ChainCapacity.chooseLimits(local, remote.chain());
+    if (choice.isPresent() && !choice.get().fitsAsRecorded()) {
       BundleLimits limits = choice.get().fitting();
       throw new IOException(
           String.format(
               Locale.ROOT,
               "bundles would not fit a transaction on chain %1$s: first propose and carry out"
                   + " `Outbox.setBundleLimits %1$s %2$d %3$d %4$d`",
-              there.id(),
+              remote.id(),
               limits.gasMax(),
               limits.entriesMax(),
               limits.payloadBytesMax()));
@@ -329,15 +343,15 @@ public final class AdminCalls {
    *
    * @throws IOException if the call would revert
    */
-  public TransactionPlan calling(Wallet caller, CouncilCall call, String data) throws IOException {
-    ChainClient chain = here.chain();
-    String target = call.target(here.file());
+  public TransactionPlan planCall(Wallet caller, CouncilCall call, String data) throws IOException {
+    ChainClient chain = local.chain();
+    String target = call.target(local.file());
     String text = CouncilCall.describe(call.contract(), Numeric.hexStringToByteArray(data));
-    Optional<String> refusal = chain.refusal(caller.address(), target, data);
+    Optional<String> refusal = chain.revertReason(caller.address(), target, data);
     if (refusal.isPresent()) {
       throw new IOException(text + " would fail: " + refusal.get());
     }
-    Step.Act act = () -> chain.transact(caller, target, BigInteger.ZERO, data);
-    return caller.plan(List.of(new Step("call " + text, CALL_GAS, act)));
+    Step.Task task = () -> chain.transact(caller, target, BigInteger.ZERO, data);
+    return caller.plan(List.of(new Step("call " + text, CALL_GAS, task)));
   }
 }

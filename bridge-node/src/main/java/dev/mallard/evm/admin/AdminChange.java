@@ -1,15 +1,15 @@
 package dev.mallard.evm.admin;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.web3j.utils.Numeric;
  * party runs the same command.
  */
 public final class AdminChange {
-  private final ChainEnd end;
+  private final WritableChain deployment;
   private final TokenBridge target;
   private final CouncilCall call;
   private final String data;
@@ -56,11 +56,15 @@ public final class AdminChange {
   /**
    * Creates a change that calls the TokenBridge.
    *
-   * @param what a description of the call, with all its values
+   * @param description a description of the call, with all its values
    */
   AdminChange(
-      ChainEnd end, RemoteFunctionCall<?> encoded, String what, long gas, Step.Check isDone) {
-    this(end, "TokenBridge", encoded, what, gas, isDone);
+      WritableChain deployment,
+      RemoteFunctionCall<?> encoded,
+      String description,
+      long gas,
+      Step.Check isDone) {
+    this(deployment, "TokenBridge", encoded, description, gas, isDone);
   }
 
   /**
@@ -69,22 +73,22 @@ public final class AdminChange {
    * @param contract the contract's name in {@link DeployedChain#guarded}
    */
   AdminChange(
-      ChainEnd end,
+      WritableChain deployment,
       String contract,
       RemoteFunctionCall<?> encoded,
-      String what,
+      String description,
       long gas,
       Step.Check isDone) {
-    this.end = end;
-    this.target = Objects.requireNonNull(end.guarded().get(contract));
+    this.deployment = deployment;
+    this.target = Objects.requireNonNull(deployment.guarded().get(contract));
     this.data = encoded.encodeFunctionCall();
-    this.call = CouncilCall.selected(contract, Numeric.hexStringToByteArray(data)).orElseThrow();
-    this.step = new Step(what, gas, isDone, end.transaction(target, encoded));
+    this.call = CouncilCall.bySelector(contract, Numeric.hexStringToByteArray(data)).orElseThrow();
+    this.step = new Step(description, gas, isDone, deployment.transaction(target, encoded));
     this.prerequisite = Optional.empty();
   }
 
   private AdminChange(AdminChange change, AdminChange prerequisite) {
-    this.end = change.end;
+    this.deployment = change.deployment;
     this.target = change.target;
     this.data = change.data;
     this.call = change.call;
@@ -106,17 +110,18 @@ public final class AdminChange {
   }
 
   IOException refusal(String reason) {
-    return new IOException("chain " + end.id() + " would refuse to " + what() + ": " + reason);
+    return new IOException(
+        "chain " + deployment.id() + " would refuse to " + description() + ": " + reason);
   }
 
   /** Returns the chain on which the call is made. */
   public ChainFile chain() {
-    return end.file();
+    return deployment.file();
   }
 
   /** Returns a description of the call, with all its values. */
-  public String what() {
-    return step.what();
+  public String description() {
+    return step.description();
   }
 
   /** Returns the ABI-encoded call data, in hex. */
@@ -125,7 +130,7 @@ public final class AdminChange {
   }
 
   private String admin() throws IOException {
-    return ask(target.admin());
+    return callView(target.admin());
   }
 
   /**
@@ -133,10 +138,10 @@ public final class AdminChange {
    * council.
    */
   public boolean hasRole() throws IOException {
-    Optional<CouncilClient> council = CouncilClient.at(end, admin());
+    Optional<CouncilClient> council = CouncilClient.at(deployment, admin());
     return council.isPresent()
-        ? council.get().isValidator(end.admin())
-        : isSame(admin(), end.admin().address());
+        ? council.get().isValidator(deployment.wallet())
+        : isSame(admin(), deployment.wallet().address());
   }
 
   /**
@@ -145,47 +150,51 @@ public final class AdminChange {
    *
    * @throws IOException if the call would revert
    */
-  public TransactionPlan work() throws IOException {
+  public TransactionPlan plan() throws IOException {
     if (step.isDone().holds()) {
-      return end.plan(List.of());
+      return deployment.plan(List.of());
     }
     State earlier = prerequisite.isEmpty() ? State.DONE : prerequisite.get().status().state();
     if (earlier == State.DONE) {
-      Optional<String> refusal = end.chain().refusal(admin(), call.target(end.file()), data);
+      Optional<String> refusal =
+          deployment.chain().revertReason(admin(), call.target(deployment.file()), data);
       if (refusal.isPresent()) {
         throw refusal(refusal.get());
       }
     }
-    Optional<CouncilClient> found = CouncilClient.at(end, admin());
+    Optional<CouncilClient> found = CouncilClient.at(deployment, admin());
     if (found.isEmpty()) {
-      return end.plan(hasRole() ? List.of(step) : List.of());
+      return deployment.plan(hasRole() ? List.of(step) : List.of());
     }
     CouncilClient council = found.get();
     Optional<Proposal> proposal = council.find(call, data);
-    boolean isInTurn = earlier == State.DONE || earlier == State.READY;
-    if (proposal.isPresent() && proposal.get().isReady() && isInTurn) {
+    boolean isPrerequisiteMet = earlier == State.DONE || earlier == State.READY;
+    if (proposal.isPresent() && proposal.get().isReady() && isPrerequisiteMet) {
       long id = proposal.get().id();
-      return described(council.making(end.admin(), id), "carry out proposal " + id + ": ");
+      return withDescription(
+          council.planExecution(deployment.wallet(), id), "carry out proposal " + id + ": ");
     }
     if (!hasRole()) {
-      return end.plan(List.of());
+      return deployment.plan(List.of());
     }
     if (proposal.isEmpty()) {
-      return described(council.proposing(end.admin(), call, data), "propose to the council: ");
+      return withDescription(
+          council.planProposal(deployment.wallet(), call, data), "propose to the council: ");
     }
     long id = proposal.get().id();
-    return described(council.approving(end.admin(), id, true), "approve proposal " + id + ": ");
+    return withDescription(
+        council.planApproval(deployment.wallet(), id, true), "approve proposal " + id + ": ");
   }
 
   /**
    * Returns a council plan whose last step is described with amounts and names instead of raw
    * arguments.
    */
-  private TransactionPlan described(TransactionPlan work, String prefix) {
-    List<Step> steps = new ArrayList<>(work.steps());
+  private TransactionPlan withDescription(TransactionPlan plan, String prefix) {
+    List<Step> steps = new ArrayList<>(plan.steps());
     Step last = steps.removeLast();
-    steps.add(new Step(prefix + what(), last.gas(), last.isDone(), last.act()));
-    return end.plan(steps);
+    steps.add(new Step(prefix + description(), last.gas(), last.isDone(), last.task()));
+    return deployment.plan(steps);
   }
 
   /** Reads the progress of the change from the chain. */
@@ -193,13 +202,13 @@ public final class AdminChange {
     if (step.isDone().holds()) {
       return new Status(State.DONE, OptionalLong.empty(), "");
     }
-    Optional<CouncilClient> council = CouncilClient.at(end, admin());
+    Optional<CouncilClient> council = CouncilClient.at(deployment, admin());
     if (council.isEmpty()) {
       String next = "its administrator " + admin() + " runs this command";
-      if (end.chain().isContract(admin())) {
+      if (deployment.chain().isContract(admin())) {
         next =
             ("its administrator, the contract " + admin())
-                + (", calls " + call.target(end.file()) + " with " + data);
+                + (", calls " + call.target(deployment.file()) + " with " + data);
       }
       return new Status(State.OPEN, OptionalLong.empty(), next);
     }
@@ -217,12 +226,13 @@ public final class AdminChange {
   private static Status status(Proposal proposal) {
     OptionalLong id = OptionalLong.of(proposal.id());
     String name = "proposal " + proposal.id();
-    String carryOut = "any account repeats this command, to carry out " + name;
+    String executeHint = "any account repeats this command, to carry out " + name;
     if (proposal.isReady()) {
-      return new Status(State.READY, id, carryOut);
+      return new Status(State.READY, id, executeHint);
     }
     if (proposal.readyAt().isPresent()) {
-      return new Status(State.APPROVED, id, "from " + proposal.readyAt().get() + ", " + carryOut);
+      return new Status(
+          State.APPROVED, id, "from " + proposal.readyAt().get() + ", " + executeHint);
     }
     return new Status(
         State.PROPOSED,

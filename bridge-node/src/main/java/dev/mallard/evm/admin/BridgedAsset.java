@@ -1,8 +1,8 @@
 package dev.mallard.evm.admin;
 
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,12 +15,13 @@ import java.util.Optional;
  * @param address the token's address; zero for the native token
  * @param metadata the metadata, in which the decimals are always present
  */
-public record BridgedAsset(ChainEnd origin, BridgeAddress address, TokenMetadata metadata) {
+public record BridgedAsset(WritableChain origin, BridgeAddress address, TokenMetadata metadata) {
   /**
    * Returns the tokens that {@code connect} registers for one chain: the native token and those of
    * its chain file. A token with incomplete metadata is left to {@code token add}.
    */
-  public static List<BridgedAsset> listed(ChainEnd origin, ChainEnd other) throws IOException {
+  public static List<BridgedAsset> listed(WritableChain origin, WritableChain other)
+      throws IOException {
     List<BridgedAsset> assets = new ArrayList<>();
     assets.add(
         new BridgedAsset(origin, BridgeAddress.ZERO, NativeToken.orPlaceholder(origin.file())));

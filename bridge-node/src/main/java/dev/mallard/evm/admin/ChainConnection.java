@@ -1,13 +1,12 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.config.Amounts;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.ChainTime;
@@ -17,6 +16,7 @@ import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
@@ -48,24 +48,24 @@ import java.util.Optional;
  */
 public final class ChainConnection {
   /** The gas limit of the example message whose fee the plan shows. */
-  private static final long USUAL_GAS = 100_000;
+  private static final long EXAMPLE_GAS = 100_000;
 
   /** The number of bits in which the Outbox stores the price of a unit of gas. */
   private static final int PRICE_BITS = 56;
 
-  private static final MathContext SHOWN = new MathContext(2);
+  private static final MathContext FEE_DIGITS = new MathContext(2);
 
-  private final ChainEnd here;
-  private final BigInteger remote;
+  private final WritableChain local;
+  private final BigInteger remoteId;
   private final List<AdminChange> rateLimits;
 
   /**
    * Creates a connection that sets no rate limits.
    *
-   * @param here the chain that registers the other chain
+   * @param local the chain that registers the other chain
    */
-  public ChainConnection(ChainEnd here, RsmId other) {
-    this(here, other, List.of());
+  public ChainConnection(WritableChain local, RsmId other) {
+    this(local, other, List.of());
   }
 
   /**
@@ -73,23 +73,23 @@ public final class ChainConnection {
    *
    * @param rateLimits the calls on the local chain that end the last stage
    */
-  public ChainConnection(ChainEnd here, RsmId other, List<AdminChange> rateLimits) {
+  public ChainConnection(WritableChain local, RsmId other, List<AdminChange> rateLimits) {
     this.rateLimits = List.copyOf(rateLimits);
-    this.here = here;
-    this.remote = BigInteger.valueOf(other.value());
+    this.local = local;
+    this.remoteId = BigInteger.valueOf(other.value());
   }
 
   /** Returns whether the local chain has registered the remote chain and bound its TokenBridge. */
-  public boolean isMade() throws IOException {
-    return isKnown() && isBound();
+  public boolean isConnected() throws IOException {
+    return isRegistered() && isBound();
   }
 
-  private boolean isKnown() throws IOException {
-    return ChainCapacity.isConnected(here, remote);
+  private boolean isRegistered() throws IOException {
+    return ChainCapacity.isConnected(local, remoteId);
   }
 
   private boolean isBound() throws IOException {
-    return !here.peer(remote).equals(BridgeAddress.ZERO);
+    return !local.peer(remoteId).equals(BridgeAddress.ZERO);
   }
 
   /**
@@ -100,13 +100,13 @@ public final class ChainConnection {
    * @param weiPerGas the price, in local wei, that a message pays for a unit of gas on either chain
    * @throws IOException if the chain files disagree with the chains
    */
-  public TransactionPlan work(ChainEnd there, BigInteger weiPerGas) throws IOException {
-    TransactionPlan next = opening(there);
+  public TransactionPlan plan(WritableChain remote, BigInteger weiPerGas) throws IOException {
+    TransactionPlan next = planOpening(remote);
     if (next.steps().isEmpty()) {
-      next = here.plan(registering(there));
+      next = local.plan(planRegistration(remote));
     }
-    if (next.steps().isEmpty() && RemoteSet.areRight(here, there)) {
-      next = binding(there, weiPerGas);
+    if (next.steps().isEmpty() && RemoteSet.areBothValid(local, remote)) {
+      next = planBinding(remote, weiPerGas);
     }
     return next;
   }
@@ -115,18 +115,19 @@ public final class ChainConnection {
    * Returns the remaining steps of the first stage, which does not need the remote chain's first
    * epoch.
    */
-  public TransactionPlan opening(ChainEnd there) throws IOException {
-    ConnectionComparison.requireNoError(ConnectionComparison.compare(here, there));
+  public TransactionPlan planOpening(WritableChain remote) throws IOException {
+    ConnectionComparison.requireNoError(ConnectionComparison.compare(local, remote));
     List<Step> steps = new ArrayList<>();
-    Optional<ChainCapacity.Choice> limits = ChainCapacity.choose(here, there.chain());
+    Optional<ChainCapacity.Choice> limits = ChainCapacity.chooseLimits(local, remote.chain());
     limits
-        .filter(choice -> !choice.isRecorded())
-        .ifPresent(choice -> steps.add(lowering(choice.fitting())));
-    steps.addAll(opening(namedOutbox(here, there), there.file().inbox(), note(limits)));
-    return here.plan(steps).open();
+        .filter(choice -> !choice.fitsAsRecorded())
+        .ifPresent(choice -> steps.add(planBundleLimits(choice.fitting())));
+    steps.addAll(
+        planOpening(namedOutbox(local, remote), remote.file().inbox(), describeLimits(limits)));
+    return local.plan(steps).remaining();
   }
 
-  private static String note(Optional<ChainCapacity.Choice> limits) {
+  private static String describeLimits(Optional<ChainCapacity.Choice> limits) {
     return limits
         .map(choice -> ", and fix bundles to it at " + choice.fitting().gasMax() + " gas")
         .orElse("");
@@ -136,138 +137,143 @@ public final class ChainConnection {
    * Returns the remote Outbox address to open the stream with. Both chains must sign the same kind
    * of digest, so it is zero unless the remote chain uses, or can use, the version 2 digest.
    */
-  static BridgeAddress namedOutbox(DeployedChain here, DeployedChain there) throws IOException {
-    BigInteger own = here.number();
+  static BridgeAddress namedOutbox(DeployedChain local, DeployedChain remote) throws IOException {
+    BigInteger own = local.number();
     boolean usesVersion2 =
-        there.firstEpoch(own).signum() == 0
-            ? there.version().has(OPENING)
-            : !there.outboxAt(own).equals(BridgeAddress.ZERO);
-    return usesVersion2 ? there.file().outbox() : BridgeAddress.ZERO;
+        remote.firstEpoch(own).signum() == 0
+            ? remote.version().has(OPENING)
+            : !remote.outboxAt(own).equals(BridgeAddress.ZERO);
+    return usesVersion2 ? remote.file().outbox() : BridgeAddress.ZERO;
   }
 
-  private List<Step> opening(BridgeAddress outbox, BridgeAddress inbox, String limitsNote)
+  private List<Step> planOpening(BridgeAddress outbox, BridgeAddress inbox, String limitsNote)
       throws IOException {
-    if (!here.version().has(OPENING)) {
+    if (!local.version().has(OPENING)) {
       return List.of();
     }
     return List.of(
         new Step(
-            ("open the stream to chain " + remote + " with its Inbox " + inbox.toHex())
+            ("open the stream to chain " + remoteId + " with its Inbox " + inbox.toHex())
                 + (outbox.equals(BridgeAddress.ZERO) ? "" : " and its Outbox " + outbox.toHex())
                 + limitsNote,
             220_000,
-            () -> here.firstEpoch(remote).signum() > 0,
-            here.transaction(
-                here.outbox(), here.outbox().open(remote, outbox.toHex(), inbox.toHex()))));
+            () -> local.firstEpoch(remoteId).signum() > 0,
+            local.transaction(
+                local.outbox(), local.outbox().open(remoteId, outbox.toHex(), inbox.toHex()))));
   }
 
   /**
    * Returns whether the next stage is only waiting for the opening of the remote stream to be
    * finalized.
    */
-  public boolean waitsForFinality(ChainEnd there) throws IOException {
-    RemoteSet set = RemoteSet.read(there, here);
-    return set.isToBeRegistered()
+  public boolean waitsForFinality(WritableChain remote) throws IOException {
+    RemoteSet set = RemoteSet.read(remote, local);
+    return set.needsRegistration()
         && set.firstEpoch().signum() > 0
-        && !there.isOpenInFinalBlock(here.number());
+        && !remote.isOpenInFinalBlock(local.number());
   }
 
-  private List<Step> registering(ChainEnd there) throws IOException {
-    RemoteSet set = RemoteSet.read(there, here);
-    if (!set.isToBeRegistered()) {
+  private List<Step> planRegistration(WritableChain remote) throws IOException {
+    RemoteSet set = RemoteSet.read(remote, local);
+    if (!set.needsRegistration()) {
       return List.of();
     }
-    boolean isVersion1 = !here.version().has(OPENING);
+    boolean isVersion1 = !local.version().has(OPENING);
     BigInteger epoch = set.firstEpoch();
-    if (epoch.signum() == 0 && isVersion1 && !there.version().has(OPENING)) {
-      epoch = there.finalEpoch();
-    } else if (!there.isOpenInFinalBlock(here.number())) {
+    if (epoch.signum() == 0 && isVersion1 && !remote.version().has(OPENING)) {
+      epoch = remote.finalEpoch();
+    } else if (!remote.isOpenInFinalBlock(local.number())) {
       return List.of();
     }
     NamedTable validators =
-        RemoteSet.of(there, epoch)
+        RemoteSet.of(remote, epoch)
             .orElseThrow(
-                () -> new IOException("the registry of chain " + remote + " names no sound set"));
+                () -> new IOException("the registry of chain " + remoteId + " names no sound set"));
     String note =
         set.state() == RemoteSet.State.STALE
             ? " in place of those of epoch " + set.epoch() + ": the stream begins in epoch " + epoch
-            : isVersion1 ? note(ChainCapacity.choose(here, there.chain())) : "";
+            : isVersion1 ? describeLimits(ChainCapacity.chooseLimits(local, remote.chain())) : "";
     BigInteger before = set.epoch();
     return List.of(
-        registering(
-            validators, note, () -> !ask(here.inbox().stream(remote)).component3().equals(before)));
+        planRegistration(
+            validators,
+            note,
+            () -> !callView(local.inbox().stream(remoteId)).component3().equals(before)));
   }
 
-  private Step registering(NamedTable validators, String note, Step.Check isDone) {
+  private Step planRegistration(NamedTable validators, String note, Step.Check isDone) {
     int size = validators.table().size();
     return new Step(
-        "register " + validators(size) + " of chain " + remote + note,
+        "register " + describeValidators(size) + " of chain " + remoteId + note,
         200_000 + 9_000L * size,
         isDone,
-        here.transaction(
-            here.inbox(), here.inbox().addSource(remote, validators.toUpdate().toArray())));
+        local.transaction(
+            local.inbox(), local.inbox().addSource(remoteId, validators.toUpdate().toArray())));
   }
 
   /**
    * Describes the remaining steps of the last stage, for a preview. Both chains' first epochs must
    * be finalized.
    */
-  public List<String> lastSteps(ChainEnd there, BigInteger weiPerGas) throws IOException {
-    return binding(there, weiPerGas).steps().stream().map(Step::what).toList();
+  public List<String> lastSteps(WritableChain remote, BigInteger weiPerGas) throws IOException {
+    return planBinding(remote, weiPerGas).steps().stream().map(Step::description).toList();
   }
 
-  private TransactionPlan binding(ChainEnd there, BigInteger weiPerGas) throws IOException {
+  private TransactionPlan planBinding(WritableChain remote, BigInteger weiPerGas)
+      throws IOException {
     List<Step> steps = new ArrayList<>();
-    steps.add(price(there.finalRegistry().table(), weiPerGas));
+    steps.add(planPrice(remote.finalRegistry().table(), weiPerGas));
     steps.add(
         new Step(
             "bind the TokenBridge "
-                + there.file().bridge().toHex()
+                + remote.file().bridge().toHex()
                 + " of "
-                + ChainText.label(there.file()),
+                + ChainText.label(remote.file()),
             60_000,
             this::isBound,
-            here.transaction(
-                here.bridge(), here.bridge().bindPeer(remote, there.file().bridge().toHex()))));
-    steps.add(leaving(BridgeAddress.ZERO));
-    here.file().tokens().forEach(token -> steps.add(leaving(token)));
-    steps.addAll(arriving(there));
+            local.transaction(
+                local.bridge(),
+                local.bridge().bindPeer(remoteId, remote.file().bridge().toHex()))));
+    steps.add(planDeposits(BridgeAddress.ZERO));
+    local.file().tokens().forEach(token -> steps.add(planDeposits(token)));
+    steps.addAll(planWrapping(remote));
     for (AdminChange limit : rateLimits) {
-      steps.addAll(limit.work().steps());
+      steps.addAll(limit.plan().steps());
     }
-    return here.plan(steps).open();
+    return local.plan(steps).remaining();
   }
 
   /**
    * Returns all steps that connect a ledger (a chain without contracts), including completed ones.
    * A ledger has no tokens and cannot be queried, so the validator set from its file is trusted.
    */
-  public TransactionPlan work(NamedTable there, BigInteger weiPerGas) throws IOException {
-    RsmId ledger = there.table().rsm();
-    ConnectionComparison.requireNoError(DeploymentCheck.run(here));
-    ChainCapacity.requireConnectable(here, ledger, there.table().size());
-    if (!isKnown() && ChainTime.now(here.chain()).longValueExact() > there.endSeconds()) {
+  public TransactionPlan plan(NamedTable remote, BigInteger weiPerGas) throws IOException {
+    RsmId ledger = remote.table().rsm();
+    ConnectionComparison.requireNoError(DeploymentCheck.run(local));
+    ChainCapacity.requireConnectable(local, ledger, remote.table().size());
+    if (!isRegistered() && ChainTime.now(local.chain()).longValueExact() > remote.endSeconds()) {
       throw new IOException(
           "the validator set in the file of chain "
-              + remote
+              + remoteId
               + " has expired: have `mallard ledger describe` write the file again");
     }
     List<Step> steps =
-        new ArrayList<>(opening(BridgeAddress.ZERO, SigningDomain.ofLedger(ledger).inbox(), ""));
-    steps.add(registering(there, "", this::isKnown));
-    steps.add(price(there.table(), weiPerGas));
-    return here.plan(steps);
+        new ArrayList<>(
+            planOpening(BridgeAddress.ZERO, SigningDomain.ofLedger(ledger).inbox(), ""));
+    steps.add(planRegistration(remote, "", this::isRegistered));
+    steps.add(planPrice(remote.table(), weiPerGas));
+    return local.plan(steps);
   }
 
   /**
    * Returns the step that lowers the bundle limits. It must precede the opening of the stream,
    * which fixes them.
    */
-  private Step lowering(BundleLimits limits) {
+  private Step planBundleLimits(BundleLimits limits) {
     BigInteger gas = BigInteger.valueOf(limits.gasMax());
     return new Step(
         "limit bundles to chain "
-            + remote
+            + remoteId
             + " to "
             + gas
             + " gas, "
@@ -276,18 +282,19 @@ public final class ChainConnection {
             + limits.payloadBytesMax()
             + " payload bytes (every validator here needs a node that reads bundle limits)",
         60_000,
-        () -> ChainCapacity.recorded(here, remote).equals(limits),
-        here.transaction(
-            here.outbox(),
-            here.outbox()
+        () -> ChainCapacity.recordedLimits(local, remoteId).equals(limits),
+        local.transaction(
+            local.outbox(),
+            local
+                .outbox()
                 .setBundleLimits(
-                    remote,
+                    remoteId,
                     gas,
                     BigInteger.valueOf(limits.entriesMax()),
                     BigInteger.valueOf(limits.payloadBytesMax()))));
   }
 
-  static String validators(int count) {
+  static String describeValidators(int count) {
     return count == 1 ? "the only validator" : "the " + count + " validators";
   }
 
@@ -295,38 +302,40 @@ public final class ChainConnection {
    * Returns the step that sets the message price. Its description shows an example fee, because the
    * price can later change only slowly.
    */
-  private Step price(StakeTable there, BigInteger weiPerGas) throws IOException {
+  private Step planPrice(StakeTable remote, BigInteger weiPerGas) throws IOException {
     long signers =
-        MessageGas.signersMax(here.finalRegistry().table()) + MessageGas.signersMax(there);
-    BigInteger messageGas = ask(here.outbox().messageGasFor(BigInteger.valueOf(signers)));
+        MessageGas.signersMax(local.finalRegistry().table()) + MessageGas.signersMax(remote);
+    BigInteger messageGas = callView(local.outbox().messageGasFor(BigInteger.valueOf(signers)));
     String fee =
-        Amounts.ofWei(messageGas.add(BigInteger.valueOf(USUAL_GAS)).multiply(weiPerGas), SHOWN);
+        Amounts.ofWei(
+            messageGas.add(BigInteger.valueOf(EXAMPLE_GAS)).multiply(weiPerGas), FEE_DIGITS);
     if (weiPerGas.bitLength() > PRICE_BITS) {
       throw new IOException(
           "a message to chain "
-              + remote
+              + remoteId
               + " would cost "
               + fee
               + " native tokens, more than the Outbox can ask: look at --coin-value and --wei-per-gas");
     }
     return new Step(
         "set the price of messages to chain "
-            + remote
+            + remoteId
             + ": "
-            + (fee + " " + ChainText.nativeUnit(here.file()))
-            + (" for one with " + USUAL_GAS + " of gas (" + weiPerGas + " wei per gas, and ")
+            + (fee + " " + ChainText.nativeUnit(local.file()))
+            + (" for one with " + EXAMPLE_GAS + " of gas (" + weiPerGas + " wei per gas, and ")
             + (messageGas + " gas on top of each message's own)"),
         80_000,
-        () -> ask(here.outbox().priceBounds(remote)).component1().signum() > 0,
-        here.transaction(here.outbox(), here.outbox().setPrice(remote, weiPerGas, messageGas)));
+        () -> callView(local.outbox().priceBounds(remoteId)).component1().signum() > 0,
+        local.transaction(
+            local.outbox(), local.outbox().setPrice(remoteId, weiPerGas, messageGas)));
   }
 
-  private Step leaving(BridgeAddress token) {
+  private Step planDeposits(BridgeAddress token) {
     return new Step(
-        "allow deposits of " + ChainText.token(here.file(), token),
+        "allow deposits of " + ChainText.token(local.file(), token),
         TokenSetup.CALL_GAS,
-        () -> ask(here.bridge().isHome(token.toHex())),
-        here.transaction(here.bridge(), here.bridge().registerHome(token.toHex())));
+        () -> callView(local.bridge().isHome(token.toHex())),
+        local.transaction(local.bridge(), local.bridge().registerHome(token.toHex())));
   }
 
   /**
@@ -335,31 +344,31 @@ public final class ChainConnection {
    * @return a warning if the remote native token is about to get a placeholder name
    * @throws IOException if a token cannot be wrapped with the metadata that it reports
    */
-  public Optional<String> checkTokens(ChainEnd there) throws IOException {
-    List<Step> _ = arriving(there);
-    ChainFile file = there.file();
+  public Optional<String> checkTokens(WritableChain remote) throws IOException {
+    List<Step> _ = planWrapping(remote);
+    ChainFile file = remote.file();
     if (isWrapped(BridgeAddress.ZERO) || NativeToken.declared(file).missing().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        ("the file of chain " + remote + " has no native-symbol, so its native token will")
+        ("the file of chain " + remoteId + " has no native-symbol, so its native token will")
             + (" permanently be called " + NativeToken.orPlaceholder(file).symbol())
-            + (" on chain " + here.id())
+            + (" on chain " + local.id())
             + ". To name it, stop here and add native-symbol and native-name to that file");
   }
 
   /** Returns the steps that create the wrapped tokens which do not exist yet. */
-  private List<Step> arriving(ChainEnd there) throws IOException {
+  private List<Step> planWrapping(WritableChain remote) throws IOException {
     List<Step> steps = new ArrayList<>();
     if (!isWrapped(BridgeAddress.ZERO)) {
       steps.add(
-          arriving(
-              OriginToken.read(there, BridgeAddress.ZERO),
-              NativeToken.orPlaceholder(there.file())));
+          planWrapping(
+              OriginToken.read(remote, BridgeAddress.ZERO),
+              NativeToken.orPlaceholder(remote.file())));
     }
-    for (BridgeAddress address : there.file().tokens().stream().distinct().toList()) {
+    for (BridgeAddress address : remote.file().tokens().stream().distinct().toList()) {
       if (!isWrapped(address)) {
-        OriginToken token = OriginToken.read(there, address);
+        OriginToken token = OriginToken.read(remote, address);
         List<String> missing = token.reported().missing();
         if (!missing.isEmpty()) {
           throw new IOException(
@@ -367,21 +376,21 @@ public final class ChainConnection {
                   + ": remove it from the chain file's tokens, connect, and then give the values"
                   + " to `mallard token add`");
         }
-        steps.add(arriving(token, token.reported()));
+        steps.add(planWrapping(token, token.reported()));
       }
     }
     return steps;
   }
 
   private boolean isWrapped(BridgeAddress token) throws IOException {
-    return here.wrapped(remote, token).isPresent();
+    return local.wrapped(remoteId, token).isPresent();
   }
 
-  private Step arriving(OriginToken token, TokenMetadata metadata) {
+  private Step planWrapping(OriginToken token, TokenMetadata metadata) {
     return new Step(
-        token.wrapping(metadata),
+        token.describeWrapping(metadata),
         TokenSetup.WRAP_GAS,
         () -> isWrapped(token.address()),
-        here.transaction(here.bridge(), token.registration(here.bridge(), metadata)));
+        local.transaction(local.bridge(), token.registration(local.bridge(), metadata)));
   }
 }

@@ -97,7 +97,7 @@ public record CouncilCall(
   /**
    * The calls whose arguments after the chain id can be derived from the state of the two chains.
    */
-  private static final Set<String> COMPLETED = Set.of("Inbox.reanchor", "Outbox.open");
+  private static final Set<String> DERIVABLE = Set.of("Inbox.reanchor", "Outbox.open");
 
   public CouncilCall {
     parameters = List.copyOf(parameters);
@@ -132,11 +132,11 @@ public record CouncilCall(
   /** Returns the call's command-line syntax: its name and the arguments that the user supplies. */
   public String usage() {
     List<String> names =
-        written().stream()
+        userParameters().stream()
             .map(parameter ->
                 parameter.substring(parameter.indexOf(' ') + 1).toUpperCase(Locale.ROOT))
             .toList();
-    return COMPLETED.contains(name())
+    return DERIVABLE.contains(name())
         ? name() + " CHAIN [" + String.join(" ", names.subList(1, names.size())) + "]"
         : name() + " " + String.join(" ", names);
   }
@@ -199,7 +199,7 @@ public record CouncilCall(
    * Returns whether the call carries a remote validator set. If so, its first argument is the
    * remote chain's id.
    */
-  public boolean namesTable() {
+  public boolean hasValidatorSet() {
     return parameters.contains(TABLE);
   }
 
@@ -208,7 +208,7 @@ public record CouncilCall(
    * the chains.
    */
   boolean needsCompletion(List<String> arguments) {
-    return COMPLETED.contains(name()) && arguments.size() == 1;
+    return DERIVABLE.contains(name()) && arguments.size() == 1;
   }
 
   /**
@@ -224,7 +224,7 @@ public record CouncilCall(
     }
   }
 
-  private List<String> written() {
+  private List<String> userParameters() {
     return parameters.stream().filter(parameter -> !parameter.equals(TABLE)).toList();
   }
 
@@ -239,7 +239,7 @@ public record CouncilCall(
    */
   @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   public String encode(List<String> arguments, byte[] table) {
-    if (arguments.size() != written().size()) {
+    if (arguments.size() != userParameters().size()) {
       throw new IllegalArgumentException("write it as: " + usage());
     }
     List<Type> values = new ArrayList<>();
@@ -300,7 +300,7 @@ public record CouncilCall(
   /** Formats call data in command-line syntax, or as hex if {@link #read} cannot decode it. */
   public static String describe(String contract, byte[] data) {
     return read(contract, data)
-        .map(Given::text)
+        .map(Invocation::text)
         .orElseGet(() -> contract + " " + Numeric.toHexString(data));
   }
 
@@ -310,8 +310,8 @@ public record CouncilCall(
    * @param arguments the arguments in command-line syntax
    * @param table the remote validator set that the call carries, in hex; {@code 0x} if it has none
    */
-  public record Given(CouncilCall call, List<String> arguments, String table) {
-    public Given {
+  public record Invocation(CouncilCall call, List<String> arguments, String table) {
+    public Invocation {
       arguments = List.copyOf(arguments);
     }
 
@@ -327,7 +327,8 @@ public record CouncilCall(
     }
 
     String text() {
-      String all = arguments.stream().map(Given::word).collect(Collectors.joining(" "));
+      String all =
+          arguments.stream().map(Invocation::quoteIfAmbiguous).collect(Collectors.joining(" "));
       // The arguments are untrusted and get printed to terminals, so control characters are masked.
       return (call.name() + " " + all).replaceAll("\\p{C}", "?");
     }
@@ -335,7 +336,7 @@ public record CouncilCall(
     /**
      * Quotes an argument that could be misread because it is empty or contains spaces or quotes.
      */
-    private static String word(String argument) {
+    private static String quoteIfAmbiguous(String argument) {
       return argument.matches("[^\\p{Z}\"]+")
           ? argument
           : '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
@@ -347,29 +348,29 @@ public record CouncilCall(
    * encoding differs from that of {@link #encode}: the contract might then read other values than
    * users are shown.
    */
-  public static Optional<Given> read(String contract, byte[] data) {
-    return selected(contract, data).flatMap(call -> call.read(Numeric.toHexString(data)));
+  public static Optional<Invocation> read(String contract, byte[] data) {
+    return bySelector(contract, data).flatMap(call -> call.read(Numeric.toHexString(data)));
   }
 
   /** Returns the call whose selector the call data starts with, without checking the arguments. */
-  static Optional<CouncilCall> selected(String contract, byte[] data) {
+  static Optional<CouncilCall> bySelector(String contract, byte[] data) {
     String hex = Numeric.toHexString(data);
     return ALL.stream()
         .filter(call -> call.contract.equals(contract) && hex.startsWith(call.selector()))
         .findFirst();
   }
 
-  private Optional<Given> read(String data) {
+  private Optional<Invocation> read(String data) {
     try {
-      Given given = decode(data.substring(SELECTOR_CHARS));
-      return given.data().equals(data) ? Optional.of(given) : Optional.empty();
+      Invocation invocation = decode(data.substring(SELECTOR_CHARS));
+      return invocation.data().equals(data) ? Optional.of(invocation) : Optional.empty();
     } catch (RuntimeException malformed) { // web3j throws no specific exception.
       return Optional.empty();
     }
   }
 
   @SuppressWarnings({"rawtypes", "unchecked"}) // web3j's decoder takes raw types.
-  private Given decode(String encoded) {
+  private Invocation decode(String encoded) {
     List<TypeReference<Type>> types = new ArrayList<>();
     for (String parameter : parameters) {
       try {
@@ -389,6 +390,6 @@ public record CouncilCall(
         arguments.add(value.toString());
       }
     }
-    return new Given(this, arguments, table);
+    return new Invocation(this, arguments, table);
   }
 }

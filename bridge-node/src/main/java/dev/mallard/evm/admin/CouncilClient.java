@@ -1,13 +1,12 @@
 package dev.mallard.evm.admin;
 
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
@@ -15,6 +14,7 @@ import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -37,11 +37,11 @@ import org.web3j.utils.Numeric;
 public final class CouncilClient {
   private static final BigDecimal PERCENT = BigDecimal.valueOf(100);
 
-  private final DeployedChain on;
+  private final DeployedChain deployment;
   private final Council council;
 
-  private CouncilClient(DeployedChain on, Council council) {
-    this.on = on;
+  private CouncilClient(DeployedChain deployment, Council council) {
+    this.deployment = deployment;
     this.council = council;
   }
 
@@ -71,15 +71,15 @@ public final class CouncilClient {
    *
    * @throws IOException if the administrator is not a council
    */
-  public static CouncilClient open(DeployedChain on) throws IOException {
-    String admin = ask(on.outbox().admin());
-    return at(on, admin)
+  public static CouncilClient open(DeployedChain deployment) throws IOException {
+    String admin = callView(deployment.outbox().admin());
+    return at(deployment, admin)
         .orElseThrow(() ->
             new IOException(
                 "account "
                     + admin
                     + " administers chain "
-                    + on.id()
+                    + deployment.id()
                     + " alone: with its key, `mallard council call` makes a call, and"
                     + " `mallard connect --hand-over` lets the validators do it"));
   }
@@ -88,46 +88,47 @@ public final class CouncilClient {
    * Returns a client of the council at an administrator's address, or empty if the administrator is
    * not a council.
    */
-  static Optional<CouncilClient> at(DeployedChain on, String admin) throws IOException {
-    return on.council(admin).map(council -> new CouncilClient(on, council));
+  static Optional<CouncilClient> at(DeployedChain deployment, String admin) throws IOException {
+    return deployment.council(admin).map(council -> new CouncilClient(deployment, council));
   }
 
   /**
    * Plans the irreversible transfer of the administrator role from the deployer to a council of the
    * validators. If an earlier run has handed a contract to a council, that council is reused.
    */
-  public static TransactionPlan handOver(ChainEnd end) throws IOException {
-    Map<String, TokenBridge> administered = end.guarded().reversed();
-    BridgeAddress council = end.admin().contractAt(end.admin().nonce());
+  public static TransactionPlan handOver(WritableChain deployment) throws IOException {
+    Map<String, TokenBridge> administered = deployment.guarded().reversed();
+    BridgeAddress council = deployment.wallet().contractAt(deployment.wallet().nonce());
     for (TokenBridge contract : administered.values()) {
-      BridgeAddress present = askAddress(contract.admin());
-      if (end.council(present.toHex()).isPresent()) {
-        council = present;
+      BridgeAddress currentAdmin = callAddressView(contract.admin());
+      if (deployment.council(currentAdmin.toHex()).isPresent()) {
+        council = currentAdmin;
       }
     }
-    String place = council.toHex();
-    Address registry = new Address(end.file().registry().toHex());
+    String councilAddress = council.toHex();
+    Address registry = new Address(deployment.file().registry().toHex());
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
-            "deploy the Council at " + place,
+            "deploy the Council at " + councilAddress,
             1_600_000,
-            () -> end.chain().hasCode(place),
-            () -> end.chain().deploy(end.admin(), Council.BINARY, List.of(registry))));
+            () -> deployment.chain().hasCode(councilAddress),
+            () ->
+                deployment.chain().deploy(deployment.wallet(), Council.BINARY, List.of(registry))));
     administered.forEach((name, contract) ->
         steps.add(
             new Step(
                 "let the validators administer the " + name,
                 50_000,
-                () -> isSame(ask(contract.admin()), place),
-                end.transaction(contract, contract.setAdmin(place)))));
-    return end.plan(steps);
+                () -> isSame(callView(contract.admin()), councilAddress),
+                deployment.transaction(contract, contract.setAdmin(councilAddress)))));
+    return deployment.plan(steps);
   }
 
   /** Returns the proposals that have not expired, newest first. */
   public List<Proposal> proposals() throws IOException {
     List<Proposal> all = new ArrayList<>();
-    for (long id = ask(council.count()).longValueExact(); id > 0; id--) {
+    for (long id = callView(council.count()).longValueExact(); id > 0; id--) {
       Proposal next = proposal(id);
       if (next.isOver()) {
         break;
@@ -144,15 +145,15 @@ public final class CouncilClient {
   Optional<Proposal> find(CouncilCall call, String data) throws IOException {
     BigInteger now = now();
     Optional<Proposal> best = Optional.empty();
-    for (long id = ask(council.count()).longValueExact(); id > 0; id--) {
-      Council.Proposal said = ask(council.proposal(BigInteger.valueOf(id)));
-      if (said.closesAt.compareTo(now) < 0) {
+    for (long id = callView(council.count()).longValueExact(); id > 0; id--) {
+      Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
+      if (stored.closesAt.compareTo(now) < 0) {
         break;
       }
-      if (!said.isMade
-          && isSame(said.target, call.target(on.file()))
-          && Numeric.toHexString(said.data).equals(data)
-          && (said.readyAt.signum() > 0 || best.flatMap(Proposal::readyAt).isEmpty())) {
+      if (!stored.isMade
+          && isSame(stored.target, call.target(deployment.file()))
+          && Numeric.toHexString(stored.data).equals(data)
+          && (stored.readyAt.signum() > 0 || best.flatMap(Proposal::readyAt).isEmpty())) {
         best = Optional.of(proposal(id));
       }
     }
@@ -161,24 +162,24 @@ public final class CouncilClient {
 
   /** Reads the proposal with the given id. */
   public Proposal proposal(long id) throws IOException {
-    if (id < 1 || id > ask(council.count()).longValueExact()) {
+    if (id < 1 || id > callView(council.count()).longValueExact()) {
       throw new IOException("there is no proposal " + id + ": see `mallard council show`");
     }
-    Council.Proposal said = ask(council.proposal(BigInteger.valueOf(id)));
-    var support = ask(council.support(BigInteger.valueOf(id)));
-    BigInteger total = total();
+    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
+    var support = callView(council.support(BigInteger.valueOf(id)));
+    BigInteger total = totalStake();
     BigInteger now = now();
     return new Proposal(
         id,
-        CouncilCall.describe(CouncilCall.nameOf(on.file(), said.target), said.data),
+        CouncilCall.describe(CouncilCall.nameOf(deployment.file(), stored.target), stored.data),
         percent(support.component1(), total),
         percent(support.component2(), total),
-        said.readyAt.signum() == 0
+        stored.readyAt.signum() == 0
             ? Optional.empty()
-            : Optional.of(Instant.ofEpochSecond(said.readyAt.longValueExact())),
-        said.readyAt.signum() > 0 && said.readyAt.compareTo(now) <= 0,
-        said.closesAt.compareTo(now) < 0,
-        said.isMade);
+            : Optional.of(Instant.ofEpochSecond(stored.readyAt.longValueExact())),
+        stored.readyAt.signum() > 0 && stored.readyAt.compareTo(now) <= 0,
+        stored.closesAt.compareTo(now) < 0,
+        stored.isMade);
   }
 
   /**
@@ -186,34 +187,35 @@ public final class CouncilClient {
    * later and the chain has no empty blocks.
    */
   private BigInteger now() throws IOException {
-    return on.chain().profile().hasEmptyBlocks().orElse(true)
-        ? ChainTime.newest(on.chain())
-        : ChainTime.now(on.chain());
+    return deployment.chain().profile().hasEmptyBlocks().orElse(true)
+        ? ChainTime.newest(deployment.chain())
+        : ChainTime.now(deployment.chain());
   }
 
-  private BigInteger total() throws IOException {
+  private BigInteger totalStake() throws IOException {
     return validators().stream()
         .map(validator -> validator.stake)
         .reduce(BigInteger.ZERO, BigInteger::add);
   }
 
   private List<StakeRegistry.Validator> validators() throws IOException {
-    return ask(on.registry().table(ask(on.registry().epoch()))).component1();
+    return callView(deployment.registry().table(callView(deployment.registry().epoch())))
+        .component1();
   }
 
   /**
    * Returns the bridge keys of the current validators that approve a proposal, each with its
    * percentage of the stake.
    */
-  public Map<String, BigDecimal> agreeing(long id) throws IOException {
-    BigInteger total = total();
-    Map<String, BigDecimal> agreeing = new LinkedHashMap<>();
+  public Map<String, BigDecimal> approvers(long id) throws IOException {
+    BigInteger total = totalStake();
+    Map<String, BigDecimal> approvers = new LinkedHashMap<>();
     for (StakeRegistry.Validator validator : validators()) {
-      if (ask(council.agrees(BigInteger.valueOf(id), validator.bridgeKey))) {
-        agreeing.put(validator.bridgeKey, percent(validator.stake, total));
+      if (callView(council.agrees(BigInteger.valueOf(id), validator.bridgeKey))) {
+        approvers.put(validator.bridgeKey, percent(validator.stake, total));
       }
     }
-    return agreeing;
+    return approvers;
   }
 
   private static BigDecimal percent(BigInteger stake, BigInteger total) {
@@ -231,16 +233,16 @@ public final class CouncilClient {
    * @param warnings receives warnings about calls that are allowed but unusual
    * @throws IOException if the validator set differs, or another check of {@link AdminCalls} fails
    */
-  public void checkTable(long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings)
-      throws IOException {
-    Council.Proposal said = ask(council.proposal(BigInteger.valueOf(id)));
-    String contract = CouncilCall.nameOf(on.file(), said.target);
-    Optional<CouncilCall> call = CouncilCall.selected(contract, said.data);
+  public void verifyProposal(
+      long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings) throws IOException {
+    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
+    String contract = CouncilCall.nameOf(deployment.file(), stored.target);
+    Optional<CouncilCall> call = CouncilCall.bySelector(contract, stored.data);
     if (call.isEmpty()) {
       return;
     }
-    CouncilCall.Given given =
-        CouncilCall.read(contract, said.data)
+    CouncilCall.Invocation invocation =
+        CouncilCall.read(contract, stored.data)
             .orElseThrow(() ->
                 new IOException(
                     "proposal "
@@ -248,20 +250,21 @@ public final class CouncilClient {
                         + " calls "
                         + call.get().name()
                         + " with arguments that cannot be checked. Don't agree"));
-    new AdminCalls(on, chains, warnings).verify(given, "proposal " + id, /* isByCouncil= */ true);
+    new AdminCalls(deployment, chains, warnings)
+        .verify(invocation, "proposal " + id, /* isByCouncil= */ true);
   }
 
   /**
    * Verifies a proposal again before execution if it creates a wrapped token, because its approvers
-   * may have bypassed {@link #checkTable}.
+   * may have bypassed {@link #verifyProposal}.
    */
-  public void checkToken(long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings)
-      throws IOException {
-    Council.Proposal said = ask(council.proposal(BigInteger.valueOf(id)));
-    if (CouncilCall.selected(CouncilCall.nameOf(on.file(), said.target), said.data)
+  public void verifyTokenProposal(
+      long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings) throws IOException {
+    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
+    if (CouncilCall.bySelector(CouncilCall.nameOf(deployment.file(), stored.target), stored.data)
         .filter(call -> call.name().equals(AdminCalls.REGISTER_WRAPPED))
         .isPresent()) {
-      checkTable(id, chains, warnings);
+      verifyProposal(id, chains, warnings);
     }
   }
 
@@ -269,35 +272,37 @@ public final class CouncilClient {
    * Plans a proposal, which also counts as the proposer's approval. The step's description warns if
    * the call would revert now.
    */
-  public TransactionPlan proposing(Wallet validator, CouncilCall call, String data)
+  public TransactionPlan planProposal(Wallet validator, CouncilCall call, String data)
       throws IOException {
     requireValidator(validator);
-    String target = call.target(on.file());
-    String trouble =
-        on.chain()
-            .refusal(council.getContractAddress(), target, data)
+    String target = call.target(deployment.file());
+    String revertNote =
+        deployment
+            .chain()
+            .revertReason(council.getContractAddress(), target, data)
             .map(why -> ", which would fail now: " + why)
             .orElse("");
     byte[] bytes = Numeric.hexStringToByteArray(data);
-    String what = "propose " + CouncilCall.describe(call.contract(), bytes) + trouble;
-    Step.Act act = validator.transaction(council, council.propose(target, bytes));
-    return validator.plan(List.of(new Step(what, 600_000, act)));
+    String description = "propose " + CouncilCall.describe(call.contract(), bytes) + revertNote;
+    Step.Task task = validator.transaction(council, council.propose(target, bytes));
+    return validator.plan(List.of(new Step(description, 600_000, task)));
   }
 
   /** Plans the approval of a proposal, or its withdrawal if {@code isAgreed} is false. */
-  public TransactionPlan approving(Wallet validator, long id, boolean isAgreed) throws IOException {
+  public TransactionPlan planApproval(Wallet validator, long id, boolean isAgreed)
+      throws IOException {
     BigInteger number = BigInteger.valueOf(id);
     if (isAgreed) {
       requireValidator(validator);
     }
-    String what = (isAgreed ? "agree to " : "disagree with ") + proposal(id).text();
-    Step.Check isDone = () -> ask(council.agrees(number, validator.address())) == isAgreed;
-    Step.Act act = validator.transaction(council, council.approve(number, isAgreed));
-    return validator.plan(List.of(new Step(what, 400_000, isDone, act)));
+    String description = (isAgreed ? "agree to " : "disagree with ") + proposal(id).text();
+    Step.Check isDone = () -> callView(council.agrees(number, validator.address())) == isAgreed;
+    Step.Task task = validator.transaction(council, council.approve(number, isAgreed));
+    return validator.plan(List.of(new Step(description, 400_000, isDone, task)));
   }
 
   boolean isValidator(Wallet wallet) throws IOException {
-    return ask(on.registry().isActive(wallet.address()));
+    return callView(deployment.registry().isActive(wallet.address()));
   }
 
   private void requireValidator(Wallet wallet) throws IOException {
@@ -308,15 +313,15 @@ public final class CouncilClient {
   }
 
   /** Plans the execution of an approved proposal whose delay has passed. */
-  public TransactionPlan making(Wallet payer, long id) throws IOException {
+  public TransactionPlan planExecution(Wallet payer, long id) throws IOException {
     BigInteger number = BigInteger.valueOf(id);
-    Step make =
+    Step execute =
         new Step(
             "carry out " + proposal(id).text(),
             1_500_000,
             () -> proposal(id).isMade(),
             payer.transaction(council, council.make(number)));
-    Step block = ChainTime.reaching(payer, ask(council.proposal(number)).readyAt);
-    return payer.plan(List.of(block, make));
+    Step block = ChainTime.planBlockAt(payer, callView(council.proposal(number)).readyAt);
+    return payer.plan(List.of(block, execute));
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.evm.admin;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.DeployedChain;
@@ -80,7 +80,8 @@ record DefaultLimit(BigInteger capacity, String basis) {
 
   /** Returns the token's total supply, or zero if the token does not report it. */
   private static BigInteger supply(DeployedChain origin, BridgeAddress token) throws IOException {
-    Bytes response = TokenMetadata.ask(origin.chain(), token, origin.token(token).totalSupply());
+    Bytes response =
+        TokenMetadata.callRaw(origin.chain(), token, origin.token(token).totalSupply());
     return response.size() < Hash32.HASH_BYTES
         ? BigInteger.ZERO
         : response.slice(0, Hash32.HASH_BYTES).toUnsignedBigInteger();
@@ -88,9 +89,9 @@ record DefaultLimit(BigInteger capacity, String basis) {
 
   private static BigInteger stake(DeployedChain origin) throws IOException {
     StakeRegistry registry = origin.registry();
-    BigInteger epoch = ask(registry.epoch());
+    BigInteger epoch = callView(registry.epoch());
     List<StakeRegistry.Validator> set =
-        epoch.signum() == 0 ? List.of() : ask(registry.table(epoch)).component1();
+        epoch.signum() == 0 ? List.of() : callView(registry.table(epoch)).component1();
     return set.stream().map(validator -> validator.stake).reduce(BigInteger.ZERO, BigInteger::add);
   }
 }

@@ -1,14 +1,14 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.config.Amounts;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
  * candidates.
  */
 public final class FirstEpoch {
-  private final ChainEnd end;
+  private final WritableChain deployment;
   private final StakeRegistry registry;
   private final List<Candidate> candidates;
 
@@ -37,44 +37,46 @@ public final class FirstEpoch {
    * @param endpoint the node's address; empty if the registered text is not a valid endpoint
    */
   public record Candidate(
-      BridgeAddress key, BigInteger stake, Optional<Endpoint> endpoint, boolean isLeftOut) {}
+      BridgeAddress key, BigInteger stake, Optional<Endpoint> endpoint, boolean isExcluded) {}
 
-  private FirstEpoch(ChainEnd end, List<Candidate> candidates) {
-    this.end = end;
-    this.registry = end.registry();
+  private FirstEpoch(WritableChain deployment, List<Candidate> candidates) {
+    this.deployment = deployment;
+    this.registry = deployment.registry();
     this.candidates = List.copyOf(candidates);
   }
 
   /**
    * Reads the validators that have registered so far.
    *
-   * @param leftOut the bridge keys to exclude; keys that are not candidates are ignored
+   * @param excluded the bridge keys to exclude; keys that are not candidates are ignored
    */
-  public static FirstEpoch look(ChainEnd end, Set<BridgeAddress> leftOut) throws IOException {
+  public static FirstEpoch read(WritableChain deployment, Set<BridgeAddress> excluded)
+      throws IOException {
     List<Candidate> candidates = new ArrayList<>();
-    if (!end.hasEpoch()) {
-      for (Object waiting : ask(end.registry().candidates())) {
+    if (!deployment.hasEpoch()) {
+      for (Object waiting : callView(deployment.registry().candidates())) {
         var registered = (StakeRegistry.Validator) waiting;
         BridgeAddress key = BridgeAddress.fromHex(registered.bridgeKey);
         Optional<Endpoint> endpoint = Endpoint.parse(registered.endpoint);
-        candidates.add(new Candidate(key, registered.stake, endpoint, leftOut.contains(key)));
+        candidates.add(new Candidate(key, registered.stake, endpoint, excluded.contains(key)));
       }
-      if (candidates.stream().allMatch(Candidate::isLeftOut)) {
-        throw new IOException("chain " + end.id() + " has no validators yet: they register first");
+      if (candidates.stream().allMatch(Candidate::isExcluded)) {
+        throw new IOException(
+            "chain " + deployment.id() + " has no validators yet: they register first");
       }
     }
-    FirstEpoch epoch = new FirstEpoch(end, candidates);
-    if (!candidates.isEmpty() && end.version().has(STAKE_LIMITS)) {
+    FirstEpoch epoch = new FirstEpoch(deployment, candidates);
+    if (!candidates.isEmpty() && deployment.version().has(STAKE_LIMITS)) {
       epoch.requireFloor();
     }
     return epoch;
   }
 
   private void requireFloor() throws IOException {
-    BigInteger floor = ask(registry.stakeFloor());
-    if (total().compareTo(floor) < 0) {
+    BigInteger floor = callView(registry.stakeFloor());
+    if (totalStake().compareTo(floor) < 0) {
       throw new IOException(
-          ("the validators of chain " + chain() + " have a stake of " + Amounts.ofWei(total()))
+          ("the validators of chain " + chain() + " have a stake of " + Amounts.ofWei(totalStake()))
               + (", below its floor of " + Amounts.ofWei(floor))
               + ": they bond more, or `mallard deploy` is repeated with a lower --stake-floor");
     }
@@ -87,22 +89,22 @@ public final class FirstEpoch {
    * @throws IOException if a key is not registered on any of the chains, or is already an active
    *     validator
    */
-  public static void checkLeftOut(List<ChainEnd> ends, Set<BridgeAddress> leftOut)
+  public static void checkExcluded(List<WritableChain> deployments, Set<BridgeAddress> excluded)
       throws IOException {
-    for (BridgeAddress key : leftOut) {
+    for (BridgeAddress key : excluded) {
       boolean isNeeded = false;
       boolean isKnown = false;
-      for (ChainEnd end : ends) {
-        if (ask(end.registry().isActive(key.toHex()))) {
+      for (WritableChain deployment : deployments) {
+        if (callView(deployment.registry().isActive(key.toHex()))) {
           throw new IOException(
               "chain "
-                  + end.id()
+                  + deployment.id()
                   + " has begun its first epoch with "
                   + key.toHex()
                   + ": it can't be left out any more");
         }
-        isNeeded |= !end.hasEpoch();
-        isKnown |= isNonZero(ask(end.registry().ownerOf(key.toHex())));
+        isNeeded |= !deployment.hasEpoch();
+        isKnown |= isNonZero(callView(deployment.registry().ownerOf(key.toHex())));
       }
       if (isNeeded && !isKnown) {
         throw new IOException(
@@ -115,7 +117,7 @@ public final class FirstEpoch {
 
   /** Returns the chain's id. */
   public long chain() {
-    return end.id().value();
+    return deployment.id().value();
   }
 
   /** Returns the registered validators; none if the first epoch has already begun. */
@@ -124,12 +126,12 @@ public final class FirstEpoch {
   }
 
   /** Returns the total stake of the candidates that are not excluded, in wei. */
-  public BigInteger total() {
-    return taken().stream().map(Candidate::stake).reduce(BigInteger.ZERO, BigInteger::add);
+  public BigInteger totalStake() {
+    return included().stream().map(Candidate::stake).reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  private List<Candidate> taken() {
-    return candidates.stream().filter(candidate -> !candidate.isLeftOut()).toList();
+  private List<Candidate> included() {
+    return candidates.stream().filter(candidate -> !candidate.isExcluded()).toList();
   }
 
   /**
@@ -137,54 +139,55 @@ public final class FirstEpoch {
    * or leaves after the review makes the plan fail once, not repeatedly. The same holds for stake
    * that was moved in a staking module.
    */
-  public TransactionPlan work() throws IOException {
+  public TransactionPlan plan() throws IOException {
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
             "close registration for an hour",
             60_000,
-            () -> !ask(registry.canClose()),
-            end.transaction(registry, registry.closeRegistration())));
+            () -> !callView(registry.canClose()),
+            deployment.transaction(registry, registry.closeRegistration())));
     for (Candidate candidate : candidates) {
-      if (candidate.isLeftOut()) {
-        steps.add(leavingOut(candidate.key().toHex()));
+      if (candidate.isExcluded()) {
+        steps.add(planExclusion(candidate.key().toHex()));
       }
     }
-    if (isNonZero(ask(registry.stakeModule()))) {
-      int questions = ask(registry.QUESTIONS_MAX()).intValueExact();
-      for (int place = 0; place < candidates.size(); place += questions) {
-        steps.add(notingLosses(BigInteger.valueOf(place)));
+    if (isNonZero(callView(registry.stakeModule()))) {
+      int batchSize = callView(registry.QUESTIONS_MAX()).intValueExact();
+      for (int offset = 0; offset < candidates.size(); offset += batchSize) {
+        steps.add(planNoteLosses(BigInteger.valueOf(offset)));
       }
     }
-    int count = taken().size();
+    int count = included().size();
     steps.add(
         new Step(
-            "begin the first epoch with " + ChainConnection.validators(count),
+            "begin the first epoch with " + ChainConnection.describeValidators(count),
             300_000 + 14_000L * count,
-            end::hasEpoch,
-            end.transaction(registry, registry.activate(BigInteger.valueOf(count), total()))));
-    return end.plan(steps);
+            deployment::hasEpoch,
+            deployment.transaction(
+                registry, registry.activate(BigInteger.valueOf(count), totalStake()))));
+    return deployment.plan(steps);
   }
 
   /**
    * Returns the step that records stake losses in the staking module, for one batch of candidates
-   * from index {@code place} on. Stake that has left a validator since it registered may already
+   * from index {@code offset} on. Stake that has left a validator since it registered may already
    * count for another validator.
    */
-  private Step notingLosses(BigInteger place) {
-    RemoteFunctionCall<TransactionReceipt> call = registry.noteLosses(place);
+  private Step planNoteLosses(BigInteger offset) {
+    RemoteFunctionCall<TransactionReceipt> call = registry.noteLosses(offset);
     return new Step(
         "look for stake that was moved",
         3_000_000,
-        () -> end.admin().refusal(registry, call).isPresent(),
-        end.transaction(registry, call));
+        () -> deployment.wallet().revertReason(registry, call).isPresent(),
+        deployment.transaction(registry, call));
   }
 
-  private Step leavingOut(String key) {
+  private Step planExclusion(String key) {
     return new Step(
         "leave out " + key,
         200_000,
-        end::hasEpoch,
-        end.transaction(registry, registry.leaveOut(key)));
+        deployment::hasEpoch,
+        deployment.transaction(registry, registry.leaveOut(key)));
   }
 }

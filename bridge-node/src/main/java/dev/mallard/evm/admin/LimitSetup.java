@@ -1,13 +1,13 @@
 package dev.mallard.evm.admin;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.client.RefusedException;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -29,14 +29,15 @@ public final class LimitSetup {
   private final List<String> notes = new ArrayList<>();
 
   /** One direction in which a token is transferred. The chain {@code to} enforces its limit. */
-  private record Direction(BridgedAsset asset, ChainEnd from, ChainEnd to) {
+  private record Direction(BridgedAsset asset, WritableChain from, WritableChain to) {
     boolean isReturn() {
       return to.id().equals(asset.origin().id());
     }
 
     boolean isInUse() throws IOException {
-      ChainEnd other = isReturn() ? from : to;
-      return ask(asset.origin().bridge().escrowed(asset.address().toHex(), other.number())).signum()
+      WritableChain other = isReturn() ? from : to;
+      return callView(asset.origin().bridge().escrowed(asset.address().toHex(), other.number()))
+              .signum()
           > 0;
     }
 
@@ -48,8 +49,8 @@ public final class LimitSetup {
     AdminChange registration() {
       OriginToken token = new OriginToken(asset.origin().file(), asset.address(), asset.metadata());
       return isReturn()
-          ? TokenSetup.allowing(asset)
-          : TokenSetup.wrapping(token, asset.metadata(), to);
+          ? TokenSetup.allowDeposits(asset)
+          : TokenSetup.registerWrapped(token, asset.metadata(), to);
     }
   }
 
@@ -59,7 +60,7 @@ public final class LimitSetup {
   }
 
   /** Returns the calls that are still to be made on the given chain. */
-  public List<AdminChange> changesOn(ChainEnd chain) {
+  public List<AdminChange> changesOn(WritableChain chain) {
     return changes.stream().filter(change -> change.chain().id().equals(chain.id())).toList();
   }
 
@@ -72,31 +73,31 @@ public final class LimitSetup {
   }
 
   /** Plans the limits in both directions between a token's origin chain and another chain. */
-  public void add(BridgedAsset asset, ChainEnd other, LimitChoice choice) throws IOException {
+  public void add(BridgedAsset asset, WritableChain other, LimitChoice choice) throws IOException {
     add(new Direction(asset, asset.origin(), other), choice);
     add(new Direction(asset, other, asset.origin()), choice);
   }
 
   private void add(Direction direction, LimitChoice choice) throws IOException {
-    ChainEnd to = direction.to();
+    WritableChain to = direction.to();
     long block = to.chain().latestBlock();
     AdminChange registration = direction.registration();
     boolean isRegistered = registration.isDone();
     BridgeAddress token = address(direction, registration);
-    if (isRegistered && isLeftAlone(direction, token, choice)) {
+    if (isRegistered && isAlreadyDecided(direction, token, choice)) {
       return;
     }
     EventQuery laterCalls = calls(direction, token).since(block);
     Call call = new Call(direction, token, choice, registration, laterCalls);
     if (choice.capacity().isPresent()) {
-      changes.add(call.setting(choice.capacity().get(), ""));
+      changes.add(call.withCapacity(choice.capacity().get(), ""));
       return;
     }
     BridgedAsset asset = direction.asset();
     DefaultLimit proposed = DefaultLimit.read(asset.origin(), asset.address(), asset.decimals());
     String basis = " (" + proposed.basis() + "; see --limit)";
     for (BigInteger capacity : proposed.withNeighbours()) {
-      AdminChange change = call.setting(capacity, basis);
+      AdminChange change = call.withCapacity(capacity, basis);
       if (change.status().proposal().isPresent()) {
         changes.add(change);
         return;
@@ -107,7 +108,7 @@ public final class LimitSetup {
           noLimit(direction)
               + ". The token is in use, so no default is proposed; --limit sets one.");
     } else {
-      changes.add(call.setting(proposed.capacity(), basis));
+      changes.add(call.withCapacity(proposed.capacity(), basis));
     }
   }
 
@@ -118,8 +119,8 @@ public final class LimitSetup {
       LimitChoice choice,
       AdminChange registration,
       EventQuery laterCalls) {
-    AdminChange setting(BigInteger capacity, String basis) {
-      ChainEnd to = direction.to();
+    AdminChange withCapacity(BigInteger capacity, String basis) {
+      WritableChain to = direction.to();
       BigInteger from = direction.from().number();
       String limit = "limit " + direction.label() + " to ";
       return new AdminChange(
@@ -140,7 +141,7 @@ public final class LimitSetup {
    * Returns whether a registered token's limit was decided earlier, or may have been. Adds a note
    * if there is no limit, or if the limit differs from the user's choice.
    */
-  private boolean isLeftAlone(Direction direction, BridgeAddress token, LimitChoice choice)
+  private boolean isAlreadyDecided(Direction direction, BridgeAddress token, LimitChoice choice)
       throws IOException {
     String chain = ChainText.label(direction.to().file());
     Optional<RateLimit> limit = RateLimit.read(direction.to(), token, direction.from().number());
@@ -184,7 +185,7 @@ public final class LimitSetup {
    * the token's registration: an RPC that still has that log also has all later ones.
    */
   private static boolean wasEverSet(Direction direction, BridgeAddress token) throws IOException {
-    ChainEnd to = direction.to();
+    WritableChain to = direction.to();
     BigInteger original = Numeric.toBigInt(direction.asset().address().toHex());
     EventQuery registrations =
         direction.isReturn()
@@ -203,7 +204,7 @@ public final class LimitSetup {
   }
 
   private static EventQuery calls(Direction direction, BridgeAddress token) {
-    ChainEnd to = direction.to();
+    WritableChain to = direction.to();
     return to.events(
         to.bridge(),
         TokenBridge.LIMITSET_EVENT,
@@ -221,13 +222,13 @@ public final class LimitSetup {
     if (direction.isReturn()) {
       return original;
     }
-    ChainEnd to = direction.to();
+    WritableChain to = direction.to();
     Optional<BridgeAddress> wrapped = to.wrapped(direction.from().number(), original);
     if (wrapped.isPresent()) {
       return wrapped.get();
     }
     try {
-      String admin = ask(to.bridge().admin());
+      String admin = callView(to.bridge().admin());
       String word = to.chain().call(admin, to.file().bridge().toHex(), registration.data());
       return BridgeAddress.fromHex(Bytes32.fromHexStringStrict(word).slice(12).toHexString());
     } catch (RefusedException refused) {

@@ -22,8 +22,9 @@ public record MessagePrice(BigDecimal weiPerGas, BigDecimal coinValue) {
    */
   public static MessagePrice now(ChainClient first, ChainClient second, BigDecimal coinValue)
       throws IOException {
-    BigDecimal there = new BigDecimal(second.feePerGas()).divide(coinValue, MathContext.DECIMAL128);
-    return new MessagePrice(new BigDecimal(first.feePerGas()).max(there), coinValue);
+    BigDecimal secondPrice =
+        new BigDecimal(second.feePerGas()).divide(coinValue, MathContext.DECIMAL128);
+    return new MessagePrice(new BigDecimal(first.feePerGas()).max(secondPrice), coinValue);
   }
 
   /** Returns the price for messages from the first chain, in that chain's wei. */

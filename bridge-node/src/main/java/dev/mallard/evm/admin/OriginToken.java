@@ -1,6 +1,6 @@
 package dev.mallard.evm.admin;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
@@ -45,10 +45,10 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
       throw new IOException(token + " is an address where there is no contract");
     }
     var balanceOf = origin.token(address).balanceOf(origin.file().bridge().toHex());
-    if (TokenMetadata.ask(chain, address, balanceOf).size() < Hash32.HASH_BYTES) {
+    if (TokenMetadata.callRaw(chain, address, balanceOf).size() < Hash32.HASH_BYTES) {
       throw new IOException(token + " is no ERC-20 token: it does not answer balanceOf");
     }
-    var home = ask(origin.bridge().homeOf(address.toHex()));
+    var home = callView(origin.bridge().homeOf(address.toHex()));
     BigInteger homeChain = home.component1();
     if (!homeChain.equals(origin.number())) {
       throw new IOException(
@@ -75,7 +75,7 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
       throw new IOException(
           subject + " would leave the wrapped token without a " + given.missing().getFirst());
     }
-    if (!given.isLegible()) {
+    if (!given.isRegistrable()) {
       throw new IOException(
           subject
               + " gives a name or symbol with invisible characters, outer spaces or more than 64"
@@ -118,7 +118,7 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
   /**
    * Describes, for a plan, the step that creates the wrapped token with this permanent metadata.
    */
-  String wrapping(TokenMetadata metadata) {
+  String describeWrapping(TokenMetadata metadata) {
     List<String> unchecked = reported.missing();
     return "create the wrapped token for "
         + label()

@@ -1,15 +1,15 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.WritableChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class PauseSwitch {
    */
   private static final BigInteger IDLE_SECONDS = BigInteger.valueOf(600);
 
-  private final ChainEnd end;
+  private final WritableChain deployment;
   private final Part part;
   private final BigInteger remote;
 
@@ -65,19 +65,22 @@ public final class PauseSwitch {
     }
   }
 
-  private PauseSwitch(ChainEnd end, Part part, BigInteger remote) {
-    this.end = end;
+  private PauseSwitch(WritableChain deployment, Part part, BigInteger remote) {
+    this.deployment = deployment;
     this.part = part;
     this.remote = remote;
     this.guarded =
-        end.chain().load(TokenBridge::load, CouncilCall.address(end.file(), part.contract));
+        deployment
+            .chain()
+            .load(TokenBridge::load, CouncilCall.address(deployment.file(), part.contract));
   }
 
   /** Returns the switches of the given contracts for each connected chain. */
-  public static List<PauseSwitch> of(ChainEnd end, List<Part> parts) throws IOException {
+  public static List<PauseSwitch> of(WritableChain deployment, List<Part> parts)
+      throws IOException {
     List<PauseSwitch> switches = new ArrayList<>();
-    for (BigInteger remote : ContractViews.destinations(end.outbox())) {
-      parts.forEach(part -> switches.add(new PauseSwitch(end, part, remote)));
+    for (BigInteger remote : ContractViews.destinations(deployment.outbox())) {
+      parts.forEach(part -> switches.add(new PauseSwitch(deployment, part, remote)));
     }
     return switches;
   }
@@ -88,20 +91,22 @@ public final class PauseSwitch {
   }
 
   /** Returns whether the contract is paused as of the newest block. */
-  public boolean isOn() throws IOException {
-    return ask(guarded.isPaused(remote));
+  public boolean isPaused() throws IOException {
+    return callView(guarded.isPaused(remote));
   }
 
   /** Describes the switch's current state in a sentence. */
   public String state() throws IOException {
-    String subject = "The " + part + " of chain " + end.id();
-    if (!isOn()) {
+    String subject = "The " + part + " of chain " + deployment.id();
+    if (!isPaused()) {
       return subject + " is not paused for chain " + remote + ".";
     }
     return subject
         + " is paused for chain "
         + remote
-        + until().map(time -> " until " + ChainTime.instant(time)).orElse(", for at most 7 days")
+        + pausedUntil()
+            .map(time -> " until " + ChainTime.instant(time))
+            .orElse(", for at most 7 days")
         + ".";
   }
 
@@ -109,9 +114,9 @@ public final class PauseSwitch {
    * Returns the end of the pause in seconds, or empty for version 1 contracts, which do not expose
    * it.
    */
-  private Optional<BigInteger> until() throws IOException {
-    return end.version().has(NOTICE)
-        ? Optional.of(ask(guarded.pausedUntil(remote)))
+  private Optional<BigInteger> pausedUntil() throws IOException {
+    return deployment.version().has(NOTICE)
+        ? Optional.of(callView(guarded.pausedUntil(remote)))
         : Optional.empty();
   }
 
@@ -120,22 +125,22 @@ public final class PauseSwitch {
    * is the guardian.
    */
   public Optional<String> otherGuardian(boolean pauses) throws IOException {
-    String guardian = ask(guarded.guardian());
-    if (isSame(guardian, end.admin().address())) {
+    String guardian = callView(guarded.guardian());
+    if (isSame(guardian, deployment.wallet().address())) {
       return Optional.empty();
     }
     return Optional.of(
         "the guardian of the "
             + part
             + " of chain "
-            + end.id()
+            + deployment.id()
             + " is "
             + guardian
-            + (end.chain().isContract(guardian)
+            + (deployment.chain().isContract(guardian)
                 ? ", a contract: have it call "
                     + guarded.getContractAddress()
                     + " with data "
-                    + turning(pauses).encodeFunctionCall()
+                    + setPausedCall(pauses).encodeFunctionCall()
                 : ": give its keystore with --key"));
   }
 
@@ -144,34 +149,34 @@ public final class PauseSwitch {
    *
    * @throws IOException if the contract rejects the pause
    */
-  public List<Step> pausing() throws IOException {
-    ChainClient chain = end.chain();
+  public List<Step> planPause() throws IOException {
+    ChainClient chain = deployment.chain();
     Step pause =
         new Step(
             "pause the " + part + " for chain " + remote + ": " + part.effect,
             PAUSE_GAS,
             () -> {
-              if (!isOn()) {
-                end.admin().send(guarded, BigInteger.ZERO, turning(true));
+              if (!isPaused()) {
+                deployment.wallet().send(guarded, BigInteger.ZERO, setPausedCall(true));
               }
             });
-    Optional<String> refusal = end.admin().refusal(guarded, turning(true));
+    Optional<String> refusal = deployment.wallet().revertReason(guarded, setPausedCall(true));
     if (refusal.isEmpty()) {
       return List.of(pause);
     }
     BigInteger now = ChainTime.now(chain);
     BigInteger fresh = ChainTime.newest(chain).add(IDLE_SECONDS);
     if (fresh.compareTo(now) < 0 && !lastsBeyond(now)) {
-      return List.of(ChainTime.reaching(end.admin(), fresh), pause);
+      return List.of(ChainTime.planBlockAt(deployment.wallet(), fresh), pause);
     }
-    if (isOn()) {
+    if (isPaused()) {
       return List.of();
     }
     throw new IOException(
         "the "
             + part
             + " of chain "
-            + end.id()
+            + deployment.id()
             + " cannot be paused for chain "
             + remote
             + ": "
@@ -179,32 +184,32 @@ public final class PauseSwitch {
   }
 
   private boolean lastsBeyond(BigInteger time) throws IOException {
-    Optional<BigInteger> until = until();
-    if (until.isPresent() || !isOn()) {
+    Optional<BigInteger> until = pausedUntil();
+    if (until.isPresent() || !isPaused()) {
       return until.filter(seconds -> seconds.compareTo(time) > 0).isPresent();
     }
     // On version 1, a pause lasts a fixed time from its newest event, whether or not it was
     // prolonged.
-    Optional<Log> begun = end.events(guarded, TokenBridge.PAUSED_EVENT, remote).newest();
+    Optional<Log> begun = deployment.events(guarded, TokenBridge.PAUSED_EVENT, remote).newest();
     if (begun.isEmpty()) {
       return false;
     }
     BigInteger start =
-        end.chain().block(begun.get().getBlockNumber().longValueExact()).getTimestamp();
-    return start.add(ask(guarded.PAUSE_SECONDS_MAX())).compareTo(time) > 0;
+        deployment.chain().block(begun.get().getBlockNumber().longValueExact()).getTimestamp();
+    return start.add(callView(guarded.PAUSE_SECONDS_MAX())).compareTo(time) > 0;
   }
 
   /** Returns the step that ends a pause, including one that the administrator has prolonged. */
-  public List<Step> resuming() {
+  public List<Step> planResume() {
     return List.of(
         new Step(
             "resume the " + part + " for chain " + remote,
             RESUME_GAS,
-            () -> !isOn(),
-            end.transaction(guarded, turning(false))));
+            () -> !isPaused(),
+            deployment.transaction(guarded, setPausedCall(false))));
   }
 
-  private RemoteFunctionCall<?> turning(boolean pauses) {
+  private RemoteFunctionCall<?> setPausedCall(boolean pauses) {
     return guarded.setPaused(remote, pauses);
   }
 }

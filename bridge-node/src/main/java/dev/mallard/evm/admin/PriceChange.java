@@ -1,12 +1,12 @@
 package dev.mallard.evm.admin;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.price.Price;
 import dev.mallard.evm.price.PriceBounds;
 import dev.mallard.evm.price.PriceHistory;
@@ -55,8 +55,8 @@ public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean is
       return false;
     }
     String data = setPrice(stream, step.price()).encodeFunctionCall();
-    String admin = ask(source.outbox().admin());
-    return source.chain().refusal(admin, source.file().outbox().toHex(), data).isPresent();
+    String admin = callView(source.outbox().admin());
+    return source.chain().revertReason(admin, source.file().outbox().toHex(), data).isPresent();
   }
 
   private static RemoteFunctionCall<?> setPrice(StreamPrice stream, Price price) {
@@ -77,21 +77,22 @@ public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean is
   }
 
   /** Returns the administrator's call that performs a step, to be sent on the source chain. */
-  public AdminChange call(ChainEnd end, PriceSchedule.Step step) {
+  public AdminChange call(WritableChain deployment, PriceSchedule.Step step) {
     EventQuery later =
-        end.events(end.outbox(), Outbox.PRICESET_EVENT, stream.destination().number())
+        deployment
+            .events(deployment.outbox(), Outbox.PRICESET_EVENT, stream.destination().number())
             .since(stream.source().block() + 1);
-    String what =
+    String description =
         ("set the price of messages to " + ChainText.label(stream.destination().file()))
             + (" to " + step.price().text())
             + (step.movesRange()
                 ? ", which moves the price range: holders are warned, and notices restart"
                 : "");
     return new AdminChange(
-        end,
+        deployment,
         "Outbox",
         setPrice(stream, step.price()),
-        what,
+        description,
         step.movesRange() ? MOVING_GAS : GAS,
         () -> later.newest().map(PriceHistory::priceIn).equals(Optional.of(step.price())));
   }
@@ -99,7 +100,7 @@ public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean is
   /** Returns the council's open proposals for this stream's price; none without a council. */
   public List<CouncilClient.Proposal> openProposals() throws IOException {
     PinnedChain source = stream.source();
-    Optional<CouncilClient> council = CouncilClient.at(source, ask(source.outbox().admin()));
+    Optional<CouncilClient> council = CouncilClient.at(source, callView(source.outbox().admin()));
     if (council.isEmpty()) {
       return List.of();
     }

@@ -2,7 +2,7 @@ package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.RemoteSetStatus.time;
 
@@ -11,7 +11,7 @@ import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.evm.recovery.AcceptedHistory;
-import dev.mallard.evm.recovery.AcceptedHistory.Held;
+import dev.mallard.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.evm.recovery.ForgedPayouts;
@@ -37,7 +37,7 @@ public final class RecoveryStatus {
   private final Divergence divergence;
   private final DeployedChain source;
   private final DeployedChain destination;
-  private final List<Held> forged;
+  private final List<AcceptedEntry> forged;
   private final List<Payout> payouts;
   private final ProvokedRefunds refunds;
   private final FalseCertificates certificates;
@@ -59,7 +59,7 @@ public final class RecoveryStatus {
     this.payouts = ForgedPayouts.find(divergence, forged);
     this.refunds = ProvokedRefunds.find(divergence);
     this.certificates = FalseCertificates.read(divergence);
-    this.slashable = certificates.canBeJudged() ? certificates.slashable() : List.of();
+    this.slashable = certificates.canBeReported() ? certificates.slashable() : List.of();
     this.hasForgedSet = divergence.hasForgedSet();
     this.rewind = Rewind.target(divergence);
     this.notice = ReplacementNotice.read(destination, destination.version(), source.number());
@@ -67,7 +67,7 @@ public final class RecoveryStatus {
   }
 
   /** Returns whether no recovery step remains. */
-  public boolean isSound() {
+  public boolean isHealthy() {
     return !needsAnchor()
         && rewind.isEmpty()
         && payouts.isEmpty()
@@ -122,7 +122,7 @@ public final class RecoveryStatus {
     return new Report(
         source.id(),
         destination.id(),
-        isSound(),
+        isHealthy(),
         needsAnchor(),
         hasForgedSet,
         divergence.sent().count(),
@@ -138,7 +138,7 @@ public final class RecoveryStatus {
         payouts.stream().map(ForgedPayout::of).toList(),
         refunds.waiting().stream().map(ForgedPayout::of).toList(),
         slashable,
-        isSound() ? Optional.empty() : Optional.of(next()));
+        isHealthy() ? Optional.empty() : Optional.of(nextStep()));
   }
 
   /** Returns the status as lines of text for the operator. */
@@ -187,15 +187,15 @@ public final class RecoveryStatus {
               + refunds.inFlight());
     }
     list(lines, slashable.stream().map(key -> "signer with a bond: " + key.toHex()).toList());
-    if (!divergence.falseDeliveries().isEmpty() && !certificates.canBeJudged()) {
+    if (!divergence.falseDeliveries().isEmpty() && !certificates.canBeReported()) {
       lines.add("  no signer can be slashed: the source's Outbox does not know this Inbox");
     }
     if (isLapsed) {
       String remedy = needsAnchor() ? "" : "; " + notice.describeWithdrawal();
       lines.add("  " + notice.describeLapse() + remedy);
     }
-    if (!isSound()) {
-      lines.add("  Next: " + next());
+    if (!isHealthy()) {
+      lines.add("  Next: " + nextStep());
     }
     return lines;
   }
@@ -219,28 +219,28 @@ public final class RecoveryStatus {
         + (payout.readyAt().signum() == 0 ? "" : ", delayed until " + time(payout.readyAt()));
   }
 
-  private String next() throws IOException {
+  private String nextStep() throws IOException {
     if (refunds.inFlight() > 0 && canPause(source, destination)) {
-      return "the source's guardian holds payouts: " + pausing(source, destination, true);
+      return "the source's guardian holds payouts: " + pauseCommand(source, destination, true);
     }
     if (rewind.isPresent() || (!needsAnchor() && !payouts.isEmpty())) {
       return "any account runs `mallard recover unwind`";
     }
-    boolean isPaused = ask(destination.bridge().isPaused(source.number()));
+    boolean isPaused = callView(destination.bridge().isPaused(source.number()));
     boolean isAnnounced = notice.readyAt().isPresent() && !isLapsed;
     boolean isUrgent = !payouts.isEmpty() || !slashable.isEmpty();
     if (needsAnchor() && isUrgent && !isAnnounced && canPause(destination, source)) {
-      return "the guardian holds payouts: " + pausing(destination, source, true);
+      return "the guardian holds payouts: " + pauseCommand(destination, source, true);
     }
     if (!slashable.isEmpty()) {
       return "any account runs `mallard recover report`";
     }
-    if (!payouts.isEmpty() && !outwaitNotice(isAnnounced, isPaused)) {
-      return "cancel the forged payouts: " + administering(destination, cancellation());
+    if (!payouts.isEmpty() && !arePayoutsDelayedPastNotice(isAnnounced, isPaused)) {
+      return "cancel the forged payouts: " + adminCommand(destination, cancellation());
     }
     if (!refunds.waiting().isEmpty()) {
       return "cancel the refunds: "
-          + administering(source, "TokenBridge.cancel " + refunds.waiting().getFirst().number());
+          + adminCommand(source, "TokenBridge.cancel " + refunds.waiting().getFirst().number());
     }
     if (refunds.inFlight() > 0) {
       return "new validators on chain " + source.id() + " deliver the refunds; then cancel them";
@@ -248,24 +248,24 @@ public final class RecoveryStatus {
     if (!destination.version().has(REWIND)) {
       return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a successor";
     }
-    if (certificates.taint(ask(source.registry().epoch()))) {
+    if (certificates.exceedsFaultBound(callView(source.registry().epoch()))) {
       return "new validators bond on chain "
           + source.id()
           + " (`mallard validator join`) and run their nodes, which start an epoch";
     }
     if (!isAnnounced) {
       return "start the notice: "
-          + administering(destination, "Outbox.announceReplacement " + source.id());
+          + adminCommand(destination, "Outbox.announceReplacement " + source.id());
     }
     if (isPaused) {
-      return "the notice runs once payouts resume: " + pausing(destination, source, false);
+      return "the notice runs once payouts resume: " + pauseCommand(destination, source, false);
     }
     return readyAt().compareTo(ChainTime.now(destination.chain())) > 0
         ? "wait until the notice ends at "
             + time(readyAt())
             + "; a pause or cancellation restarts it"
         : "the notice has passed: "
-            + administering(destination, "Inbox.reanchor " + source.id())
+            + adminCommand(destination, "Inbox.reanchor " + source.id())
             + notice.lapsesAt().map(last -> "; it must execute by " + time(last)).orElse("");
   }
 
@@ -273,7 +273,8 @@ public final class RecoveryStatus {
    * Returns whether all forged payouts are delayed beyond the end of a running notice. The rewind
    * then voids them in time, and cancelling them now would restart the notice.
    */
-  private boolean outwaitNotice(boolean isAnnounced, boolean isPaused) throws IOException {
+  private boolean arePayoutsDelayedPastNotice(boolean isAnnounced, boolean isPaused)
+      throws IOException {
     if (!isAnnounced || isPaused) {
       return false;
     }
@@ -304,21 +305,28 @@ public final class RecoveryStatus {
    * Returns whether the guardian can pause the TokenBridge now, which it cannot during a pause or
    * the cooldown after one.
    */
-  private static boolean canPause(DeployedChain on, DeployedChain other) throws IOException {
-    TokenBridge bridge = on.bridge();
+  private static boolean canPause(DeployedChain deployment, DeployedChain other)
+      throws IOException {
+    TokenBridge bridge = deployment.bridge();
     String data = bridge.setPaused(other.number(), true).encodeFunctionCall();
-    return on.chain().refusal(ask(bridge.guardian()), bridge.getContractAddress(), data).isEmpty();
+    return deployment
+        .chain()
+        .revertReason(callView(bridge.guardian()), bridge.getContractAddress(), data)
+        .isEmpty();
   }
 
-  private static String pausing(DeployedChain on, DeployedChain other, boolean isOn) {
-    return command(on, "call", "TokenBridge.setPaused " + other.id() + " " + isOn);
+  private static String pauseCommand(DeployedChain deployment, DeployedChain other, boolean isOn) {
+    return command(deployment, "call", "TokenBridge.setPaused " + other.id() + " " + isOn);
   }
 
-  private static String administering(DeployedChain on, String call) throws IOException {
-    return command(on, on.council(ask(on.outbox().admin())).isPresent() ? "propose" : "call", call);
+  private static String adminCommand(DeployedChain deployment, String call) throws IOException {
+    return command(
+        deployment,
+        deployment.council(callView(deployment.outbox().admin())).isPresent() ? "propose" : "call",
+        call);
   }
 
-  private static String command(DeployedChain on, String verb, String call) {
-    return "`mallard council " + verb + " " + call + " --at " + on.id() + "`";
+  private static String command(DeployedChain deployment, String verb, String call) {
+    return "`mallard council " + verb + " " + call + " --at " + deployment.id() + "`";
   }
 }

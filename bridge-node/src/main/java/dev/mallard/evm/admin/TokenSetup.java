@@ -1,12 +1,12 @@
 package dev.mallard.evm.admin;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.transfer.TokenCatalog;
 import dev.mallard.stake.BridgeAddress;
@@ -32,7 +32,7 @@ public final class TokenSetup {
   private TokenSetup() {}
 
   /** Returns whether {@code origin} has bound the other chain's TokenBridge. */
-  public static boolean isConnected(ChainEnd origin, ChainEnd other) throws IOException {
+  public static boolean isConnected(WritableChain origin, WritableChain other) throws IOException {
     return !origin.peer(other.number()).equals(BridgeAddress.ZERO);
   }
 
@@ -56,37 +56,42 @@ public final class TokenSetup {
    * @throws IOException if the metadata conflicts or is incomplete, or the chain files disagree
    *     with the chains
    */
-  public static Addition adding(
-      ChainEnd origin, BridgeAddress address, List<ChainEnd> destinations, TokenMetadata given)
+  public static Addition planAddition(
+      WritableChain origin,
+      BridgeAddress address,
+      List<WritableChain> destinations,
+      TokenMetadata given)
       throws IOException {
-    for (ChainEnd there : destinations) {
-      ConnectionComparison.requireNoError(ConnectionComparison.compareBindings(origin, there));
+    for (WritableChain destination : destinations) {
+      ConnectionComparison.requireNoError(
+          ConnectionComparison.compareBindings(origin, destination));
     }
     OriginToken token = OriginToken.read(origin, address);
     TokenMetadata known = given;
-    for (ChainEnd there : destinations) {
-      known = known.or(existing(token, given, there).orElse(known));
+    for (WritableChain remoteChain : destinations) {
+      known = known.or(existing(token, given, remoteChain).orElse(known));
     }
     BridgedAsset asset =
         new BridgedAsset(origin, address, token.complete(given.or(token.reported()).or(known)));
     List<AdminChange> changes = new ArrayList<>();
-    for (ChainEnd there : destinations) {
-      changes.add(wrapping(token, asset.metadata(), there));
+    for (WritableChain there : destinations) {
+      changes.add(registerWrapped(token, asset.metadata(), there));
     }
-    changes.add(allowing(asset));
+    changes.add(allowDeposits(asset));
     return new Addition(asset, changes);
   }
 
-  static AdminChange wrapping(OriginToken token, TokenMetadata metadata, ChainEnd there) {
+  static AdminChange registerWrapped(
+      OriginToken token, TokenMetadata metadata, WritableChain destination) {
     return new AdminChange(
-        there,
-        token.registration(there.bridge(), metadata),
-        token.wrapping(metadata),
+        destination,
+        token.registration(destination.bridge(), metadata),
+        token.describeWrapping(metadata),
         WRAP_GAS,
-        () -> there.wrapped(token.file().number(), token.address()).isPresent());
+        () -> destination.wrapped(token.file().number(), token.address()).isPresent());
   }
 
-  static AdminChange allowing(BridgedAsset asset) {
+  static AdminChange allowDeposits(BridgedAsset asset) {
     TokenBridge bridge = asset.origin().bridge();
     String address = asset.address().toHex();
     String token = ChainText.token(asset.origin().file(), asset.address());
@@ -95,7 +100,7 @@ public final class TokenSetup {
         bridge.registerHome(address),
         "permanently allow deposits of " + token + ", " + asset.metadata().symbol(),
         CALL_GAS,
-        () -> ask(bridge.isHome(address)));
+        () -> callView(bridge.isHome(address)));
   }
 
   /**
@@ -103,19 +108,19 @@ public final class TokenSetup {
    * changed, so this throws if it conflicts with the original's decimals or the given metadata.
    */
   private static Optional<TokenMetadata> existing(
-      OriginToken token, TokenMetadata given, ChainEnd there) throws IOException {
-    Optional<BridgeAddress> wrapped = there.wrapped(token.file().number(), token.address());
+      OriginToken token, TokenMetadata given, WritableChain destination) throws IOException {
+    Optional<BridgeAddress> wrapped = destination.wrapped(token.file().number(), token.address());
     if (wrapped.isEmpty()) {
       return Optional.empty();
     }
-    TokenMetadata found = TokenMetadata.read(there, wrapped.get());
+    TokenMetadata found = TokenMetadata.read(destination, wrapped.get());
     Optional<String> mismatch =
         new TokenMetadata("", "", token.reported().decimals())
             .mismatch(found, "the original")
             .or(() -> given.mismatch(found, "this command"));
     if (mismatch.isPresent()) {
       throw new IOException(
-          ("the wrapped token on " + ChainText.label(there.file()) + " permanently has ")
+          ("the wrapped token on " + ChainText.label(destination.file()) + " permanently has ")
               + mismatch.get());
     }
     return Optional.of(found);
@@ -128,10 +133,10 @@ public final class TokenSetup {
    * @param token the token, which must exist on both chains
    * @param capacity the capacity in the token's smallest unit; zero for no limit
    */
-  public static AdminChange limiting(
+  public static AdminChange setLimit(
       TokenCatalog.Entry token,
       ChainFile from,
-      ChainEnd to,
+      WritableChain to,
       BigInteger capacity,
       BigInteger perSecond) {
     TokenBridge bridge = to.bridge();
@@ -147,7 +152,7 @@ public final class TokenSetup {
             : "limit " + arrivals + " to " + describe(metadata, capacity, perSecond),
         CALL_GAS,
         () -> {
-          var limit = ask(bridge.limitOf(address, source));
+          var limit = callView(bridge.limitOf(address, source));
           return limit.component1().equals(capacity)
               && (capacity.signum() == 0 || limit.component2().equals(perSecond));
         });

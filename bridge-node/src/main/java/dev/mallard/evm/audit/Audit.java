@@ -1,8 +1,8 @@
 package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainFile;
@@ -68,23 +68,23 @@ public final class Audit {
   private Optional<AuditReport> attempt(DeployedChain a, DeployedChain b) throws IOException {
     PinnedChain earlyA = PinnedChain.newest(a.file(), a.chain(), a.version());
     PinnedChain earlyB = PinnedChain.newest(b.file(), b.chain(), b.version());
-    BridgeHistory ofA = new BridgeHistory(a.file(), earlyB.id());
-    BridgeHistory ofB = new BridgeHistory(b.file(), earlyA.id());
-    ofA.extend(earlyA);
-    ofB.extend(earlyB);
+    BridgeHistory historyA = new BridgeHistory(a.file(), earlyB.id());
+    BridgeHistory historyB = new BridgeHistory(b.file(), earlyA.id());
+    historyA.extend(earlyA);
+    historyB.extend(earlyB);
     ConsistentCut cut = ConsistentCut.from(earlyA.advance(), earlyB.advance());
-    ofA.extend(cut.first());
-    ofB.extend(cut.second());
+    historyA.extend(cut.first());
+    historyB.extend(cut.second());
     List<AuditReport.Chain> chains =
         List.of(summary(cut.first(), cut.second()), summary(cut.second(), cut.first()));
-    Obligations obligations = Obligations.read(cut, ofA, ofB);
+    Obligations obligations = Obligations.read(cut, historyA, historyB);
     List<StreamProgress> streams = obligations.streams();
     checkStream(streams.getFirst(), cut.first(), cut.second());
     checkStream(streams.getLast(), cut.second(), cut.first());
-    addTokens(new TokenAudit(cut.first(), cut.second(), obligations), ofA, ofB);
-    addTokens(new TokenAudit(cut.second(), cut.first(), obligations), ofB, ofA);
+    addTokens(new TokenAudit(cut.first(), cut.second(), obligations), historyA, historyB);
+    addTokens(new TokenAudit(cut.second(), cut.first(), obligations), historyB, historyA);
     List<EscrowCover> covers = addExposure(cut);
-    ConnectionComparison.compareBindings(a, b).forEach(this::note);
+    ConnectionComparison.compareBindings(a, b).forEach(this::addFinding);
     for (PinnedChain read : List.of(earlyA, earlyB, cut.first(), cut.second())) {
       if (!read.isCanonical()) {
         return Optional.empty();
@@ -135,7 +135,7 @@ public final class Audit {
     }
   }
 
-  private void note(Finding finding) {
+  private void addFinding(Finding finding) {
     String text = finding.part() + ": " + finding.detail();
     switch (finding.severity()) {
       case OK -> {}
@@ -144,34 +144,36 @@ public final class Audit {
     }
   }
 
-  private static AuditReport.Chain summary(PinnedChain at, PinnedChain other) throws IOException {
-    StakeRegistry registry = at.registry();
-    BigInteger epoch = ask(registry.epoch());
+  private static AuditReport.Chain summary(PinnedChain pinned, PinnedChain other)
+      throws IOException {
+    StakeRegistry registry = pinned.registry();
+    BigInteger epoch = callView(registry.epoch());
     List<StakeRegistry.Validator> set =
-        epoch.signum() == 0 ? List.of() : ask(registry.table(epoch)).component1();
-    BigInteger stake = set.stream().map(one -> one.stake).reduce(BigInteger.ZERO, BigInteger::add);
-    boolean hasLimits = at.version().has(STAKE_LIMITS);
+        epoch.signum() == 0 ? List.of() : callView(registry.table(epoch)).component1();
+    BigInteger stake =
+        set.stream().map(validator -> validator.stake).reduce(BigInteger.ZERO, BigInteger::add);
+    boolean hasLimits = pinned.version().has(STAKE_LIMITS);
     return new AuditReport.Chain(
-        at.id(),
-        at.block(),
-        at.time(),
+        pinned.id(),
+        pinned.block(),
+        pinned.time(),
         epoch.longValueExact(),
         set.size(),
-        hasLimits ? stake.subtract(ask(registry.slashed())) : stake,
-        hasLimits ? Optional.of(ask(registry.stakeFloor())) : Optional.empty(),
-        Optional.of(ask(at.inbox().tableEnd(other.number())))
+        hasLimits ? stake.subtract(callView(registry.slashed())) : stake,
+        hasLimits ? Optional.of(callView(registry.stakeFloor())) : Optional.empty(),
+        Optional.of(callView(pinned.inbox().tableEnd(other.number())))
             .filter(end -> end.signum() != 0)
             .map(ChainTime::instant),
-        roles(at),
-        GovernanceReader.read(at, List.of(other.id()), PROPOSALS_MAX));
+        roles(pinned),
+        GovernanceReader.read(pinned, List.of(other.id()), PROPOSALS_MAX));
   }
 
-  private static List<AuditReport.Roles> roles(PinnedChain at) throws IOException {
+  private static List<AuditReport.Roles> roles(PinnedChain pinned) throws IOException {
     List<AuditReport.Roles> roles = new ArrayList<>();
-    for (var contract : at.guarded().entrySet()) {
-      BridgeAddress admin = askAddress(contract.getValue().admin());
-      BridgeAddress guardian = askAddress(contract.getValue().guardian());
-      boolean isCouncil = at.council(admin.toHex()).isPresent();
+    for (var contract : pinned.guarded().entrySet()) {
+      BridgeAddress admin = callAddressView(contract.getValue().admin());
+      BridgeAddress guardian = callAddressView(contract.getValue().guardian());
+      boolean isCouncil = pinned.council(admin.toHex()).isPresent();
       roles.add(new AuditReport.Roles(contract.getKey(), admin, isCouncil, guardian));
     }
     return roles;

@@ -55,33 +55,33 @@ final class BridgeHistory {
   final Set<String> deferredCancellations = new LinkedHashSet<>();
 
   private final BigInteger other;
-  private long next;
+  private long nextBlock;
 
   BridgeHistory(ChainFile file, RsmId other) {
     this.other = BigInteger.valueOf(other.value());
-    this.next = file.deploymentBlock();
+    this.nextBlock = file.deploymentBlock();
   }
 
   /** Scans the logs that have not been read yet, up to the pinned block. */
-  void extend(PinnedChain at) throws IOException {
-    if (at.block() < next) {
+  void extend(PinnedChain pinned) throws IOException {
+    if (pinned.block() < nextBlock) {
       return;
     }
-    if (next == at.file().deploymentBlock()) {
-      requireOldestLogs(at);
+    if (nextBlock == pinned.file().deploymentBlock()) {
+      requireOldestLogs(pinned);
     }
-    TokenBridge bridge = at.bridge();
-    for (Log log : logs(at, bridge, TokenBridge.HOMEREGISTERED_EVENT)) {
+    TokenBridge bridge = pinned.bridge();
+    for (Log log : logs(pinned, bridge, TokenBridge.HOMEREGISTERED_EVENT)) {
       originTokens.add(BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token));
     }
-    for (Log log : logs(at, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT, other)) {
+    for (Log log : logs(pinned, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT, other)) {
       wrappedTokens.add(
           BridgeAddress.fromHex(TokenBridge.getBridgedRegisteredEventFromLog(log).homeToken));
     }
-    for (Log log : logs(at, bridge, TokenBridge.DELAYEDRELEASED_EVENT)) {
+    for (Log log : logs(pinned, bridge, TokenBridge.DELAYEDRELEASED_EVENT)) {
       released.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
     }
-    for (Log log : logs(at, at.inbox(), Inbox.ANSWERRECEIVED_EVENT, other)) {
+    for (Log log : logs(pinned, pinned.inbox(), Inbox.ANSWERRECEIVED_EVENT, other)) {
       var answer = Inbox.getAnswerReceivedEventFromLog(log);
       if (answer.handled) {
         refusedAnswers.remove(answer.entry.longValue());
@@ -89,35 +89,35 @@ final class BridgeHistory {
         refusedAnswers.add(answer.entry.longValue());
       }
     }
-    if (at.version().has(CLAIMS)) {
-      for (Log log : logs(at, at.outbox(), Outbox.CLAIMOPENED_EVENT, other)) {
+    if (pinned.version().has(CLAIMS)) {
+      for (Log log : logs(pinned, pinned.outbox(), Outbox.CLAIMOPENED_EVENT, other)) {
         claims.add(log.getTopics().get(2));
       }
     }
-    if (at.version().has(DEFERRED_CANCELLATIONS)) {
-      for (Log log : logs(at, at.outbox(), Outbox.CANCELLATIONDEFERRED_EVENT, other)) {
+    if (pinned.version().has(DEFERRED_CANCELLATIONS)) {
+      for (Log log : logs(pinned, pinned.outbox(), Outbox.CANCELLATIONDEFERRED_EVENT, other)) {
         deferredCancellations.add(log.getTopics().get(2));
       }
     }
-    next = at.block() + 1;
+    nextBlock = pinned.block() + 1;
   }
 
   /**
    * Throws if the RPC lacks the logs of the deployment. Without old logs no token would be found,
    * and the audit would pass vacuously.
    */
-  private void requireOldestLogs(PinnedChain at) throws IOException {
-    if (logs(at, at.outbox(), Outbox.WRITERSSET_EVENT).isEmpty()) {
+  private void requireOldestLogs(PinnedChain pinned) throws IOException {
+    if (logs(pinned, pinned.outbox(), Outbox.WRITERSSET_EVENT).isEmpty()) {
       throw new IOException(
           "the RPC of chain "
-              + at.id()
+              + pinned.id()
               + " did not return the logs of the deployment: use one that keeps all logs, and check"
               + " deployment-block");
     }
   }
 
-  private List<Log> logs(PinnedChain at, Contract contract, Event event, BigInteger... topics)
+  private List<Log> logs(PinnedChain pinned, Contract contract, Event event, BigInteger... topics)
       throws IOException {
-    return at.events(contract, event, topics).since(next).upTo(at.block());
+    return pinned.events(contract, event, topics).since(nextBlock).upTo(pinned.block());
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.evm.audit;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.bundle.BundleHeaderHash;
 import dev.mallard.c3b.stream.BundleHeader;
@@ -8,7 +8,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.evm.recovery.DeliveryCall;
+import dev.mallard.evm.recovery.DeliveryCalldata;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -49,7 +49,7 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
    * @throws IOException if a chain cannot be read, or an RPC lacks the logs or the transaction
    */
   Optional<StreamFault> fault() throws IOException {
-    var inbox = ask(destination.inbox().stream(source.number()));
+    var inbox = callView(destination.inbox().stream(source.number()));
     long count = inbox.component1().longValueExact();
     if (count == 0) {
       return Optional.empty();
@@ -64,7 +64,7 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
     }
     List<Sent> entries = entriesBackFrom(count);
     Sent last = entries.getFirst();
-    return isRebuilt(certified, entries, source.hashOf(last.block()))
+    return matchesRebuiltHeader(certified, entries, source.hashOf(last.block()))
         ? Optional.empty()
         : Optional.of(StreamFault.ofBlock(last.stream(), count, last.block()));
   }
@@ -89,7 +89,8 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
         || !destination.file().inbox().toHex().equalsIgnoreCase(transaction.getTo())) {
       throw missing(destination, "a direct call of the Inbox for delivery " + hash);
     }
-    DeliveryCall call = new DeliveryCall(Numeric.hexStringToByteArray(transaction.getInput()));
+    DeliveryCalldata call =
+        new DeliveryCalldata(Numeric.hexStringToByteArray(transaction.getInput()));
     return new Certified(
         call.epoch().longValue(),
         Inbox.getDeliveredEventFromLog(delivery).sequence.longValue(),
@@ -123,7 +124,8 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
    * Returns whether a header rebuilt from the entries matches the certified hash. A certificate
    * does not say where its bundle begins, so each possible first entry is tried.
    */
-  private static boolean isRebuilt(Certified certified, List<Sent> entries, Hash32 blockHash) {
+  private static boolean matchesRebuiltHeader(
+      Certified certified, List<Sent> entries, Hash32 blockHash) {
     if (certified.sequence() < 1 || certified.epoch() < 1) {
       return false;
     }
@@ -151,7 +153,7 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
     return false;
   }
 
-  private static IOException missing(PinnedChain chain, String what) {
-    return new IOException("the RPC of chain " + chain.id() + " did not return " + what);
+  private static IOException missing(PinnedChain chain, String description) {
+    return new IOException("the RPC of chain " + chain.id() + " did not return " + description);
   }
 }

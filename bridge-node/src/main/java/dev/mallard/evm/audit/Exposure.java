@@ -56,15 +56,15 @@ public final class Exposure {
   }
 
   /**
-   * Compares the escrow of the tokens that originate on {@code here} with the remote stake that can
-   * be slashed for it.
+   * Compares the escrow of the tokens that originate on {@code local} with the remote stake that
+   * can be slashed for it.
    */
   static EscrowCover cover(
-      PinnedChain here, PinnedChain remote, List<Token> tokens, Optional<BigDecimal> rate)
+      PinnedChain local, PinnedChain remote, List<Token> tokens, Optional<BigDecimal> rate)
       throws IOException {
     List<Holding> escrow =
         tokens.stream()
-            .filter(token -> token.origin().chain().equals(here.id()))
+            .filter(token -> token.origin().chain().equals(local.id()))
             .map(token ->
                 new Holding(
                     token.origin().address(),
@@ -72,7 +72,7 @@ public final class Exposure {
                     token.decimals(),
                     token.origin().escrow()))
             .toList();
-    return new EscrowCoverReader(here, remote).read(escrow, rate);
+    return new EscrowCoverReader(local, remote).read(escrow, rate);
   }
 
   /**

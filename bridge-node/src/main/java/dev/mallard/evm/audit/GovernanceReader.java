@@ -1,7 +1,7 @@
 package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TokenBridge;
@@ -39,15 +39,15 @@ final class GovernanceReader {
   private static final String ADVICE =
       "; holders who do not trust it should return wrapped tokens to their origin chain now";
 
-  private final PinnedChain at;
+  private final PinnedChain pinned;
   private final Instant now;
   private final List<Notice> notices = new ArrayList<>();
 
-  private GovernanceReader(PinnedChain at) {
-    this.at = at;
+  private GovernanceReader(PinnedChain pinned) {
+    this.pinned = pinned;
     Instant wall = Instant.now();
     // An idle chain's newest block may be old.
-    this.now = wall.isAfter(at.time()) ? wall : at.time();
+    this.now = wall.isAfter(pinned.time()) ? wall : pinned.time();
   }
 
   /**
@@ -56,37 +56,40 @@ final class GovernanceReader {
    * @param remotes the connected chains to check
    * @param proposalsMax the maximum number of each council's newest proposals to read
    */
-  static Governance read(PinnedChain at, List<RsmId> remotes, int proposalsMax) throws IOException {
-    return read(at, remotes, proposalsMax, new PriceNotices());
+  static Governance read(PinnedChain pinned, List<RsmId> remotes, int proposalsMax)
+      throws IOException {
+    return read(pinned, remotes, proposalsMax, new PriceNotices());
   }
 
   /**
    * Reads the governance notices at the pinned block, for repeated polls: {@code prices} caches
    * price data that has not changed.
    */
-  static Governance read(PinnedChain at, List<RsmId> remotes, int proposalsMax, PriceNotices prices)
+  static Governance read(
+      PinnedChain pinned, List<RsmId> remotes, int proposalsMax, PriceNotices prices)
       throws IOException {
-    GovernanceReader reader = new GovernanceReader(at);
-    Map<String, TokenBridge> guarded = at.guarded();
+    GovernanceReader reader = new GovernanceReader(pinned);
+    Map<String, TokenBridge> guarded = pinned.guarded();
     for (RsmId remote : remotes) {
       reader.readReplacement(remote);
       reader.readRewind(remote);
       reader.readExpiry(remote);
-      reader.notices.addAll(prices.read(at, remote, reader.now));
+      reader.notices.addAll(prices.read(pinned, remote, reader.now));
       for (var contract : guarded.entrySet()) {
         reader.readPause(contract.getKey(), contract.getValue(), remote);
       }
     }
-    for (String admin : at.admins()) {
+    for (String admin : pinned.admins()) {
       reader.readCouncil(admin, proposalsMax);
     }
-    reader.noteWeaknesses();
+    reader.addWeaknesses();
     reader.notices.sort(Comparator.comparing(Notice::kind));
-    return new Governance(at.version().toString(), reader.notices);
+    return new Governance(pinned.version().toString(), reader.notices);
   }
 
   private void readReplacement(RsmId remote) throws IOException {
-    var notice = ReplacementNotice.read(at, at.version(), BigInteger.valueOf(remote.value()));
+    var notice =
+        ReplacementNotice.read(pinned, pinned.version(), BigInteger.valueOf(remote.value()));
     Optional<Instant> lapse = notice.lapsesAt().map(ChainTime::instant);
     if (notice.isOnlyRemote()) {
       add(
@@ -103,7 +106,7 @@ final class GovernanceReader {
           remote,
           Optional.of(ready),
           "the administrator of chain "
-              + at.id()
+              + pinned.id()
               + " can replace the validator set of chain "
               + remote
               + (ready.isAfter(now) ? " from " : " at any time since ")
@@ -124,11 +127,11 @@ final class GovernanceReader {
   }
 
   private void readRewind(RsmId remote) throws IOException {
-    if (!at.version().has(NOTICE)) {
+    if (!pinned.version().has(NOTICE)) {
       return;
     }
     BigInteger id = BigInteger.valueOf(remote.value());
-    var recovery = ask(at.inbox().recoveryOf(id));
+    var recovery = callView(pinned.inbox().recoveryOf(id));
     if (recovery.component1()) {
       add(
           Kind.REWIND,
@@ -143,7 +146,7 @@ final class GovernanceReader {
   }
 
   private void readExpiry(RsmId remote) throws IOException {
-    BigInteger seconds = ask(at.inbox().tableEnd(BigInteger.valueOf(remote.value())));
+    BigInteger seconds = callView(pinned.inbox().tableEnd(BigInteger.valueOf(remote.value())));
     Instant end = ChainTime.instant(seconds);
     if (seconds.signum() != 0 && end.isBefore(now.plus(EXPIRY_WARNING))) {
       add(
@@ -160,12 +163,12 @@ final class GovernanceReader {
 
   private void readPause(String name, TokenBridge contract, RsmId remote) throws IOException {
     BigInteger id = BigInteger.valueOf(remote.value());
-    if (!ask(contract.isPaused(id))) {
+    if (!callView(contract.isPaused(id))) {
       return;
     }
     Optional<Instant> until =
-        at.version().has(NOTICE)
-            ? Optional.of(ChainTime.instant(ask(contract.pausedUntil(id))))
+        pinned.version().has(NOTICE)
+            ? Optional.of(ChainTime.instant(callView(contract.pausedUntil(id))))
             : Optional.empty();
     if (until.map(now::isBefore).orElse(true)) {
       String end = until.map(time -> " until " + time).orElse("");
@@ -179,7 +182,7 @@ final class GovernanceReader {
    */
   private void readCouncil(String admin, int proposalsMax) {
     try {
-      Optional<Council> council = at.council(admin);
+      Optional<Council> council = pinned.council(admin);
       if (council.isPresent()) {
         readProposals(council.get(), proposalsMax);
       }
@@ -193,13 +196,13 @@ final class GovernanceReader {
    * so the first expired one ends the search.
    */
   private void readProposals(Council council, int proposalsMax) throws IOException {
-    long count = ask(council.count()).longValueExact();
+    long count = callView(council.count()).longValueExact();
     for (long id = count; id > 0; id--) {
       if (count - id == proposalsMax) {
         addUnread("council proposal " + id + " and older ones are not read, and may be open");
         return;
       }
-      Council.Proposal proposal = ask(council.proposal(BigInteger.valueOf(id)));
+      Council.Proposal proposal = callView(council.proposal(BigInteger.valueOf(id)));
       if (ChainTime.instant(proposal.closesAt).isBefore(now)) {
         return;
       }
@@ -213,7 +216,7 @@ final class GovernanceReader {
     Optional<Instant> ready =
         Optional.of(proposal.readyAt).filter(time -> time.signum() != 0).map(ChainTime::instant);
     String call =
-        CouncilCall.describe(CouncilCall.nameOf(at.file(), proposal.target), proposal.data);
+        CouncilCall.describe(CouncilCall.nameOf(pinned.file(), proposal.target), proposal.data);
     String text =
         "council proposal "
             + id
@@ -223,16 +226,16 @@ final class GovernanceReader {
     notices.add(new Notice(Kind.PROPOSAL, Optional.empty(), ready, text));
   }
 
-  private void addUnread(String what) {
-    String text = what + ": see `mallard council show`";
+  private void addUnread(String description) {
+    String text = description + ": see `mallard council show`";
     notices.add(new Notice(Kind.PROPOSAL, Optional.empty(), Optional.empty(), text));
   }
 
-  private void noteWeaknesses() {
-    List<String> weaknesses = at.version().weaknesses();
+  private void addWeaknesses() {
+    List<String> weaknesses = pinned.version().weaknesses();
     if (!weaknesses.isEmpty()) {
       String text =
-          "the contracts are version " + at.version() + ": " + String.join("; ", weaknesses);
+          "the contracts are version " + pinned.version() + ": " + String.join("; ", weaknesses);
       notices.add(new Notice(Kind.WEAKNESS, Optional.empty(), Optional.empty(), text));
     }
   }

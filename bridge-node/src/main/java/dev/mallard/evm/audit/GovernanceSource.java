@@ -1,8 +1,8 @@
 package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.NodeConfig;
@@ -105,7 +105,7 @@ public final class GovernanceSource implements AutoCloseable {
    * @throws IOException if no RPC responds
    */
   public Governance read() throws IOException {
-    return read(at -> GovernanceReader.read(at, remotes, PROPOSALS_MAX, prices));
+    return read(pinned -> GovernanceReader.read(pinned, remotes, PROPOSALS_MAX, prices));
   }
 
   /** Applies a reader to the newest block, trying each RPC until one succeeds. This call blocks. */
@@ -123,7 +123,7 @@ public final class GovernanceSource implements AutoCloseable {
 
   private PinnedChain newest(URI rpc) throws IOException {
     ChainClient chain =
-        clients.computeIfAbsent(rpc, url -> ChainClient.openForStrangers(id.value(), url));
+        clients.computeIfAbsent(rpc, url -> ChainClient.openForThirdParties(id.value(), url));
     Deployment known = deployment;
     if (known == null) {
       known = discover(chain, rpc);
@@ -133,14 +133,14 @@ public final class GovernanceSource implements AutoCloseable {
   }
 
   private Deployment discover(ChainClient chain, URI rpc) throws IOException {
-    String address = ask(chain.load(Inbox::load, inbox.toHex()).outbox());
+    String address = callView(chain.load(Inbox::load, inbox.toHex()).outbox());
     Outbox outbox = chain.load(Outbox::load, address);
     ContractsVersion version = ContractsVersion.read(chain.web3j(), address);
     BridgeAddress tokenBridge =
         bridge.isEmpty() && version.has(NOTICE)
-            ? askAddress(outbox.bridge())
+            ? callAddressView(outbox.bridge())
             : bridge.orElse(BridgeAddress.ZERO);
-    BridgeAddress registry = askAddress(outbox.registry());
+    BridgeAddress registry = callAddressView(outbox.registry());
     return new Deployment(
         new ChainFile(
             id, rpc, BridgeAddress.fromHex(address), inbox, registry, tokenBridge, 0, List.of()),

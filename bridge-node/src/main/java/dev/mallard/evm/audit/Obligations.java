@@ -3,7 +3,7 @@ package dev.mallard.evm.audit;
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.RECORDED_TRANSFERS;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.evm.audit.AuditReport.InFlight;
@@ -45,7 +45,7 @@ final class Obligations {
 
   /** One chain of the connection, with its outgoing stream. */
   private static final class Side {
-    final PinnedChain at;
+    final PinnedChain pinned;
     final BridgeHistory history;
     final SentEntries sent;
 
@@ -63,13 +63,13 @@ final class Obligations {
     final Map<BridgeAddress, BigInteger> delayedVoid = new HashMap<>();
     final Map<BridgeAddress, BigInteger> delayedElsewhere = new HashMap<>();
 
-    Side(PinnedChain at, BridgeHistory history, PinnedChain other) throws IOException {
-      this.at = at;
+    Side(PinnedChain pinned, BridgeHistory history, PinnedChain other) throws IOException {
+      this.pinned = pinned;
       this.history = history;
-      this.sent = new SentEntries(at, other);
+      this.sent = new SentEntries(pinned, other);
       this.voidUntil =
-          at.version().has(REWIND)
-              ? ask(at.inbox().recoveryOf(other.number())).component4().longValueExact()
+          pinned.version().has(REWIND)
+              ? callView(pinned.inbox().recoveryOf(other.number())).component4().longValueExact()
               : 0;
     }
   }
@@ -80,12 +80,13 @@ final class Obligations {
   }
 
   /** Reads the obligations at a cut. Each history must extend to its chain's block in the cut. */
-  static Obligations read(ConsistentCut cut, BridgeHistory ofFirst, BridgeHistory ofSecond)
+  static Obligations read(
+      ConsistentCut cut, BridgeHistory firstHistory, BridgeHistory secondHistory)
       throws IOException {
     Obligations all =
         new Obligations(
-            new Side(cut.first(), ofFirst, cut.second()),
-            new Side(cut.second(), ofSecond, cut.first()));
+            new Side(cut.first(), firstHistory, cut.second()),
+            new Side(cut.second(), secondHistory, cut.first()));
     List<Side> sides = List.of(all.first, all.second);
     for (Side side : sides) {
       all.readDelayed(side); // This runs first, so that a delayed refund is not counted again.
@@ -132,7 +133,7 @@ final class Obligations {
   }
 
   private Side side(RsmId chain) {
-    return first.at.id().equals(chain) ? first : second;
+    return first.pinned.id().equals(chain) ? first : second;
   }
 
   private Side other(Side side) {
@@ -140,18 +141,18 @@ final class Obligations {
   }
 
   private void readDelayed(Side side) throws IOException {
-    long count = ask(side.at.bridge().delayedCount()).longValueExact();
+    long count = callView(side.pinned.bridge().delayedCount()).longValueExact();
     for (long next = 1; next <= count; next++) {
       BigInteger id = BigInteger.valueOf(next);
       if (side.history.released.contains(id)) {
         continue;
       }
-      var payout = ask(side.at.bridge().delayed(id));
+      var payout = callView(side.pinned.bridge().delayed(id));
       if (payout.component5().signum() == 0) {
         continue;
       }
       Map<BridgeAddress, BigInteger> sums = side.delayedElsewhere;
-      if (payout.component4().equals(other(side).at.number())) {
+      if (payout.component4().equals(other(side).pinned.number())) {
         sums = isPayable(side, id) ? side.delayed : side.delayedVoid;
       }
       sums.merge(BridgeAddress.fromHex(payout.component1()), payout.component5(), BigInteger::add);
@@ -163,10 +164,10 @@ final class Obligations {
    * refund.
    */
   private boolean isPayable(Side side, BigInteger id) throws IOException {
-    if (!side.at.version().has(REWIND) || first.voidUntil + second.voidUntil == 0) {
+    if (!side.pinned.version().has(REWIND) || first.voidUntil + second.voidUntil == 0) {
       return true;
     }
-    Hash32 cause = Hash32.of(ask(side.at.bridge().causeOf(id)));
+    Hash32 cause = Hash32.of(callView(side.pinned.bridge().causeOf(id)));
     Optional<Entry> genuine = other(side).sent.withHash(cause);
     if (genuine.isEmpty()) {
       return !isVoid(side, cause);
@@ -197,7 +198,7 @@ final class Obligations {
     Side source = other(side);
     for (long index : side.history.refusedAnswers) {
       if (source.sent.at(index).orElse(null) instanceof Answer answer
-          && answer.whole().keptUntil(side.at.inbox()).signum() != 0) {
+          && answer.whole().keptUntil(side.pinned.inbox()).signum() != 0) {
         add(InFlight.RETRIES, refundOf(source, answer));
       }
     }
@@ -207,16 +208,17 @@ final class Obligations {
     Side other = other(side);
     for (String opened : side.history.claims) {
       Hash32 cause = Hash32.fromHex(opened);
-      Hash32 subject = Hash32.of(ask(side.at.outbox().claims(other.at.number(), cause.toBytes())));
+      Hash32 subject =
+          Hash32.of(callView(side.pinned.outbox().claims(other.pinned.number(), cause.toBytes())));
       if (subject.equals(Hash32.ZERO)) {
         continue;
       }
-      Optional<Entry> brought = other.sent.withHash(cause);
+      Optional<Entry> incoming = other.sent.withHash(cause);
       Optional<Entry> cancelled = side.sent.withHash(subject);
-      if (cancelled.isPresent() && (brought.isPresent() || !isVoid(side, cause))) {
+      if (cancelled.isPresent() && (incoming.isPresent() || !isVoid(side, cause))) {
         add(InFlight.CLAIMS, refundOf(side, cancelled.get()));
-      } else if (brought.isPresent() && side.sent.hasTransfer(subject)) {
-        add(InFlight.CLAIMS, refundOf(other, brought.get())); // This chain has cancelled a refund.
+      } else if (incoming.isPresent() && side.sent.hasTransfer(subject)) {
+        add(InFlight.CLAIMS, refundOf(other, incoming.get())); // This chain has cancelled a refund.
       }
     }
   }
@@ -225,7 +227,8 @@ final class Obligations {
     Side other = other(side);
     for (String deferred : side.history.deferredCancellations) {
       Hash32 cause = Hash32.fromHex(deferred);
-      if (ask(side.at.outbox().isCancellationDeferred(other.at.number(), cause.toBytes()))) {
+      if (callView(
+          side.pinned.outbox().isCancellationDeferred(other.pinned.number(), cause.toBytes()))) {
         Optional<Entry> cancelled = other.sent.withHash(cause);
         if (cancelled.isPresent()) {
           add(InFlight.CLAIMS, refundOf(other, cancelled.get()));
@@ -255,7 +258,7 @@ final class Obligations {
 
   private boolean isVoid(Side side, Hash32 cause) throws IOException {
     return side.voidUntil > 0
-        && ask(side.at.inbox().isVoid(other(side).at.number(), cause.toBytes()));
+        && callView(side.pinned.inbox().isVoid(other(side).pinned.number(), cause.toBytes()));
   }
 
   /**
@@ -263,17 +266,17 @@ final class Obligations {
    * counted.
    */
   private boolean countOnce(Refund refund) throws IOException {
-    PinnedChain payer = refund.payer().at;
+    PinnedChain payer = refund.payer().pinned;
     if (!payer.version().has(CLAIMS)) {
       return true; // These contracts do not deduplicate refunds.
     }
-    BigInteger other = other(refund.payer()).at.number();
+    BigInteger other = other(refund.payer()).pinned.number();
     if (payer.version().has(RECORDED_TRANSFERS)
-        && !ask(payer.bridge().isSent(other, refund.name().toBytes()))) {
+        && !callView(payer.bridge().isSent(other, refund.name().toBytes()))) {
       return false; // The answer to a forged transfer pays nothing.
     }
     return refund.payer().refundsCounted.add(refund.name())
-        && !ask(payer.bridge().isRefunded(other, refund.name().toBytes()));
+        && !callView(payer.bridge().isRefunded(other, refund.name().toBytes()));
   }
 
   private void add(InFlight kind, Optional<Refund> refund) throws IOException {

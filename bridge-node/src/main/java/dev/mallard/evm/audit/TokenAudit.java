@@ -1,7 +1,7 @@
 package dev.mallard.evm.audit;
 
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askIfImplemented;
+import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.evm.audit.AuditReport.InFlight;
@@ -78,13 +78,13 @@ final class TokenAudit {
     inFlight.put(InFlight.DELAYED, obligations.delayed(remote.id(), address.get()));
     BridgedToken wrapped = remote.token(address.get());
     return new Token(
-        TokenMetadata.legible(ask(wrapped.symbol())),
-        ask(wrapped.decimals()).intValueExact(),
+        TokenMetadata.sanitize(callView(wrapped.symbol())),
+        callView(wrapped.decimals()).intValueExact(),
         origin(token),
         new AuditReport.Wrapped(
             remote.id(),
             address,
-            ask(wrapped.totalSupply()),
+            callView(wrapped.totalSupply()),
             RateLimit.read(remote, address.get(), origin.number())),
         inFlight);
   }
@@ -108,13 +108,14 @@ final class TokenAudit {
   }
 
   private BigInteger escrow(BridgeAddress token, BigInteger chain) throws IOException {
-    return ask(origin.bridge().escrowed(token.toHex(), chain));
+    return callView(origin.bridge().escrowed(token.toHex(), chain));
   }
 
   private BigInteger balance(BridgeAddress token) throws IOException {
     BridgeAddress bridge = origin.file().bridge();
     return token.equals(BridgeAddress.ZERO)
         ? origin.balance(token, bridge)
-        : askIfImplemented(origin.token(token).balanceOf(bridge.toHex())).orElse(BigInteger.ZERO);
+        : callViewIfImplemented(origin.token(token).balanceOf(bridge.toHex()))
+            .orElse(BigInteger.ZERO);
   }
 }

@@ -77,7 +77,7 @@ public final class ChainClient implements AutoCloseable {
   /** The code prefix of an externally owned account that delegates to a contract (EIP-7702). */
   private static final String DELEGATION = "0xef0100";
 
-  private static final String NOBODY = "0x0000000000000000000000000000000000000000";
+  private static final String ZERO_ADDRESS = "0x0000000000000000000000000000000000000000";
 
   private final long chainId;
   private final Web3j web3j;
@@ -160,7 +160,7 @@ public final class ChainClient implements AutoCloseable {
    * Creates a client for requests that third parties trigger. It batches requests, and has a short
    * timeout and a small limit on the response size.
    */
-  public static ChainClient openForStrangers(long chainId, URI rpc) {
+  public static ChainClient openForThirdParties(long chainId, URI rpc) {
     EvmNode node = new EvmNode(rpc, THIRD_PARTY_TIMEOUT, THIRD_PARTY_BYTES_MAX);
     return new ChainClient(chainId, node, /* isBatched= */ true);
   }
@@ -202,7 +202,8 @@ public final class ChainClient implements AutoCloseable {
 
   /** Returns an account's next nonce, counting its pending transactions. */
   public BigInteger nonce(String address) throws IOException {
-    return ok(web3j.ethGetTransactionCount(address, DefaultBlockParameterName.PENDING).send())
+    return requireSuccess(
+            web3j.ethGetTransactionCount(address, DefaultBlockParameterName.PENDING).send())
         .getTransactionCount();
   }
 
@@ -272,11 +273,11 @@ public final class ChainClient implements AutoCloseable {
   private long gasFor(Wallet from, String to, BigInteger valueWei, String data) throws IOException {
     Transaction call =
         new Transaction(from.address(), null, null, null, to.isEmpty() ? null : to, valueWei, data);
-    EthEstimateGas answer = web3j.ethEstimateGas(call).send();
-    if (answer.hasError()) {
-      throw new IOException(reason(answer));
+    EthEstimateGas response = web3j.ethEstimateGas(call).send();
+    if (response.hasError()) {
+      throw new IOException(reason(response));
     }
-    long needed = answer.getAmountUsed().longValueExact();
+    long needed = response.getAmountUsed().longValueExact();
     return Math.max(needed, Math.min(needed / 4 * 5, transactions.gasMax()));
   }
 
@@ -325,7 +326,7 @@ public final class ChainClient implements AutoCloseable {
 
   /** Returns a transaction's receipt, or empty if it is not mined. */
   public Optional<TransactionReceipt> receipt(String hash) throws IOException {
-    return ok(unbatched.ethGetTransactionReceipt(hash).send()).getTransactionReceipt();
+    return requireSuccess(unbatched.ethGetTransactionReceipt(hash).send()).getTransactionReceipt();
   }
 
   /**
@@ -360,16 +361,16 @@ public final class ChainClient implements AutoCloseable {
    * Explains the contract's revert reason in an error response, or returns the node's message if
    * there is no revert data.
    */
-  private static String reason(Response<?> answer) {
-    return reason(answer, ERRORS::explain);
+  private static String reason(Response<?> response) {
+    return reason(response, ERRORS::explain);
   }
 
-  private static String reason(Response<?> answer, Function<byte[], String> ofRevertData) {
-    return revertData(answer).map(ofRevertData).orElse(answer.getError().getMessage());
+  private static String reason(Response<?> response, Function<byte[], String> ofRevertData) {
+    return revertData(response).map(ofRevertData).orElse(response.getError().getMessage());
   }
 
-  private static Optional<byte[]> revertData(Response<?> answer) {
-    Matcher data = REVERT_DATA.matcher(String.valueOf(answer.getError().getData()));
+  private static Optional<byte[]> revertData(Response<?> response) {
+    Matcher data = REVERT_DATA.matcher(String.valueOf(response.getError().getData()));
     return data.find() ? Optional.of(HexFormat.of().parseHex(data.group(1))) : Optional.empty();
   }
 
@@ -378,7 +379,7 @@ public final class ChainClient implements AutoCloseable {
    * message.
    */
   public String revertError(String hash) throws IOException {
-    return replayFailure(hash).map(answer -> reason(answer, ERRORS::nameOf)).orElse("unknown");
+    return replayFailure(hash).map(response -> reason(response, ERRORS::nameOf)).orElse("unknown");
   }
 
   /**
@@ -386,7 +387,7 @@ public final class ChainClient implements AutoCloseable {
    * empty if the call succeeds or the transaction is unknown.
    */
   private Optional<EthCall> replayFailure(String hash) throws IOException {
-    var transaction = ok(web3j.ethGetTransactionByHash(hash).send()).getTransaction();
+    var transaction = requireSuccess(web3j.ethGetTransactionByHash(hash).send()).getTransaction();
     if (transaction.isEmpty()) {
       return Optional.empty();
     }
@@ -400,14 +401,14 @@ public final class ChainClient implements AutoCloseable {
             sent.getTo(),
             sent.getValue(),
             sent.getInput());
-    EthCall answer =
+    EthCall response =
         web3j.ethCall(again, DefaultBlockParameter.valueOf(sent.getBlockNumber())).send();
-    return Optional.of(answer).filter(EthCall::hasError);
+    return Optional.of(response).filter(EthCall::hasError);
   }
 
   /** Calls a view function at the newest block, and returns the result in hex. */
   public String call(String to, String data) throws IOException {
-    return call(NOBODY, to, data);
+    return call(ZERO_ADDRESS, to, data);
   }
 
   /** Simulates a call from the given account at the newest block, and returns the result in hex. */
@@ -417,48 +418,48 @@ public final class ChainClient implements AutoCloseable {
   }
 
   private String view(Transaction call, DefaultBlockParameter block) throws IOException {
-    EthCall answer = web3j.ethCall(call, block).send();
-    if (answer.hasError() && isRefusal(answer)) {
-      throw new RefusedException(reason(answer), revertData(answer).orElse(new byte[0]));
+    EthCall response = web3j.ethCall(call, block).send();
+    if (response.hasError() && isRevert(response)) {
+      throw new RefusedException(reason(response), revertData(response).orElse(new byte[0]));
     }
-    return ok(answer).getValue();
+    return requireSuccess(response).getValue();
   }
 
   /**
    * Returns whether an error response means that the contract reverted, rather than that the node
    * failed, for example from overload.
    */
-  private static boolean isRefusal(Response<?> answer) {
-    return revertData(answer).isPresent()
-        || REFUSED.matcher(String.valueOf(answer.getError().getMessage())).find();
+  private static boolean isRevert(Response<?> response) {
+    return revertData(response).isPresent()
+        || REFUSED.matcher(String.valueOf(response.getError().getMessage())).find();
   }
 
   /**
    * Simulates a call from the zero address, and returns why it would revert; empty if it would
    * succeed.
    */
-  public Optional<String> refusal(String to, String data) throws IOException {
-    return refusal(NOBODY, to, data);
+  public Optional<String> revertReason(String to, String data) throws IOException {
+    return revertReason(ZERO_ADDRESS, to, data);
   }
 
   /**
    * Simulates a call from the given account, and returns why it would revert; empty if it would
    * succeed.
    */
-  public Optional<String> refusal(String from, String to, String data) throws IOException {
-    return refusal(Transaction.createEthCallTransaction(from, to, data));
+  public Optional<String> revertReason(String from, String to, String data) throws IOException {
+    return revertReason(Transaction.createEthCallTransaction(from, to, data));
   }
 
   /**
    * Simulates a call with a gas limit, and returns why it would revert; empty if it would succeed.
    * The limit matters when third-party code may run and consume all gas.
    */
-  public Optional<String> refusal(String from, String to, String data, BigInteger gas)
+  public Optional<String> revertReason(String from, String to, String data, BigInteger gas)
       throws IOException {
-    return refusal(new Transaction(from, null, null, gas, to, null, data));
+    return revertReason(new Transaction(from, null, null, gas, to, null, data));
   }
 
-  private Optional<String> refusal(Transaction call) throws IOException {
+  private Optional<String> revertReason(Transaction call) throws IOException {
     try {
       String _ = view(call, DefaultBlockParameterName.LATEST);
       return Optional.empty();
@@ -483,13 +484,15 @@ public final class ChainClient implements AutoCloseable {
 
   /** Simulates a deployment and returns the runtime code that it would leave, in hex. */
   public String simulateCreation(String creationCode) throws IOException {
-    Transaction creation = new Transaction(NOBODY, null, null, null, null, null, creationCode);
+    Transaction creation =
+        new Transaction(ZERO_ADDRESS, null, null, null, null, null, creationCode);
     return view(creation, DefaultBlockParameterName.LATEST);
   }
 
   /** Returns the code at an address, in hex. */
   public String code(String address) throws IOException {
-    return ok(web3j.ethGetCode(address, DefaultBlockParameterName.LATEST).send()).getCode();
+    return requireSuccess(web3j.ethGetCode(address, DefaultBlockParameterName.LATEST).send())
+        .getCode();
   }
 
   /** Returns an account's balance at the newest block, in wei. */
@@ -498,19 +501,21 @@ public final class ChainClient implements AutoCloseable {
   }
 
   BigInteger balance(String address, DefaultBlockParameter block) throws IOException {
-    return ok(web3j.ethGetBalance(address, block).send()).getBalance();
+    return requireSuccess(web3j.ethGetBalance(address, block).send()).getBalance();
   }
 
   /** Returns the number of the newest block. */
   public long latestBlock() throws IOException {
-    return ok(web3j.ethBlockNumber().send()).getBlockNumber().longValueExact();
+    return requireSuccess(web3j.ethBlockNumber().send()).getBlockNumber().longValueExact();
   }
 
   /** Returns a block with its full transactions. */
   public EthBlock.Block block(long number) throws IOException {
-    return ok(web3j
-            .ethGetBlockByNumber(DefaultBlockParameter.valueOf(BigInteger.valueOf(number)), true)
-            .send())
+    return requireSuccess(
+            web3j
+                .ethGetBlockByNumber(
+                    DefaultBlockParameter.valueOf(BigInteger.valueOf(number)), true)
+                .send())
         .getBlock();
   }
 
@@ -549,10 +554,10 @@ public final class ChainClient implements AutoCloseable {
     unbatched.shutdown();
   }
 
-  private <T extends Response<?>> T ok(T answer) throws IOException {
-    if (answer.hasError()) {
-      throw new IOException("chain " + chainId + " refused: " + answer.getError().getMessage());
+  private <T extends Response<?>> T requireSuccess(T response) throws IOException {
+    if (response.hasError()) {
+      throw new IOException("chain " + chainId + " refused: " + response.getError().getMessage());
     }
-    return answer;
+    return response;
   }
 }

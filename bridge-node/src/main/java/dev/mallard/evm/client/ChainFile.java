@@ -103,7 +103,7 @@ public record ChainFile(
   }
 
   /** Returns a copy with another RPC URL. */
-  public ChainFile at(URI otherRpc) {
+  public ChainFile withRpc(URI otherRpc) {
     return copy(otherRpc, tokens, profile, listing, gateway);
   }
 
@@ -158,8 +158,8 @@ public record ChainFile(
   }
 
   /** Returns a copy that uses a private RPC URL and keeps the current public URL. */
-  public ChainFile privatelyAt(URI privateRpc) {
-    return at(privateRpc).with(listing.withPublicRpc(Optional.of(publicRpc())));
+  public ChainFile withPrivateRpc(URI privateRpc) {
+    return withRpc(privateRpc).with(listing.withPublicRpc(Optional.of(publicRpc())));
   }
 
   /**
@@ -188,15 +188,14 @@ public record ChainFile(
           file + " does not exist; the chain's administrator makes it with `mallard deploy`",
           absent);
     }
-    List<Mistake> mistakes = new ArrayList<>();
+    List<Mistake> errors = new ArrayList<>();
     Optional<ChainFile> read =
-        TomlText.parse(text, mistakes, TomlText::withoutQuotes)
-            .flatMap(toml -> read(toml, mistakes));
-    if (read.isEmpty() || !mistakes.isEmpty()) {
+        TomlText.parse(text, errors, TomlText::redactQuotes).flatMap(toml -> read(toml, errors));
+    if (read.isEmpty() || !errors.isEmpty()) {
       throw new IOException(
-          file + ": " + mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
+          file + ": " + errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
     }
-    return PrivateRpcFile.beside(file).read().map(read.get()::privatelyAt).orElse(read.get());
+    return PrivateRpcFile.beside(file).read().map(read.get()::withPrivateRpc).orElse(read.get());
   }
 
   /**
@@ -213,8 +212,8 @@ public record ChainFile(
     AtomicFile.write(file, toToml());
   }
 
-  private static Optional<ChainFile> read(TomlParseResult toml, List<Mistake> mistakes) {
-    TomlFields fields = new TomlFields(toml, "", mistakes);
+  private static Optional<ChainFile> read(TomlParseResult toml, List<Mistake> errors) {
+    TomlFields fields = new TomlFields(toml, "", errors);
     if (!ChainFileVersion.isReadable(fields)) {
       return Optional.empty();
     }
@@ -236,7 +235,7 @@ public record ChainFile(
             key -> fields.raw(key.toString()),
             (key, remedy) -> fields.note(key.toString(), remedy));
     fields.noteUnknownKeys(KEYS);
-    if (!mistakes.isEmpty()) {
+    if (!errors.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -271,7 +270,7 @@ public record ChainFile(
 
   /** Returns the TOML text that {@link #read} parses. It contains only the public RPC URL. */
   public String toToml() {
-    String listed = at(publicRpc()).listing().toToml();
+    String listed = withRpc(publicRpc()).listing().toToml();
     return String.format(
             Locale.ROOT,
             """

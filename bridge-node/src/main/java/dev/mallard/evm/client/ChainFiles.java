@@ -20,15 +20,15 @@ public final class ChainFiles {
   private static final String KEY = "api.chain-files";
 
   private final NodeConfig config;
-  private final List<Mistake> mistakes = new ArrayList<>();
+  private final List<Mistake> errors = new ArrayList<>();
   private final List<ChainFile> chains = new ArrayList<>();
 
   private ChainFiles(NodeConfig config) {
     this.config = config;
     config.api().chainFiles().forEach(this::read);
     boolean isOwnMissing = chains.stream().noneMatch(chain -> isOwn(chain));
-    if (mistakes.isEmpty() && !chains.isEmpty() && (isOwnMissing || chains.size() == 1)) {
-      mistakes.add(
+    if (errors.isEmpty() && !chains.isEmpty() && (isOwnMissing || chains.size() == 1)) {
+      errors.add(
           new Mistake(
               KEY,
               chains.stream().map(chain -> "chain " + chain.id()).collect(Collectors.joining(", ")),
@@ -43,16 +43,16 @@ public final class ChainFiles {
    */
   public static List<ChainFile> read(NodeConfig config) throws IOException {
     ChainFiles files = new ChainFiles(config);
-    if (!files.mistakes.isEmpty()) {
+    if (!files.errors.isEmpty()) {
       throw new IOException(
-          files.mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
+          files.errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
     }
     return List.copyOf(files.chains);
   }
 
   /** Returns all errors in the configured chain files. */
-  public static List<Mistake> mistakes(NodeConfig config) {
-    return List.copyOf(new ChainFiles(config).mistakes);
+  public static List<Mistake> errors(NodeConfig config) {
+    return List.copyOf(new ChainFiles(config).errors);
   }
 
   private void read(Path file) {
@@ -60,17 +60,17 @@ public final class ChainFiles {
       ChainFile chain = ChainFile.read(file);
       Optional<String> remedy = remedy(chain);
       if (remedy.isPresent()) {
-        note(file, remedy.get());
+        addError(file, remedy.get());
       } else {
         chains.add(chain);
       }
     } catch (IOException bad) {
-      note(file, "fix it: " + bad.getMessage());
+      addError(file, "fix it: " + bad.getMessage());
     }
   }
 
-  private void note(Path file, String remedy) {
-    mistakes.add(new Mistake(KEY, file.toString(), remedy));
+  private void addError(Path file, String remedy) {
+    errors.add(new Mistake(KEY, file.toString(), remedy));
   }
 
   private boolean isOwn(ChainFile chain) {
@@ -98,16 +98,16 @@ public final class ChainFiles {
   }
 
   private static Optional<String> remedy(
-      String name, BridgeAddress there, String key, BridgeAddress here) {
-    return there.equals(here)
+      String name, BridgeAddress inFile, String key, BridgeAddress configured) {
+    return inFile.equals(configured)
         ? Optional.empty()
         : Optional.of(
             String.format(
                 Locale.ROOT,
                 "one of two is wrong: its %s is %s, and %s in this configuration is %s",
                 name,
-                there.toHex(),
+                inFile.toHex(),
                 key,
-                here.toHex()));
+                configured.toHex()));
   }
 }

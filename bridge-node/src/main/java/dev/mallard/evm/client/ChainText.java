@@ -35,10 +35,10 @@ public final class ChainText {
    * names one.
    */
   public static Optional<String> transactionUrl(ChainFile file, String hash) {
-    return file.listing().explorer().map(base -> below(base, "/tx/" + hash));
+    return file.listing().explorer().map(base -> appendPath(base, "/tx/" + hash));
   }
 
-  private static String below(URI base, String path) {
+  private static String appendPath(URI base, String path) {
     return base.getScheme()
         + "://"
         + base.getRawAuthority()

@@ -36,7 +36,7 @@ public final class ChainTime {
    * is estimated at the newest block's timestamp, so if that time has come and no block shows it,
    * the payer produces a block with an empty transfer to itself.
    */
-  public static Step reaching(Wallet payer, BigInteger seconds) {
+  public static Step planBlockAt(Wallet payer, BigInteger seconds) {
     ChainClient chain = payer.chain();
     return new Step(
         "produce a block with an empty transfer, because the chain is idle",

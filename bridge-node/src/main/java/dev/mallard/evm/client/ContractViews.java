@@ -20,7 +20,7 @@ public final class ContractViews {
    * Calls a view function and returns its result. Every failure is thrown as an {@code
    * IOException}.
    */
-  public static <T> T ask(RemoteFunctionCall<T> view) throws IOException {
+  public static <T> T callView(RemoteFunctionCall<T> view) throws IOException {
     try {
       return view.send();
     } catch (IOException e) {
@@ -31,8 +31,8 @@ public final class ContractViews {
   }
 
   /** Calls a view function that returns an address. */
-  public static BridgeAddress askAddress(RemoteFunctionCall<String> view) throws IOException {
-    return BridgeAddress.fromHex(ask(view));
+  public static BridgeAddress callAddressView(RemoteFunctionCall<String> view) throws IOException {
+    return BridgeAddress.fromHex(callView(view));
   }
 
   /**
@@ -41,9 +41,10 @@ public final class ContractViews {
    *
    * @throws IOException if the RPC request fails
    */
-  public static <T> Optional<T> askIfImplemented(RemoteFunctionCall<T> view) throws IOException {
+  public static <T> Optional<T> callViewIfImplemented(RemoteFunctionCall<T> view)
+      throws IOException {
     try {
-      return Optional.of(ask(view));
+      return Optional.of(callView(view));
     } catch (RefusedException reverted) {
       return Optional.empty();
     } catch (IOException failed) {
@@ -62,7 +63,7 @@ public final class ContractViews {
     List<BigInteger> chains = new ArrayList<>();
     try {
       while (chains.size() < DESTINATIONS_MAX) {
-        chains.add(ask(outbox.destinations(BigInteger.valueOf(chains.size()))));
+        chains.add(callView(outbox.destinations(BigInteger.valueOf(chains.size()))));
       }
       return chains;
     } catch (RefusedException end) {

@@ -1,9 +1,9 @@
 package dev.mallard.evm.client;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askAddress;
-import static dev.mallard.evm.client.ContractViews.askIfImplemented;
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.ContractsVersion;
@@ -36,7 +36,7 @@ import org.web3j.tx.Contract;
  * Mallard's contracts on one chain, as a chain file names them, with a client for that chain. It
  * reads their views and logs and encodes calls. Closing it closes the client.
  */
-public sealed class DeployedChain implements AutoCloseable permits ChainEnd, PinnedChain {
+public sealed class DeployedChain implements AutoCloseable permits WritableChain, PinnedChain {
   private final ChainFile file;
   private final ChainClient chain;
   private final DefaultBlockParameter viewBlock;
@@ -68,7 +68,7 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
   /** Returns the address of the Outbox that a StakeRegistry belongs to. */
   public static BridgeAddress outboxOf(BridgeAddress registry, ChainClient chain)
       throws IOException {
-    return askAddress(chain.load(StakeRegistry::load, registry.toHex()).outbox());
+    return callAddressView(chain.load(StakeRegistry::load, registry.toHex()).outbox());
   }
 
   public ChainFile file() {
@@ -137,7 +137,7 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
   public Set<String> admins() throws IOException {
     Set<String> admins = new LinkedHashSet<>();
     for (TokenBridge contract : guarded().values()) {
-      admins.add(ask(contract.admin()));
+      admins.add(callView(contract.admin()));
     }
     return admins;
   }
@@ -148,7 +148,7 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
    */
   public Optional<Council> council(String admin) throws IOException {
     Council council = load(Council::load, BridgeAddress.fromHex(admin));
-    return askIfImplemented(council.registry())
+    return callViewIfImplemented(council.registry())
         .filter(named -> isSame(named, file.registry().toHex()))
         .map(named -> council);
   }
@@ -157,7 +157,7 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
   public BigInteger balance(BridgeAddress token, BridgeAddress account) throws IOException {
     return token.equals(BridgeAddress.ZERO)
         ? chain.balance(account.toHex(), viewBlock)
-        : ask(token(token).balanceOf(account.toHex()));
+        : callView(token(token).balanceOf(account.toHex()));
   }
 
   /**
@@ -166,23 +166,23 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
    */
   public Optional<BridgeAddress> wrapped(BigInteger origin, BridgeAddress token)
       throws IOException {
-    return Optional.of(askAddress(bridge.bridged(origin, token.toHex())))
+    return Optional.of(callAddressView(bridge.bridged(origin, token.toHex())))
         .filter(address -> !address.equals(BridgeAddress.ZERO));
   }
 
   /** Returns whether a token on this chain is the wrapped form of a token of the given chain. */
   public boolean isWrappedFrom(ChainFile origin, BridgeAddress token) throws IOException {
-    return ask(bridge.homeOf(token.toHex())).component1().equals(origin.number());
+    return callView(bridge.homeOf(token.toHex())).component1().equals(origin.number());
   }
 
   /** Returns the number of entries that the Outbox has sent to a chain. */
   public long sentTo(DeployedChain destination) throws IOException {
-    return ask(outbox.stream(destination.number())).component1().longValueExact();
+    return callView(outbox.stream(destination.number())).component1().longValueExact();
   }
 
   /** Returns the number of entries that the Inbox has accepted from a chain. */
   public long acceptedFrom(DeployedChain source) throws IOException {
-    return ask(inbox.stream(source.number())).component1().longValueExact();
+    return callView(inbox.stream(source.number())).component1().longValueExact();
   }
 
   /** Returns the version of the deployed contracts. */
@@ -194,7 +194,7 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
    * Returns the epoch in which the stream to a chain begins, or zero while that stream is not open.
    */
   public BigInteger firstEpoch(BigInteger remote) throws IOException {
-    return ask(outbox.firstEpoch(remote));
+    return callView(outbox.firstEpoch(remote));
   }
 
   /**
@@ -223,19 +223,19 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
    * version 1 digest.
    */
   public BridgeAddress outboxAt(BigInteger remote) throws IOException {
-    return version().has(OPENING) ? askAddress(outbox.outboxAt(remote)) : BridgeAddress.ZERO;
+    return version().has(OPENING) ? callAddressView(outbox.outboxAt(remote)) : BridgeAddress.ZERO;
   }
 
   /**
    * Returns the address of the TokenBridge that is bound for a remote chain, or zero if none is.
    */
   public BridgeAddress peer(BigInteger remote) throws IOException {
-    return askAddress(bridge.peers(remote));
+    return callAddressView(bridge.peers(remote));
   }
 
   /** Returns whether the Inbox has registered a validator set for the given chain. */
   public boolean receivesFrom(DeployedChain source) throws IOException {
-    return ask(inbox.tableEnd(source.number())).signum() != 0;
+    return callView(inbox.tableEnd(source.number())).signum() != 0;
   }
 
   /**
@@ -263,13 +263,13 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
   }
 
   /** Returns whether the contract has been deployed. */
-  public boolean has(Contract contract) throws IOException {
+  public boolean isDeployed(Contract contract) throws IOException {
     return chain.hasCode(contract.getContractAddress());
   }
 
   /** Returns an epoch's validator set, in the encoding with which other chains register it. */
   public byte[] tableUpdate(BigInteger epoch) throws IOException {
-    return ask(registry.tableUpdate(epoch));
+    return callView(registry.tableUpdate(epoch));
   }
 
   @Override

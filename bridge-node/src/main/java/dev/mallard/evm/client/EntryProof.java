@@ -1,6 +1,6 @@
 package dev.mallard.evm.client;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -22,14 +22,14 @@ public final class EntryProof {
   private static final long TRANSACTION_GAS = 80_000;
   private static final long ENTRY_GAS = 1_600;
 
-  private final ChainEnd end;
+  private final WritableChain deployment;
   private final StakeRegistry registry;
   private final Sent sent;
   private final BigInteger destination;
 
-  public EntryProof(ChainEnd end, Sent sent) {
-    this.end = end;
-    this.registry = end.registry();
+  public EntryProof(WritableChain deployment, Sent sent) {
+    this.deployment = deployment;
+    this.registry = deployment.registry();
     this.sent = sent;
     this.destination = BigInteger.valueOf(sent.stream().destination().value());
   }
@@ -51,17 +51,17 @@ public final class EntryProof {
 
   private void noteBackTo(long index) throws IOException {
     long noted = lowestNoted(index);
-    List<Sent> way = noted == index ? List.of() : way(index, noted);
+    List<Sent> entries = noted == index ? List.of() : readEntries(index, noted);
     while (noted > index) {
       int to = Math.toIntExact(noted - index);
       int from = (to - 1) / STEP_ENTRIES * STEP_ENTRIES;
       List<byte[]> hashes =
-          way.subList(from + 1, to + 1).stream().map(later -> later.hash().toBytes()).toList();
+          entries.subList(from + 1, to + 1).stream().map(later -> later.hash().toBytes()).toList();
       noted = index + from;
       var note =
           registry.noteFormerAcc(
-              destination, BigInteger.valueOf(noted), way.get(from).acc().toBytes(), hashes);
-      end.transaction(registry, note).carryOut();
+              destination, BigInteger.valueOf(noted), entries.get(from).acc().toBytes(), hashes);
+      deployment.transaction(registry, note).execute();
     }
   }
 
@@ -76,7 +76,7 @@ public final class EntryProof {
         return at;
       }
     }
-    end.transaction(registry, registry.noteAcc(destination)).carryOut();
+    deployment.transaction(registry, registry.noteAcc(destination)).execute();
     long after = count();
     for (long at = before; at <= after; at++) {
       if (isNoted(at)) {
@@ -90,13 +90,15 @@ public final class EntryProof {
    * Returns the entries with indexes {@code first} to {@code last}, inclusive, from the Outbox's
    * logs.
    */
-  private List<Sent> way(long first, long last) throws IOException {
-    List<Log> logs = end.events(end.outbox(), Outbox.SENT_EVENT).since(sent.block()).all();
-    List<Sent> way =
-        SentSearch.in(logs, end.file(), destination).stream()
-            .filter(one -> one.entry().index() >= first && one.entry().index() <= last)
+  private List<Sent> readEntries(long first, long last) throws IOException {
+    List<Log> logs =
+        deployment.events(deployment.outbox(), Outbox.SENT_EVENT).since(sent.block()).all();
+    List<Sent> entries =
+        SentSearch.in(logs, deployment.file(), destination).stream()
+            .filter(candidate ->
+                candidate.entry().index() >= first && candidate.entry().index() <= last)
             .toList();
-    if (way.size() != last - first + 1) {
+    if (entries.size() != last - first + 1) {
       throw new IOException(
           "the chain's node lacks logs of entries "
               + first
@@ -104,15 +106,15 @@ public final class EntryProof {
               + last
               + ": use an archive RPC");
     }
-    return way;
+    return entries;
   }
 
   private long count() throws IOException {
-    return ask(end.outbox().stream(destination)).component1().longValueExact();
+    return callView(deployment.outbox().stream(destination)).component1().longValueExact();
   }
 
   private boolean isNoted(long count) throws IOException {
-    byte[] acc = ask(registry.accAt(destination, BigInteger.valueOf(count)));
+    byte[] acc = callView(registry.accAt(destination, BigInteger.valueOf(count)));
     return !Hash32.of(acc).equals(Hash32.ZERO);
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.evm.client;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
@@ -28,7 +28,7 @@ public final class EscrowCoverReader {
 
   private static final MathContext RATE_DIGITS = new MathContext(6);
 
-  private final DeployedChain here;
+  private final DeployedChain local;
   private final DeployedChain remote;
 
   private record Slashable(Basis basis, Optional<BigInteger> stake) {
@@ -40,25 +40,25 @@ public final class EscrowCoverReader {
   /**
    * Creates a reader for one direction of a connection.
    *
-   * @param here the chain that holds the escrow
+   * @param local the chain that holds the escrow
    */
-  public EscrowCoverReader(DeployedChain here, DeployedChain remote) {
-    this.here = here;
+  public EscrowCoverReader(DeployedChain local, DeployedChain remote) {
+    this.local = local;
     this.remote = remote;
   }
 
   /**
    * Returns the cover for a connected chain that has no chain file: a ledger, or an unknown chain.
    */
-  public static EscrowCover withoutFile(DeployedChain here, RsmId remote, List<Holding> escrow)
+  public static EscrowCover withoutFile(DeployedChain local, RsmId remote, List<Holding> escrow)
       throws IOException {
-    String inbox = ask(here.outbox().inboxAt(BigInteger.valueOf(remote.value())));
+    String inbox = callView(local.outbox().inboxAt(BigInteger.valueOf(remote.value())));
     Slashable slashable =
         isSame(inbox, remote.asAddress().toHex())
             ? Slashable.nothing(Basis.LEDGER)
             : new Slashable(Basis.UNKNOWN, Optional.empty());
     return new EscrowCover(
-        here.id(), remote, escrow, slashable.basis(), slashable.stake(), Optional.empty());
+        local.id(), remote, escrow, slashable.basis(), slashable.stake(), Optional.empty());
   }
 
   /**
@@ -81,7 +81,7 @@ public final class EscrowCoverReader {
                       nativeToken.get().amount(), rate, source, slashable.stake().orElseThrow()));
     }
     return new EscrowCover(
-        here.id(), remote.id(), escrow, slashable.basis(), slashable.stake(), comparison);
+        local.id(), remote.id(), escrow, slashable.basis(), slashable.stake(), comparison);
   }
 
   private static Comparison compare(
@@ -98,11 +98,11 @@ public final class EscrowCoverReader {
    * temporary price change does not move.
    */
   private Optional<BigDecimal> rateOfPrices() throws IOException {
-    BigInteger weiHere = ask(here.outbox().priceBounds(remote.number())).component2();
-    BigInteger weiThere = ask(remote.outbox().priceBounds(here.number())).component2();
-    return weiHere.signum() == 0 || weiThere.signum() == 0
+    BigInteger localPrice = callView(local.outbox().priceBounds(remote.number())).component2();
+    BigInteger remotePrice = callView(remote.outbox().priceBounds(local.number())).component2();
+    return localPrice.signum() == 0 || remotePrice.signum() == 0
         ? Optional.empty()
-        : Optional.of(new BigDecimal(weiThere).divide(new BigDecimal(weiHere), RATE_DIGITS));
+        : Optional.of(new BigDecimal(remotePrice).divide(new BigDecimal(localPrice), RATE_DIGITS));
   }
 
   /**
@@ -110,24 +110,24 @@ public final class EscrowCoverReader {
    * that the Inbox trusts, which may be of an earlier epoch.
    */
   private Slashable slashable() throws IOException {
-    BigInteger epoch = ask(here.inbox().stream(remote.number())).component3();
-    BigInteger end = ask(here.inbox().tableEnd(remote.number()));
-    if (epoch.signum() == 0 || ChainTime.newest(here.chain()).compareTo(end) > 0) {
+    BigInteger epoch = callView(local.inbox().stream(remote.number())).component3();
+    BigInteger end = callView(local.inbox().tableEnd(remote.number()));
+    if (epoch.signum() == 0 || ChainTime.newest(local.chain()).compareTo(end) > 0) {
       return new Slashable(Basis.NO_TRUSTED_SET, Optional.empty());
     }
     StakeRegistry registry = remote.registry();
-    if (isNonZero(ask(registry.stakeModule()))) {
+    if (isNonZero(callView(registry.stakeModule()))) {
       return Slashable.nothing(Basis.STAKING_MODULE);
     }
-    var trusted = ask(here.inbox().stakeTable(remote.number(), epoch));
-    BigInteger current = ask(registry.epoch());
+    var trusted = callView(local.inbox().stakeTable(remote.number(), epoch));
+    BigInteger current = callView(registry.epoch());
     List<StakeRegistry.Validator> set =
-        epoch.compareTo(current) > 0 ? List.of() : ask(registry.table(epoch)).component1();
-    if (!set.stream().map(one -> one.bridgeKey).toList().equals(trusted.component1())
-        || !set.stream().map(one -> one.stake).toList().equals(trusted.component2())) {
+        epoch.compareTo(current) > 0 ? List.of() : callView(registry.table(epoch)).component1();
+    if (!set.stream().map(member -> member.bridgeKey).toList().equals(trusted.component1())
+        || !set.stream().map(element -> element.stake).toList().equals(trusted.component2())) {
       return Slashable.nothing(Basis.FOREIGN_SET);
     }
-    if (!isNonZero(ask(remote.outbox().inboxAt(here.number())))) {
+    if (!isNonZero(callView(remote.outbox().inboxAt(local.number())))) {
       return Slashable.nothing(Basis.NOT_REPORTABLE);
     }
     BigInteger total = trusted.component2().stream().reduce(BigInteger.ZERO, BigInteger::add);
@@ -145,13 +145,13 @@ public final class EscrowCoverReader {
     StakeRegistry registry = remote.registry();
     boolean hasViews = remote.version().has(STAKE_LIMITS);
     if (hasViews && isCurrent) {
-      return ask(registry.slashed());
+      return callView(registry.slashed());
     }
     BigInteger slashed = BigInteger.ZERO;
     for (StakeRegistry.Validator validator : set) {
       if (hasViews
-          ? ask(registry.isSlashed(validator.bridgeKey))
-          : isSame(ask(registry.ownerOf(validator.bridgeKey)), TOMBSTONE)) {
+          ? callView(registry.isSlashed(validator.bridgeKey))
+          : isSame(callView(registry.ownerOf(validator.bridgeKey)), TOMBSTONE)) {
         slashed = slashed.add(validator.stake);
       }
     }

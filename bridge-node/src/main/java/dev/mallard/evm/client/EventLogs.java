@@ -27,12 +27,12 @@ public final class EventLogs {
    * equal to {@code topics}.
    */
   public static boolean isOf(Log log, BridgeAddress contract, Event event, long... topics) {
-    boolean fits =
+    boolean matches =
         BridgeAddress.fromHex(log.getAddress()).equals(contract)
             && log.getTopics().indexOf(EventEncoder.encode(event)) == 0;
-    for (int i = 0; fits && i < topics.length; i++) {
-      fits = Numeric.toBigInt(log.getTopics().get(i + 1)).equals(BigInteger.valueOf(topics[i]));
+    for (int i = 0; matches && i < topics.length; i++) {
+      matches = Numeric.toBigInt(log.getTopics().get(i + 1)).equals(BigInteger.valueOf(topics[i]));
     }
-    return fits;
+    return matches;
   }
 }

@@ -55,8 +55,8 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
   }
 
   /** Searches backwards for the newest log that satisfies the predicate. */
-  public Optional<Log> newest(Predicate<Log> fits) throws IOException {
+  public Optional<Log> newest(Predicate<Log> filter) throws IOException {
     TimedWait wait = new TimedWait(SEARCH_TIMEOUT, LOG::info, InstantSource.system());
-    return search.newest(fromBlock, chain.latestBlock(), fits, wait);
+    return search.newest(fromBlock, chain.latestBlock(), filter, wait);
   }
 }

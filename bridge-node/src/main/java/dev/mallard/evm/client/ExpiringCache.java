@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * evicts the entry that was loaded first.
  */
 public final class ExpiringCache<K, V> {
-  private final long goodNanos;
+  private final long ttlNanos;
   private final int entriesMax;
   private final LongSupplier nanoClock;
   private final SequencedMap<K, Entry<V>> entries = new LinkedHashMap<>();
@@ -20,31 +20,31 @@ public final class ExpiringCache<K, V> {
   private record Entry<V>(V value, long atNanos) {}
 
   /** Loads a value from a chain. */
-  public interface Question<V> {
+  public interface Loader<V> {
     /** Loads the value. This call blocks. */
-    V ask() throws IOException;
+    V load() throws IOException;
   }
 
-  public ExpiringCache(Duration good, int entriesMax, LongSupplier nanoClock) {
-    this.goodNanos = good.toNanos();
+  public ExpiringCache(Duration ttl, int entriesMax, LongSupplier nanoClock) {
+    this.ttlNanos = ttl.toNanos();
     this.entriesMax = entriesMax;
     this.nanoClock = nanoClock;
   }
 
   /** Returns the cached value if it has not expired; otherwise loads, caches and returns it. */
-  public V get(K key, Question<V> question) throws IOException {
-    Entry<V> known = find(key);
-    if (known != null) {
-      return known.value();
+  public V get(K key, Loader<V> loader) throws IOException {
+    Entry<V> cached = find(key);
+    if (cached != null) {
+      return cached.value();
     }
-    V value = question.ask();
+    V value = loader.load();
     put(key, new Entry<>(value, nanoClock.getAsLong()));
     return value;
   }
 
   private synchronized @Nullable Entry<V> find(K key) {
-    Entry<V> known = entries.get(key);
-    return known != null && nanoClock.getAsLong() - known.atNanos() < goodNanos ? known : null;
+    Entry<V> cached = entries.get(key);
+    return cached != null && nanoClock.getAsLong() - cached.atNanos() < ttlNanos ? cached : null;
   }
 
   private synchronized void put(K key, Entry<V> entry) {

@@ -12,36 +12,36 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * IOException}.
  */
 public final class IoFuture<T> {
-  private final FutureTask<T> question;
+  private final FutureTask<T> read;
 
-  private IoFuture(FutureTask<T> question) {
-    this.question = question;
+  private IoFuture(FutureTask<T> read) {
+    this.read = read;
   }
 
   /** Starts a read on a virtual thread. */
-  public static <T> IoFuture<T> ask(ExpiringCache.Question<T> question) {
-    FutureTask<T> task = new FutureTask<>(question::ask);
+  public static <T> IoFuture<T> start(ExpiringCache.Loader<T> read) {
+    FutureTask<T> task = new FutureTask<>(read::load);
     Thread.startVirtualThread(task);
     return new IoFuture<>(task);
   }
 
   /** Starts a view call on a virtual thread. */
-  public static <T> IoFuture<T> ask(RemoteFunctionCall<T> view) {
-    return ask(() -> ContractViews.ask(view));
+  public static <T> IoFuture<T> start(RemoteFunctionCall<T> view) {
+    return start(() -> ContractViews.callView(view));
   }
 
   /**
    * Starts a read on a virtual thread if the argument is present; otherwise the result is empty.
    */
-  public static <A, T> IoFuture<Optional<T>> ask(Optional<A> argument, IoFunction<A, T> read) {
-    return ask(
+  public static <A, T> IoFuture<Optional<T>> start(Optional<A> argument, IoFunction<A, T> read) {
+    return start(
         () -> argument.isEmpty() ? Optional.empty() : Optional.of(read.apply(argument.get())));
   }
 
   /** Waits for the read to finish, and returns its result. */
   public T get() throws IOException {
     try {
-      return question.get();
+      return read.get();
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");

@@ -38,9 +38,10 @@ public final class NativeToken {
     TokenMetadata listed =
         named(
             TokenMetadata.fit(listing.nativeName().orElse("")), listing.nativeSymbol().orElse(""));
-    TokenMetadata usual = WELL_KNOWN.get(file.id().value());
-    return usual != null && (listed.symbol().isEmpty() || listed.symbol().equals(usual.symbol()))
-        ? listed.or(usual)
+    TokenMetadata wellKnown = WELL_KNOWN.get(file.id().value());
+    return wellKnown != null
+            && (listed.symbol().isEmpty() || listed.symbol().equals(wellKnown.symbol()))
+        ? listed.or(wellKnown)
         : listed.or(named(listed.symbol(), ""));
   }
 

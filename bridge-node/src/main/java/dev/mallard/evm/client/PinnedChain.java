@@ -70,11 +70,11 @@ public final class PinnedChain extends DeployedChain {
 
   private static EthBlock.Block header(ChainClient chain, DefaultBlockParameter which)
       throws IOException {
-    EthBlock answer = chain.web3j().ethGetBlockByNumber(which, false).send();
-    if (answer.hasError() || answer.getBlock() == null) {
+    EthBlock response = chain.web3j().ethGetBlockByNumber(which, false).send();
+    if (response.hasError() || response.getBlock() == null) {
       throw new IOException(
           "chain " + chain.chainId() + " did not return block " + which.getValue());
     }
-    return answer.getBlock();
+    return response.getBlock();
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.evm.client;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -16,9 +16,9 @@ import java.util.Optional;
  */
 public record RateLimit(BigInteger capacity, BigInteger perSecond, BigInteger room) {
   /** Reads the limit on a token's payouts from one chain; returns empty if there is none. */
-  public static Optional<RateLimit> read(DeployedChain at, BridgeAddress token, BigInteger from)
-      throws IOException {
-    var limit = ask(at.bridge().limitOf(token.toHex(), from));
+  public static Optional<RateLimit> read(
+      DeployedChain deployment, BridgeAddress token, BigInteger from) throws IOException {
+    var limit = callView(deployment.bridge().limitOf(token.toHex(), from));
     return Optional.of(new RateLimit(limit.component1(), limit.component2(), limit.component3()))
         .filter(set -> set.capacity().signum() != 0);
   }

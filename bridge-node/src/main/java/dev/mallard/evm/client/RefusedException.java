@@ -11,8 +11,8 @@ public final class RefusedException extends IOException {
 
   private final byte[] revertData;
 
-  RefusedException(String why, byte[] revertData) {
-    super(why);
+  RefusedException(String reason, byte[] revertData) {
+    super(reason);
     this.revertData = revertData.clone();
   }
 

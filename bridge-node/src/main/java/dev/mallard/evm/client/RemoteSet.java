@@ -1,7 +1,7 @@
 package dev.mallard.evm.client;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.Inbox;
@@ -44,7 +44,7 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
   }
 
   /** Returns whether the stream's first validator set must still be registered in the Inbox. */
-  public boolean isToBeRegistered() {
+  public boolean needsRegistration() {
     return state == State.MISSING || state == State.STALE;
   }
 
@@ -52,7 +52,7 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
    * Returns whether each Inbox trusts the other chain's genuine, unexpired set, so that bridged
    * tokens could return.
    */
-  public static boolean areRight(DeployedChain one, DeployedChain other) throws IOException {
+  public static boolean areBothValid(DeployedChain one, DeployedChain other) throws IOException {
     return read(other, one).state() == State.RIGHT && read(one, other).state() == State.RIGHT;
   }
 
@@ -61,10 +61,10 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
    * any set that it holds already exists on the source.
    */
   public static RemoteSet read(DeployedChain source, DeployedChain destination) throws IOException {
-    var stream = ask(destination.inbox().stream(source.number()));
+    var stream = callView(destination.inbox().stream(source.number()));
     BigInteger epoch = stream.component3();
-    BigInteger end = ask(destination.inbox().tableEnd(source.number()));
-    if (!ask(destination.inbox().stream(source.number())).component3().equals(epoch)) {
+    BigInteger end = callView(destination.inbox().tableEnd(source.number()));
+    if (!callView(destination.inbox().stream(source.number())).component3().equals(epoch)) {
       // The epoch has changed, so the expiry may be the next set's.
       return read(source, destination);
     }
@@ -88,7 +88,7 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
 
   /** Returns an epoch's validator set from the source's registry, or empty if there is none. */
   public static Optional<NamedTable> of(DeployedChain source, BigInteger epoch) throws IOException {
-    if (epoch.signum() == 0 || epoch.compareTo(ask(source.registry().epoch())) > 0) {
+    if (epoch.signum() == 0 || epoch.compareTo(callView(source.registry().epoch())) > 0) {
       return Optional.empty();
     }
     return NamedTable.read(source.id(), Bytes.wrap(source.tableUpdate(epoch)));
@@ -102,7 +102,7 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
       return false;
     }
     StakeTable table = genuine.get().table();
-    var held = ask(destination.inbox().stakeTable(source.number(), epoch));
+    var held = callView(destination.inbox().stakeTable(source.number(), epoch));
     return held.component1().stream()
             .map(BridgeAddress::fromHex)
             .toList()
@@ -134,7 +134,7 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
                     "the RPC of chain "
                         + destination.id()
                         + " lacks the log of a validator set's arrival: use one that keeps logs"));
-    BigInteger longest = ask(destination.inbox().tableSecondsMax(source.number()));
+    BigInteger longest = callView(destination.inbox().tableSecondsMax(source.number()));
     BigInteger arrivedAt =
         destination.chain().block(arrival.getBlockNumber().longValueExact()).getTimestamp();
     return held.equals(arrivedAt.add(longest));
@@ -151,14 +151,14 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
       return false;
     }
     if (destination.version().has(REWIND)) {
-      return ask(destination.inbox().recoveryOf(source.number())).component5().signum() > 0;
+      return callView(destination.inbox().recoveryOf(source.number())).component5().signum() > 0;
     }
     Optional<NamedTable> replaced = of(source, first);
     return replaced.isPresent()
         && isPast(destination, BigInteger.valueOf(replaced.get().endSeconds()));
   }
 
-  private static boolean isPast(DeployedChain on, BigInteger seconds) throws IOException {
-    return ChainTime.newest(on.chain()).compareTo(seconds) > 0;
+  private static boolean isPast(DeployedChain deployment, BigInteger seconds) throws IOException {
+    return ChainTime.newest(deployment.chain()).compareTo(seconds) > 0;
   }
 }

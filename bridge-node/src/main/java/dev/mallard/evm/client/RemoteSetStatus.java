@@ -23,19 +23,26 @@ public record RemoteSetStatus(
     boolean isLapsed) {
 
   /** Reads the status of a remote chain's validator set from the given deployment. */
-  public static RemoteSetStatus read(DeployedChain on, BigInteger remote) throws IOException {
-    IoFuture<BigInteger> now = IoFuture.ask(() -> ChainTime.now(on.chain()));
-    IoFuture<BigInteger> asked = IoFuture.ask(on.inbox().tableEnd(remote));
-    ContractsVersion version = on.version();
-    ReplacementNotice notice = ReplacementNotice.read(on, version, remote);
-    BigInteger end = asked.get();
+  public static RemoteSetStatus read(DeployedChain deployment, BigInteger remote)
+      throws IOException {
+    IoFuture<BigInteger> now = IoFuture.start(() -> ChainTime.now(deployment.chain()));
+    IoFuture<BigInteger> pendingEnd = IoFuture.start(deployment.inbox().tableEnd(remote));
+    ContractsVersion version = deployment.version();
+    ReplacementNotice notice = ReplacementNotice.read(deployment, version, remote);
+    BigInteger end = pendingEnd.get();
     boolean isExpired = end.signum() > 0 && now.get().compareTo(end) > 0;
     return new RemoteSetStatus(
-        on.chain().chainId(), remote, version, end, isExpired, notice, notice.isLapsed(now.get()));
+        deployment.chain().chainId(),
+        remote,
+        version,
+        end,
+        isExpired,
+        notice,
+        notice.isLapsed(now.get()));
   }
 
   /** Returns a clause that says when the validator set expired. */
-  public String expiry() {
+  public String describeExpiry() {
     return "the validator set of chain "
         + remote
         + " expired on chain "

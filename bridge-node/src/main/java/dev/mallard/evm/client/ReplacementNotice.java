@@ -3,7 +3,7 @@ package dev.mallard.evm.client;
 import static dev.mallard.chain.evm.ContractsFeature.LAPSING_NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.SHARED_NOTICE;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import java.io.IOException;
@@ -32,20 +32,23 @@ public record ReplacementNotice(
    * Reads the notice from the Outbox, calling only functions that the given contracts version has.
    */
   public static ReplacementNotice read(
-      DeployedChain on, ContractsVersion version, BigInteger remote) throws IOException {
+      DeployedChain deployment, ContractsVersion version, BigInteger remote) throws IOException {
     // This flag is read first, so that a local announcement between the two calls does not appear
     // to be a remote one.
-    boolean isUnderNotice = version.has(SHARED_NOTICE) && ask(on.outbox().isUnderNotice(remote));
+    boolean isUnderNotice =
+        version.has(SHARED_NOTICE) && callView(deployment.outbox().isUnderNotice(remote));
     BigInteger ready =
-        version.has(NOTICE) ? ask(on.outbox().replacementOf(remote)).component2() : BigInteger.ZERO;
-    long chain = on.chain().chainId();
+        version.has(NOTICE)
+            ? callView(deployment.outbox().replacementOf(remote)).component2()
+            : BigInteger.ZERO;
+    long chain = deployment.chain().chainId();
     if (ready.signum() == 0) {
       return new ReplacementNotice(
           chain, remote, Optional.empty(), Optional.empty(), isUnderNotice);
     }
     Optional<BigInteger> lapsesAt =
         version.has(LAPSING_NOTICE)
-            ? Optional.of(ready.add(ask(on.outbox().REPLACEMENT_SECONDS())))
+            ? Optional.of(ready.add(callView(deployment.outbox().REPLACEMENT_SECONDS())))
             : Optional.empty();
     return new ReplacementNotice(chain, remote, Optional.of(ready), lapsesAt, false);
   }

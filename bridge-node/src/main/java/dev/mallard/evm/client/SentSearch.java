@@ -1,6 +1,6 @@
 package dev.mallard.evm.client;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
@@ -42,8 +42,8 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
 
     /** Returns the token transfer that the entry carries, if the source's TokenBridge sent it. */
     public Optional<TokenTransfer> transfer(ChainFile source) {
-      boolean isOfBridge = entry.sender().equals(Bytes.wrap(source.bridge().toBytes()));
-      return isOfBridge ? TokenTransfer.read(entry.payload()) : Optional.empty();
+      boolean isFromBridge = entry.sender().equals(Bytes.wrap(source.bridge().toBytes()));
+      return isFromBridge ? TokenTransfer.read(entry.payload()) : Optional.empty();
     }
 
     /** Converts the entry to the struct that the Inbox's functions take. */
@@ -60,7 +60,7 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
       String arguments =
           FunctionEncoder.encodeConstructor(
               List.of(new Uint64(stream.source().value()), forInbox()));
-      return ask(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
+      return callView(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
     }
 
     /** Returns the message ID by which users refer to the entry. */
@@ -94,10 +94,10 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
   }
 
   /** Finds the newest entry that satisfies the predicate. */
-  public Optional<Sent> newest(Predicate<Sent> fits) throws IOException {
+  public Optional<Sent> newest(Predicate<Sent> filter) throws IOException {
     return source
         .events(source.outbox(), Outbox.SENT_EVENT, destination)
-        .newest(log -> fits.test(read(log)))
+        .newest(log -> filter.test(read(log)))
         .map(this::read);
   }
 

@@ -6,16 +6,16 @@ import java.io.IOException;
 /**
  * One step of a {@code TransactionPlan}, usually a single transaction.
  *
- * @param what the step's description in the imperative, such as "deploy the Outbox"
+ * @param description the step's description in the imperative, such as "deploy the Outbox"
  * @param gas an estimate of the gas that the step uses
  * @param isDone checks the chain for the step's effect, so that a repeated command skips completed
  *     steps
- * @param act sends the transaction and waits until it is mined
+ * @param task sends the transaction and waits until it is mined
  */
-public record Step(String what, long gas, Check isDone, Act act) {
+public record Step(String description, long gas, Check isDone, Task task) {
   /** Creates a step that is never skipped, because no earlier run can have completed it. */
-  public Step(String what, long gas, Act act) {
-    this(what, gas, () -> false, act);
+  public Step(String description, long gas, Task task) {
+    this(description, gas, () -> false, task);
   }
 
   /** Checks on chain whether a step is complete. */
@@ -27,18 +27,18 @@ public record Step(String what, long gas, Check isDone, Act act) {
 
   /** Sends the transactions of a step. */
   @FunctionalInterface
-  public interface Act {
+  public interface Task {
     /** Sends the transactions and waits until they are mined. */
-    void carryOut() throws IOException;
+    void execute() throws IOException;
 
     /**
      * Returns a task that ignores a failure of this task if another account has already completed
      * the step. An unconfirmed transaction is still reported.
      */
-    default Act unlessPreempted(Check isDoneByOther) {
+    default Task unlessPreempted(Check isDoneByOther) {
       return () -> {
         try {
-          carryOut();
+          execute();
         } catch (UnconfirmedException pending) {
           throw pending;
         } catch (IOException failure) {

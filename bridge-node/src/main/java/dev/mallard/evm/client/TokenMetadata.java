@@ -30,10 +30,10 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
    */
   private static final int TEXT_BYTES_MAX = 64;
 
-  private static final int LETTERS_MAX = 64;
+  private static final int CODE_POINTS_MAX = 64;
 
   /** Matches control and format characters, and line and paragraph separators. */
-  private static final Pattern UNSEEN = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
   private static final int WORD = 32;
 
@@ -43,22 +43,23 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
    *
    * @throws IOException if the RPC request fails
    */
-  public static TokenMetadata read(DeployedChain on, BridgeAddress address) throws IOException {
+  public static TokenMetadata read(DeployedChain deployment, BridgeAddress address)
+      throws IOException {
     if (address.equals(BridgeAddress.ZERO)) {
-      return NativeToken.declared(on.file());
+      return NativeToken.declared(deployment.file());
     }
-    BridgedToken token = on.token(address);
+    BridgedToken token = deployment.token(address);
     return new TokenMetadata(
-        text(ask(on.chain(), address, token.name())),
-        text(ask(on.chain(), address, token.symbol())),
-        number(ask(on.chain(), address, token.decimals()), 0, DECIMALS_MAX));
+        text(callRaw(deployment.chain(), address, token.name())),
+        text(callRaw(deployment.chain(), address, token.symbol())),
+        number(callRaw(deployment.chain(), address, token.decimals()), 0, DECIMALS_MAX));
   }
 
   /**
    * Calls a token's view function and returns the undecoded result, or no bytes if the call
    * reverts.
    */
-  public static Bytes ask(ChainClient chain, BridgeAddress token, RemoteFunctionCall<?> view)
+  public static Bytes callRaw(ChainClient chain, BridgeAddress token, RemoteFunctionCall<?> view)
       throws IOException {
     try {
       return Bytes.fromHexString(chain.call(token.toHex(), view.encodeFunctionCall()));
@@ -73,19 +74,19 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
    * Decodes a {@code string}, or a {@code bytes32} as MKR returns it. Returns an empty string if
    * the data is neither.
    */
-  static String text(Bytes answer) {
-    Bytes content = answer;
-    if (answer.size() != WORD) {
-      OptionalInt offset = number(answer, 0, answer.size());
+  static String text(Bytes response) {
+    Bytes content = response;
+    if (response.size() != WORD) {
+      OptionalInt offset = number(response, 0, response.size());
       if (offset.isEmpty()) {
         return "";
       }
       int start = offset.getAsInt() + WORD;
-      OptionalInt length = number(answer, offset.getAsInt(), answer.size() - start);
+      OptionalInt length = number(response, offset.getAsInt(), response.size() - start);
       if (length.orElse(0) == 0) {
         return "";
       }
-      content = answer.slice(start, length.getAsInt());
+      content = response.slice(start, length.getAsInt());
     }
     return fit(new String(content.toArray(), StandardCharsets.UTF_8));
   }
@@ -94,11 +95,11 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
    * Decodes the ABI word at a byte offset. Returns empty if the data is too short or the value
    * exceeds {@code max}.
    */
-  private static OptionalInt number(Bytes answer, int at, int max) {
-    if (answer.size() - at < WORD) {
+  private static OptionalInt number(Bytes response, int at, int max) {
+    if (response.size() - at < WORD) {
       return OptionalInt.empty();
     }
-    BigInteger word = answer.slice(at, WORD).toUnsignedBigInteger();
+    BigInteger word = response.slice(at, WORD).toUnsignedBigInteger();
     return word.compareTo(BigInteger.valueOf(max)) <= 0
         ? OptionalInt.of(word.intValue())
         : OptionalInt.empty();
@@ -109,7 +110,7 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
    * a wrapped token allows.
    */
   static String fit(String text) {
-    String fitted = legible(text).strip();
+    String fitted = sanitize(text).strip();
     while (fitted.getBytes(StandardCharsets.UTF_8).length > TEXT_BYTES_MAX) {
       fitted = fitted.substring(0, fitted.offsetByCodePoints(fitted.length(), -1));
     }
@@ -163,7 +164,7 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
   }
 
   /** Returns whether the name and symbol can be registered unchanged. */
-  public boolean isLegible() {
+  public boolean isRegistrable() {
     return fit(name).equals(name) && fit(symbol).equals(symbol);
   }
 
@@ -179,7 +180,7 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
   }
 
   private static String quoted(String text) {
-    return '"' + legible(text) + '"';
+    return '"' + sanitize(text) + '"';
   }
 
   /**
@@ -199,13 +200,13 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
    * Makes an untrusted name safe to display: truncates it, and removes invisible characters that
    * could reorder or hide adjacent text.
    */
-  public static String legible(String name) {
+  public static String sanitize(String name) {
     StringBuilder letters = new StringBuilder();
-    UNSEEN
+    INVISIBLE
         .matcher(name)
         .replaceAll("")
         .codePoints()
-        .limit(LETTERS_MAX)
+        .limit(CODE_POINTS_MAX)
         .forEach(letters::appendCodePoint);
     return letters.toString();
   }

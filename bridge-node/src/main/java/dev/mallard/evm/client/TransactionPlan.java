@@ -23,14 +23,14 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
   }
 
   /** Returns a plan with only the steps that are not yet complete on chain. */
-  public TransactionPlan open() throws IOException {
-    List<Step> open = new ArrayList<>();
+  public TransactionPlan remaining() throws IOException {
+    List<Step> remaining = new ArrayList<>();
     for (Step step : steps) {
       if (!step.isDone().holds()) {
-        open.add(step);
+        remaining.add(step);
       }
     }
-    return new TransactionPlan(payer, open.isEmpty() ? BigInteger.ZERO : value, open);
+    return new TransactionPlan(payer, remaining.isEmpty() ? BigInteger.ZERO : value, remaining);
   }
 
   /**
@@ -47,14 +47,15 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
    * @param progress receives each step once it is complete
    * @throws IOException naming the step that failed; the steps before it need not be repeated
    */
-  public void carryOut(Consumer<Step> progress) throws IOException {
+  public void execute(Consumer<Step> progress) throws IOException {
     for (Step step : steps) {
       try {
-        step.act().carryOut();
+        step.task().execute();
       } catch (UnconfirmedException pending) {
         throw pending; // Reporting "could not" would invite a second payment.
       } catch (IOException failure) {
-        throw new IOException("could not " + step.what() + ": " + failure.getMessage(), failure);
+        throw new IOException(
+            "could not " + step.description() + ": " + failure.getMessage(), failure);
       }
       progress.accept(step);
     }

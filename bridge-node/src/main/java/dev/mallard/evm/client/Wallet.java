@@ -110,15 +110,15 @@ public final class Wallet {
   }
 
   /** Returns a step's task that sends a contract call without value, and waits for its receipt. */
-  public Step.Act transaction(Contract to, RemoteFunctionCall<?> call) {
+  public Step.Task transaction(Contract to, RemoteFunctionCall<?> call) {
     return () -> send(to, BigInteger.ZERO, call);
   }
 
   /**
    * Simulates a call from this account, and returns why it would revert; empty if it would succeed.
    */
-  public Optional<String> refusal(Contract to, RemoteFunctionCall<?> call) throws IOException {
-    return chain.refusal(address(), to.getContractAddress(), call.encodeFunctionCall());
+  public Optional<String> revertReason(Contract to, RemoteFunctionCall<?> call) throws IOException {
+    return chain.revertReason(address(), to.getContractAddress(), call.encodeFunctionCall());
   }
 
   /** Returns a plan of steps that this account pays for and that transfer no native tokens. */

@@ -1,13 +1,13 @@
 package dev.mallard.evm.deploy;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -45,7 +45,7 @@ public final class ChainCapacity {
      * Returns whether the recorded limits already fit the destination, so that they need not be
      * lowered.
      */
-    public boolean isRecorded() {
+    public boolean fitsAsRecorded() {
       return recorded.equals(fitting);
     }
   }
@@ -71,9 +71,10 @@ public final class ChainCapacity {
    *
    * @throws IOException with a remedy, if an oversized bundle could block a stream
    */
-  public static void requireConnectable(ChainEnd left, ChainEnd right) throws IOException {
-    var _ = choose(left, right.chain());
-    var _ = choose(right, left.chain());
+  public static void requireConnectable(WritableChain left, WritableChain right)
+      throws IOException {
+    var _ = chooseLimits(left, right.chain());
+    var _ = chooseLimits(right, left.chain());
   }
 
   /**
@@ -82,11 +83,11 @@ public final class ChainCapacity {
    * registry caps its validator set. The check therefore assumes {@link #LEDGER_VALIDATORS}
    * validators, or the current number if that is higher.
    */
-  public static void requireConnectable(ChainEnd here, RsmId ledger, int validators)
+  public static void requireConnectable(WritableChain destination, RsmId ledger, int validators)
       throws IOException {
-    if (!isConnected(here, BigInteger.valueOf(ledger.value()))) {
+    if (!isConnected(destination, BigInteger.valueOf(ledger.value()))) {
       requireVersion1(
-          here.chain(),
+          destination.chain(),
           new DeliveryBudget(Math.max(validators, LEDGER_VALIDATORS)),
           "the largest bundle of ledger " + ledger);
     }
@@ -98,14 +99,14 @@ public final class ChainCapacity {
    *
    * @throws IOException if the source cannot record any limits that fit
    */
-  public static Optional<Choice> choose(DeployedChain source, ChainClient destination)
+  public static Optional<Choice> chooseLimits(DeployedChain source, ChainClient destination)
       throws IOException {
     BigInteger remote = BigInteger.valueOf(destination.chainId());
     if (isConnected(source, remote)) {
       return Optional.empty();
     }
     DeliveryBudget budget =
-        new DeliveryBudget(ask(source.registry().validatorsMax()).intValueExact());
+        new DeliveryBudget(callView(source.registry().validatorsMax()).intValueExact());
     if (hasVersion1Limits(source)) {
       requireVersion1(
           destination,
@@ -115,8 +116,9 @@ public final class ChainCapacity {
               + ", whose version 1 Outbox cannot lower its bundle limits,");
       return Optional.of(new Choice(BundleLimits.V1, BundleLimits.V1));
     }
-    require(destination, budget.transactionGasMin(), "the largest entry of chain " + source.id());
-    BundleLimits recorded = recorded(source, remote);
+    requireGas(
+        destination, budget.transactionGasMin(), "the largest entry of chain " + source.id());
+    BundleLimits recorded = recordedLimits(source, remote);
     long bytesMax = destination.profile().transactionBytesMax();
     BundleLimits fitting =
         budget
@@ -131,40 +133,41 @@ public final class ChainCapacity {
    * Returns whether the Outbox is of version 1, which has fixed bundle limits and records none per
    * stream.
    */
-  public static boolean hasVersion1Limits(DeployedChain on) throws IOException {
+  public static boolean hasVersion1Limits(DeployedChain deployment) throws IOException {
     return BundleLimitsReader.isVersion1(
-        String.valueOf(on.chain().code(on.file().outbox().toHex())));
+        String.valueOf(deployment.chain().code(deployment.file().outbox().toHex())));
   }
 
   /**
    * Returns the bundle limits that the Outbox has recorded for the stream to a remote chain. The
    * Outbox must be newer than version 1.
    */
-  public static BundleLimits recorded(DeployedChain on, BigInteger remote) throws IOException {
-    var limits = ask(on.outbox().limits(remote));
+  public static BundleLimits recordedLimits(DeployedChain deployment, BigInteger remote)
+      throws IOException {
+    var limits = callView(deployment.outbox().limits(remote));
     return new BundleLimits(
         limits.component2().intValueExact(),
         limits.component3().intValueExact(),
         limits.component1().longValueExact());
   }
 
-  private static void requireVersion1(ChainClient destination, DeliveryBudget budget, String what)
-      throws IOException {
-    require(destination, budget.transactionGas(BundleLimits.V1), what);
+  private static void requireVersion1(
+      ChainClient destination, DeliveryBudget budget, String subject) throws IOException {
+    requireGas(destination, budget.transactionGas(BundleLimits.V1), subject);
     long bytesMax = destination.profile().transactionBytesMax();
     if (!budget.fitBytes(BundleLimits.V1, bytesMax).equals(Optional.of(BundleLimits.V1))) {
-      throw tooLong(destination, bytesMax, what);
+      throw tooLong(destination, bytesMax, subject);
     }
   }
 
-  private static IOException tooLong(ChainClient destination, long bytesMax, String what) {
+  private static IOException tooLong(ChainClient destination, long bytesMax, String subject) {
     return new IOException(
         "chain "
             + destination.chainId()
             + " allows "
             + bytesMax
             + " bytes in a transaction, and "
-            + what
+            + subject
             + " needs more: raise the chain's limit to 128 KiB, and transaction-bytes-max with it");
   }
 
@@ -172,11 +175,12 @@ public final class ChainCapacity {
    * Returns whether the Inbox has registered the remote chain as a source. That step also connects
    * the Outbox's stream to the remote chain.
    */
-  public static boolean isConnected(DeployedChain on, BigInteger remote) throws IOException {
-    return ask(on.inbox().stream(remote)).component3().signum() > 0;
+  public static boolean isConnected(DeployedChain deployment, BigInteger remote)
+      throws IOException {
+    return callView(deployment.inbox().stream(remote)).component3().signum() > 0;
   }
 
-  private static void require(ChainClient destination, long needed, String what)
+  private static void requireGas(ChainClient destination, long needed, String subject)
       throws IOException {
     long allowed = destination.profile().transactionGasMax();
     if (allowed < needed) {
@@ -186,7 +190,7 @@ public final class ChainCapacity {
               + " allows "
               + allowed
               + " gas in a transaction, and "
-              + what
+              + subject
               + " needs "
               + needed
               + " with its certificate"

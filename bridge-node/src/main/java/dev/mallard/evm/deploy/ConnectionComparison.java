@@ -2,8 +2,8 @@ package dev.mallard.evm.deploy;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.DeployedChain;
@@ -128,7 +128,7 @@ public final class ConnectionComparison {
       add(Severity.INCOMPLETE, "the Outbox has not opened it", CONNECT);
       return;
     }
-    BridgeAddress inbox = askAddress(source.outbox().inboxAt(destination.number()));
+    BridgeAddress inbox = callAddressView(source.outbox().inboxAt(destination.number()));
     BridgeAddress outbox = source.outboxAt(destination.number());
     requireSame("Inbox", inbox, destination.file().inbox());
     requireSame("Outbox", outbox, destination.file().outbox());
@@ -210,8 +210,8 @@ public final class ConnectionComparison {
       return;
     }
     Inbox inbox = destination.inbox();
-    BigInteger longest = ask(inbox.tableSecondsMax(source.number()));
-    if (longest.compareTo(ask(inbox.TABLE_SECONDS_MAX())) > 0) {
+    BigInteger longest = callView(inbox.tableSecondsMax(source.number()));
+    if (longest.compareTo(callView(inbox.TABLE_SECONDS_MAX())) > 0) {
       add(
           Severity.WARNING,
           "the Inbox would trust a forged validator set for "
@@ -222,12 +222,12 @@ public final class ConnectionComparison {
   }
 
   private void compareAccumulator() throws IOException {
-    var taken = ask(destination.inbox().stream(source.number()));
-    BigInteger count = taken.component1();
+    var accepted = callView(destination.inbox().stream(source.number()));
+    BigInteger count = accepted.component1();
     if (count.signum() == 0) {
       return;
     }
-    var sent = ask(source.outbox().stream(destination.number()));
+    var sent = callView(source.outbox().stream(destination.number()));
     String held = "the Inbox's accumulator after " + count + " entries";
     if (count.compareTo(sent.component1()) > 0) {
       add(
@@ -237,20 +237,22 @@ public final class ConnectionComparison {
       return;
     }
     Optional<byte[]> genuine =
-        count.equals(sent.component1()) ? Optional.of(sent.component2()) : formerAccumulator(count);
+        count.equals(sent.component1())
+            ? Optional.of(sent.component2())
+            : historicalAccumulator(count);
     if (genuine.isEmpty()) {
       add(
           Severity.WARNING,
           "could not compare " + held + ": the source's RPC node did not return that entry",
           "use a node that keeps logs, or repeat when no message is in flight");
-    } else if (Arrays.equals(genuine.get(), taken.component4())) {
+    } else if (Arrays.equals(genuine.get(), accepted.component4())) {
       add(Severity.OK, held + " is the source's", "");
     } else {
       add(Severity.ERROR, held + " is not the source's", FORGED);
     }
   }
 
-  private Optional<byte[]> formerAccumulator(BigInteger count) throws IOException {
+  private Optional<byte[]> historicalAccumulator(BigInteger count) throws IOException {
     try {
       return new SentSearch(source, destination.number())
           .at(count.longValue())

@@ -1,6 +1,6 @@
 package dev.mallard.evm.deploy;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.contracts.CosmosStaking;
@@ -9,11 +9,11 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -34,32 +34,32 @@ import org.web3j.tx.Contract;
  * the {@link ChainFile} can be written before the first transaction, and an interrupted run resumes
  * from that file.
  *
- * @param end the chain and the deploying account, with a file that {@link #plan} made in this or an
- *     earlier run
+ * @param end the chain and the deploying account, with a file that {@link #predictChainFile} made
+ *     in this or an earlier run
  * @param guardian the address of the account that may pause the bridge temporarily
  * @param rules the permanent parameters of the StakeRegistry
  */
 public record ContractDeployment(
-    ChainEnd end, String guardian, RegistryRules rules, Safeguards safeguards) {
+    WritableChain end, String guardian, RegistryRules rules, Safeguards safeguards) {
   private static final int CONTRACTS = 4;
 
   /**
    * Returns a chain file with the addresses that the contracts will have if the account deploys
    * them with its next transactions.
    */
-  public static ChainFile plan(ChainClient chain, URI rpc, Wallet admin, List<BridgeAddress> tokens)
-      throws IOException {
-    List<BridgeAddress> places = new ArrayList<>();
+  public static ChainFile predictChainFile(
+      ChainClient chain, URI rpc, Wallet admin, List<BridgeAddress> tokens) throws IOException {
+    List<BridgeAddress> addresses = new ArrayList<>();
     for (int i = 0; i < CONTRACTS; i++) {
-      places.add(admin.contractAt(admin.nonce().add(BigInteger.valueOf(i))));
+      addresses.add(admin.contractAt(admin.nonce().add(BigInteger.valueOf(i))));
     }
     return new ChainFile(
         new RsmId(chain.chainId()),
         rpc,
-        places.get(0),
-        places.get(1),
-        places.get(2),
-        places.get(3),
+        addresses.get(0),
+        addresses.get(1),
+        addresses.get(2),
+        addresses.get(3),
         Math.max(1, chain.latestBlock()),
         tokens);
   }
@@ -70,17 +70,17 @@ public record ContractDeployment(
    * be started again. The result is false if the registry holds a bond, because the chain file must
    * then be kept.
    */
-  public static boolean isAbandoned(ChainEnd end) throws IOException {
-    return end.has(end.outbox())
+  public static boolean isAbandoned(WritableChain end) throws IOException {
+    return end.isDeployed(end.outbox())
         && end.version().isOutdated()
-        && !end.has(end.bridge())
-        && !isNonZero(ask(end.outbox().inbox()))
+        && !end.isDeployed(end.bridge())
+        && !isNonZero(callView(end.outbox().inbox()))
         && end.isAdmin()
         && end.chain().balance(end.file().registry().toHex()).signum() == 0;
   }
 
-  private static boolean isVersion1(ChainEnd end) throws IOException {
-    return end.has(end.outbox()) && !end.version().protectsHolders();
+  private static boolean isVersion1(WritableChain end) throws IOException {
+    return end.isDeployed(end.outbox()) && !end.version().protectsHolders();
   }
 
   /**
@@ -89,17 +89,17 @@ public record ContractDeployment(
    */
   public List<String> describePermanent() throws IOException {
     List<String> lines = new ArrayList<>();
-    if (!end.has(end.bridge())) {
+    if (!end.isDeployed(end.bridge())) {
       lines.add(
           "the administrator is "
-              + Keys.toChecksumAddress(end.admin().address())
+              + Keys.toChecksumAddress(end.wallet().address())
               + " until it hands over");
       lines.add(
           "the guardian is "
               + Keys.toChecksumAddress(guardian)
               + " until the administrator names another");
     }
-    if (!end.has(end.registry())) {
+    if (!end.isDeployed(end.registry())) {
       lines.addAll(rules.describe());
     }
     return lines;
@@ -110,30 +110,34 @@ public record ContractDeployment(
    * earlier run may then have set different values.
    */
   public List<String> describeSafeguards() throws IOException {
-    return end.has(end.outbox())
+    return end.isDeployed(end.outbox())
         ? List.of()
-        : List.of(safeguards.describeNotice(), safeguards.describeStakeRules(rules.stakePlace()));
+        : List.of(
+            safeguards.describeNotice(), safeguards.describeStakeRules(rules.stakeLocation()));
   }
 
   /** Returns all steps of the deployment, including those that an earlier run has completed. */
-  public TransactionPlan work() throws IOException {
-    if (end.has(end.outbox()) && !end.has(end.bridge()) && end.version().isOutdated()) {
+  public TransactionPlan transactionPlan() throws IOException {
+    if (end.isDeployed(end.outbox())
+        && !end.isDeployed(end.bridge())
+        && end.version().isOutdated()) {
       throw new IOException(
           "an earlier release left version "
               + end.version()
               + " contracts unfinished, and versions cannot be mixed: deploy again with another file");
     }
-    boolean isElsewhere = rules.stakePlace() == RegistryRules.StakePlace.STAKING_MODULE;
-    BridgeAddress staking = isElsewhere ? fifthPlace() : BridgeAddress.ZERO;
+    boolean usesStakingModule = rules.stakeLocation() == RegistryRules.StakeLocation.STAKING_MODULE;
+    BridgeAddress staking = usesStakingModule ? stakingContractAddress() : BridgeAddress.ZERO;
     ChainFile file = end.file();
     Address outbox = new Address(file.outbox().toHex());
     Address inbox = new Address(file.inbox().toHex());
-    Address guards = new Address(guardian);
+    Address guardianAddress = new Address(guardian);
     List<Step> steps = new ArrayList<>();
     steps.addAll(
         List.of(
-            deploy("Outbox", 4_600_000, file.outbox(), Outbox.BINARY, List.of(guards)),
-            deploy("Inbox", 5_300_000, file.inbox(), Inbox.BINARY, List.of(outbox, guards)),
+            deploy("Outbox", 4_600_000, file.outbox(), Outbox.BINARY, List.of(guardianAddress)),
+            deploy(
+                "Inbox", 5_300_000, file.inbox(), Inbox.BINARY, List.of(outbox, guardianAddress)),
             deploy(
                 "StakeRegistry",
                 5_500_000,
@@ -146,15 +150,15 @@ public record ContractDeployment(
                     new Uint64(rules.validatorsMax()),
                     new Uint64(rules.epochMin().toSeconds()),
                     new Uint64(rules.epochMax().toSeconds()),
-                    new Uint64(rules.table().toSeconds()),
-                    new Uint64(rules.evidence().toSeconds()))),
+                    new Uint64(rules.trustingPeriod().toSeconds()),
+                    new Uint64(rules.evidencePeriod().toSeconds()))),
             deploy(
                 "TokenBridge",
                 5_800_000,
                 file.bridge(),
                 TokenBridge.BINARY,
-                List.of(outbox, inbox, guards))));
-    if (isElsewhere) {
+                List.of(outbox, inbox, guardianAddress))));
+    if (usesStakingModule) {
       steps.add(deploy("CosmosStaking", 250_000, staking, CosmosStaking.BINARY, List.of()));
     }
     if (!isVersion1(end)) {
@@ -168,7 +172,7 @@ public record ContractDeployment(
         new Step(
             "tell the Outbox who writes receipts and validator sets",
             90_000,
-            () -> end.has(end.outbox()) && isNonZero(ask(end.outbox().inbox())),
+            () -> end.isDeployed(end.outbox()) && isNonZero(callView(end.outbox().inbox())),
             end.transaction(
                 end.outbox(),
                 end.outbox().setWriters(file.inbox().toHex(), file.registry().toHex()))));
@@ -191,18 +195,18 @@ public record ContractDeployment(
               "set the notice: " + safeguards.describeNotice(),
               outbox,
               outbox.setNoticeSeconds(notice),
-              () -> ask(outbox.noticeSeconds()).equals(notice)));
+              () -> callView(outbox.noticeSeconds()).equals(notice)));
     }
     if (!safeguards.hasDefaultStakeRules()) {
       BigInteger growth = BigInteger.valueOf(safeguards.growth().toSeconds());
       steps.add(
           setting(
-              "set the stake rules: " + safeguards.describeStakeRules(rules.stakePlace()),
+              "set the stake rules: " + safeguards.describeStakeRules(rules.stakeLocation()),
               registry,
               registry.setRules(safeguards.stakeFloor(), growth, safeguards.needsAdmission()),
               () ->
-                  ask(registry.growthSeconds()).equals(growth)
-                      && ask(registry.needsAdmission()) == safeguards.needsAdmission()
+                  callView(registry.growthSeconds()).equals(growth)
+                      && callView(registry.needsAdmission()) == safeguards.needsAdmission()
                       && hasFloor(registry)));
     }
     steps.add(
@@ -210,7 +214,7 @@ public record ContractDeployment(
             "tell the Outbox which TokenBridge may hold and cancel payouts",
             outbox,
             outbox.setBridge(end.file().bridge().toHex()),
-            () -> isNonZero(ask(outbox.bridge()))));
+            () -> isNonZero(callView(outbox.bridge()))));
     return steps;
   }
 
@@ -219,48 +223,50 @@ public record ContractDeployment(
    * the first epoch has begun, because epochs raise it.
    */
   private boolean hasFloor(StakeRegistry registry) throws IOException {
-    int order = ask(registry.stakeFloor()).compareTo(safeguards.stakeFloor());
-    return order == 0 || (order > 0 && ask(registry.epoch()).signum() > 0);
+    int order = callView(registry.stakeFloor()).compareTo(safeguards.stakeFloor());
+    return order == 0 || (order > 0 && callView(registry.epoch()).signum() > 0);
   }
 
-  private Step setting(String what, Contract to, RemoteFunctionCall<?> call, Step.Check isSet) {
-    return new Step(what, 80_000, () -> end.has(to) && isSet.holds(), end.transaction(to, call));
+  private Step setting(
+      String description, Contract to, RemoteFunctionCall<?> call, Step.Check isSet) {
+    return new Step(
+        description, 80_000, () -> end.isDeployed(to) && isSet.holds(), end.transaction(to, call));
   }
 
   /**
    * Returns the address of the CosmosStaking contract, which is deployed after the four contracts
    * in the chain file. The address is derived from the nonce that created the Outbox.
    */
-  private BridgeAddress fifthPlace() throws IOException {
-    for (BigInteger nonce = end.admin().nonce();
+  private BridgeAddress stakingContractAddress() throws IOException {
+    for (BigInteger nonce = end.wallet().nonce();
         nonce.signum() >= 0;
         nonce = nonce.subtract(BigInteger.ONE)) {
-      if (end.admin().contractAt(nonce).equals(end.file().outbox())) {
-        return end.admin().contractAt(nonce.add(BigInteger.valueOf(CONTRACTS)));
+      if (end.wallet().contractAt(nonce).equals(end.file().outbox())) {
+        return end.wallet().contractAt(nonce.add(BigInteger.valueOf(CONTRACTS)));
       }
     }
-    throw otherAccount();
+    throw wrongAccountError();
   }
 
   @SuppressWarnings("rawtypes") // web3j's encoder takes a list of raw Type.
   private Step deploy(
-      String name, long gas, BridgeAddress place, String binary, List<Type> arguments) {
+      String name, long gas, BridgeAddress address, String binary, List<Type> arguments) {
     return new Step(
         "deploy the " + name,
         gas,
-        () -> end.chain().hasCode(place.toHex()),
+        () -> end.chain().hasCode(address.toHex()),
         () -> {
-          if (!end.admin().contractAt(end.admin().nonce()).equals(place)) {
-            throw otherAccount();
+          if (!end.wallet().contractAt(end.wallet().nonce()).equals(address)) {
+            throw wrongAccountError();
           }
-          end.chain().deploy(end.admin(), binary, arguments);
+          end.chain().deploy(end.wallet(), binary, arguments);
         });
   }
 
-  private IOException otherAccount() {
+  private IOException wrongAccountError() {
     return new IOException(
         "account "
-            + end.admin().address()
+            + end.wallet().address()
             + " did not start this deployment, or has sent other transactions since; restart with another file");
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.evm.deploy;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
@@ -15,28 +15,28 @@ import java.math.BigInteger;
  * stored in the contracts. Each method throws an {@code IOException} if they differ, and passes if
  * the contract is not deployed yet.
  */
-public record DeployedSettings(DeployedChain on) {
-  private static final String AGAIN = ": leave the option out, or deploy again with another file";
+public record DeployedSettings(DeployedChain deployment) {
+  private static final String REMEDY = ": leave the option out, or deploy again with another file";
 
   /** Checks that the Outbox has the given guardian. */
   public void requireGuardian(BridgeAddress guardian) throws IOException {
-    if (on.has(on.outbox())) {
-      String present = ask(on.outbox().guardian());
+    if (deployment.isDeployed(deployment.outbox())) {
+      String present = callView(deployment.outbox().guardian());
       if (!isSame(present, guardian.toHex())) {
-        throw new IOException("the contracts were deployed with the guardian " + present + AGAIN);
+        throw new IOException("the contracts were deployed with the guardian " + present + REMEDY);
       }
     }
   }
 
   /** Checks that the StakeRegistry has the given minimum bond, in wei. */
   public void requireBondMin(BigInteger bondMin) throws IOException {
-    if (on.has(on.registry())) {
-      BigInteger present = ask(on.registry().bondMin());
+    if (deployment.isDeployed(deployment.registry())) {
+      BigInteger present = callView(deployment.registry().bondMin());
       if (!present.equals(bondMin)) {
         throw new IOException(
             "the StakeRegistry was deployed with a least bond of "
                 + Amounts.ofWei(present)
-                + AGAIN);
+                + REMEDY);
       }
     }
   }
@@ -46,13 +46,13 @@ public record DeployedSettings(DeployedChain on) {
    * follows from the given unbonding period.
    */
   public void requireStakeRules(RegistryRules rules) throws IOException {
-    if (on.has(on.registry())) {
-      boolean hasModule = isNonZero(ask(on.registry().stakeModule()));
-      long trusted = ask(on.registry().tableSeconds()).longValueExact();
-      if (hasModule != (rules.stakePlace() == RegistryRules.StakePlace.STAKING_MODULE)
-          || trusted != rules.table().toSeconds()) {
+    if (deployment.isDeployed(deployment.registry())) {
+      boolean hasModule = isNonZero(callView(deployment.registry().stakeModule()));
+      long trustingSeconds = callView(deployment.registry().tableSeconds()).longValueExact();
+      if (hasModule != (rules.stakeLocation() == RegistryRules.StakeLocation.STAKING_MODULE)
+          || trustingSeconds != rules.trustingPeriod().toSeconds()) {
         throw new IOException(
-            "the StakeRegistry was deployed with another --stake or --unbonding-days" + AGAIN);
+            "the StakeRegistry was deployed with another --stake or --unbonding-days" + REMEDY);
       }
     }
   }

@@ -1,8 +1,8 @@
 package dev.mallard.evm.deploy;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askIfImplemented;
+import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
@@ -29,7 +29,7 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * at each other, and warns of protections that the deployment lacks.
  */
 public final class DeploymentCheck {
-  private static final String CORRECT =
+  private static final String REMEDY =
       "correct the chain file, or get it again from that chain's administrator";
 
   private final DeployedChain side;
@@ -54,7 +54,7 @@ public final class DeploymentCheck {
   }
 
   private void run() throws IOException {
-    checkPlaces();
+    checkAddresses();
     if (findings.isEmpty()) {
       checkPointers();
     }
@@ -76,27 +76,27 @@ public final class DeploymentCheck {
     }
   }
 
-  private void checkPlaces() throws IOException {
+  private void checkAddresses() throws IOException {
     if (side.chain().chainId() != file.id().value()) {
-      add(Severity.ERROR, "the rpc serves chain " + side.chain().chainId(), CORRECT);
+      add(Severity.ERROR, "the rpc serves chain " + side.chain().chainId(), REMEDY);
       return;
     }
-    for (var place :
+    for (var contract :
         List.of(
             Map.entry("outbox", file.outbox()),
             Map.entry("inbox", file.inbox()),
             Map.entry("registry", file.registry()),
             Map.entry("bridge", file.bridge()))) {
-      if (!side.chain().hasCode(place.getValue().toHex())) {
+      if (!side.chain().hasCode(contract.getValue().toHex())) {
         add(
             Severity.ERROR,
-            "there is no contract at " + place.getKey() + " " + place.getValue().toHex(),
-            CORRECT);
+            "there is no contract at " + contract.getKey() + " " + contract.getValue().toHex(),
+            REMEDY);
       }
     }
     for (BridgeAddress token : file.tokens()) {
       if (!token.equals(BridgeAddress.ZERO) && !side.chain().hasCode(token.toHex())) {
-        add(Severity.ERROR, "there is no contract at token " + token.toHex(), CORRECT);
+        add(Severity.ERROR, "there is no contract at token " + token.toHex(), REMEDY);
       }
     }
   }
@@ -112,7 +112,7 @@ public final class DeploymentCheck {
     if (!findings.isEmpty()) {
       return;
     }
-    if (!isNonZero(ask(side.outbox().inbox()))) {
+    if (!isNonZero(callView(side.outbox().inbox()))) {
       add(Severity.ERROR, "the deployment is unfinished", "repeat `mallard deploy`");
       return;
     }
@@ -122,24 +122,24 @@ public final class DeploymentCheck {
     requireSame("StakeRegistry's outbox", side.registry().outbox(), file.outbox());
     requireSame("TokenBridge's outbox", side.bridge().outbox(), file.outbox());
     requireSame("TokenBridge's inbox", side.bridge().inbox(), file.inbox());
-    if (side.version().has(NOTICE) && isNonZero(ask(side.outbox().bridge()))) {
+    if (side.version().has(NOTICE) && isNonZero(callView(side.outbox().bridge()))) {
       requireSame("Outbox's bridge", side.outbox().bridge(), file.bridge());
     }
   }
 
   private void requireKind(
-      String key, BridgeAddress place, String contract, RemoteFunctionCall<BigInteger> chainId)
+      String key, BridgeAddress address, String contract, RemoteFunctionCall<BigInteger> chainId)
       throws IOException {
-    if (!askIfImplemented(chainId).equals(Optional.of(side.number()))) {
-      add(Severity.ERROR, key + " " + place.toHex() + " is no " + contract, CORRECT);
+    if (!callViewIfImplemented(chainId).equals(Optional.of(side.number()))) {
+      add(Severity.ERROR, key + " " + address.toHex() + " is no " + contract, REMEDY);
     }
   }
 
-  private void requireSame(String what, RemoteFunctionCall<String> view, BridgeAddress expected)
+  private void requireSame(String subject, RemoteFunctionCall<String> view, BridgeAddress expected)
       throws IOException {
-    String found = askIfImplemented(view).orElse("unknown");
+    String found = callViewIfImplemented(view).orElse("unknown");
     if (!found.equalsIgnoreCase(expected.toHex())) {
-      add(Severity.ERROR, "the " + what + " is " + found + ", not " + expected.toHex(), CORRECT);
+      add(Severity.ERROR, "the " + subject + " is " + found + ", not " + expected.toHex(), REMEDY);
     }
   }
 
@@ -151,8 +151,8 @@ public final class DeploymentCheck {
       }
       Council council = chain.load(Council::load, admin);
       Optional<String> registry =
-          askIfImplemented(council.delaySeconds()).isPresent()
-              ? askIfImplemented(council.registry())
+          callViewIfImplemented(council.delaySeconds()).isPresent()
+              ? callViewIfImplemented(council.registry())
               : Optional.empty();
       if (registry.isPresent() && !isSame(registry.get(), file.registry().toHex())) {
         add(
@@ -165,26 +165,26 @@ public final class DeploymentCheck {
 
   private void checkSafeguards() throws IOException {
     StakeRegistry registry = side.registry();
-    RegistryRules.StakePlace place =
-        isNonZero(ask(registry.stakeModule()))
-            ? RegistryRules.StakePlace.STAKING_MODULE
-            : RegistryRules.StakePlace.REGISTRY;
+    RegistryRules.StakeLocation stakeLocation =
+        isNonZero(callView(registry.stakeModule()))
+            ? RegistryRules.StakeLocation.STAKING_MODULE
+            : RegistryRules.StakeLocation.REGISTRY;
     Safeguards found =
         new Safeguards(
-            seconds(ask(side.outbox().noticeSeconds())),
-            ask(registry.stakeFloor()),
-            seconds(ask(registry.growthSeconds())),
-            ask(registry.needsAdmission()));
-    List<String> delays = new ArrayList<>(found.shortened(place));
+            seconds(callView(side.outbox().noticeSeconds())),
+            callView(registry.stakeFloor()),
+            seconds(callView(registry.growthSeconds())),
+            callView(registry.needsAdmission()));
+    List<String> delays = new ArrayList<>(found.describeShortenedDelays(stakeLocation));
     delays.addAll(
-        RegistryRules.shortened(
-            place,
-            seconds(ask(registry.epochSecondsMin())),
-            seconds(ask(registry.evidenceSeconds()))));
+        RegistryRules.describeShortenedDelays(
+            stakeLocation,
+            seconds(callView(registry.epochSecondsMin())),
+            seconds(callView(registry.evidenceSeconds()))));
     for (String shortened : delays) {
       add(Severity.WARNING, shortened, "bridge nothing of value");
     }
-    if (!isNonZero(ask(side.outbox().bridge()))) {
+    if (!isNonZero(callView(side.outbox().bridge()))) {
       add(
           Severity.WARNING,
           "the Outbox does not name the TokenBridge, which can neither prolong a pause nor cancel",

@@ -10,24 +10,24 @@ import java.util.List;
 /**
  * The permanent parameters of a chain's StakeRegistry. All durations are stored in whole seconds.
  *
- * @param stakePlace where the validators' stake is held
+ * @param stakeLocation where the validators' stake is held
  * @param bondMin the minimum stake of a validator, in wei
  * @param validatorsMax the maximum size of a validator set; every connected chain must be able to
  *     store a set in one transaction
  * @param epochMin the minimum length of an epoch
  * @param epochMax the age at which an epoch may end even if the validator set has not changed
- * @param table the trusting period: how long other chains trust an epoch's validator set
+ * @param trustingPeriod the trusting period: how long other chains trust an epoch's validator set
  *     ([EPOCH-5])
- * @param evidence how long a bond stays slashable once no other chain trusts its key
+ * @param evidencePeriod how long a bond stays slashable once no other chain trusts its key
  */
 public record RegistryRules(
-    StakePlace stakePlace,
+    StakeLocation stakeLocation,
     BigInteger bondMin,
     int validatorsMax,
     Duration epochMin,
     Duration epochMax,
-    Duration table,
-    Duration evidence) {
+    Duration trustingPeriod,
+    Duration evidencePeriod) {
   /** The unbonding period of most staking modules. */
   public static final Duration UNBONDING_USUAL = Duration.ofDays(21);
 
@@ -38,14 +38,14 @@ public record RegistryRules(
   public static final Duration UNBONDING_MIN = Duration.ofDays(14);
 
   /** The longest trusting period that the StakeRegistry accepts. */
-  static final Duration TABLE_MAX = Duration.ofDays(30);
+  static final Duration TRUSTING_PERIOD_MAX = Duration.ofDays(30);
 
   private static final Duration EVIDENCE_MAX = Duration.ofDays(7);
-  private static final int PLACES = 100;
+  private static final int VALIDATORS_MAX = 100;
   private static final Duration EPOCH_MIN = Duration.ofHours(6);
 
   /** The contract or module that holds the validators' stake. */
-  public enum StakePlace {
+  public enum StakeLocation {
     /** Validators bond native tokens in the StakeRegistry. */
     REGISTRY,
     /** The staking module of a Cosmos chain holds the stake. */
@@ -53,14 +53,14 @@ public record RegistryRules(
   }
 
   /** Returns the production defaults for a chain whose validators bond in the StakeRegistry. */
-  public static RegistryRules usual(BigInteger bondMin) {
+  public static RegistryRules defaults(BigInteger bondMin) {
     return new RegistryRules(
-        StakePlace.REGISTRY,
+        StakeLocation.REGISTRY,
         bondMin,
-        PLACES,
+        VALIDATORS_MAX,
         EPOCH_MIN,
         Duration.ofDays(7),
-        TABLE_MAX,
+        TRUSTING_PERIOD_MAX,
         EVIDENCE_MAX);
   }
 
@@ -81,21 +81,22 @@ public record RegistryRules(
               + UNBONDING_MIN.toDays()
               + " are needed, or bonds in the StakeRegistry");
     }
-    Duration table = Collections.min(List.of(unbonding.multipliedBy(2).dividedBy(3), TABLE_MAX));
+    Duration trustingPeriod =
+        Collections.min(List.of(unbonding.multipliedBy(2).dividedBy(3), TRUSTING_PERIOD_MAX));
     return new RegistryRules(
-        StakePlace.STAKING_MODULE,
+        StakeLocation.STAKING_MODULE,
         bondMin,
-        PLACES,
+        VALIDATORS_MAX,
         EPOCH_MIN,
-        table.dividedBy(7),
-        table,
+        trustingPeriod.dividedBy(7),
+        trustingPeriod,
         Collections.min(List.of(unbonding.dividedBy(4), EVIDENCE_MAX)));
   }
 
   /** Returns the rules as lines of text for the operator. */
   List<String> describe() {
     return List.of(
-        (stakePlace == StakePlace.REGISTRY
+        (stakeLocation == StakeLocation.REGISTRY
                 ? "validators bond in the StakeRegistry"
                 : "the staking module holds the stake")
             + ", at least "
@@ -103,11 +104,14 @@ public record RegistryRules(
             + " each, and at most "
             + validatorsMax
             + " are in a set",
-        "an epoch lasts " + Safeguards.words(epochMin) + " to " + Safeguards.words(epochMax),
+        "an epoch lasts "
+            + Safeguards.formatDuration(epochMin)
+            + " to "
+            + Safeguards.formatDuration(epochMax),
         "the trusting period is "
-            + Safeguards.words(table)
+            + Safeguards.formatDuration(trustingPeriod)
             + ", and a validator stays slashable for "
-            + Safeguards.words(evidence)
+            + Safeguards.formatDuration(evidencePeriod)
             + " more");
   }
 
@@ -115,13 +119,15 @@ public record RegistryRules(
    * Returns one warning for each of a registry's delays that is shorter than the value that {@code
    * mallard deploy} sets.
    */
-  static List<String> shortened(StakePlace place, Duration epochMin, Duration evidence) {
+  static List<String> describeShortenedDelays(
+      StakeLocation location, Duration epochMin, Duration evidence) {
     List<String> lines = new ArrayList<>();
     if (epochMin.compareTo(EPOCH_MIN) < 0) {
-      lines.add("new stake and council decisions wait only " + Safeguards.words(epochMin));
+      lines.add("new stake and council decisions wait only " + Safeguards.formatDuration(epochMin));
     }
-    if (place == StakePlace.REGISTRY && evidence.compareTo(EVIDENCE_MAX) < 0) {
-      lines.add("a departed validator stays slashable for only " + Safeguards.words(evidence));
+    if (location == StakeLocation.REGISTRY && evidence.compareTo(EVIDENCE_MAX) < 0) {
+      lines.add(
+          "a departed validator stays slashable for only " + Safeguards.formatDuration(evidence));
     }
     return lines.stream().map(line -> line + Safeguards.TESTS_ONLY).toList();
   }

@@ -37,12 +37,12 @@ public record Safeguards(
 
   String describeNotice() {
     return "a remote validator set is replaced only after a notice of "
-        + words(notice)
+        + formatDuration(notice)
         + (isNoticeShort() ? TESTS_ONLY : "");
   }
 
-  String describeStakeRules(RegistryRules.StakePlace place) {
-    return (place == RegistryRules.StakePlace.REGISTRY ? describeGrowth() + "; " : "")
+  String describeStakeRules(RegistryRules.StakeLocation location) {
+    return (location == RegistryRules.StakeLocation.REGISTRY ? describeGrowth() + "; " : "")
         + "an epoch needs "
         + (stakeFloor.signum() == 0
             ? "half of the first epoch's stake"
@@ -55,17 +55,17 @@ public record Safeguards(
   private String describeGrowth() {
     return (growth.isZero()
             ? "new stake has no cap"
-            : "new bonds may add a tenth to the stake in " + words(growth))
+            : "new bonds may add a tenth to the stake in " + formatDuration(growth))
         + (isGrowthFast() ? TESTS_ONLY : "");
   }
 
   /** Returns one warning for each delay that is shorter than its default. */
-  List<String> shortened(RegistryRules.StakePlace place) {
+  List<String> describeShortenedDelays(RegistryRules.StakeLocation location) {
     List<String> lines = new ArrayList<>();
     if (isNoticeShort()) {
       lines.add(describeNotice());
     }
-    if (place == RegistryRules.StakePlace.REGISTRY && isGrowthFast()) {
+    if (location == RegistryRules.StakeLocation.REGISTRY && isGrowthFast()) {
       lines.add(describeGrowth());
     }
     return lines;
@@ -79,7 +79,7 @@ public record Safeguards(
     return growth.compareTo(DEFAULT.growth) < 0;
   }
 
-  static String words(Duration time) {
+  static String formatDuration(Duration time) {
     long days = time.toDays();
     if (days == 0 || !time.equals(Duration.ofDays(days))) {
       return time.toSeconds() + " s";

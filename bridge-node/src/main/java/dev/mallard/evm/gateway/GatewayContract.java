@@ -1,14 +1,13 @@
 package dev.mallard.evm.gateway;
 
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.config.Eip55;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.ContractViews;
@@ -16,6 +15,7 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -61,7 +61,7 @@ public final class GatewayContract {
    * @throws IOException if the file names no gateway, or a contract that fails verification
    */
   public static GatewayContract open(DeployedChain side) throws IOException {
-    return find(side).orElseThrow(() -> new IOException(absence(side.file())));
+    return find(side).orElseThrow(() -> new IOException(describeMissing(side.file())));
   }
 
   /**
@@ -82,7 +82,7 @@ public final class GatewayContract {
     if (admin.isPresent() && installer.isPresent()) {
       for (String build : GatewayBuilds.all()) {
         byte[] code = creationCode(build, side.file(), admin.get().toHex());
-        if (place(installer.get().toHex(), code).equals(address.get())) {
+        if (create2Address(installer.get().toHex(), code).equals(address.get())) {
           return Optional.of(new GatewayContract(side, contract, admin.get()));
         }
       }
@@ -91,7 +91,7 @@ public final class GatewayContract {
   }
 
   /** Returns an error message, with a remedy, that explains why {@link #find} found no gateway. */
-  static String absence(ChainFile file) {
+  static String describeMissing(ChainFile file) {
     return file.gateway()
         .map(address ->
             Eip55.checksummed(address)
@@ -109,7 +109,7 @@ public final class GatewayContract {
    * Returns a step that deploys a gateway with the account as its administrator. The recorder is
    * called only once the gateway exists, so an interrupted run leaves at most an unused contract.
    */
-  public static Step installation(ChainEnd end, Recorder recorder) {
+  public static Step installStep(WritableChain end, Recorder recorder) {
     return new Step("deploy the ERC-7786 gateway", DEPLOY_GAS, () -> recorder.record(install(end)));
   }
 
@@ -117,22 +117,22 @@ public final class GatewayContract {
    * Deploys a gateway with the account as its administrator, and returns the chain file with the
    * gateway's address added.
    */
-  public static ChainFile install(ChainEnd end) throws IOException {
+  public static ChainFile install(WritableChain end) throws IOException {
     ChainClient chain = end.chain();
     String build = ContractBuild.code(chain.profile().evmVersion(), Gateway.BINARY);
-    byte[] code = creationCode(build, end.file(), end.admin().address());
+    byte[] code = creationCode(build, end.file(), end.wallet().address());
     String installer =
-        chain.deploy(end.admin(), GatewayInstaller.BINARY, List.of(new DynamicBytes(code)));
-    return end.file().withGateway(place(installer, code));
+        chain.deploy(end.wallet(), GatewayInstaller.BINARY, List.of(new DynamicBytes(code)));
+    return end.file().withGateway(create2Address(installer, code));
   }
 
   /**
    * Returns a description of the administrator's role, which deploying the gateway assigns
    * permanently.
    */
-  public static String describePermanent(ChainEnd end) {
+  public static String describePermanent(WritableChain end) {
     return "the gateway's administrator is "
-        + Eip55.checksummed(BridgeAddress.fromHex(end.admin().address()))
+        + Eip55.checksummed(BridgeAddress.fromHex(end.wallet().address()))
         + "; it can only link each other chain once, also after a hand-over";
   }
 
@@ -143,7 +143,7 @@ public final class GatewayContract {
                 List.of(new Address(file.outbox().toHex()), new Address(admin))));
   }
 
-  private static BridgeAddress place(String installer, byte[] code) {
+  private static BridgeAddress create2Address(String installer, byte[] code) {
     return BridgeAddress.fromHex(
         ContractUtils.generateCreate2ContractAddress(installer, SALT, code));
   }
@@ -158,7 +158,7 @@ public final class GatewayContract {
 
   /** Returns the account that may link further chains, or empty once the gateway is sealed. */
   public Optional<BridgeAddress> admin() throws IOException {
-    return ask(contract.isSealed()) ? Optional.empty() : Optional.of(admin);
+    return callView(contract.isSealed()) ? Optional.empty() : Optional.of(admin);
   }
 
   /** Returns whether the account may link further chains. */
@@ -171,13 +171,13 @@ public final class GatewayContract {
    * if there is no link.
    */
   Optional<BridgeAddress> linked(RsmId other) throws IOException {
-    BridgeAddress linked = askAddress(contract.links(BigInteger.valueOf(other.value())));
+    BridgeAddress linked = callAddressView(contract.links(BigInteger.valueOf(other.value())));
     return Optional.of(linked).filter(address -> !address.equals(BridgeAddress.ZERO));
   }
 
   /** Returns an account's prepaid credit for an application's messages, in wei. */
   public BigInteger credit(BridgeAddress account, BridgeAddress app) throws IOException {
-    return ask(contract.credit(account.toHex(), app.toHex()));
+    return callView(contract.credit(account.toHex(), app.toHex()));
   }
 
   /**
@@ -185,7 +185,7 @@ public final class GatewayContract {
    *
    * @throws IOException if {@code app} is neither a contract nor the payer's own address
    */
-  public TransactionPlan deposit(Wallet payer, BridgeAddress app, BigInteger wei)
+  public TransactionPlan planDeposit(Wallet payer, BridgeAddress app, BigInteger wei)
       throws IOException {
     if (!side.chain().hasCode(app.toHex()) && !isSame(app.toHex(), payer.address())) {
       throw new IOException(
@@ -194,7 +194,7 @@ public final class GatewayContract {
               + chain()
               + ": name the application that calls the gateway there");
     }
-    return work(
+    return planCall(
         payer,
         "deposit " + wei + " wei as its credit for the messages of " + Eip55.checksummed(app),
         wei,
@@ -206,14 +206,14 @@ public final class GatewayContract {
    *
    * @throws IOException if the payer has no credit
    */
-  public TransactionPlan withdrawal(Wallet payer, BridgeAddress app) throws IOException {
+  public TransactionPlan planWithdrawal(Wallet payer, BridgeAddress app) throws IOException {
     BigInteger wei = credit(BridgeAddress.fromHex(payer.address()), app);
     String of = " for " + Eip55.checksummed(app);
     if (wei.signum() == 0) {
       throw new IOException(
           "account " + payer.address() + " has no credit" + of + " on chain " + chain());
     }
-    return work(
+    return planCall(
         payer,
         "withdraw its credit of " + wei + " wei" + of,
         BigInteger.ZERO,
@@ -221,8 +221,8 @@ public final class GatewayContract {
   }
 
   /** Returns a plan that seals the gateway, which permanently ends the administrator's role. */
-  public TransactionPlan sealing(Wallet payer) {
-    return work(
+  public TransactionPlan planSeal(Wallet payer) {
+    return planCall(
         payer,
         "seal the gateway permanently: no further chain can be linked",
         BigInteger.ZERO,
@@ -233,8 +233,8 @@ public final class GatewayContract {
    * Returns a plan that permanently links this gateway with another chain's gateway. Call it only
    * after {@link GatewayLink} has verified the other gateway.
    */
-  TransactionPlan linking(Wallet payer, GatewayContract other) {
-    return work(
+  TransactionPlan planLink(Wallet payer, GatewayContract other) {
+    return planCall(
         payer,
         "link the gateway permanently with "
             + Eip55.checksummed(other.address())
@@ -244,10 +244,10 @@ public final class GatewayContract {
         contract.link(other.side.number(), other.address().toHex()));
   }
 
-  private TransactionPlan work(
-      Wallet payer, String what, BigInteger wei, RemoteFunctionCall<?> call) {
-    Step.Act act = () -> payer.send(contract, wei, call);
-    return new TransactionPlan(payer, wei, List.of(new Step(what, CALL_GAS, act)));
+  private TransactionPlan planCall(
+      Wallet payer, String description, BigInteger wei, RemoteFunctionCall<?> call) {
+    Step.Task act = () -> payer.send(contract, wei, call);
+    return new TransactionPlan(payer, wei, List.of(new Step(description, CALL_GAS, act)));
   }
 
   DeployedChain side() {

@@ -1,10 +1,10 @@
 package dev.mallard.evm.gateway;
 
 import dev.mallard.config.Eip55;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
 import dev.mallard.evm.deploy.ConnectionComparison.Severity;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * both RPC nodes.
  */
 public final class GatewayLink {
-  private static final String AGAIN =
+  private static final String REMEDY =
       "; links are permanent, so check both chain files, or run `mallard gateway deploy FILE --replace` for both";
 
   /** The outcome of checking a link. */
@@ -38,21 +38,22 @@ public final class GatewayLink {
 
   private final State state;
   private final String detail;
-  private final List<Half> open;
+  private final List<OneWayLink> linkable;
 
   /** The links that are missing, including those that must wait for the chains' connection. */
-  private final List<Half> missing;
+  private final List<OneWayLink> missing;
 
   /**
    * One direction of the link, from a verified gateway to the other. The administrator of the first
    * gateway creates it.
    */
-  private record Half(GatewayContract here, GatewayContract there) {}
+  private record OneWayLink(GatewayContract from, GatewayContract to) {}
 
-  private GatewayLink(State state, String detail, List<Half> open, List<Half> missing) {
+  private GatewayLink(
+      State state, String detail, List<OneWayLink> linkable, List<OneWayLink> missing) {
     this.state = state;
     this.detail = detail;
-    this.open = open;
+    this.linkable = linkable;
     this.missing = missing;
   }
 
@@ -76,29 +77,29 @@ public final class GatewayLink {
     for (DeployedChain side : List.of(one, other)) {
       Optional<GatewayContract> found = GatewayContract.find(side);
       if (found.isEmpty() && side.file().gateway().isPresent()) {
-        return new GatewayLink(State.BROKEN, GatewayContract.absence(side.file()));
+        return new GatewayLink(State.BROKEN, GatewayContract.describeMissing(side.file()));
       }
       found.ifPresent(gateways::add);
     }
     if (gateways.size() < 2) {
       DeployedChain lacking = one.file().gateway().isEmpty() ? one : other;
-      return new GatewayLink(State.INCOMPLETE, GatewayContract.absence(lacking.file()));
+      return new GatewayLink(State.INCOMPLETE, GatewayContract.describeMissing(lacking.file()));
     }
     GatewayContract first = gateways.getFirst();
     GatewayContract second = gateways.getLast();
-    return compare(List.of(new Half(first, second), new Half(second, first)));
+    return compare(List.of(new OneWayLink(first, second), new OneWayLink(second, first)));
   }
 
-  private static GatewayLink compare(List<Half> halves) throws IOException {
-    List<Half> open = new ArrayList<>();
-    List<Half> missing = new ArrayList<>();
+  private static GatewayLink compare(List<OneWayLink> links) throws IOException {
+    List<OneWayLink> linkable = new ArrayList<>();
+    List<OneWayLink> missing = new ArrayList<>();
     List<String> steps = new ArrayList<>();
-    for (Half half : halves) {
-      RsmId remote = half.there().chain();
-      String gateway = "the gateway of chain " + half.here().chain();
-      Optional<BridgeAddress> linked = half.here().linked(remote);
+    for (OneWayLink link : links) {
+      RsmId remote = link.to().chain();
+      String gateway = "the gateway of chain " + link.from().chain();
+      Optional<BridgeAddress> linked = link.from().linked(remote);
       if (linked.isPresent()) {
-        if (!linked.get().equals(half.there().address())) {
+        if (!linked.get().equals(link.to().address())) {
           return new GatewayLink(
               State.BROKEN,
               (gateway
@@ -106,18 +107,18 @@ public final class GatewayLink {
                       + Eip55.checksummed(linked.get())
                       + " on chain "
                       + remote)
-                  + (", whose file names " + Eip55.checksummed(half.there().address()) + AGAIN));
+                  + (", whose file names " + Eip55.checksummed(link.to().address()) + REMEDY));
         }
         continue;
       }
-      Optional<BridgeAddress> admin = half.here().admin();
+      Optional<BridgeAddress> admin = link.from().admin();
       if (admin.isEmpty()) {
         return new GatewayLink(
-            State.BROKEN, gateway + " was sealed without a link with chain " + remote + AGAIN);
+            State.BROKEN, gateway + " was sealed without a link with chain " + remote + REMEDY);
       }
-      missing.add(half);
-      if (half.here().side().receivesFrom(half.there().side())) {
-        open.add(half);
+      missing.add(link);
+      if (link.from().side().receivesFrom(link.to().side())) {
+        linkable.add(link);
         steps.add(
             gateway
                 + " is not linked yet: its administrator "
@@ -126,7 +127,7 @@ public final class GatewayLink {
       } else {
         steps.add(
             "chain "
-                + half.here().chain()
+                + link.from().chain()
                 + " has not connected chain "
                 + remote
                 + ": "
@@ -136,7 +137,7 @@ public final class GatewayLink {
     return steps.isEmpty()
         ? new GatewayLink(State.LINKED, "each gateway is genuine and names the other")
         : new GatewayLink(
-            State.INCOMPLETE, steps.getFirst(), List.copyOf(open), List.copyOf(missing));
+            State.INCOMPLETE, steps.getFirst(), List.copyOf(linkable), List.copyOf(missing));
   }
 
   public State state() {
@@ -155,18 +156,18 @@ public final class GatewayLink {
    * Returns a plan for each missing link that one of the given accounts administers and can create
    * now.
    */
-  public List<TransactionPlan> works(List<ChainEnd> ends) throws IOException {
-    return plans(open, ends);
+  public List<TransactionPlan> planLinks(List<WritableChain> ends) throws IOException {
+    return plans(linkable, ends);
   }
 
   /**
    * Returns descriptions of the missing links that the given account can create once the chains are
    * connected.
    */
-  public List<String> stepsAfterConnection(ChainEnd end) throws IOException {
+  public List<String> stepsAfterConnection(WritableChain end) throws IOException {
     return plans(missing, List.of(end)).stream()
         .flatMap(plan -> plan.steps().stream())
-        .map(Step::what)
+        .map(Step::description)
         .toList();
   }
 
@@ -175,16 +176,16 @@ public final class GatewayLink {
     return !missing.isEmpty();
   }
 
-  private static List<TransactionPlan> plans(List<Half> halves, List<ChainEnd> ends)
+  private static List<TransactionPlan> plans(List<OneWayLink> links, List<WritableChain> ends)
       throws IOException {
-    List<TransactionPlan> works = new ArrayList<>();
-    for (Half half : halves) {
-      for (ChainEnd end : ends) {
-        if (end.id().equals(half.here().chain()) && half.here().isAdministeredBy(end.admin())) {
-          works.add(half.here().linking(end.admin(), half.there()));
+    List<TransactionPlan> plans = new ArrayList<>();
+    for (OneWayLink link : links) {
+      for (WritableChain end : ends) {
+        if (end.id().equals(link.from().chain()) && link.from().isAdministeredBy(end.wallet())) {
+          plans.add(link.from().planLink(end.wallet(), link.to()));
         }
       }
     }
-    return works;
+    return plans;
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.evm.gateway;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractErrors;
@@ -54,7 +54,7 @@ public final class GatewayMessages {
           BridgeAddress.of(envelope, 0), BridgeAddress.of(envelope, BridgeAddress.ADDRESS_BYTES));
     }
 
-    boolean include(Optional<BridgeAddress> app) {
+    boolean involves(Optional<BridgeAddress> app) {
       return app.isEmpty() || app.get().equals(sender) || app.get().equals(recipient);
     }
 
@@ -93,9 +93,9 @@ public final class GatewayMessages {
         log -> {
           var due = Gateway.getPaymentDueEventFromLog(log);
           Parties parties = Parties.of(due.envelope);
-          return parties.include(app)
-                  && isChain(due.destination)
-                  && ask(contract.isUnpaid(due.sendId))
+          return parties.involves(app)
+                  && isSupportedChainId(due.destination)
+                  && callView(contract.isUnpaid(due.sendId))
               ? Optional.of(
                   new Unpaid(
                       Hash32.of(due.sendId),
@@ -118,7 +118,7 @@ public final class GatewayMessages {
         log -> {
           var failure = Gateway.getMessageFailedEventFromLog(log);
           Parties parties = Parties.of(failure.envelope);
-          if (!parties.include(app) || !isChain(failure.source) || !isStored(failure)) {
+          if (!parties.involves(app) || !isSupportedChainId(failure.source) || !isStored(failure)) {
             return Optional.empty();
           }
           StreamId stream = new StreamId(chainOf(failure.source), gateway.chain());
@@ -135,17 +135,17 @@ public final class GatewayMessages {
    * @param sent receives each message's ID once the message has been dispatched
    * @return a plan without steps if none of the messages is unpaid in this gateway
    */
-  public TransactionPlan payment(Wallet payer, Hash32 id, Consumer<MessageId> sent)
+  public TransactionPlan planPayment(Wallet payer, Hash32 id, Consumer<MessageId> sent)
       throws IOException {
     List<Step> steps = new ArrayList<>();
     BigInteger total = BigInteger.ZERO;
     for (Log log : dueLogs(id)) {
       var due = Gateway.getPaymentDueEventFromLog(log);
-      if (!ask(contract.isUnpaid(due.sendId))) {
+      if (!callView(contract.isUnpaid(due.sendId))) {
         continue;
       }
       BigInteger bytes = BigInteger.valueOf(due.envelope.length - ADDRESSES_BYTES);
-      BigInteger fee = ask(contract.quote(due.destination, due.gas, bytes));
+      BigInteger fee = callView(contract.quote(due.destination, due.gas, bytes));
       var call = contract.pay(due.sendId, due.destination, due.gas, due.envelope, fee);
       total = total.add(fee);
       steps.add(
@@ -167,7 +167,7 @@ public final class GatewayMessages {
    *
    * @throws IOException if the gateway does not store the message, or the message would fail again
    */
-  public TransactionPlan retry(Wallet payer, MessageId id) throws IOException {
+  public TransactionPlan planRetry(Wallet payer, MessageId id) throws IOException {
     List<Gateway.MessageFailedEventResponse> stored = stored(id, side.file().deploymentBlock());
     if (stored.isEmpty()) {
       throw new IOException(
@@ -179,13 +179,13 @@ public final class GatewayMessages {
     }
     var failure = stored.getFirst();
     var call = contract.retry(failure.source, failure.index, failure.entryHash, failure.envelope);
-    Optional<String> refusal = payer.refusal(contract, call);
+    Optional<String> refusal = payer.revertReason(contract, call);
     if (refusal.isPresent()) {
       throw new IOException(
           "message " + id + " stays stored, because it would fail again: " + refusal.get());
     }
-    String what = "retry message " + id + ", " + Parties.of(failure.envelope);
-    return payer.plan(List.of(new Step(what, RETRY_GAS, payer.transaction(contract, call))));
+    String description = "retry message " + id + ", " + Parties.of(failure.envelope);
+    return payer.plan(List.of(new Step(description, RETRY_GAS, payer.transaction(contract, call))));
   }
 
   /**
@@ -194,7 +194,7 @@ public final class GatewayMessages {
    * @param fromBlock the first block to search, which must not be later than the message's delivery
    */
   public Optional<String> failure(MessageId id, long fromBlock) throws IOException {
-    return stored(id, fromBlock).stream().findFirst().map(one -> ERRORS.explain(one.reason));
+    return stored(id, fromBlock).stream().findFirst().map(event -> ERRORS.explain(event.reason));
   }
 
   /**
@@ -216,7 +216,7 @@ public final class GatewayMessages {
   }
 
   private List<Log> dueLogs(Hash32 id) throws IOException {
-    if (ask(contract.isUnpaid(id.toBytes()))) {
+    if (callView(contract.isUnpaid(id.toBytes()))) {
       return List.of(
           side.events(contract, Gateway.PAYMENTDUE_EVENT, new BigInteger(1, id.toBytes()))
               .newest()
@@ -236,12 +236,13 @@ public final class GatewayMessages {
   }
 
   private MessageId idIn(TransactionReceipt payment) {
-    var left =
+    var dispatched =
         Gateway.getMessageDispatchedEventFromLog(
             EventLogs.of(payment.getLogs(), gateway.address(), Gateway.MESSAGEDISPATCHED_EVENT)
                 .getFirst());
     return new MessageId(
-        new StreamId(gateway.chain(), chainOf(left.destination)), left.index.longValueExact());
+        new StreamId(gateway.chain(), chainOf(dispatched.destination)),
+        dispatched.index.longValueExact());
   }
 
   /**
@@ -251,12 +252,12 @@ public final class GatewayMessages {
   private boolean isStored(Gateway.MessageFailedEventResponse failure) throws IOException {
     BridgeAddress sender = BridgeAddress.fromHex(failure.gateway);
     return gateway.linked(chainOf(failure.source)).orElse(sender).equals(sender)
-        && ask(contract.isFailed(failure.receiveId));
+        && callView(contract.isFailed(failure.receiveId));
   }
 
   private boolean isVoid(Gateway.MessageFailedEventResponse failure) throws IOException {
     return !Hash32.of(failure.entryHash).equals(Hash32.ZERO)
-        && ask(side.inbox().isVoid(failure.source, failure.entryHash));
+        && callView(side.inbox().isVoid(failure.source, failure.entryHash));
   }
 
   /**
@@ -271,8 +272,8 @@ public final class GatewayMessages {
           logs.newest(log -> {
             try {
               reader.apply(log).ifPresent(found::add);
-            } catch (IOException unread) {
-              throw new UncheckedIOException(unread.getMessage(), unread);
+            } catch (IOException e) {
+              throw new UncheckedIOException(e.getMessage(), e);
             }
             return found.size() == count;
           });
@@ -291,7 +292,7 @@ public final class GatewayMessages {
    * Returns whether the number is a chain ID that nodes support. The contracts also accept IDs
    * outside that range.
    */
-  private static boolean isChain(BigInteger id) {
+  private static boolean isSupportedChainId(BigInteger id) {
     return id.longValue() > 0;
   }
 

@@ -1,6 +1,6 @@
 package dev.mallard.evm.message;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
@@ -86,7 +86,7 @@ public final class MessageReceipts {
         EventLogs.of(sending.get().getLogs(), source.file().outbox(), Outbox.SENT_EVENT);
     Optional<Sent> own =
         SentSearch.in(sent, source.file(), destination.number()).stream()
-            .filter(one -> one.id().equals(id))
+            .filter(candidate -> candidate.id().equals(id))
             .findFirst();
     if (own.isEmpty()) {
       return Optional.empty();
@@ -101,12 +101,14 @@ public final class MessageReceipts {
             entry,
             transferSender(id, sending.get(), source),
             cost(sending.get(), sent.size()),
-            delivery.map(receipt -> cost(receipt, delivered(receipt, destination))),
+            delivery.map(receipt -> cost(receipt, deliveredCount(receipt, destination))),
             delivery.flatMap(receipt -> result(id, receipt, destination)),
             entry.has(OutboxEntry.KEEP | OutboxEntry.SYSTEM)
                 ? keptUntil(own.get(), destination)
                 : OptionalLong.empty(),
-            delivery.isEmpty() ? Optional.empty() : stored(id, delivery.get(), destination)));
+            delivery.isEmpty()
+                ? Optional.empty()
+                : gatewayFailure(id, delivery.get(), destination)));
   }
 
   private static Optional<BridgeAddress> transferSender(
@@ -134,7 +136,7 @@ public final class MessageReceipts {
    * Returns the number of entries that a transaction delivered. A retry emits no {@code Delivered}
    * event, and counts as one.
    */
-  private static int delivered(TransactionReceipt receipt, DeployedChain destination) {
+  private static int deliveredCount(TransactionReceipt receipt, DeployedChain destination) {
     return Math.max(
         1,
         EventLogs.of(receipt.getLogs(), destination.file().inbox(), Inbox.DELIVERED_EVENT).stream()
@@ -156,7 +158,7 @@ public final class MessageReceipts {
         .findFirst();
   }
 
-  private static Optional<MessageDetails.GatewayFailure> stored(
+  private static Optional<MessageDetails.GatewayFailure> gatewayFailure(
       MessageId id, TransactionReceipt delivery, DeployedChain destination) throws IOException {
     long from = id.stream().source().value();
     Optional<BridgeAddress> address = destination.file().gateway();
@@ -170,7 +172,7 @@ public final class MessageReceipts {
     }
     Gateway.MessageFailedEventResponse event = Gateway.getMessageFailedEventFromLog(failed.get());
     Gateway gateway = destination.chain().load(Gateway::load, failed.get().getAddress());
-    return ask(gateway.isFailed(event.receiveId))
+    return callView(gateway.isFailed(event.receiveId))
         ? Optional.of(
             new MessageDetails.GatewayFailure(Hash32.of(event.entryHash), Bytes.wrap(event.reason)))
         : Optional.empty();

@@ -3,12 +3,12 @@ package dev.mallard.evm.message;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -24,12 +24,12 @@ public final class MessageRetry {
   /** The gas estimate for a retry, which must have {@code Inbox.RETRY_GAS} available. */
   private static final long GAS = 2_300_000;
 
-  private final ChainEnd end;
+  private final WritableChain end;
   private final Inbox inbox;
   private final Sent sent;
   private final RemoteFunctionCall<?> call;
 
-  private MessageRetry(Sent sent, ChainEnd destination) {
+  private MessageRetry(Sent sent, WritableChain destination) {
     this.end = destination;
     this.inbox = destination.inbox();
     this.sent = sent;
@@ -42,8 +42,8 @@ public final class MessageRetry {
    * @return empty if the message was executed and nothing is left to retry
    * @throws IOException with the reason, if no retry is possible
    */
-  public static Optional<TransactionPlan> plan(MessageId id, ChainEnd source, ChainEnd destination)
-      throws IOException {
+  public static Optional<TransactionPlan> plan(
+      MessageId id, WritableChain source, WritableChain destination) throws IOException {
     Sent sent = SentSearch.of(id, source);
     MessageRetry message = new MessageRetry(sent, destination);
     // A message that can no longer be retried may still have a response that can be.
@@ -51,15 +51,15 @@ public final class MessageRetry {
     if (message.isKept()) {
       obstacle = message.obstacle();
       if (obstacle.isEmpty()) {
-        return Optional.of(message.work("retry message " + id));
+        return Optional.of(message.toPlan("retry message " + id));
       }
     }
-    Optional<MessageRetry> response = untakenResponse(id, source, destination);
+    Optional<MessageRetry> response = unhandledResponse(id, source, destination);
     if (response.isPresent()) {
       String name = "the response to " + id + " (message " + response.get().sent.id() + ")";
       Optional<String> refusal = response.get().obstacle();
       if (refusal.isEmpty()) {
-        return Optional.of(response.get().work("retry " + name));
+        return Optional.of(response.get().toPlan("retry " + name));
       }
       if (obstacle.isEmpty()) {
         throw new IOException(name + " cannot be retried: " + refusal.get());
@@ -72,24 +72,24 @@ public final class MessageRetry {
     return Optional.empty();
   }
 
-  private static Optional<MessageRetry> untakenResponse(
-      MessageId id, ChainEnd source, ChainEnd destination) throws IOException {
+  private static Optional<MessageRetry> unhandledResponse(
+      MessageId id, WritableChain source, WritableChain destination) throws IOException {
     BigInteger index = BigInteger.valueOf(id.index());
-    Optional<Inbox.AnswerReceivedEventResponse> untaken =
+    Optional<Inbox.AnswerReceivedEventResponse> unhandled =
         source
             .events(source.inbox(), Inbox.ANSWERRECEIVED_EVENT, destination.number(), index)
             .newest()
             .map(Inbox::getAnswerReceivedEventFromLog)
             .filter(answer -> !answer.handled);
-    if (untaken.isEmpty()) {
+    if (unhandled.isEmpty()) {
       return Optional.empty();
     }
-    MessageId back = new MessageId(id.stream().reverse(), untaken.get().entry.longValueExact());
+    MessageId back = new MessageId(id.stream().reverse(), unhandled.get().entry.longValueExact());
     MessageRetry response = new MessageRetry(SentSearch.of(back, destination), source);
     return response.isKept() ? Optional.of(response) : Optional.empty();
   }
 
-  private static void requireExecuted(Sent sent, ChainEnd source, ChainEnd destination)
+  private static void requireExecuted(Sent sent, WritableChain source, WritableChain destination)
       throws IOException {
     MessageId id = sent.id();
     MessageTracker.Arrival arrival =
@@ -137,14 +137,15 @@ public final class MessageRetry {
     if (until.compareTo(ChainTime.now(end.chain())) < 0) {
       return Optional.of("the Inbox kept it only until " + ChainTime.instant(until));
     }
-    if (end.chain().hasCode(end.admin().address())) {
+    if (end.chain().hasCode(end.wallet().address())) {
       return Optional.of(
           "the Inbox takes no retry from an account with code (EIP-7702): use another --key");
     }
-    return end.admin().refusal(inbox, call);
+    return end.wallet().revertReason(inbox, call);
   }
 
-  private TransactionPlan work(String what) {
-    return end.plan(List.of(new Step(what, GAS, () -> !isKept(), end.transaction(inbox, call))));
+  private TransactionPlan toPlan(String description) {
+    return end.plan(
+        List.of(new Step(description, GAS, () -> !isKept(), end.transaction(inbox, call))));
   }
 }

@@ -28,11 +28,11 @@ public record MessageTracker(DeployedChain source, DeployedChain destination)
    * @throws IOException if a chain is unreachable
    */
   public static MessageTracker open(ChainFile source, ChainFile destination) throws IOException {
-    DeployedChain here = DeployedChain.connect(source);
+    DeployedChain sourceChain = DeployedChain.connect(source);
     try {
-      return new MessageTracker(here, DeployedChain.connect(destination));
+      return new MessageTracker(sourceChain, DeployedChain.connect(destination));
     } catch (IOException unreachable) {
-      here.close();
+      sourceChain.close();
       throw unreachable;
     }
   }
@@ -51,20 +51,20 @@ public record MessageTracker(DeployedChain source, DeployedChain destination)
   }
 
   /** The time, block and transaction in which a chain recorded an event. */
-  public record Mark(Instant at, long block, String transaction) {}
+  public record ChainLocation(Instant at, long block, String transaction) {}
 
   /**
    * Returns when and in which transaction the source sent a message, or empty if no message has
    * that index yet.
    */
-  public Optional<Mark> departure(MessageId id) throws IOException {
+  public Optional<ChainLocation> departure(MessageId id) throws IOException {
     if (id.index() > source.sentTo(destination)) {
       return Optional.empty();
     }
     BigInteger index = BigInteger.valueOf(id.index());
     Optional<Log> sent =
         source.events(source.outbox(), Outbox.SENT_EVENT, destination.number(), index).newest();
-    return sent.isEmpty() ? Optional.empty() : Optional.of(mark(source, sent.get()));
+    return sent.isEmpty() ? Optional.empty() : Optional.of(locationOf(source, sent.get()));
   }
 
   /**
@@ -72,7 +72,7 @@ public record MessageTracker(DeployedChain source, DeployedChain destination)
    *
    * @param reason a description of the failure, or an empty string if the message did not fail
    */
-  public record Arrival(Mark mark, Outcome outcome, String reason) {}
+  public record Arrival(ChainLocation mark, Outcome outcome, String reason) {}
 
   /**
    * Returns the result of a message on the destination, or empty while the message is in flight.
@@ -96,34 +96,35 @@ public record MessageTracker(DeployedChain source, DeployedChain destination)
     byte[] outcomes = Inbox.getDeliveredEventFromLog(delivered).outcomes;
     Outcome outcome = Outcome.ofCode(outcomes[(int) (id.index() - firstIndex(delivered))]);
     if (outcome != Outcome.FAILED) {
-      return new Arrival(mark(destination, delivered), outcome, "");
+      return new Arrival(locationOf(destination, delivered), outcome, "");
     }
-    Optional<Log> again = since(delivered, Inbox.RETRIED_EVENT, id);
-    if (again.isPresent()) {
-      return new Arrival(mark(destination, again.get()), Outcome.EXECUTED, "");
+    Optional<Log> retried = newestEventSince(delivered, Inbox.RETRIED_EVENT, id);
+    if (retried.isPresent()) {
+      return new Arrival(locationOf(destination, retried.get()), Outcome.EXECUTED, "");
     }
     String reason =
-        since(delivered, Inbox.ENTRYFAILED_EVENT, id)
+        newestEventSince(delivered, Inbox.ENTRYFAILED_EVENT, id)
             .map(failed -> ERRORS.explain(Inbox.getEntryFailedEventFromLog(failed).reason))
             .orElse("");
-    return new Arrival(mark(destination, delivered), outcome, reason);
+    return new Arrival(locationOf(destination, delivered), outcome, reason);
   }
 
   /**
    * Returns the newest Inbox event of the given type for a message, searching from the block of its
    * delivery.
    */
-  private Optional<Log> since(Log delivered, Event event, MessageId id) throws IOException {
+  private Optional<Log> newestEventSince(Log delivered, Event event, MessageId id)
+      throws IOException {
     return destination
         .events(destination.inbox(), event, source.number(), BigInteger.valueOf(id.index()))
         .since(delivered.getBlockNumber().longValueExact())
         .newest();
   }
 
-  private static Mark mark(DeployedChain on, Log log) throws IOException {
+  private static ChainLocation locationOf(DeployedChain deployment, Log log) throws IOException {
     long block = log.getBlockNumber().longValueExact();
-    long seconds = on.chain().block(block).getTimestamp().longValueExact();
-    return new Mark(Instant.ofEpochSecond(seconds), block, log.getTransactionHash());
+    long seconds = deployment.chain().block(block).getTimestamp().longValueExact();
+    return new ChainLocation(Instant.ofEpochSecond(seconds), block, log.getTransactionHash());
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.mallard.evm.message;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.bundle.BundleSource;
 import dev.mallard.chain.Delivery;
@@ -10,11 +10,11 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -29,7 +29,7 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
  * bundles the Inbox refuses is skipped.
  */
 public final class SelfDelivery {
-  private final ChainEnd destination;
+  private final WritableChain destination;
   private final ChainClient chain;
   private final Inbox inbox;
   private final MessageId target;
@@ -48,7 +48,8 @@ public final class SelfDelivery {
    *
    * @param nodes bridge nodes of either chain, in the order in which they are asked for bundles
    */
-  public SelfDelivery(ChainEnd destination, MessageId target, List<? extends BundleSource> nodes) {
+  public SelfDelivery(
+      WritableChain destination, MessageId target, List<? extends BundleSource> nodes) {
     this.destination = destination;
     this.chain = destination.chain();
     this.inbox = destination.inbox();
@@ -69,7 +70,7 @@ public final class SelfDelivery {
    * @throws IOException if the Inbox would refuse the delivery, or no node supplies one of the
    *     bundles
    */
-  public TransactionPlan work() throws IOException {
+  public TransactionPlan plan() throws IOException {
     Position start = position();
     long gas = 0;
     int transactions = 0;
@@ -77,7 +78,8 @@ public final class SelfDelivery {
     try {
       while (at.count() < target.index()) {
         // Only the first transaction can be simulated before anything is sent.
-        Delivery delivery = transactions == 0 ? accepted(at) : fetch(at, /* isSimulated= */ false);
+        Delivery delivery =
+            transactions == 0 ? fetchAndSimulate(at) : fetch(at, /* isSimulated= */ false);
         gas += Math.min(DeliveryCost.gas(delivery), chain.gasMax());
         transactions++;
         at = new Position(delivery.lastIndex(), delivery.sequence(), at.epoch());
@@ -86,9 +88,9 @@ public final class SelfDelivery {
       if (position().equals(start)) {
         throw failure;
       }
-      return work(); // Another account has delivered in the meantime.
+      return plan(); // Another account has delivered in the meantime.
     }
-    String what =
+    String description =
         "deliver "
             + (at.count() == start.count() + 1
                 ? "message " + at.count()
@@ -96,7 +98,7 @@ public final class SelfDelivery {
             + " from chain "
             + source
             + (transactions == 1 ? " in 1 transaction" : " in " + transactions + " transactions");
-    return destination.plan(List.of(new Step(what, gas, this::isDone, this::deliverAll)));
+    return destination.plan(List.of(new Step(description, gas, this::isDone, this::deliverAll)));
   }
 
   /**
@@ -111,21 +113,21 @@ public final class SelfDelivery {
   private void deliverAll() throws IOException {
     for (Position at = position(); at.count() < target.index(); at = position()) {
       Position from = at;
-      Step.Act next = () -> deliver(from);
-      next.unlessPreempted(() -> position().count() > from.count()).carryOut();
+      Step.Task next = () -> deliver(from);
+      next.unlessPreempted(() -> position().count() > from.count()).execute();
     }
   }
 
   private void deliver(Position from) throws IOException {
-    String call = InboxCalls.deliver(accepted(from));
+    String call = InboxCalls.deliver(fetchAndSimulate(from));
     TransactionReceipt receipt =
-        chain.transact(destination.admin(), inbox.getContractAddress(), BigInteger.ZERO, call);
+        chain.transact(destination.wallet(), inbox.getContractAddress(), BigInteger.ZERO, call);
     SentSearch.in(receipt.getLogs(), destination.file(), source)
         .forEach(reply -> lastReply = reply.entry().index());
   }
 
   /** Returns the next delivery, after a simulation has shown that the Inbox accepts it. */
-  private Delivery accepted(Position at) throws IOException {
+  private Delivery fetchAndSimulate(Position at) throws IOException {
     requireOpenInbox(at);
     return fetch(at, /* isSimulated= */ true);
   }
@@ -143,7 +145,7 @@ public final class SelfDelivery {
     }
     String call = InboxCalls.deliver(delivery);
     Optional<String> refusal =
-        chain.refusal(destination.admin().address(), inbox.getContractAddress(), call);
+        chain.revertReason(destination.wallet().address(), inbox.getContractAddress(), call);
     if (refusal.isPresent()) {
       throw new IOException("serves bundles that the Inbox refuses: " + refusal.get());
     }
@@ -161,8 +163,8 @@ public final class SelfDelivery {
           simulate(delivery, at);
         }
         return delivery;
-      } catch (IOException useless) {
-        reasons.append("\n  ").append(node.url()).append(' ').append(useless.getMessage());
+      } catch (IOException e) {
+        reasons.append("\n  ").append(node.url()).append(' ').append(e.getMessage());
         nodes.add(nodes.removeFirst());
       }
     }
@@ -177,24 +179,24 @@ public final class SelfDelivery {
     RemoteSetStatus set = RemoteSetStatus.read(destination, source);
     if (set.isExpired()) {
       throw new IOException(
-          set.expiry() + ": nothing can be delivered until the administrator replaces it");
+          set.describeExpiry() + ": nothing can be delivered until the administrator replaces it");
     }
-    if (ask(inbox.isPaused(source))) {
+    if (callView(inbox.isPaused(source))) {
       throw new IOException(
           name + " is paused for chain " + source + ": try again when the pause has ended");
     }
-    if (set.version().has(REWIND) && ask(inbox.recoveryOf(source)).component1()) {
+    if (set.version().has(REWIND) && callView(inbox.recoveryOf(source)).component1()) {
       throw new IOException(
           name + " is being rewound after a forgery: try again when that is done");
     }
-    if (chain.hasCode(destination.admin().address())) {
+    if (chain.hasCode(destination.wallet().address())) {
       throw new IOException(
           name + " takes no deliveries from an account with code (EIP-7702): use another --key");
     }
   }
 
   private Position position() throws IOException {
-    var stream = ask(inbox.stream(source));
+    var stream = callView(inbox.stream(source));
     return new Position(
         stream.component1().longValueExact(),
         stream.component2().longValueExact(),

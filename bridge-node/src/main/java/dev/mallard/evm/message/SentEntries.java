@@ -1,7 +1,7 @@
 package dev.mallard.evm.message;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
@@ -83,8 +83,8 @@ public final class SentEntries {
   public SentEntries(PinnedChain source, PinnedChain destination) throws IOException {
     this.source = source;
     this.destination = destination;
-    var outbox = ask(source.outbox().stream(destination.number()));
-    var inbox = ask(destination.inbox().stream(source.number()));
+    var outbox = callView(source.outbox().stream(destination.number()));
+    var inbox = callView(destination.inbox().stream(source.number()));
     this.sent = outbox.component1().longValueExact();
     this.executed = inbox.component1().longValueExact();
     this.executedAcc = Hash32.of(inbox.component4());
@@ -148,7 +148,9 @@ public final class SentEntries {
     if (wanted >= lowest) {
       return;
     }
-    var _ = new SentSearch(source, destination.number()).newest(one -> take(one) <= wanted);
+    var _ =
+        new SentSearch(source, destination.number())
+            .newest(logged -> addIfContiguous(logged) <= wanted);
     if (lowest > wanted) {
       throw new IOException(
           "the RPC of chain "
@@ -163,18 +165,18 @@ public final class SentEntries {
    * Indexes an entry only if it directly precedes the lowest entry read so far, so that a gap in
    * the logs is detected. Returns the lowest index read.
    */
-  private long take(Sent next) {
+  private long addIfContiguous(Sent next) {
     if (next.entry().index() == lowest - 1) {
       lowest--;
       if (lowest == executed) {
         genuineAcc = Optional.of(next.acc());
       }
-      decode(next).ifPresent(this::keep);
+      decode(next).ifPresent(this::addToIndex);
     }
     return lowest;
   }
 
-  private void keep(Entry entry) {
+  private void addToIndex(Entry entry) {
     byIndex.put(entry.index(), entry);
     byHash.put(entry.hash(), entry);
     if (entry instanceof Transfer transfer) {
@@ -184,18 +186,19 @@ public final class SentEntries {
     }
   }
 
-  private Optional<Entry> decode(Sent one) {
-    long index = one.entry().index();
-    Bytes payload = one.entry().payload();
-    if (!one.entry().has(OutboxEntry.SYSTEM)) {
-      return one.transfer(source.file())
-          .map(tokens -> new Transfer(index, one.hash(), refundOf(index, payload), tokens));
+  private Optional<Entry> decode(Sent logged) {
+    long index = logged.entry().index();
+    Bytes payload = logged.entry().payload();
+    if (!logged.entry().has(OutboxEntry.SYSTEM)) {
+      return logged
+          .transfer(source.file())
+          .map(tokens -> new Transfer(index, logged.hash(), refundOf(index, payload), tokens));
     }
     if (payload.get(0) == CANCELLATION) {
       return Optional.of(
-          new Cancellation(index, one.hash(), Hash32.of(payload.toArrayUnsafe(), 1)));
+          new Cancellation(index, logged.hash(), Hash32.of(payload.toArrayUnsafe(), 1)));
     }
-    AnswerPayload answer = AnswerPayload.of(one.entry()).orElse(null);
+    AnswerPayload answer = AnswerPayload.of(logged.entry()).orElse(null);
     if (answer == null || !answer.sender().equals(destination.file().bridge())) {
       return Optional.empty();
     }
@@ -205,7 +208,7 @@ public final class SentEntries {
     }
     Hash32 refund = refundOf(answer.index(), answer.echo());
     return TokenTransfer.read(answer.echo())
-        .map(tokens -> new Answer(index, one.hash(), refund, tokens, one));
+        .map(tokens -> new Answer(index, logged.hash(), refund, tokens, logged));
   }
 
   /** Returns the ID of a transfer's refund, as {@code SystemPayload.refundOf} computes it. */

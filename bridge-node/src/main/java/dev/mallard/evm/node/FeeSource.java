@@ -73,20 +73,21 @@ public final class FeeSource implements AutoCloseable {
    * with their cost. Blocks on RPC requests.
    */
   public FeeReport read() throws IOException {
-    LossNote.Side here =
+    LossNote.Side destinationSide =
         destination.read(chain -> {
           recent.update(chain);
           return side(chain, stream.source());
         });
     DeliveryTotals cost = recent.withMessages();
-    return LossNote.of(stream, cost, cost.deliveries() == 0 ? Optional.empty() : there(), here);
+    return LossNote.of(
+        stream, cost, cost.deliveries() == 0 ? Optional.empty() : readSource(), destinationSide);
   }
 
   /**
    * Returns the source chain's version and price centre. While the source is unreachable, it
    * returns the values that were last read.
    */
-  private Optional<LossNote.Side> there() {
+  private Optional<LossNote.Side> readSource() {
     try {
       if (source.isPresent()) {
         lastSource = Optional.of(source.get().read(chain -> side(chain, stream.destination())));

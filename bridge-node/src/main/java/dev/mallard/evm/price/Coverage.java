@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param costWei the cost, in wei of the destination
  */
 public record Coverage(BigInteger earnedWei, BigInteger costWei) {
-  private static final MathContext SHOWN = new MathContext(3, RoundingMode.UP);
+  private static final MathContext DISPLAY_PRECISION = new MathContext(3, RoundingMode.UP);
 
   /**
    * Returns whether the income covers the cost, or empty if that depends on the exchange rate and
@@ -37,11 +37,14 @@ public record Coverage(BigInteger earnedWei, BigInteger costWei) {
     if (isCovered(Optional.empty()).isPresent()) {
       return Optional.empty();
     }
-    return Optional.of(shown(new BigDecimal(costWei).divide(new BigDecimal(earnedWei), SHOWN)));
+    return Optional.of(
+        formatRate(new BigDecimal(costWei).divide(new BigDecimal(earnedWei), DISPLAY_PRECISION)));
   }
 
   /** Formats an exchange rate with three significant digits. */
-  public static String shown(BigDecimal rate) {
-    return rate.round(new MathContext(SHOWN.getPrecision())).stripTrailingZeros().toPlainString();
+  public static String formatRate(BigDecimal rate) {
+    return rate.round(new MathContext(DISPLAY_PRECISION.getPrecision()))
+        .stripTrailingZeros()
+        .toPlainString();
   }
 }

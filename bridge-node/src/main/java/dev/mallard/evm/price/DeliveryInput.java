@@ -11,7 +11,7 @@ final class DeliveryInput {
   private static final int WORD = 32;
 
   /**
-   * The Outbox's {@code ANSWER_BYTES_MAX}. A message that requests a response pays for this many
+   * The Outbox's {@code RESPONSE_BYTES_MAX}. A message that requests a response pays for this many
    * extra bytes.
    */
   private static final int ANSWER_BYTES = 1_024;
@@ -39,8 +39,8 @@ final class DeliveryInput {
   static DeliveryTotals messages(String input, int executed) throws IOException {
     try {
       return new DeliveryInput(Bytes.fromHexString(input).slice(SELECTOR_BYTES)).read(executed);
-    } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException wrong) {
-      throw new IOException("the call data of a delivery is malformed", wrong);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException e) {
+      throw new IOException("the call data of a delivery is malformed", e);
     }
   }
 

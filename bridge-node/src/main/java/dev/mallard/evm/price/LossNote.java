@@ -67,7 +67,7 @@ public final class LossNote {
           facts + "; this node knows no rate, and the break-even rate is " + breakEven.get());
     }
     String assumed =
-        Coverage.shown(implied.get())
+        Coverage.formatRate(implied.get())
             + (" of chain " + stream.destination())
             + ", as the price ranges of the two directions imply";
 

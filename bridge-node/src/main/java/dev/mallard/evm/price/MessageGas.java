@@ -1,6 +1,6 @@
 package dev.mallard.evm.price;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.evm.client.DeployedChain;
@@ -45,16 +45,16 @@ public final class MessageGas {
    * remote set that its Inbox trusts, or empty if either set is missing.
    */
   static Optional<Long> usual(DeployedChain source, BigInteger destination) throws IOException {
-    Optional<NamedTable> own = RemoteSet.of(source, ask(source.registry().epoch()));
-    BigInteger epoch = ask(source.inbox().stream(destination)).component3();
+    Optional<NamedTable> own = RemoteSet.of(source, callView(source.registry().epoch()));
+    BigInteger epoch = callView(source.inbox().stream(destination)).component3();
     if (own.isEmpty() || epoch.signum() == 0) {
       return Optional.empty();
     }
-    var remote = ask(source.inbox().stakeTable(destination, epoch));
+    var remote = callView(source.inbox().stakeTable(destination, epoch));
     long signers =
         signersMax(own.get().table()) + signersMax(remote.component2(), remote.component3());
     return Optional.of(
-        ask(source.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact());
+        callView(source.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact());
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.mallard.evm.price;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.PinnedChain;
@@ -32,14 +32,15 @@ public record PriceBounds(PriceRange range, Instant setAt, Optional<Instant> ran
    */
   public static Optional<PriceBounds> read(PinnedChain source, BigInteger destination)
       throws IOException {
-    var bounds = ask(source.outbox().priceBounds(destination));
+    var bounds = callView(source.outbox().priceBounds(destination));
     if (bounds.component1().signum() == 0) {
       return Optional.empty();
     }
     Price centre = new Price(bounds.component2(), bounds.component3().longValueExact());
     Optional<Instant> rangeSetAt =
         source.version().has(NOTICE)
-            ? Optional.of(ChainTime.instant(ask(source.outbox().priceRangeMovedAt(destination))))
+            ? Optional.of(
+                ChainTime.instant(callView(source.outbox().priceRangeMovedAt(destination))))
             : Optional.empty();
     return Optional.of(
         new PriceBounds(

@@ -1,6 +1,6 @@
 package dev.mallard.evm.price;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.PinnedChain;
@@ -43,7 +43,7 @@ public final class PriceHistory {
    * Returns the current price, or empty if it can be derived neither from a log nor from the
    * Outbox's quotes.
    */
-  Optional<Price> present(PriceBounds bounds) throws IOException {
+  Optional<Price> currentPrice(PriceBounds bounds) throws IOException {
     List<Price> set = setAt(bounds.setAt());
     return set.isEmpty() ? fromQuotes() : Optional.of(set.getLast());
   }
@@ -118,14 +118,14 @@ public final class PriceHistory {
     } catch (RefusedException backlogIsFull) {
       return Optional.empty();
     }
-    BigInteger held = ask(source.outbox().feesHeld(destination));
-    BigInteger calm = ask(source.outbox().CALM_GAS()).multiply(perGas);
-    return held.shiftLeft(1).compareTo(calm) < 0
+    BigInteger held = callView(source.outbox().feesHeld(destination));
+    BigInteger surchargeThreshold = callView(source.outbox().CALM_GAS()).multiply(perGas);
+    return held.shiftLeft(1).compareTo(surchargeThreshold) < 0
         ? Optional.of(new Price(perGas, empty.divide(perGas).longValueExact()))
         : Optional.empty();
   }
 
   private BigInteger quote(BigInteger gas) throws IOException {
-    return ask(source.outbox().quote(destination, gas, BigInteger.ZERO, BigInteger.ZERO));
+    return callView(source.outbox().quote(destination, gas, BigInteger.ZERO, BigInteger.ZERO));
   }
 }

@@ -99,7 +99,7 @@ public final class PriceNotices {
       }
     }
     try {
-      Optional<Long> gas = history.present(bounds).map(Price::messageGas);
+      Optional<Long> gas = history.currentPrice(bounds).map(Price::messageGas);
       Optional<Long> usual = MessageGas.usual(source, destination);
       if (gas.isPresent() && usual.isPresent() && MessageGas.isUnusual(gas.get(), usual.get())) {
         String text =

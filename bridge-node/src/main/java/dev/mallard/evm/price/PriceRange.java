@@ -10,7 +10,7 @@ import java.math.BigInteger;
 public record PriceRange(Price centre) {
   /**
    * The largest factor by which a price may differ from the centre, the Outbox's {@code
-   * PRICE_TIMES_MAX}.
+   * PRICE_MULTIPLE_MAX}.
    */
   private static final BigInteger TIMES_MAX = BigInteger.TEN;
 

@@ -1,6 +1,6 @@
 package dev.mallard.evm.price;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -98,14 +98,14 @@ public final class RecentDeliveries {
   }
 
   private static Set<String> validators(PinnedChain chain) throws IOException {
-    List<?> candidates = ask(chain.registry().candidates());
+    List<?> candidates = callView(chain.registry().candidates());
     List<Object> all = new ArrayList<>(candidates);
-    BigInteger epoch = ask(chain.registry().epoch());
+    BigInteger epoch = callView(chain.registry().epoch());
     if (epoch.signum() > 0) { // A key that has resigned still validates until the epoch ends.
-      all.addAll(ask(chain.registry().table(epoch)).component1());
+      all.addAll(callView(chain.registry().table(epoch)).component1());
     }
     return all.stream()
-        .map(one -> ((StakeRegistry.Validator) one).bridgeKey)
+        .map(validator -> ((StakeRegistry.Validator) validator).bridgeKey)
         .collect(Collectors.toSet());
   }
 

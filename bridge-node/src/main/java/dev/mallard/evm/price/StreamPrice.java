@@ -1,7 +1,7 @@
 package dev.mallard.evm.price;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.evm.client.ChainTime;
@@ -64,7 +64,7 @@ public record StreamPrice(
                 () -> new IOException(stream + " have no price yet: `mallard connect` sets it"));
     Price price =
         new PriceHistory(source, to)
-            .present(bounds)
+            .currentPrice(bounds)
             .orElseThrow(() ->
                 new IOException(
                     ("the price of " + stream + " was set at " + bounds.setAt())
@@ -80,7 +80,7 @@ public record StreamPrice(
         bounds,
         stage(source, destination),
         MessageGas.usual(source, to).orElse(price.messageGas()),
-        ask(source.outbox().BYTE_GAS()).longValueExact(),
+        callView(source.outbox().BYTE_GAS()).longValueExact(),
         gasPrice(destination),
         FeeShare.of(source.version(), destination.version()),
         recent.withMessages(),
@@ -97,20 +97,21 @@ public record StreamPrice(
     }
     boolean isBound =
         source.version().has(NOTICE)
-            && isNonZero(ask(source.outbox().bridge()))
+            && isNonZero(callView(source.outbox().bridge()))
             && !source.peer(destination.number()).equals(BridgeAddress.ZERO);
     return isBound ? PriceSchedule.Stage.BOUND : PriceSchedule.Stage.UNBOUND;
   }
 
-  private static boolean isAnnounced(PinnedChain on, PinnedChain remote) throws IOException {
-    return on.version().has(NOTICE)
-        && ask(on.outbox().replacementOf(remote.number())).component1().signum() != 0;
+  private static boolean isAnnounced(PinnedChain deployment, PinnedChain remote)
+      throws IOException {
+    return deployment.version().has(NOTICE)
+        && callView(deployment.outbox().replacementOf(remote.number())).component1().signum() != 0;
   }
 
-  private static BigInteger gasPrice(PinnedChain on) throws IOException {
-    EthGasPrice response = on.chain().web3j().ethGasPrice().send();
+  private static BigInteger gasPrice(PinnedChain deployment) throws IOException {
+    EthGasPrice response = deployment.chain().web3j().ethGasPrice().send();
     if (response.hasError() || response.getResult() == null) {
-      throw new IOException("chain " + on.id() + " did not return its gas price");
+      throw new IOException("chain " + deployment.id() + " did not return its gas price");
     }
     return response.getGasPrice();
   }

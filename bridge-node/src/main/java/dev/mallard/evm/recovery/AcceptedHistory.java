@@ -1,6 +1,6 @@
 package dev.mallard.evm.recovery;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.contracts.Inbox;
@@ -23,7 +23,7 @@ public final class AcceptedHistory {
   private final StreamId stream;
   private final State state;
   private final List<Delivery> all = new ArrayList<>();
-  private final List<Delivery> standing = new ArrayList<>();
+  private final List<Delivery> effective = new ArrayList<>();
 
   /**
    * The Inbox's state for the stream: entry count, last bundle number, trusted epoch and
@@ -41,18 +41,18 @@ public final class AcceptedHistory {
    * An entry that is part of the Inbox's current accumulator, with the accumulator before the
    * entry.
    */
-  public record Held(DeliveryCall.Entry entry, Hash32 accBefore, Delivery delivery) {}
+  public record AcceptedEntry(DeliveryCalldata.Entry entry, Hash32 accBefore, Delivery delivery) {}
 
   private AcceptedHistory(DeployedChain source, DeployedChain destination) throws IOException {
     this.destination = destination;
     this.stream = new StreamId(source.id(), destination.id());
-    var said = ask(destination.inbox().stream(source.number()));
+    var inboxState = callView(destination.inbox().stream(source.number()));
     this.state =
         new State(
-            said.component1().longValueExact(),
-            said.component2().longValueExact(),
-            said.component3().longValue(),
-            Hash32.of(said.component4()));
+            inboxState.component1().longValueExact(),
+            inboxState.component2().longValueExact(),
+            inboxState.component3().longValue(),
+            Hash32.of(inboxState.component4()));
   }
 
   static AcceptedHistory read(DeployedChain source, DeployedChain destination) throws IOException {
@@ -63,7 +63,7 @@ public final class AcceptedHistory {
         .forEach(destination.chain().latestBlock(), history::add);
     history.dropFrom(history.state.count() + 1);
     long next = 1;
-    for (Delivery delivery : history.standing) {
+    for (Delivery delivery : history.effective) {
       next = delivery.firstIndex() <= next ? delivery.count() + 1 : next;
     }
     if (next <= history.state.count()) {
@@ -90,7 +90,7 @@ public final class AcceptedHistory {
             Hash32.of(event.acc));
     dropFrom(delivery.firstIndex());
     all.add(delivery);
-    standing.add(delivery);
+    effective.add(delivery);
   }
 
   /**
@@ -98,8 +98,8 @@ public final class AcceptedHistory {
    * because otherwise no index is delivered twice.
    */
   private void dropFrom(long index) {
-    while (!standing.isEmpty() && standing.getLast().firstIndex() >= index) {
-      standing.removeLast();
+    while (!effective.isEmpty() && effective.getLast().firstIndex() >= index) {
+      effective.removeLast();
     }
   }
 
@@ -117,40 +117,42 @@ public final class AcceptedHistory {
    * Returns the deliveries that make up the Inbox's current accumulator. A rewind may have undone
    * the last entries of some of them.
    */
-  List<Delivery> standing() {
-    return List.copyOf(standing);
+  List<Delivery> effective() {
+    return List.copyOf(effective);
   }
 
   /**
    * Returns the index of the last entry that no rewind has undone, for the delivery at the given
-   * position in {@link #standing()}.
+   * position in {@link #effective()}.
    */
-  long heldUpTo(int place) {
-    return place + 1 < standing.size() ? standing.get(place + 1).firstIndex() - 1 : state.count();
+  long lastEffectiveIndex(int position) {
+    return position + 1 < effective.size()
+        ? effective.get(position + 1).firstIndex() - 1
+        : state.count();
   }
 
   /**
    * Returns the Inbox's current entries with an index above {@code count}, verified against its
    * accumulator.
    */
-  List<Held> after(long count) throws IOException {
-    int first = standing.size();
-    while (first > 0 && heldUpTo(first - 1) > count) {
+  List<AcceptedEntry> entriesAfter(long count) throws IOException {
+    int first = effective.size();
+    while (first > 0 && lastEffectiveIndex(first - 1) > count) {
       first--;
     }
     // The logs give the accumulator before a delivery only if no rewind has truncated the previous
     // delivery.
-    while (first > 0 && heldUpTo(first - 1) != standing.get(first - 1).count()) {
+    while (first > 0 && lastEffectiveIndex(first - 1) != effective.get(first - 1).count()) {
       first--;
     }
-    Hash32 acc = first == 0 ? Hash32.ZERO : standing.get(first - 1).acc();
-    List<Held> held = new ArrayList<>();
-    for (int place = first; place < standing.size(); place++) {
-      Delivery delivery = standing.get(place);
-      for (DeliveryCall.Entry entry : entries(delivery)) {
-        if (entry.index() <= heldUpTo(place)) {
+    Hash32 acc = first == 0 ? Hash32.ZERO : effective.get(first - 1).acc();
+    List<AcceptedEntry> held = new ArrayList<>();
+    for (int position = first; position < effective.size(); position++) {
+      Delivery delivery = effective.get(position);
+      for (DeliveryCalldata.Entry entry : entries(delivery)) {
+        if (entry.index() <= lastEffectiveIndex(position)) {
           if (entry.index() > count) {
-            held.add(new Held(entry, acc, delivery));
+            held.add(new AcceptedEntry(entry, acc, delivery));
           }
           acc = KeccakAccumulator.extend(acc, entry.hash());
         }
@@ -166,12 +168,12 @@ public final class AcceptedHistory {
   }
 
   /** Returns the entries that the Inbox newly accepted in a delivery. */
-  List<DeliveryCall.Entry> entries(Delivery delivery) throws IOException {
+  List<DeliveryCalldata.Entry> entries(Delivery delivery) throws IOException {
     int size = Math.toIntExact(delivery.count() - delivery.firstIndex() + 1);
     return call(delivery).entries(stream, delivery.firstIndex(), size);
   }
 
-  DeliveryCall call(Delivery delivery) throws IOException {
+  DeliveryCalldata call(Delivery delivery) throws IOException {
     String hash = delivery.transaction();
     var found = destination.chain().web3j().ethGetTransactionByHash(hash).send().getResult();
     if (found == null) {
@@ -182,6 +184,6 @@ public final class AcceptedHistory {
               + hash
               + ": use another");
     }
-    return new DeliveryCall(Numeric.hexStringToByteArray(found.getInput()));
+    return new DeliveryCalldata(Numeric.hexStringToByteArray(found.getInput()));
   }
 }

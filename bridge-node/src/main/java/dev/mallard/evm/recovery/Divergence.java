@@ -2,8 +2,8 @@ package dev.mallard.evm.recovery;
 
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RemoteSet;
+import dev.mallard.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
-import dev.mallard.evm.recovery.AcceptedHistory.Held;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
@@ -43,10 +43,10 @@ public record Divergence(
     if (!hasDiverged()) {
       return new Anchor(accepted.state().count(), accepted.state().sequence());
     }
-    List<Delivery> standing = accepted.standing();
-    for (int place = standing.size() - 1; place >= 0; place--) {
-      Delivery delivery = standing.get(place);
-      if (accepted.heldUpTo(place) == delivery.count()
+    List<Delivery> effective = accepted.effective();
+    for (int position = effective.size() - 1; position >= 0; position--) {
+      Delivery delivery = effective.get(position);
+      if (accepted.lastEffectiveIndex(position) == delivery.count()
           && sent.endsBundle(delivery.count(), delivery.sequence(), delivery.acc())) {
         return new Anchor(delivery.count(), delivery.sequence());
       }
@@ -55,9 +55,9 @@ public record Divergence(
   }
 
   /** Returns the Inbox's current entries that the source did not send. */
-  public List<Held> forged() throws IOException {
+  public List<AcceptedEntry> forged() throws IOException {
     return hasDiverged()
-        ? accepted.after(anchor().count()).stream()
+        ? accepted.entriesAfter(anchor().count()).stream()
             .filter(held -> !sent.isSent(held.entry().index(), held.entry().hash()))
             .toList()
         : List.of();
@@ -69,7 +69,7 @@ public record Divergence(
    */
   public OptionalLong firstFalseBlock() {
     return accepted.all().stream()
-        .filter(one -> !sent.endsBundle(one.count(), one.sequence(), one.acc()))
+        .filter(delivery -> !sent.endsBundle(delivery.count(), delivery.sequence(), delivery.acc()))
         .mapToLong(Delivery::block)
         .findFirst();
   }
@@ -80,7 +80,9 @@ public record Divergence(
    */
   public List<Delivery> falseDeliveries() {
     return accepted.all().stream()
-        .filter(one -> one.sequence() > one.count() || !sent.has(one.count(), one.acc()))
+        .filter(delivery ->
+            delivery.sequence() > delivery.count()
+                || !sent.hasAccumulator(delivery.count(), delivery.acc()))
         .toList();
   }
 

@@ -1,8 +1,8 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.c3b.stream.Signature;
@@ -10,7 +10,6 @@ import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EntryProof;
@@ -18,6 +17,7 @@ import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -38,7 +38,7 @@ import org.apache.tuweni.bytes.Bytes;
  * source ([EPOCH-7]).
  */
 public final class FalseCertificates {
-  private static final int SIGNERS_A_STEP = 16;
+  private static final int SIGNERS_PER_STEP = 16;
   private static final long SIGNER_GAS = 200_000;
 
   private final Divergence divergence;
@@ -74,9 +74,9 @@ public final class FalseCertificates {
   }
 
   private void add(Delivery delivery) throws IOException {
-    DeliveryCall call = divergence.accepted().call(delivery);
+    DeliveryCalldata call = divergence.accepted().call(delivery);
     DeployedChain destination = divergence.destination();
-    StakeRegistry.Attestation said =
+    StakeRegistry.Attestation attestation =
         new StakeRegistry.Attestation(
             destination.number(),
             call.epoch(),
@@ -84,12 +84,17 @@ public final class FalseCertificates {
             BigInteger.valueOf(delivery.count()),
             delivery.acc().toBytes(),
             call.header());
-    var asked =
+    var digestCall =
         destination
             .inbox()
             .attestationDigest(
-                source.number(), said.epoch, said.sequence, said.count, said.acc, said.header);
-    Hash32 digest = Hash32.of(ask(asked));
+                source.number(),
+                attestation.epoch,
+                attestation.sequence,
+                attestation.count,
+                attestation.acc,
+                attestation.header);
+    Hash32 digest = Hash32.of(callView(digestCall));
     Map<BridgeAddress, Signature> signatures = new LinkedHashMap<>();
     for (Signature signature : call.signatures()) {
       Optional<BridgeAddress> signer = SignatureSchemes.fastest().recover(digest, signature);
@@ -98,7 +103,7 @@ public final class FalseCertificates {
       }
     }
     if (!signatures.isEmpty()) {
-      forgeries.add(new Forgery(delivery, said, signatures));
+      forgeries.add(new Forgery(delivery, attestation, signatures));
     }
   }
 
@@ -106,8 +111,8 @@ public final class FalseCertificates {
    * Returns whether the validators that signed a false certificate or are slashed hold more than
    * {@code r} of the given epoch's stake, the most that may be Byzantine.
    */
-  public boolean taint(BigInteger epoch) throws IOException {
-    var table = ask(registry.table(epoch));
+  public boolean exceedsFaultBound(BigInteger epoch) throws IOException {
+    var table = callView(registry.table(epoch));
     BigInteger faulty = BigInteger.ZERO;
     for (StakeRegistry.Validator validator : table.component1()) {
       BridgeAddress key = BridgeAddress.fromHex(validator.bridgeKey);
@@ -131,7 +136,7 @@ public final class FalseCertificates {
     BigInteger now = ChainTime.now(source.chain());
     List<BridgeAddress> keys = new ArrayList<>();
     for (BridgeAddress key : forgery.signatures().keySet()) {
-      if (!isSlashed(key) && ask(registry.bondFreeAt(key.toHex())).compareTo(now) > 0) {
+      if (!isSlashed(key) && callView(registry.bondFreeAt(key.toHex())).compareTo(now) > 0) {
         keys.add(key);
       }
     }
@@ -140,18 +145,19 @@ public final class FalseCertificates {
 
   private boolean isSlashed(BridgeAddress key) throws IOException {
     return version.has(STAKE_LIMITS)
-        ? ask(registry.isSlashed(key.toHex()))
-        : askAddress(registry.ownerOf(key.toHex())).equals(RegistryReader.NOBODY);
+        ? callView(registry.isSlashed(key.toHex()))
+        : callAddressView(registry.ownerOf(key.toHex())).equals(RegistryReader.NOBODY);
   }
 
   /**
    * Returns whether the source's Outbox knows the Inbox for which the certificates were signed.
    * Until it does, the source cannot verify them as evidence.
    */
-  public boolean canBeJudged() throws IOException {
+  public boolean canBeReported() throws IOException {
     DeployedChain destination = divergence.destination();
     return isSame(
-        ask(source.outbox().inboxAt(destination.number())), destination.file().inbox().toHex());
+        callView(source.outbox().inboxAt(destination.number())),
+        destination.file().inbox().toHex());
   }
 
   /**
@@ -159,19 +165,19 @@ public final class FalseCertificates {
    *
    * @param reporter an account on the source, which receives the reward
    */
-  public TransactionPlan reporting(Wallet reporter) throws IOException {
+  public TransactionPlan planReport(Wallet reporter) throws IOException {
     List<Step> steps = new ArrayList<>();
     for (Forgery forgery : forgeries) {
       List<BridgeAddress> keys = slashable(forgery);
       if (!keys.isEmpty()) {
-        noting(reporter, forgery.delivery()).ifPresent(steps::add);
+        accumulatorProofStep(reporter, forgery.delivery()).ifPresent(steps::add);
       }
-      for (int from = 0; from < keys.size(); from += SIGNERS_A_STEP) {
-        int to = Math.min(keys.size(), from + SIGNERS_A_STEP);
-        steps.add(slashing(reporter, forgery, keys.subList(from, to)));
+      for (int from = 0; from < keys.size(); from += SIGNERS_PER_STEP) {
+        int to = Math.min(keys.size(), from + SIGNERS_PER_STEP);
+        steps.add(slashStep(reporter, forgery, keys.subList(from, to)));
       }
     }
-    if (!steps.isEmpty() && !canBeJudged()) {
+    if (!steps.isEmpty() && !canBeReported()) {
       throw new IOException(
           "chain "
               + source.id()
@@ -182,7 +188,7 @@ public final class FalseCertificates {
     return reporter.plan(steps);
   }
 
-  private Step slashing(Wallet reporter, Forgery forgery, List<BridgeAddress> keys) {
+  private Step slashStep(Wallet reporter, Forgery forgery, List<BridgeAddress> keys) {
     Bytes signatures =
         Bytes.concatenate(
             forgery.signatures().entrySet().stream()
@@ -205,7 +211,8 @@ public final class FalseCertificates {
    * StakeRegistry. No such proof is needed, and the result is empty, if the stream has not reached
    * that count or the certificate has more bundles than entries.
    */
-  private Optional<Step> noting(Wallet reporter, Delivery delivery) throws IOException {
+  private Optional<Step> accumulatorProofStep(Wallet reporter, Delivery delivery)
+      throws IOException {
     if (delivery.count() > divergence.sent().count() || delivery.sequence() > delivery.count()) {
       return Optional.empty();
     }
@@ -213,7 +220,7 @@ public final class FalseCertificates {
         new SentSearch(source, divergence.destination().number())
             .at(delivery.count())
             .orElseThrow(() -> new IOException("the source's RPC lacks entry " + delivery.count()));
-    ChainEnd end = new ChainEnd(source.file(), source.chain(), reporter);
+    WritableChain end = new WritableChain(source.file(), source.chain(), reporter);
     return Optional.of(new EntryProof(end, genuine).step());
   }
 }

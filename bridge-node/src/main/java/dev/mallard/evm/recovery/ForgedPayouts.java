@@ -1,11 +1,11 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.recovery.AcceptedHistory.Held;
+import dev.mallard.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.evm.transfer.DelayedPayouts.Payout;
 import dev.mallard.stake.Hash32;
@@ -24,7 +24,8 @@ public final class ForgedPayouts {
    * Returns a stream's pending forged payouts in order, including those whose entries a rewind has
    * made void.
    */
-  public static List<Payout> find(Divergence divergence, List<Held> forged) throws IOException {
+  public static List<Payout> find(Divergence divergence, List<AcceptedEntry> forged)
+      throws IOException {
     OptionalLong since = divergence.firstFalseBlock();
     if (since.isEmpty()) {
       return List.of();
@@ -38,7 +39,9 @@ public final class ForgedPayouts {
             divergence.source().id(),
             since.getAsLong(),
             event ->
-                hasCauses ? hasForgedCause(divergence, hashes, event.id) : cameWith(forged, event));
+                hasCauses
+                    ? hasForgedCause(divergence, hashes, event.id)
+                    : matchesForgedEntry(forged, event));
   }
 
   /**
@@ -48,9 +51,9 @@ public final class ForgedPayouts {
   private static boolean hasForgedCause(Divergence divergence, Set<Hash32> forged, BigInteger id)
       throws IOException {
     DeployedChain destination = divergence.destination();
-    byte[] cause = ask(destination.bridge().causeOf(id));
+    byte[] cause = callView(destination.bridge().causeOf(id));
     return forged.contains(Hash32.of(cause))
-        || (ask(destination.inbox().isVoid(divergence.source().number(), cause))
+        || (callView(destination.inbox().isVoid(divergence.source().number(), cause))
             && !divergence.sent().contains(Hash32.of(cause)));
   }
 
@@ -58,8 +61,8 @@ public final class ForgedPayouts {
    * Returns whether a forged entry caused the payout, by matching the transaction and the index.
    * This serves version 1 contracts, which do not record a payout's cause.
    */
-  private static boolean cameWith(
-      List<Held> forged, TokenBridge.TransferDelayedEventResponse event) {
+  private static boolean matchesForgedEntry(
+      List<AcceptedEntry> forged, TokenBridge.TransferDelayedEventResponse event) {
     return forged.stream()
         .anyMatch(held ->
             held.delivery().transaction().equals(event.log.getTransactionHash())

@@ -2,7 +2,7 @@ package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.RECORDED_TRANSFERS;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
@@ -48,11 +48,11 @@ public record ProvokedRefunds(int inFlight, List<Payout> waiting) {
     DeployedChain source = divergence.source();
     long received = source.acceptedFrom(divergence.destination());
     Set<Long> answered =
-        answers.values().stream().map(ProvokedRefunds::answered).collect(Collectors.toSet());
+        answers.values().stream().map(ProvokedRefunds::answeredIndex).collect(Collectors.toSet());
     DelayedPayouts.Filter isProvoked =
         event ->
             answered.contains(event.index.longValue())
-                && answers.containsKey(Hash32.of(ask(source.bridge().causeOf(event.id))));
+                && answers.containsKey(Hash32.of(callView(source.bridge().causeOf(event.id))));
     List<Payout> waiting =
         source.version().has(CLAIMS)
             ? new DelayedPayouts(source)
@@ -87,10 +87,10 @@ public record ProvokedRefunds(int inFlight, List<Payout> waiting) {
     Set<Long> forged =
         divergence.accepted().entries(delivery).stream()
             .filter(entry -> !divergence.sent().isSent(entry.index(), entry.hash()))
-            .map(DeliveryCall.Entry::index)
+            .map(DeliveryCalldata.Entry::index)
             .collect(Collectors.toSet());
     for (Sent sent : refunds) {
-      if (forged.contains(answered(sent.entry())) && isRefundable(divergence, sent.entry())) {
+      if (forged.contains(answeredIndex(sent.entry())) && isRefundable(divergence, sent.entry())) {
         answers.put(sent.hash(), sent.entry());
       }
     }
@@ -101,10 +101,10 @@ public record ProvokedRefunds(int inFlight, List<Payout> waiting) {
     AnswerPayload answer = new AnswerPayload(entry.payload());
     byte[] refund = SentEntries.refundOf(answer.index(), answer.echo()).toBytes();
     return !source.version().has(RECORDED_TRANSFERS)
-        || ask(source.bridge().isSent(divergence.destination().number(), refund));
+        || callView(source.bridge().isSent(divergence.destination().number(), refund));
   }
 
-  private static long answered(OutboxEntry answer) {
+  private static long answeredIndex(OutboxEntry answer) {
     return new AnswerPayload(answer.payload()).index();
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
@@ -9,7 +9,7 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.recovery.AcceptedHistory.Held;
+import dev.mallard.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.evm.transfer.DelayedPayouts.Payout;
 import java.io.IOException;
@@ -26,7 +26,7 @@ public final class Rewind {
    * The number of entries that one transaction unwinds. Each entry writes a storage slot, and this
    * many fit into the lowest supported transaction gas limit.
    */
-  private static final int ENTRIES_A_STEP = 128;
+  private static final int ENTRIES_PER_STEP = 128;
 
   private static final long ENTRY_GAS = 30_000;
   private static final long CALL_GAS = 200_000;
@@ -41,7 +41,7 @@ public final class Rewind {
     if (!destination.version().has(REWIND)) {
       return OptionalLong.empty();
     }
-    var recovery = ask(destination.inbox().recoveryOf(divergence.source().number()));
+    var recovery = callView(destination.inbox().recoveryOf(divergence.source().number()));
     return recovery.component1()
         ? OptionalLong.of(recovery.component2().longValueExact())
         : OptionalLong.empty();
@@ -54,7 +54,8 @@ public final class Rewind {
    * @param payer any account on the destination
    * @throws IOException if the Inbox has diverged and no rewind has begun
    */
-  public static TransactionPlan finishing(Divergence divergence, Wallet payer) throws IOException {
+  public static TransactionPlan planCompletion(Divergence divergence, Wallet payer)
+      throws IOException {
     DeployedChain destination = divergence.destination();
     OptionalLong target = target(divergence);
     if (target.isEmpty() && divergence.hasDiverged()) {
@@ -65,10 +66,10 @@ public final class Rewind {
     }
     List<Step> steps = new ArrayList<>();
     if (target.isPresent()) {
-      List<Held> held = divergence.accepted().after(target.getAsLong());
-      for (int end = held.size(); end > 0; end -= ENTRIES_A_STEP) {
+      List<AcceptedEntry> held = divergence.accepted().entriesAfter(target.getAsLong());
+      for (int end = held.size(); end > 0; end -= ENTRIES_PER_STEP) {
         steps.add(
-            unwinding(divergence, payer, held.subList(Math.max(0, end - ENTRIES_A_STEP), end)));
+            unwindStep(divergence, payer, held.subList(Math.max(0, end - ENTRIES_PER_STEP), end)));
       }
     }
     TokenBridge bridge = destination.bridge();
@@ -77,13 +78,13 @@ public final class Rewind {
           new Step(
               "cancel the void payout " + payout.number() + " to " + payout.recipient(),
               CALL_GAS,
-              () -> new DelayedPayouts(destination).isGone(payout),
+              () -> new DelayedPayouts(destination).isReleasedOrCancelled(payout),
               payer.transaction(bridge, bridge.cancel(payout.number()))));
     }
     return payer.plan(steps);
   }
 
-  private static Step unwinding(Divergence divergence, Wallet payer, List<Held> entries) {
+  private static Step unwindStep(Divergence divergence, Wallet payer, List<AcceptedEntry> entries) {
     Inbox inbox = divergence.destination().inbox();
     var call =
         inbox.unwind(

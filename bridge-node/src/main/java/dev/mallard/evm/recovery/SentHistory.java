@@ -1,6 +1,6 @@
 package dev.mallard.evm.recovery;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.KeccakAccumulator;
@@ -46,18 +46,18 @@ public final class SentHistory {
     this.limits =
         ChainCapacity.hasVersion1Limits(source)
             ? BundleLimits.V1
-            : ChainCapacity.recorded(source, destination.number());
+            : ChainCapacity.recordedLimits(source, destination.number());
     replay();
   }
 
   /** Reads all of the stream's logs, and checks them against the Outbox's accumulator. */
   private void replay() throws IOException {
     BigInteger to = BigInteger.valueOf(stream.destination().value());
-    var state = ask(source.outbox().stream(to));
+    var state = callView(source.outbox().stream(to));
     lastBlock = source.chain().latestBlock();
     source.events(source.outbox(), Outbox.SENT_EVENT, to).forEach(lastBlock, this::add);
     cut();
-    if (!has(state.component1().longValueExact(), Hash32.of(state.component2()))) {
+    if (!hasAccumulator(state.component1().longValueExact(), Hash32.of(state.component2()))) {
       throw new IOException(
           "the logs of chain "
               + stream.source()
@@ -99,7 +99,7 @@ public final class SentHistory {
   }
 
   /** Returns whether the stream had the given accumulator after {@code count} entries. */
-  boolean has(long count, Hash32 acc) {
+  boolean hasAccumulator(long count, Hash32 acc) {
     return count <= count() && accs.get(Math.toIntExact(count)).equals(acc);
   }
 
@@ -108,7 +108,7 @@ public final class SentHistory {
    * that honest validators would attest to these values.
    */
   boolean endsBundle(long count, long sequence, Hash32 acc) {
-    return has(count, acc) && Collections.binarySearch(bundleEnds, count) == sequence;
+    return hasAccumulator(count, acc) && Collections.binarySearch(bundleEnds, count) == sequence;
   }
 
   /** Returns whether the entry with the given hash was sent at the given index. */

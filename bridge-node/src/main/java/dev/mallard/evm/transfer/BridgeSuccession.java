@@ -1,13 +1,13 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param origin the old bridge on the token's origin chain
  */
 public record BridgeSuccession(
-    ChainEnd holder, ChainEnd origin, ChainFile newHolder, ChainFile newOrigin) {
+    WritableChain holder, WritableChain origin, ChainFile newHolder, ChainFile newOrigin) {
 
   /**
    * Checks that each of the two bridges is connected in both directions, and that the successor has
@@ -55,7 +55,7 @@ public record BridgeSuccession(
 
   /** Returns the account's balance of a token on the holder's chain. */
   public BigInteger balance(BridgeAddress token) throws IOException {
-    return holder.balance(token, BridgeAddress.fromHex(holder.admin().address()));
+    return holder.balance(token, BridgeAddress.fromHex(holder.wallet().address()));
   }
 
   /**
@@ -63,13 +63,13 @@ public record BridgeSuccession(
    * does not come from the origin chain.
    */
   Optional<BridgeAddress> originOf(BridgeAddress wrapped) throws IOException {
-    var home = ask(holder.bridge().homeOf(wrapped.toHex()));
+    var home = callView(holder.bridge().homeOf(wrapped.toHex()));
     return home.component1().equals(origin.number())
         ? Optional.of(BridgeAddress.fromHex(home.component2()))
         : Optional.empty();
   }
 
-  private static void requireSuccessor(ChainEnd old, ChainFile next) throws IOException {
+  private static void requireSuccessor(WritableChain old, ChainFile next) throws IOException {
     if (next.bridge().equals(old.file().bridge())) {
       throw new IOException(
           "--successor names the old bridge on chain " + next.id() + ": give the new one's files");
@@ -87,21 +87,21 @@ public record BridgeSuccession(
     }
   }
 
-  private static void requirePeer(ChainClient chain, ChainFile here, ChainFile there)
+  private static void requirePeer(ChainClient chain, ChainFile local, ChainFile remote)
       throws IOException {
-    TokenBridge bridge = chain.load(TokenBridge::load, here.bridge().toHex());
-    if (!chain.hasCode(here.bridge().toHex())
-        || !isSame(ask(bridge.peers(there.number())), there.bridge().toHex())
-        || !isSame(ask(bridge.outbox()), here.outbox().toHex())) {
+    TokenBridge bridge = chain.load(TokenBridge::load, local.bridge().toHex());
+    if (!chain.hasCode(local.bridge().toHex())
+        || !isSame(callView(bridge.peers(remote.number())), remote.bridge().toHex())
+        || !isSame(callView(bridge.outbox()), local.outbox().toHex())) {
       throw new IOException(
           "bridge "
-              + here.bridge().toHex()
+              + local.bridge().toHex()
               + " on chain "
-              + here.id()
+              + local.id()
               + " is not connected to "
-              + there.bridge().toHex()
+              + remote.bridge().toHex()
               + " on chain "
-              + there.id()
+              + remote.id()
               + ": check the files");
     }
   }

@@ -1,14 +1,14 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.EntryProof;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -27,61 +27,63 @@ final class Claim {
    */
   private static final long GAS = 2_300_000;
 
-  private final ChainEnd end;
-  private final BigInteger other;
+  private final WritableChain end;
+  private final BigInteger remote;
   private final byte[] cause;
   private final Sent sent;
-  private final boolean isOfRefund;
-  private List<String> next = List.of();
+  private final boolean isForRefund;
+  private List<String> nextSteps = List.of();
 
   /**
    * Creates a claim that the entry {@code sent} proves.
    *
-   * @param isOfRefund whether this chain cancelled the refund of {@code sent}
+   * @param isForRefund whether this chain cancelled the refund of {@code sent}
    */
-  Claim(ChainEnd end, byte[] cause, Sent sent, boolean isOfRefund) {
+  Claim(WritableChain end, byte[] cause, Sent sent, boolean isForRefund) {
     this.end = end;
-    this.other = BigInteger.valueOf(sent.stream().destination().value());
+    this.remote = BigInteger.valueOf(sent.stream().destination().value());
     this.cause = cause.clone();
     this.sent = sent;
-    this.isOfRefund = isOfRefund;
+    this.isForRefund = isForRefund;
   }
 
-  Claimable owed() throws IOException {
+  Claimable toClaimable() throws IOException {
     String name = "The claim for " + sent.id() + " on chain " + end.id();
-    if (ask(end.inbox().recoveryOf(other)).component1() || ask(end.inbox().isVoid(other, cause))) {
-      return new Claimable.Left(
+    if (callView(end.inbox().recoveryOf(remote)).component1()
+        || callView(end.inbox().isVoid(remote, cause))) {
+      return new Claimable.Blocked(
           name + " waits: the Inbox was rewound, and its cancellation must be delivered again.");
     }
-    Step.Act settle = this::settle;
-    Step settling = new Step(what(), GAS, this::isClosed, settle.unlessPreempted(this::isClosed));
+    Step.Task settle = this::settle;
+    Step settling =
+        new Step(description(), GAS, this::isClosed, settle.unlessPreempted(this::isClosed));
     List<Step> steps = List.of(new EntryProof(end, sent).step(), settling);
-    return new Claimable.Due(end.plan(steps), () -> next);
+    return new Claimable.Due(end.plan(steps), () -> nextSteps);
   }
 
-  private String what() {
-    if (isOfRefund) {
-      return "ask chain " + other + " to confirm the cancelled refund of " + sent.id();
+  private String description() {
+    if (isForRefund) {
+      return "ask chain " + remote + " to confirm the cancelled refund of " + sent.id();
     }
     return sent.entry().has(OutboxEntry.SYSTEM)
-        ? "confirm a refund to chain " + other + ", by sending " + sent.id() + " again"
-        : "refund " + sent.id() + ", whose payout chain " + other + " cancelled";
+        ? "confirm a refund to chain " + remote + ", by sending " + sent.id() + " again"
+        : "refund " + sent.id() + ", whose payout chain " + remote + " cancelled";
   }
 
   private boolean isClosed() throws IOException {
-    return Hash32.of(ask(end.outbox().claims(other, cause))).equals(Hash32.ZERO);
+    return Hash32.of(callView(end.outbox().claims(remote, cause))).equals(Hash32.ZERO);
   }
 
   private void settle() throws IOException {
-    var call = end.inbox().claim(other, cause, sent.forInbox(), accBefore().toBytes());
-    next = next(end.admin().send(end.inbox(), BigInteger.ZERO, call));
+    var call = end.inbox().claim(remote, cause, sent.forInbox(), accBefore().toBytes());
+    nextSteps = nextSteps(end.wallet().send(end.inbox(), BigInteger.ZERO, call));
   }
 
   private Hash32 accBefore() throws IOException {
     long before = sent.entry().index() - 1;
     return before == 0
         ? Hash32.ZERO
-        : new SentSearch(end, other)
+        : new SentSearch(end, remote)
             .at(before)
             .orElseThrow(() ->
                 new IOException(
@@ -89,7 +91,7 @@ final class Claim {
             .acc();
   }
 
-  private List<String> next(TransactionReceipt receipt) {
+  private List<String> nextSteps(TransactionReceipt receipt) {
     List<String> lines = new ArrayList<>();
     TokenBridge.getTransferRefundedEvents(receipt)
         .forEach(refund -> lines.add(sent.id() + " is refunded to " + refund.refundTo + "."));
@@ -98,13 +100,16 @@ final class Claim {
             lines.add(
                 "The refund is a delayed payout. Release it when it is ready:  mallard claim "
                     + sent.id()));
-    for (Sent told : SentSearch.in(receipt.getLogs(), end.file(), other)) {
+    for (Sent followUp : SentSearch.in(receipt.getLogs(), end.file(), remote)) {
       lines.add(
-          "Next, " + told.id() + " must arrive: by itself, or with  mallard deliver " + told.id());
+          "Next, "
+              + followUp.id()
+              + " must arrive: by itself, or with  mallard deliver "
+              + followUp.id());
       lines.add(
-          isOfRefund
-              ? "Then repeat this command: a claim opens on chain " + other + "."
-              : "Then chain " + other + " pays the refund; repeat this command if it does not.");
+          isForRefund
+              ? "Then repeat this command: a claim opens on chain " + remote + "."
+              : "Then chain " + remote + " pays the refund; repeat this command if it does not.");
     }
     return lines;
   }

@@ -1,13 +1,13 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.AnswerPayload;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.SentEntries;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -28,12 +28,12 @@ import org.web3j.protocol.core.methods.response.Log;
  * Finds one chain's open claims that concern a remote chain, and the sent entries that prove them.
  */
 final class ClaimSearch {
-  private final ChainEnd end;
-  private final BigInteger other;
+  private final WritableChain end;
+  private final BigInteger remote;
 
-  ClaimSearch(ChainEnd end, RsmId other) {
+  ClaimSearch(WritableChain end, RsmId remote) {
     this.end = end;
-    this.other = BigInteger.valueOf(other.value());
+    this.remote = BigInteger.valueOf(remote.value());
   }
 
   /**
@@ -49,7 +49,7 @@ final class ClaimSearch {
       Sent sent = proof.getValue();
       for (byte[] cause : Objects.requireNonNull(causes.remove(proof.getKey()))) {
         if (only.isEmpty() || isAbout(sent, only.get())) {
-          found.add(new Claim(end, cause, sent, !proof.getKey().equals(sent.hash())).owed());
+          found.add(new Claim(end, cause, sent, !proof.getKey().equals(sent.hash())).toClaimable());
         }
       }
     }
@@ -60,13 +60,13 @@ final class ClaimSearch {
   }
 
   private Claimable forged(byte[] cause) {
-    return new Claimable.Left(
+    return new Claimable.Blocked(
         "Claim "
             + Hash32.of(cause).toHex()
             + " on chain "
             + end.id()
             + " matches no transfer to chain "
-            + other
+            + remote
             + " in the Outbox's logs: its payout was forged. It stays open.");
   }
 
@@ -75,8 +75,8 @@ final class ClaimSearch {
     Set<Hash32> seen = new HashSet<>();
     for (Log log : end.events(end.outbox(), Outbox.CLAIMOPENED_EVENT).all()) {
       Outbox.ClaimOpenedEventResponse opened = Outbox.getClaimOpenedEventFromLog(log);
-      if (opened.chain.equals(other) && seen.add(Hash32.of(opened.cause))) {
-        Hash32 subject = Hash32.of(ask(end.outbox().claims(other, opened.cause)));
+      if (opened.chain.equals(remote) && seen.add(Hash32.of(opened.cause))) {
+        Hash32 subject = Hash32.of(callView(end.outbox().claims(remote, opened.cause)));
         if (!subject.equals(Hash32.ZERO)) {
           causes.computeIfAbsent(subject, first -> new ArrayList<>()).add(opened.cause);
         }
@@ -93,7 +93,7 @@ final class ClaimSearch {
     Map<Hash32, Sent> proofs = new LinkedHashMap<>();
     if (!subjects.isEmpty()) {
       var _ =
-          new SentSearch(end, other)
+          new SentSearch(end, remote)
               .newest(sent -> {
                 subjectsOf(sent).stream()
                     .filter(subjects::contains)

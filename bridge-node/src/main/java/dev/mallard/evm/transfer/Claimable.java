@@ -9,17 +9,17 @@ public sealed interface Claimable {
   /**
    * A claim or payout that can be collected now.
    *
-   * @param next supplies lines of text that tell the user the next steps, once the plan has been
-   *     executed
+   * @param nextSteps supplies lines of text that tell the user the next steps, once the plan has
+   *     been executed
    */
-  record Due(TransactionPlan work, Supplier<List<String>> next) implements Claimable {}
+  record Due(TransactionPlan plan, Supplier<List<String>> nextSteps) implements Claimable {}
 
   /**
    * A claim or payout that cannot be collected now.
    *
    * @param why a sentence that gives the reason
    */
-  record Left(String why) implements Claimable {}
+  record Blocked(String why) implements Claimable {}
 
   /** A marker for a failed search: the bridge may owe more than was found. */
   record Unknown(String why) implements Claimable {}

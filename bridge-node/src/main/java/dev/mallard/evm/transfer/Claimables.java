@@ -2,10 +2,10 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TokenTransfer;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -23,13 +23,13 @@ public final class Claimables {
    * Returns all open claims and deferred cancellations between the chains, and the delayed payouts
    * to the paying account.
    */
-  public static List<Claimable> all(List<ChainEnd> ends) throws IOException {
+  public static List<Claimable> all(List<WritableChain> ends) throws IOException {
     List<Claimable> found = new ArrayList<>();
-    for (ChainEnd here : ends) {
-      for (ChainEnd there : ends) {
-        if (!here.equals(there)) {
-          found.addAll(on(here, there, Optional.empty(), here.admin().address()));
-          found.addAll(new DeferredCancellations(there, here).all());
+    for (WritableChain local : ends) {
+      for (WritableChain remote : ends) {
+        if (!local.equals(remote)) {
+          found.addAll(findOnChain(local, remote, Optional.empty(), local.wallet().address()));
+          found.addAll(new DeferredCancellations(remote, local).all());
         }
       }
     }
@@ -40,29 +40,30 @@ public final class Claimables {
    * Returns the claims, delayed payouts and deferred cancellation of one transfer, even if they
    * benefit another account.
    */
-  public static List<Claimable> of(MessageId id, ChainEnd source, ChainEnd destination)
+  public static List<Claimable> of(MessageId id, WritableChain source, WritableChain destination)
       throws IOException {
     Sent sent = SentSearch.of(id, source);
     TokenTransfer transfer = transfer(sent, source);
     List<Claimable> found = new ArrayList<>();
-    found.addAll(on(source, destination, Optional.of(sent), transfer.refundTo().toHex()));
-    found.addAll(on(destination, source, Optional.of(sent), transfer.recipient().toHex()));
+    found.addAll(findOnChain(source, destination, Optional.of(sent), transfer.refundTo().toHex()));
+    found.addAll(findOnChain(destination, source, Optional.of(sent), transfer.recipient().toHex()));
     new DeferredCancellations(source, destination).of(sent).ifPresent(found::add);
     return found;
   }
 
   /**
-   * Returns one transfer's delayed payouts on the chain {@code on}: its refund if that chain is the
-   * source, or else the payout to its recipient.
+   * Returns one transfer's delayed payouts on the chain of {@code deployment}: its refund if that
+   * chain is the source, or else the payout to its recipient.
    */
   public static List<DelayedPayouts.Payout> payouts(
-      MessageId id, DeployedChain source, DeployedChain on) throws IOException {
+      MessageId id, DeployedChain source, DeployedChain deployment) throws IOException {
     TokenTransfer transfer = transfer(SentSearch.of(id, source), source);
     OptionalLong index = OptionalLong.of(id.index());
-    return on.id().equals(source.id())
-        ? new DelayedPayouts(on)
+    return deployment.id().equals(source.id())
+        ? new DelayedPayouts(deployment)
             .waiting(id.stream().destination(), transfer.refundTo().toHex(), index)
-        : new DelayedPayouts(on).waiting(id.stream().source(), transfer.recipient().toHex(), index);
+        : new DelayedPayouts(deployment)
+            .waiting(id.stream().source(), transfer.recipient().toHex(), index);
   }
 
   private static TokenTransfer transfer(Sent sent, DeployedChain source) throws IOException {
@@ -76,10 +77,10 @@ public final class Claimables {
    * Returns the last sent entry of each stream that has undelivered entries. These matter because a
    * claim opens only when its cancellation is delivered.
    */
-  public static List<MessageId> inFlight(List<ChainEnd> ends) throws IOException {
+  public static List<MessageId> inFlight(List<WritableChain> ends) throws IOException {
     List<MessageId> last = new ArrayList<>();
-    for (ChainEnd from : ends) {
-      for (ChainEnd to : ends) {
+    for (WritableChain from : ends) {
+      for (WritableChain to : ends) {
         long sent = from.sentTo(to);
         if (sent > to.acceptedFrom(from)) {
           last.add(new MessageId(new StreamId(from.id(), to.id()), sent));
@@ -93,14 +94,15 @@ public final class Claimables {
    * Returns one chain's open claims and delayed payouts that concern a remote chain. No version
    * check is needed: version 1 contracts open no claims, so their logs show none.
    */
-  private static List<Claimable> on(
-      ChainEnd here, ChainEnd there, Optional<Sent> only, String recipient) throws IOException {
-    RsmId other = there.id();
+  private static List<Claimable> findOnChain(
+      WritableChain local, WritableChain remote, Optional<Sent> only, String recipient)
+      throws IOException {
+    RsmId other = remote.id();
     OptionalLong index = only.stream().mapToLong(sent -> sent.entry().index()).findFirst();
-    List<Claimable> found = new ArrayList<>(new ClaimSearch(here, other).find(only));
-    DelayedPayouts delayed = new DelayedPayouts(here);
+    List<Claimable> found = new ArrayList<>(new ClaimSearch(local, other).find(only));
+    DelayedPayouts delayed = new DelayedPayouts(local);
     for (DelayedPayouts.Payout payout : delayed.waiting(other, recipient, index)) {
-      found.add(delayed.owed(payout, here.admin()));
+      found.add(delayed.toClaimable(payout, local.wallet()));
     }
     return found;
   }

@@ -1,13 +1,13 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import org.web3j.protocol.core.methods.response.Log;
  * Finds the cancelled payouts that the destination has not reported to the source yet, because the
  * rate limit on governance entries was exhausted ([DLV-6]).
  */
-record DeferredCancellations(ChainEnd source, ChainEnd destination) {
+record DeferredCancellations(WritableChain source, WritableChain destination) {
   private static final long GAS = 200_000;
 
   /**
@@ -45,13 +45,13 @@ record DeferredCancellations(ChainEnd source, ChainEnd destination) {
       for (Sent sent : genuine) {
         of(sent).ifPresent(found::add);
       }
-    } catch (IOException unfinished) {
+    } catch (IOException e) {
       found.add(
           new Claimable.Unknown(
               "not all deferred cancellations on chain "
                   + destination.id()
                   + " were checked, so give your transfer's ID: "
-                  + unfinished.getMessage()));
+                  + e.getMessage()));
     }
     return found;
   }
@@ -63,7 +63,7 @@ record DeferredCancellations(ChainEnd source, ChainEnd destination) {
             .events(destination.outbox(), Outbox.CANCELLATIONDEFERRED_EVENT, source.number())
             .all()) {
       byte[] cause = Outbox.getCancellationDeferredEventFromLog(log).cause;
-      if (ask(destination.outbox().isCancellationDeferred(source.number(), cause))) {
+      if (callView(destination.outbox().isCancellationDeferred(source.number(), cause))) {
         causes.add(Hash32.of(cause));
       }
     }
@@ -74,14 +74,14 @@ record DeferredCancellations(ChainEnd source, ChainEnd destination) {
   Optional<Claimable> of(Sent sent) throws IOException {
     Outbox outbox = destination.outbox();
     byte[] cause = sent.hash().toBytes();
-    Step.Check isSent = () -> !ask(outbox.isCancellationDeferred(source.number(), cause));
+    Step.Check isSent = () -> !callView(outbox.isCancellationDeferred(source.number(), cause));
     if (!canDefer() || isSent.holds()) {
       return Optional.empty();
     }
-    Step.Act send =
+    Step.Task send =
         destination.transaction(outbox, outbox.sendCancellation(source.number(), cause));
-    String what = "report the cancelled payout of " + sent.id() + " to chain " + source.id();
-    Step step = new Step(what, GAS, isSent, send.unlessPreempted(isSent));
+    String description = "report the cancelled payout of " + sent.id() + " to chain " + source.id();
+    Step step = new Step(description, GAS, isSent, send.unlessPreempted(isSent));
     List<String> next =
         List.of("Then repeat this command: a claim opens on chain " + source.id() + ".");
     return Optional.of(new Claimable.Due(destination.plan(List.of(step)), () -> next));

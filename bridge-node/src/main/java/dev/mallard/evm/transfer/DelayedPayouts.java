@@ -1,7 +1,7 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askIfImplemented;
+import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
@@ -41,9 +41,9 @@ public final class DelayedPayouts {
    * The gas limit for a payout that the user did not select by its number. The recipient's code
    * runs at the payer's expense, so its cost must be bounded.
    */
-  private static final BigInteger UNNAMED_GAS_MAX = BigInteger.valueOf(1_000_000);
+  private static final BigInteger UNSELECTED_GAS_MAX = BigInteger.valueOf(1_000_000);
 
-  private final DeployedChain on;
+  private final DeployedChain deployment;
   private final TokenBridge bridge;
 
   /**
@@ -73,14 +73,14 @@ public final class DelayedPayouts {
   /** A predicate that selects payouts by their {@code TransferDelayed} event. */
   public interface Filter extends IoFunction<TokenBridge.TransferDelayedEventResponse, Boolean> {}
 
-  public DelayedPayouts(DeployedChain on) {
-    this.on = on;
-    this.bridge = on.bridge();
+  public DelayedPayouts(DeployedChain deployment) {
+    this.deployment = deployment;
+    this.bridge = deployment.bridge();
   }
 
   /** Returns all pending payouts, oldest first. */
   public List<Payout> waiting() throws IOException {
-    return waiting(on.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT), delayed -> true);
+    return waiting(deployment.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT), delayed -> true);
   }
 
   /**
@@ -89,7 +89,7 @@ public final class DelayedPayouts {
    * @param index if present, the index of the only transfer whose payout is returned
    */
   List<Payout> waiting(RsmId remote, String recipient, OptionalLong index) throws IOException {
-    long first = on.file().deploymentBlock();
+    long first = deployment.file().deploymentBlock();
     return waiting(
             remote, first, event -> index.isEmpty() || index.getAsLong() == event.index.longValue())
         .stream()
@@ -104,7 +104,8 @@ public final class DelayedPayouts {
   public List<Payout> waiting(RsmId remote, long fromBlock, Filter filter) throws IOException {
     BigInteger source = BigInteger.valueOf(remote.value());
     return waiting(
-        on.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT, source).since(fromBlock), filter);
+        deployment.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT, source).since(fromBlock),
+        filter);
   }
 
   private List<Payout> waiting(EventQuery delays, Filter filter) throws IOException {
@@ -118,7 +119,7 @@ public final class DelayedPayouts {
       if (released.contains(delayed.id) || !filter.apply(delayed)) {
         continue;
       }
-      var stored = ask(bridge.delayed(delayed.id));
+      var stored = callView(bridge.delayed(delayed.id));
       if (stored.component5().signum() != 0) { // A zero amount means that the payout was cancelled.
         found.add(
             new Payout(
@@ -138,12 +139,12 @@ public final class DelayedPayouts {
    * Returns the payout's amount and token as text. The amount is in whole tokens if the token
    * reports its decimals.
    */
-  public String amount(Payout payout) throws IOException {
+  public String describeAmount(Payout payout) throws IOException {
     if (!isNonZero(payout.token())) {
       return Amounts.format(payout.amount(), Amounts.NATIVE_DECIMALS) + " native tokens";
     }
-    BridgedToken token = on.token(BridgeAddress.fromHex(payout.token()));
-    return askIfImplemented(token.decimals())
+    BridgedToken token = deployment.token(BridgeAddress.fromHex(payout.token()));
+    return callViewIfImplemented(token.decimals())
             .map(decimals -> Amounts.format(payout.amount(), decimals.intValue()))
             .orElse(payout.amount() + " units")
         + " of token "
@@ -151,18 +152,19 @@ public final class DelayedPayouts {
   }
 
   /**
-   * Returns why a third party cannot release the payout now within {@link #UNNAMED_GAS_MAX} gas, or
-   * empty if it can.
+   * Returns why a third party cannot release the payout now within {@link #UNSELECTED_GAS_MAX} gas,
+   * or empty if it can.
    */
   public Optional<String> obstacle(Payout payout) throws IOException {
     String data = call(payout, Optional.empty()).encodeFunctionCall();
-    String nobody = BridgeAddress.ZERO.toHex();
-    Optional<String> refusal = obstacle(payout, nobody, Optional.empty());
+    String zeroAddress = BridgeAddress.ZERO.toHex();
+    Optional<String> refusal = obstacle(payout, zeroAddress, Optional.empty());
     if (refusal.isEmpty() && !awaitsBlock(payout)) {
-      return on.chain()
-          .refusal(nobody, bridge.getContractAddress(), data, UNNAMED_GAS_MAX)
-          .map(
-              why -> "it needs more than " + UNNAMED_GAS_MAX + " gas: name its number to pay that");
+      return deployment
+          .chain()
+          .revertReason(zeroAddress, bridge.getContractAddress(), data, UNSELECTED_GAS_MAX)
+          .map(why ->
+              "it needs more than " + UNSELECTED_GAS_MAX + " gas: name its number to pay that");
     }
     return refusal;
   }
@@ -174,14 +176,15 @@ public final class DelayedPayouts {
    */
   public Optional<String> obstacle(Payout payout, String payer, Optional<BridgeAddress> to)
       throws IOException {
-    if (!isSame(payer, payout.recipient()) && on.chain().hasCode(payer)) {
+    if (!isSame(payer, payout.recipient()) && deployment.chain().hasCode(payer)) {
       return Optional.of("an account with code (EIP-7702) can release only its own payouts");
     }
-    if (awaitsBlock(payout) && !ask(bridge.isPaused(BigInteger.valueOf(payout.remote())))) {
+    if (awaitsBlock(payout) && !callView(bridge.isPaused(BigInteger.valueOf(payout.remote())))) {
       return Optional.empty();
     }
-    return on.chain()
-        .refusal(payer, bridge.getContractAddress(), call(payout, to).encodeFunctionCall());
+    return deployment
+        .chain()
+        .revertReason(payer, bridge.getContractAddress(), call(payout, to).encodeFunctionCall());
   }
 
   /**
@@ -190,20 +193,20 @@ public final class DelayedPayouts {
    */
   private boolean awaitsBlock(Payout payout) throws IOException {
     return payout.readyAt().signum() > 0
-        && ChainTime.newest(on.chain()).compareTo(payout.readyAt()) < 0
-        && ChainTime.now(on.chain()).compareTo(payout.readyAt()) >= 0;
+        && ChainTime.newest(deployment.chain()).compareTo(payout.readyAt()) < 0
+        && ChainTime.now(deployment.chain()).compareTo(payout.readyAt()) >= 0;
   }
 
   /**
    * Returns a plan with one transaction for each payout. On an idle chain, a first step produces a
    * block with a late enough timestamp.
    */
-  public TransactionPlan releasing(List<Payout> payouts, Wallet payer, Optional<BridgeAddress> to)
+  public TransactionPlan planRelease(List<Payout> payouts, Wallet payer, Optional<BridgeAddress> to)
       throws IOException {
     List<Step> steps = new ArrayList<>();
     for (Payout payout : payouts) {
       if (steps.isEmpty() && awaitsBlock(payout)) {
-        steps.add(ChainTime.reaching(payer, payout.readyAt()));
+        steps.add(ChainTime.planBlockAt(payer, payout.readyAt()));
       }
     }
     for (Payout payout : payouts) {
@@ -214,9 +217,9 @@ public final class DelayedPayouts {
                   + " to "
                   + to.map(BridgeAddress::toHex).orElse(payout.recipient())
                   + ": "
-                  + amount(payout),
+                  + describeAmount(payout),
               GAS,
-              () -> isGone(payout),
+              () -> isReleasedOrCancelled(payout),
               payer
                   .transaction(bridge, call(payout, to))
                   .unlessPreempted(() -> to.isEmpty() && wasReleased(payout))));
@@ -225,19 +228,19 @@ public final class DelayedPayouts {
   }
 
   private boolean wasReleased(Payout payout) throws IOException {
-    return isGone(payout) && releases(payout.number()).newest().isPresent();
+    return isReleasedOrCancelled(payout) && releases(payout.number()).newest().isPresent();
   }
 
   /**
    * Returns a query for the release events of all payouts, or of the payout with the given number.
    */
   EventQuery releases(BigInteger... number) {
-    return on.events(bridge, TokenBridge.DELAYEDRELEASED_EVENT, number);
+    return deployment.events(bridge, TokenBridge.DELAYEDRELEASED_EVENT, number);
   }
 
   /** Returns whether the payout has been released or cancelled. */
-  public boolean isGone(Payout payout) throws IOException {
-    return ask(bridge.delayed(payout.number())).component5().signum() == 0;
+  public boolean isReleasedOrCancelled(Payout payout) throws IOException {
+    return callView(bridge.delayed(payout.number())).component5().signum() == 0;
   }
 
   private RemoteFunctionCall<?> call(Payout payout, Optional<BridgeAddress> to) {
@@ -247,20 +250,20 @@ public final class DelayedPayouts {
   }
 
   /** Returns a sentence that tells the user that the obstacle prevents the payout's release. */
-  public String refusal(Payout payout, String obstacle) {
+  public String describeObstacle(Payout payout, String obstacle) {
     return "Payout "
         + payout.number()
         + " on chain "
-        + on.id()
+        + deployment.id()
         + " cannot be released yet: "
         + obstacle
         + ".";
   }
 
-  Claimable owed(Payout payout, Wallet payer) throws IOException {
+  Claimable toClaimable(Payout payout, Wallet payer) throws IOException {
     Optional<String> obstacle = obstacle(payout, payer.address(), Optional.empty());
     return obstacle.isPresent()
-        ? new Claimable.Left(refusal(payout, obstacle.get()))
-        : new Claimable.Due(releasing(List.of(payout), payer, Optional.empty()), List::of);
+        ? new Claimable.Blocked(describeObstacle(payout, obstacle.get()))
+        : new Claimable.Due(planRelease(List.of(payout), payer, Optional.empty()), List::of);
   }
 }

@@ -36,7 +36,7 @@ final class EscrowList {
    */
   EscrowCover.Overview read() {
     List<IoFuture<List<EscrowCover>>> reads =
-        chains.stream().map(chain -> IoFuture.ask(() -> read(chain))).toList();
+        chains.stream().map(chain -> IoFuture.start(() -> read(chain))).toList();
     List<EscrowCover> connections = new ArrayList<>();
     for (IoFuture<List<EscrowCover>> read : reads) {
       try {
@@ -48,38 +48,41 @@ final class EscrowList {
     return new EscrowCover.Overview(connections, isComplete);
   }
 
-  private List<EscrowCover> read(DeployedChain here) throws IOException {
+  private List<EscrowCover> read(DeployedChain local) throws IOException {
     List<EscrowCover> covers = new ArrayList<>();
-    for (BigInteger destination : ContractViews.destinations(here.outbox())) {
+    for (BigInteger destination : ContractViews.destinations(local.outbox())) {
       try {
-        covers.add(read(here, new RsmId(destination.longValueExact())));
-      } catch (IOException | ArithmeticException | IllegalArgumentException unread) {
+        covers.add(read(local, new RsmId(destination.longValueExact())));
+      } catch (IOException | ArithmeticException | IllegalArgumentException e) {
         isComplete = false;
       }
     }
     return covers;
   }
 
-  private EscrowCover read(DeployedChain here, RsmId remote) throws IOException {
-    List<Holding> escrow = escrow(here, remote);
-    Optional<DeployedChain> there =
+  private EscrowCover read(DeployedChain local, RsmId remote) throws IOException {
+    List<Holding> escrow = escrow(local, remote);
+    Optional<DeployedChain> remoteDeployment =
         chains.stream().filter(chain -> chain.id().equals(remote)).findFirst();
-    return there.isPresent()
-        ? new EscrowCoverReader(here, there.get()).read(escrow, Optional.empty())
-        : EscrowCoverReader.withoutFile(here, remote, escrow);
+    return remoteDeployment.isPresent()
+        ? new EscrowCoverReader(local, remoteDeployment.get()).read(escrow, Optional.empty())
+        : EscrowCoverReader.withoutFile(local, remote, escrow);
   }
 
   /**
    * Returns the escrow of each local token that is wrapped on the remote chain, or of which an
    * amount is held for that chain.
    */
-  private List<Holding> escrow(DeployedChain here, RsmId remote) throws IOException {
+  private List<Holding> escrow(DeployedChain local, RsmId remote) throws IOException {
     BigInteger number = BigInteger.valueOf(remote.value());
     List<Token> tokens =
-        directory.tokens().stream().filter(one -> one.home().chain().equals(here.id())).toList();
+        directory.tokens().stream()
+            .filter(candidate -> candidate.home().chain().equals(local.id()))
+            .toList();
     List<IoFuture<BigInteger>> amounts =
         tokens.stream()
-            .map(one -> IoFuture.ask(here.bridge().escrowed(one.home().address().toHex(), number)))
+            .map(element ->
+                IoFuture.start(local.bridge().escrowed(element.home().address().toHex(), number)))
             .toList();
     List<Holding> escrow = new ArrayList<>();
     for (int i = 0; i < tokens.size(); i++) {

@@ -41,15 +41,15 @@ record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, b
    * Reads the bucket for a token's payouts from one chain. Returns empty if they have no rate
    * limit.
    */
-  static Optional<LimitBucket> read(DeployedChain at, BridgeAddress token, BigInteger from)
+  static Optional<LimitBucket> read(DeployedChain deployment, BridgeAddress token, BigInteger from)
       throws IOException {
-    Optional<RateLimit> found = RateLimit.read(at, token, from);
+    Optional<RateLimit> found = RateLimit.read(deployment, token, from);
     if (found.isEmpty()) {
       return Optional.empty();
     }
     RateLimit limit = found.get();
-    BigInteger slot = entry(entry(LIMITS_SLOT, Numeric.toBigInt(token.toHex())), from);
-    Optional<BigInteger> used = level(at, slot, limit);
+    BigInteger slot = mappingSlot(mappingSlot(LIMITS_SLOT, Numeric.toBigInt(token.toHex())), from);
+    Optional<BigInteger> used = level(deployment, slot, limit);
     return Optional.of(
         new LimitBucket(
             limit.capacity(),
@@ -62,7 +62,7 @@ record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, b
    * Returns for how many seconds a payout of this amount would be delayed, or 0 if it would be paid
    * at once.
    */
-  long secondsFor(BigInteger amount) {
+  long delaySeconds(BigInteger amount) {
     BigInteger excess = used.add(amount).subtract(capacity).max(BigInteger.ZERO);
     BigInteger seconds = excess.add(perSecond).subtract(BigInteger.ONE).divide(perSecond);
     return seconds.min(WAIT_SECONDS_MAX).longValueExact();
@@ -72,11 +72,12 @@ record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, b
    * Returns the bucket's current level, or empty if the RPC fails or the storage slot does not hold
    * the expected limit.
    */
-  private static Optional<BigInteger> level(DeployedChain at, BigInteger slot, RateLimit limit) {
-    IoFuture<BigInteger> settings = IoFuture.ask(() -> word(at, slot));
-    IoFuture<BigInteger> state = IoFuture.ask(() -> word(at, slot.add(BigInteger.ONE)));
+  private static Optional<BigInteger> level(
+      DeployedChain deployment, BigInteger slot, RateLimit limit) {
+    IoFuture<BigInteger> settings = IoFuture.start(() -> word(deployment, slot));
+    IoFuture<BigInteger> state = IoFuture.start(() -> word(deployment, slot.add(BigInteger.ONE)));
     try {
-      BigInteger now = now(at);
+      BigInteger now = now(deployment);
       if (!settings.get().equals(limit.perSecond().shiftLeft(CAPACITY_BITS).or(limit.capacity()))) {
         return Optional.empty();
       }
@@ -93,29 +94,36 @@ record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, b
    * Returns the chain's time in seconds, like {@code ChainTime.now}. It does not fetch the block's
    * transactions, because the clients for quotes limit the size of responses.
    */
-  private static BigInteger now(DeployedChain at) throws IOException {
+  private static BigInteger now(DeployedChain deployment) throws IOException {
     EthBlock head =
-        at.chain().web3j().ethGetBlockByNumber(DefaultBlockParameterName.LATEST, false).send();
+        deployment
+            .chain()
+            .web3j()
+            .ethGetBlockByNumber(DefaultBlockParameterName.LATEST, false)
+            .send();
     if (head.hasError() || head.getBlock() == null) {
-      throw new IOException("chain " + at.id() + " did not return its newest block");
+      throw new IOException("chain " + deployment.id() + " did not return its newest block");
     }
     return head.getBlock().getTimestamp().max(BigInteger.valueOf(Instant.now().getEpochSecond()));
   }
 
-  private static BigInteger word(DeployedChain at, BigInteger slot) throws IOException {
+  private static BigInteger word(DeployedChain deployment, BigInteger slot) throws IOException {
     EthGetStorageAt response =
-        at.chain()
+        deployment
+            .chain()
             .web3j()
-            .ethGetStorageAt(at.file().bridge().toHex(), slot, DefaultBlockParameterName.LATEST)
+            .ethGetStorageAt(
+                deployment.file().bridge().toHex(), slot, DefaultBlockParameterName.LATEST)
             .send();
     if (response.hasError() || !String.valueOf(response.getData()).matches("0x\\p{XDigit}{1,64}")) {
-      throw new IOException("chain " + at.id() + " did not return the TokenBridge's storage");
+      throw new IOException(
+          "chain " + deployment.id() + " did not return the TokenBridge's storage");
     }
     return Numeric.toBigInt(response.getData());
   }
 
   /** Returns the storage slot of a Solidity mapping's entry. */
-  private static BigInteger entry(BigInteger mapping, BigInteger key) {
+  private static BigInteger mappingSlot(BigInteger mapping, BigInteger key) {
     return Numeric.toBigInt(
         Hash.sha3(
             Numeric.toHexStringWithPrefixZeroPadded(key, WORD_DIGITS)

@@ -17,34 +17,39 @@ import java.util.Optional;
 final class MessageQuote {
   private MessageQuote() {}
 
-  static Quote read(QuoteRequest.OfMessage message, DeployedChain here, DeployedChain there)
+  static Quote read(QuoteRequest.OfMessage message, DeployedChain source, DeployedChain destination)
       throws IOException {
-    IoFuture<Boolean> isHeldHere = IoFuture.ask(here.outbox().isPaused(there.number()));
-    IoFuture<Boolean> isHeldThere = IoFuture.ask(there.inbox().isPaused(here.number()));
-    IoFuture<BigInteger> asked =
-        IoFuture.ask(
-            here.outbox()
+    IoFuture<Boolean> isSourcePaused =
+        IoFuture.start(source.outbox().isPaused(destination.number()));
+    IoFuture<Boolean> isDestinationPaused =
+        IoFuture.start(destination.inbox().isPaused(source.number()));
+    IoFuture<BigInteger> fee =
+        IoFuture.start(
+            source
+                .outbox()
                 .quote(
-                    there.number(),
+                    destination.number(),
                     BigInteger.valueOf(message.gas()),
                     BigInteger.valueOf(message.flags()),
                     BigInteger.valueOf(message.payloadBytes())));
-    var funds = IoFuture.ask(message.account(), who -> here.balance(BridgeAddress.ZERO, who));
+    var funds =
+        IoFuture.start(message.account(), account -> source.balance(BridgeAddress.ZERO, account));
     var isContract =
-        IoFuture.ask(message.recipient(), who -> there.chain().isContract(who.toHex()));
-    QuoteWarnings warnings = new QuoteWarnings(here, there);
-    if (isHeldHere.get()) {
-      warnings.pausedHere();
-    } else if (isHeldThere.get()) {
-      warnings.pausedThere(/* isFatal= */ false);
+        IoFuture.start(
+            message.recipient(), holder -> destination.chain().isContract(holder.toHex()));
+    QuoteWarnings warnings = new QuoteWarnings(source, destination);
+    if (isSourcePaused.get()) {
+      warnings.sourcePaused();
+    } else if (isDestinationPaused.get()) {
+      warnings.destinationPaused(/* isFatal= */ false);
     }
     Optional<Price> price =
-        warnings.fee(asked).map(wei -> new Price(wei, Transfer.value(wei, BigInteger.ZERO)));
+        warnings.fee(fee).map(wei -> new Price(wei, Transfer.value(wei, BigInteger.ZERO)));
     Optional<BigInteger> balance = funds.get();
     if (balance.isPresent()
         && price.isPresent()
         && balance.get().compareTo(price.get().value()) < 0) {
-      warnings.tooPoor();
+      warnings.insufficientBalance();
     }
     if (!isContract.get().orElse(true)) {
       warnings.noContract(message.recipient().orElseThrow());

@@ -1,6 +1,6 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
@@ -65,7 +65,7 @@ public final class Migration {
     Optional<BridgeAddress> minted =
         new DeployedChain(bridges.newHolder(), bridges.holder().chain())
             .wrapped(bridges.origin().number(), original);
-    if (minted.isEmpty() || !ask(successor.bridge().isHome(original.toHex()))) {
+    if (minted.isEmpty() || !callView(successor.bridge().isHome(original.toHex()))) {
       throw new IOException(
           "the successor does not carry token "
               + original.toHex()
@@ -100,10 +100,10 @@ public final class Migration {
     List<Quote.Warning> warnings = new ArrayList<>();
     quote(bridges.holder().file(), bridges.origin().file(), request, Optional.empty()).stream()
         .filter(warning -> !warning.code().equals(TrustWarnings.OLD_CONTRACTS))
-        .forEach(warning -> warnings.add(from("Old bridge: ", warning)));
+        .forEach(warning -> warnings.add(withPrefix("Old bridge: ", warning)));
     var secondLeg = new TransferRequest(original, request.amount(), recipient, 0, 0, Bytes.EMPTY);
     quote(bridges.newOrigin(), bridges.newHolder(), secondLeg, Optional.of(recipient))
-        .forEach(warning -> warnings.add(from("Successor: ", warning)));
+        .forEach(warning -> warnings.add(withPrefix("Successor: ", warning)));
     return warnings;
   }
 
@@ -111,13 +111,15 @@ public final class Migration {
       ChainFile from, ChainFile to, TransferRequest leg, Optional<BridgeAddress> recipient)
       throws IOException {
     try (QuoteService service = QuoteService.open(List.of(from, to))) {
-      return service.quote(leg.asked(from.id(), to.id(), Optional.empty(), recipient)).warnings();
+      return service
+          .quote(leg.toQuoteRequest(from.id(), to.id(), Optional.empty(), recipient))
+          .warnings();
     }
   }
 
-  private static Quote.Warning from(String bridge, Quote.Warning warning) {
+  private static Quote.Warning withPrefix(String prefix, Quote.Warning warning) {
     return new Quote.Warning(
-        warning.code(), bridge + warning.text(), warning.remedy(), warning.isFatal());
+        warning.code(), prefix + warning.text(), warning.remedy(), warning.isFatal());
   }
 
   /** Returns the old bridge's fee, in wei of the holder's chain. */
@@ -127,14 +129,14 @@ public final class Migration {
 
   /** Returns the successor's fee, in wei of the origin chain. */
   public BigInteger secondFee() throws IOException {
-    return ask(Transfer.quote(successor, bridges.newHolder(), 0, 0));
+    return callView(Transfer.quote(successor, bridges.newHolder(), 0, 0));
   }
 
   /**
    * Returns the two plans in order: preparing the Migrator on the origin chain, and sending the
    * first leg from the holder's chain.
    */
-  public List<TransactionPlan> works() throws IOException {
+  public List<TransactionPlan> plans() throws IOException {
     BigInteger fee = secondFee();
     if (isNative() && request.amount().compareTo(fee) <= 0) {
       throw new IOException(
@@ -144,7 +146,7 @@ public final class Migration {
               + fee);
     }
     BigInteger prepaid = isNative() ? BigInteger.ZERO : Transfer.value(fee, BigInteger.ZERO);
-    return List.of(migrator.preparation(prepaid), firstLeg.work());
+    return List.of(migrator.planPreparation(prepaid), firstLeg.plan());
   }
 
   /** Returns the message ID of the first leg, which must have been sent. */

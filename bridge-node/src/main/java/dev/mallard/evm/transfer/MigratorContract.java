@@ -1,16 +1,16 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -29,7 +29,7 @@ public final class MigratorContract {
   private static final long DEPLOY_GAS = 800_000;
   private static final long FEE_GAS = 60_000;
 
-  private final ChainEnd origin;
+  private final WritableChain origin;
   private final BridgeAddress newBridge;
   private final Migrator contract;
   private final boolean isNew;
@@ -42,14 +42,15 @@ public final class MigratorContract {
    *     deploys a new one
    * @throws IOException if the given address holds different code
    */
-  public MigratorContract(ChainEnd origin, ChainFile successor, Optional<BridgeAddress> address)
+  public MigratorContract(
+      WritableChain origin, ChainFile successor, Optional<BridgeAddress> address)
       throws IOException {
     this.origin = origin;
     this.newBridge = successor.bridge();
     this.isNew = address.isEmpty();
-    Wallet payer = origin.admin();
-    BridgeAddress place = address.orElseGet(() -> payer.contractAt(payer.nonce()));
-    this.contract = origin.chain().load(Migrator::load, place.toHex());
+    Wallet payer = origin.wallet();
+    BridgeAddress migratorAddress = address.orElseGet(() -> payer.contractAt(payer.nonce()));
+    this.contract = origin.chain().load(Migrator::load, migratorAddress.toHex());
     if (!isNew) {
       requireGenuine();
     }
@@ -61,7 +62,7 @@ public final class MigratorContract {
   }
 
   /** Returns a plan that pays the account's unused prepaid fees back to it. */
-  public TransactionPlan withdrawal() throws IOException {
+  public TransactionPlan planWithdrawal() throws IOException {
     Step step =
         new Step(
             "withdraw " + prepaid() + " wei of prepaid fees from the Migrator",
@@ -73,14 +74,14 @@ public final class MigratorContract {
 
   /** Returns the account's balance of prepaid fees, in wei. */
   public BigInteger prepaid() throws IOException {
-    return ask(contract.feeBalance(origin.admin().address()));
+    return callView(contract.feeBalance(origin.wallet().address()));
   }
 
   /**
    * Returns a plan that deploys the Migrator if necessary, and prepays the given amount for fees.
    */
-  TransactionPlan preparation(BigInteger wei) {
-    Wallet payer = origin.admin();
+  TransactionPlan planPreparation(BigInteger wei) {
+    Wallet payer = origin.wallet();
     List<Step> steps = new ArrayList<>();
     if (isNew) {
       steps.add(new Step("deploy a Migrator at " + address().toHex(), DEPLOY_GAS, this::deploy));
@@ -96,7 +97,7 @@ public final class MigratorContract {
   }
 
   private void deploy() throws IOException {
-    origin.chain().deploy(origin.admin(), Migrator.BINARY, arguments());
+    origin.chain().deploy(origin.wallet(), Migrator.BINARY, arguments());
     requireGenuine();
   }
 

@@ -56,7 +56,7 @@ public final class QuoteService implements BridgeGuide {
   private final List<DeployedChain> chains;
   private final MessageReceipts receipts;
   private final List<TokenScan> scans;
-  private final ExpiringCache<BridgeDirectory.Place, TokenMetadata> names =
+  private final ExpiringCache<BridgeDirectory.ChainAddress, TokenMetadata> names =
       new ExpiringCache<>(NAME_TTL, NAMES_MAX, System::nanoTime);
   private final Map<String, String> abis =
       Map.of(
@@ -81,7 +81,7 @@ public final class QuoteService implements BridgeGuide {
   }
 
   private static DeployedChain open(ChainFile file) {
-    return new DeployedChain(file, ChainClient.openForStrangers(file.id().value(), file.rpc()));
+    return new DeployedChain(file, ChainClient.openForThirdParties(file.id().value(), file.rpc()));
   }
 
   private static String abiOf(Class<?> contract) {
@@ -91,8 +91,8 @@ public final class QuoteService implements BridgeGuide {
         throw new IllegalStateException("the build left out " + name);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException broken) {
-      throw new IllegalStateException("the jar with " + name + " cannot be read", broken);
+    } catch (IOException e) {
+      throw new IllegalStateException("the jar with " + name + " cannot be read", e);
     }
   }
 
@@ -130,7 +130,8 @@ public final class QuoteService implements BridgeGuide {
    * failing that, from its wrapped token.
    */
   public static BridgeDirectory.Chain describe(ChainFile file, List<BridgeDirectory.Token> tokens) {
-    BridgeDirectory.Place place = new BridgeDirectory.Place(file.id(), BridgeAddress.ZERO);
+    BridgeDirectory.ChainAddress place =
+        new BridgeDirectory.ChainAddress(file.id(), BridgeAddress.ZERO);
     TokenMetadata currency = NativeToken.declared(file);
     for (BridgeDirectory.Token token : tokens) {
       if (token.home().equals(place)) {
@@ -166,16 +167,16 @@ public final class QuoteService implements BridgeGuide {
 
   @Override
   public Quote quote(QuoteRequest request) throws IOException {
-    DeployedChain here = chain(request.from());
-    DeployedChain there = chain(request.to());
+    DeployedChain source = chain(request.from());
+    DeployedChain destination = chain(request.to());
     return switch (request) {
-      case QuoteRequest.OfMessage message -> MessageQuote.read(message, here, there);
+      case QuoteRequest.OfMessage message -> MessageQuote.read(message, source, destination);
       case QuoteRequest.OfTransfer transfer -> {
         TokenRoute route =
             routes.get(
                 new TokenRoute.Key(transfer.from(), transfer.to(), transfer.token()),
-                () -> TokenRoute.read(here, there, transfer.token()));
-        yield new TransferQuote(transfer, route, here, there).read();
+                () -> TokenRoute.read(source, destination, transfer.token()));
+        yield new TransferQuote(transfer, route, source, destination).read();
       }
     };
   }

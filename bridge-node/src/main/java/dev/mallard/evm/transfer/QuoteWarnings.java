@@ -14,16 +14,16 @@ import java.util.Optional;
 
 /** Collects the warnings of one quote between two chains. An instance is used once. */
 final class QuoteWarnings {
-  private static final String LATER =
+  private static final String PAUSE_REMEDY =
       "Try again later; a pause ends within a week, unless the administrator prolongs it.";
 
-  private final DeployedChain here;
-  private final DeployedChain there;
+  private final DeployedChain source;
+  private final DeployedChain destination;
   private final List<Warning> found = new ArrayList<>();
 
-  QuoteWarnings(DeployedChain here, DeployedChain there) {
-    this.here = here;
-    this.there = there;
+  QuoteWarnings(DeployedChain source, DeployedChain destination) {
+    this.source = source;
+    this.destination = destination;
   }
 
   List<Warning> found() {
@@ -34,23 +34,31 @@ final class QuoteWarnings {
     found.add(new Warning(code, text, remedy, isFatal));
   }
 
-  void pausedHere() {
+  void sourcePaused() {
     add(
         "paused",
-        "Nothing may leave chain " + here.id() + " for chain " + there.id() + " at present.",
-        LATER,
+        "Nothing may leave chain "
+            + source.id()
+            + " for chain "
+            + destination.id()
+            + " at present.",
+        PAUSE_REMEDY,
         true);
   }
 
-  void pausedThere(boolean isFatal) {
+  void destinationPaused(boolean isFatal) {
     add(
         "paused",
-        "What comes from chain " + here.id() + " waits on chain " + there.id() + " at present.",
-        LATER,
+        "What comes from chain "
+            + source.id()
+            + " waits on chain "
+            + destination.id()
+            + " at present.",
+        PAUSE_REMEDY,
         isFatal);
   }
 
-  void tooPoor() {
+  void insufficientBalance() {
     add(
         "balance",
         "The account has too little for the fee and what it sends.",
@@ -61,7 +69,7 @@ final class QuoteWarnings {
   void noContract(BridgeAddress recipient) {
     add(
         "recipient-has-no-receiver",
-        "There is no contract at " + recipient.toHex() + " on chain " + there.id() + ".",
+        "There is no contract at " + recipient.toHex() + " on chain " + destination.id() + ".",
         "Name a contract that takes calls from other chains.",
         true);
   }
@@ -70,9 +78,9 @@ final class QuoteWarnings {
    * Returns the quoted fee in wei. If the contract refuses to quote, it would also refuse to send,
    * so the method adds a fatal warning and returns empty.
    */
-  Optional<BigInteger> fee(IoFuture<BigInteger> asked) throws IOException {
+  Optional<BigInteger> fee(IoFuture<BigInteger> quotedFee) throws IOException {
     try {
-      return Optional.of(asked.get());
+      return Optional.of(quotedFee.get());
     } catch (RefusedException refused) {
       add("backlog", sentence(String.valueOf(refused.getMessage())), "Try again later.", true);
       return Optional.empty();

@@ -1,6 +1,6 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainFile;
@@ -49,7 +49,7 @@ public final class TokenCatalog implements AutoCloseable {
       return chain.equals(origin.id())
           ? Optional.of(address)
           : wrapped.stream()
-              .filter(one -> one.chain().id().equals(chain))
+              .filter(token -> token.chain().id().equals(chain))
               .map(Wrapped::address)
               .findFirst();
     }
@@ -65,11 +65,11 @@ public final class TokenCatalog implements AutoCloseable {
             (isRegistered ? "it has no wrapped token" : "its origin chain has not registered it")
                 + " yet: see `mallard token add`");
       }
-      for (Wrapped one : wrapped) {
-        String subject = "the wrapped token on chain " + one.chain().id() + " has ";
+      for (Wrapped token : wrapped) {
+        String subject = "the wrapped token on chain " + token.chain().id() + " has ";
         reported
-            .mismatch(one.metadata(), "the original")
-            .or(() -> one.metadata().missing().stream().findFirst().map(value -> "no " + value))
+            .mismatch(token.metadata(), "the original")
+            .or(() -> token.metadata().missing().stream().findFirst().map(value -> "no " + value))
             .ifPresent(difference -> warnings.add(subject + difference));
       }
       return warnings;
@@ -142,10 +142,10 @@ public final class TokenCatalog implements AutoCloseable {
   public List<Entry> withAddress(BridgeAddress address) throws IOException {
     Set<Entry> entries = new LinkedHashSet<>();
     for (DeployedChain chain : chains) {
-      var home = ask(chain.bridge().homeOf(address.toHex()));
+      var home = callView(chain.bridge().homeOf(address.toHex()));
       for (DeployedChain origin : chains) {
         if (origin.number().equals(home.component1())
-            && ask(origin.bridge().isHome(home.component2()))) {
+            && callView(origin.bridge().isHome(home.component2()))) {
           entries.add(entry(origin, BridgeAddress.fromHex(home.component2())));
         }
       }
@@ -171,7 +171,7 @@ public final class TokenCatalog implements AutoCloseable {
         origin.file(),
         token,
         TokenMetadata.read(origin, token),
-        ask(origin.bridge().isHome(token.toHex())),
+        callView(origin.bridge().isHome(token.toHex())),
         wrapped);
   }
 

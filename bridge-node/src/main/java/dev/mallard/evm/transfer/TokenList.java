@@ -7,7 +7,7 @@ import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.TokenMetadata;
-import dev.mallard.guide.BridgeDirectory.Place;
+import dev.mallard.guide.BridgeDirectory.ChainAddress;
 import dev.mallard.guide.BridgeDirectory.Token;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -27,11 +27,11 @@ public final class TokenList {
   private static final TokenMetadata UNKNOWN = new TokenMetadata("", "", OptionalInt.empty());
 
   private final List<DeployedChain> chains;
-  private final ExpiringCache<Place, TokenMetadata> names;
+  private final ExpiringCache<ChainAddress, TokenMetadata> names;
   private final Set<DeployedChain> unreachable = ConcurrentHashMap.newKeySet();
   private volatile boolean isComplete = true;
 
-  TokenList(List<DeployedChain> chains, ExpiringCache<Place, TokenMetadata> names) {
+  TokenList(List<DeployedChain> chains, ExpiringCache<ChainAddress, TokenMetadata> names) {
     this.chains = chains;
     this.names = names;
   }
@@ -41,16 +41,16 @@ public final class TokenList {
    * logged tokens. A token is left out if its decimals are unknown, or if it has neither a symbol
    * nor a wrapped token.
    */
-  List<Token> read(DeployedChain home, List<BridgeAddress> logged) {
+  List<Token> read(DeployedChain origin, List<BridgeAddress> logged) {
     Set<BridgeAddress> listed = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
-    listed.addAll(home.file().tokens());
-    List<IoFuture<Optional<Token>>> asked = new ArrayList<>();
-    listed.forEach(address -> asked.add(IoFuture.ask(() -> token(home, address))));
+    listed.addAll(origin.file().tokens());
+    List<IoFuture<Optional<Token>>> pending = new ArrayList<>();
+    listed.forEach(address -> pending.add(IoFuture.start(() -> token(origin, address))));
     logged.stream()
         .filter(address -> !listed.contains(address))
-        .forEach(address -> asked.add(IoFuture.ask(() -> registered(home, address))));
+        .forEach(address -> pending.add(IoFuture.start(() -> registered(origin, address))));
     List<Token> tokens = new ArrayList<>();
-    for (IoFuture<Optional<Token>> token : asked) {
+    for (IoFuture<Optional<Token>> token : pending) {
       try {
         token.get().ifPresent(tokens::add);
       } catch (IOException interrupted) {
@@ -71,26 +71,27 @@ public final class TokenList {
   /**
    * Returns a token that was found in the logs, or empty if a reorg has undone its registration.
    */
-  private Optional<Token> registered(DeployedChain home, BridgeAddress address) {
+  private Optional<Token> registered(DeployedChain origin, BridgeAddress address) {
     boolean isRegistered =
-        ask(home, () -> ContractViews.ask(home.bridge().isHome(address.toHex()))).orElse(true);
-    return isRegistered ? token(home, address) : Optional.empty();
+        tryRead(origin, () -> ContractViews.callView(origin.bridge().isHome(address.toHex())))
+            .orElse(true);
+    return isRegistered ? token(origin, address) : Optional.empty();
   }
 
-  private Optional<Token> token(DeployedChain home, BridgeAddress address) {
-    Place first = new Place(home.id(), address);
-    List<Place> at = new ArrayList<>(List.of(first));
+  private Optional<Token> token(DeployedChain origin, BridgeAddress address) {
+    ChainAddress first = new ChainAddress(origin.id(), address);
+    List<ChainAddress> at = new ArrayList<>(List.of(first));
     TokenMetadata known =
         address.equals(BridgeAddress.ZERO)
-            ? NativeToken.declared(home.file())
-            : metadata(home, first);
+            ? NativeToken.declared(origin.file())
+            : metadata(origin, first);
     for (DeployedChain other : chains) {
       Optional<BridgeAddress> wrapped =
-          other.equals(home)
+          other.equals(origin)
               ? Optional.empty()
-              : ask(other, () -> other.wrapped(home.number(), address)).flatMap(any -> any);
+              : tryRead(other, () -> other.wrapped(origin.number(), address)).flatMap(any -> any);
       if (wrapped.isPresent()) {
-        at.add(new Place(other.id(), wrapped.get()));
+        at.add(new ChainAddress(other.id(), wrapped.get()));
         known = known.missing().isEmpty() ? known : known.or(metadata(other, at.getLast()));
       }
     }
@@ -100,8 +101,8 @@ public final class TokenList {
             new Token(known.symbol(), known.name(), known.decimals().getAsInt(), first, at));
   }
 
-  private TokenMetadata metadata(DeployedChain chain, Place place) {
-    return ask(chain, () -> names.get(place, () -> TokenMetadata.read(chain, place.address())))
+  private TokenMetadata metadata(DeployedChain chain, ChainAddress place) {
+    return tryRead(chain, () -> names.get(place, () -> TokenMetadata.read(chain, place.address())))
         .orElse(UNKNOWN);
   }
 
@@ -110,15 +111,15 @@ public final class TokenList {
    * further requests. A revert or malformed result, as from a token without a name, affects only
    * that request.
    */
-  private <T> Optional<T> ask(DeployedChain chain, ExpiringCache.Question<T> question) {
+  private <T> Optional<T> tryRead(DeployedChain chain, ExpiringCache.Loader<T> request) {
     if (unreachable.contains(chain)) {
       return Optional.empty();
     }
     try {
-      return Optional.of(question.ask());
-    } catch (RefusedException | RuntimeException nameless) {
+      return Optional.of(request.load());
+    } catch (RefusedException | RuntimeException noMetadata) {
       return Optional.empty();
-    } catch (IOException unanswered) {
+    } catch (IOException e) {
       isComplete = false;
       try {
         chain.chain().latestBlock();

@@ -1,6 +1,6 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
@@ -20,63 +20,70 @@ import org.web3j.utils.Numeric;
  * The current conditions that apply to every transfer of one token from a source chain to a
  * destination chain.
  *
- * @param homeChain the ID of the token's origin chain
- * @param homeToken the token's address on its origin chain
- * @param arrives the token's address on the destination; empty if it cannot be sent there
- * @param isHeldHere whether a pause on the source prevents sending to the destination
- * @param isHeldThere whether a pause on the destination delays arriving transfers
+ * @param originChain the ID of the token's origin chain
+ * @param originToken the token's address on its origin chain
+ * @param destinationToken the token's address on the destination; empty if it cannot be sent there
+ * @param isSourcePaused whether a pause on the source prevents sending to the destination
+ * @param isDestinationPaused whether a pause on the destination delays arriving transfers
  * @param arrivalGas the gas that the destination's TokenBridge gets for each transfer
  * @param limit the destination's rate limit on payouts; empty if there is none
- * @param trust warnings about the contracts' versions and the validator sets
+ * @param trustWarnings warnings about the contracts' versions and the validator sets
  */
 record TokenRoute(
-    BigInteger homeChain,
-    BridgeAddress homeToken,
-    Optional<BridgeAddress> arrives,
-    boolean isHeldHere,
-    boolean isHeldThere,
+    BigInteger originChain,
+    BridgeAddress originToken,
+    Optional<BridgeAddress> destinationToken,
+    boolean isSourcePaused,
+    boolean isDestinationPaused,
     BigInteger arrivalGas,
     Optional<LimitBucket> limit,
-    List<Quote.Warning> trust) {
+    List<Quote.Warning> trustWarnings) {
   private static final String GAS_LIMIT_OUTSIDE =
       Hash.sha3String("GasLimitOutside(uint256,uint256,uint256)").substring(0, 10);
 
   /** The cache key of a route. */
   record Key(RsmId from, RsmId to, BridgeAddress token) {}
 
-  static TokenRoute read(DeployedChain here, DeployedChain there, BridgeAddress token)
+  static TokenRoute read(DeployedChain source, DeployedChain destination, BridgeAddress token)
       throws IOException {
-    IoFuture<Boolean> isHome = IoFuture.ask(here.bridge().isHome(token.toHex()));
-    IoFuture<Boolean> isBridgeHeldHere = IoFuture.ask(here.bridge().isPaused(there.number()));
-    IoFuture<Boolean> isOutboxHeld = IoFuture.ask(here.outbox().isPaused(there.number()));
-    IoFuture<Boolean> isBridgeHeldThere = IoFuture.ask(there.bridge().isPaused(here.number()));
-    IoFuture<BigInteger> arrivalGas = IoFuture.ask(here.bridge().arrivalGas(there.number()));
-    IoFuture<Boolean> isInboxHeld = IoFuture.ask(there.inbox().isPaused(here.number()));
-    IoFuture<RemoteSetStatus> setHere =
-        IoFuture.ask(() -> RemoteSetStatus.read(here, there.number()));
-    IoFuture<RemoteSetStatus> setThere =
-        IoFuture.ask(() -> RemoteSetStatus.read(there, here.number()));
-    var home = ask(here.bridge().homeOf(token.toHex()));
-    BigInteger homeChain = home.component1();
-    BridgeAddress homeToken = BridgeAddress.fromHex(home.component2());
-    Optional<BridgeAddress> arrives = Optional.empty();
-    if (homeChain.equals(there.number())) {
-      arrives = Optional.of(homeToken);
-    } else if (homeChain.equals(here.number()) && isHome.get()) {
-      arrives = there.wrapped(homeChain, homeToken);
+    IoFuture<Boolean> isRegistered = IoFuture.start(source.bridge().isHome(token.toHex()));
+    IoFuture<Boolean> isSourceBridgePaused =
+        IoFuture.start(source.bridge().isPaused(destination.number()));
+    IoFuture<Boolean> isOutboxPaused =
+        IoFuture.start(source.outbox().isPaused(destination.number()));
+    IoFuture<Boolean> isDestinationBridgePaused =
+        IoFuture.start(destination.bridge().isPaused(source.number()));
+    IoFuture<BigInteger> arrivalGas =
+        IoFuture.start(source.bridge().arrivalGas(destination.number()));
+    IoFuture<Boolean> isInboxPaused = IoFuture.start(destination.inbox().isPaused(source.number()));
+    IoFuture<RemoteSetStatus> setOnSource =
+        IoFuture.start(() -> RemoteSetStatus.read(source, destination.number()));
+    IoFuture<RemoteSetStatus> setOnDestination =
+        IoFuture.start(() -> RemoteSetStatus.read(destination, source.number()));
+    var origin = callView(source.bridge().homeOf(token.toHex()));
+    BigInteger originChain = origin.component1();
+    BridgeAddress originToken = BridgeAddress.fromHex(origin.component2());
+    Optional<BridgeAddress> destinationToken = Optional.empty();
+    if (originChain.equals(destination.number())) {
+      destinationToken = Optional.of(originToken);
+    } else if (originChain.equals(source.number()) && isRegistered.get()) {
+      destinationToken = destination.wrapped(originChain, originToken);
     }
     return new TokenRoute(
-        homeChain,
-        homeToken,
-        arrives,
-        isOutboxHeld.get() || (isBridgeHeldHere.get() && !passesPause(here, there, token)),
-        isBridgeHeldThere.get() || isInboxHeld.get(),
+        originChain,
+        originToken,
+        destinationToken,
+        isOutboxPaused.get()
+            || (isSourceBridgePaused.get() && !passesPause(source, destination, token)),
+        isDestinationBridgePaused.get() || isInboxPaused.get(),
         arrivalGas.get(),
-        arrives.isEmpty()
+        destinationToken.isEmpty()
             ? Optional.empty()
-            : LimitBucket.read(there, arrives.get(), here.number()),
+            : LimitBucket.read(destination, destinationToken.get(), source.number()),
         TrustWarnings.of(
-            setHere.get(), Optional.of(setThere.get()), homeChain.equals(here.number())));
+            setOnSource.get(),
+            Optional.of(setOnDestination.get()),
+            originChain.equals(source.number())));
   }
 
   /**
@@ -85,25 +92,26 @@ record TokenRoute(
    * that. The method therefore simulates a transfer with too little gas for its recipient, which
    * the contract refuses right after the pause check.
    */
-  private static boolean passesPause(DeployedChain here, DeployedChain there, BridgeAddress token)
-      throws IOException {
-    String nobody = BridgeAddress.ZERO.toHex();
+  private static boolean passesPause(
+      DeployedChain source, DeployedChain destination, BridgeAddress token) throws IOException {
+    String zeroAddress = BridgeAddress.ZERO.toHex();
     BigInteger zero = BigInteger.ZERO;
     String data =
-        here.bridge()
+        source
+            .bridge()
             .send(
                 token.toHex(),
-                there.number(),
-                nobody,
+                destination.number(),
+                zeroAddress,
                 zero,
                 zero,
                 BigInteger.ONE,
                 new byte[0],
-                nobody,
+                zeroAddress,
                 zero)
             .encodeFunctionCall();
     try {
-      String _ = here.chain().call(here.file().bridge().toHex(), data);
+      String _ = source.chain().call(source.file().bridge().toHex(), data);
       return false;
     } catch (RefusedException refused) {
       return Numeric.toHexString(refused.revertData()).startsWith(GAS_LIMIT_OUTSIDE);

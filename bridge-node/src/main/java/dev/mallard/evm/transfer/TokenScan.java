@@ -44,7 +44,7 @@ final class TokenScan implements AutoCloseable {
   private long oldest;
 
   private long newest = -1;
-  private volatile @Nullable Thread pass;
+  private volatile @Nullable Thread scanThread;
   private volatile boolean isComplete;
 
   TokenScan(ChainFile file) {
@@ -59,17 +59,17 @@ final class TokenScan implements AutoCloseable {
    * running.
    */
   synchronized boolean start() {
-    if (pass != null && pass.isAlive()) {
+    if (scanThread != null && scanThread.isAlive()) {
       return false;
     }
     isComplete = false;
-    pass = Thread.ofVirtual().name("token-scan-" + file.id()).start(this::readAll);
+    scanThread = Thread.ofVirtual().name("token-scan-" + file.id()).start(this::readAll);
     return true;
   }
 
   /** Waits until the current scan has ended or the timeout has passed. */
   void await(Duration timeout) {
-    Thread running = pass;
+    Thread running = scanThread;
     try {
       if (running != null) {
         boolean _ = running.join(timeout);
@@ -104,9 +104,9 @@ final class TokenScan implements AutoCloseable {
         readNew();
       }
       isComplete = true;
-    } catch (IOException | RuntimeException unread) {
+    } catch (IOException | RuntimeException e) {
       // web3j throws a RuntimeException for a malformed log.
-      LOG.debug("the tokens of chain {} could not be read: {}", file.id(), unread.getMessage());
+      LOG.debug("the tokens of chain {} could not be read: {}", file.id(), e.getMessage());
     }
   }
 
@@ -145,8 +145,8 @@ final class TokenScan implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    if (pass != null) {
-      pass.interrupt();
+    if (scanThread != null) {
+      scanThread.interrupt();
     }
   }
 }

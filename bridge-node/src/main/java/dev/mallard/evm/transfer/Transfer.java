@@ -1,11 +1,11 @@
 package dev.mallard.evm.transfer;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.evm.transfer.TransferCalls.Call;
 import dev.mallard.stake.BridgeAddress;
@@ -27,22 +27,23 @@ public final class Transfer {
    * The factor by which the quoted fee is overpaid. The price may rise before the transaction is
    * mined, and the bridge returns the excess.
    */
-  private static final BigInteger FEES = BigInteger.TWO;
+  private static final BigInteger FEE_MULTIPLIER = BigInteger.TWO;
 
-  private final ChainEnd here;
+  private final WritableChain source;
   private final TransferCalls calls;
   private @Nullable TransferSent sent;
 
   /**
    * Prepares a transfer without sending a transaction.
    *
-   * @param here the source chain, with the sending account
-   * @param there the destination's chain file
+   * @param source the source chain, with the sending account
+   * @param destination the destination's chain file
    */
-  public Transfer(ChainEnd here, ChainFile there, TransferRequest request) {
-    this.here = here;
+  public Transfer(WritableChain source, ChainFile destination, TransferRequest request) {
+    this.source = source;
     this.calls =
-        new TransferCalls(here, there, request, BridgeAddress.fromHex(here.admin().address()));
+        new TransferCalls(
+            source, destination, request, BridgeAddress.fromHex(source.wallet().address()));
   }
 
   /** Returns the bridge's current fee for this transfer, in wei. */
@@ -52,9 +53,10 @@ public final class Transfer {
 
   /** Returns the contract call that quotes the TokenBridge's fee. */
   static RemoteFunctionCall<BigInteger> quote(
-      DeployedChain here, ChainFile there, long callGas, long dataBytes) {
-    return here.bridge()
-        .quote(there.number(), BigInteger.valueOf(callGas), BigInteger.valueOf(dataBytes));
+      DeployedChain source, ChainFile destination, long callGas, long dataBytes) {
+    return source
+        .bridge()
+        .quote(destination.number(), BigInteger.valueOf(callGas), BigInteger.valueOf(dataBytes));
   }
 
   /**
@@ -62,37 +64,37 @@ public final class Transfer {
    * transferred.
    */
   static BigInteger value(BigInteger fee, BigInteger sentWei) {
-    return fee.multiply(FEES).add(sentWei);
+    return fee.multiply(FEE_MULTIPLIER).add(sentWei);
   }
 
   /**
    * Returns a plan that sends the transfer, preceded by any approvals that an ERC-20 deposit needs.
    */
-  public TransactionPlan work() throws IOException {
-    return work(calls.list());
+  public TransactionPlan plan() throws IOException {
+    return plan(calls.list());
   }
 
   /**
    * Returns a plan for calls that {@link TransferCalls} has already listed, of which the last must
    * be the transfer.
    */
-  public TransactionPlan work(List<Call> listed) {
+  public TransactionPlan plan(List<Call> listed) {
     Call last = listed.getLast();
     List<Step> steps = new ArrayList<>();
     for (Call approval : listed.subList(0, listed.size() - 1)) {
-      steps.add(new Step(approval.what(), approval.gas(), () -> make(approval)));
+      steps.add(new Step(approval.what(), approval.gas(), () -> submit(approval)));
     }
     steps.add(
         new Step(
             last.what(),
             last.gas(),
             () -> sent != null,
-            () -> sent = TransferSent.in(here.file(), make(last)).getFirst()));
-    return new TransactionPlan(here.admin(), last.value(), steps);
+            () -> sent = TransferSent.in(source.file(), submit(last)).getFirst()));
+    return new TransactionPlan(source.wallet(), last.value(), steps);
   }
 
-  private TransactionReceipt make(Call call) throws IOException {
-    return here.chain().transact(here.admin(), call.to().toHex(), call.value(), call.data());
+  private TransactionReceipt submit(Call call) throws IOException {
+    return source.chain().transact(source.wallet(), call.to().toHex(), call.value(), call.data());
   }
 
   /** Returns the sent transfer. The plan must have been executed. */

@@ -1,6 +1,6 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.evm.client.ChainFile;
@@ -23,11 +23,11 @@ import org.web3j.utils.Numeric;
  * Builds the contract calls with which an account makes a transfer. The calls are the same whether
  * the account's own key, a multisig's owners, a bundler or a sponsor submits them.
  *
- * @param here the source chain
- * @param there the destination's chain file
+ * @param source the source chain
+ * @param destination the destination's chain file
  */
 public record TransferCalls(
-    DeployedChain here, ChainFile there, TransferRequest request, BridgeAddress sender) {
+    DeployedChain source, ChainFile destination, TransferRequest request, BridgeAddress sender) {
   private static final long APPROVE_GAS = 60_000;
   private static final long SEND_GAS = 325_000;
 
@@ -42,7 +42,7 @@ public record TransferCalls(
 
   /** Returns the bridge's current fee for this transfer, in wei. */
   public BigInteger fee() throws IOException {
-    return ask(Transfer.quote(here, there, request.callGas(), request.data().size()));
+    return callView(Transfer.quote(source, destination, request.callGas(), request.data().size()));
   }
 
   /**
@@ -50,7 +50,7 @@ public record TransferCalls(
    * destination is unreachable.
    */
   public List<Quote.Warning> localWarnings() throws IOException {
-    RemoteSetStatus set = RemoteSetStatus.read(here, there.number());
+    RemoteSetStatus set = RemoteSetStatus.read(source, destination.number());
     return TrustWarnings.of(set, Optional.empty(), isDeposit());
   }
 
@@ -59,7 +59,9 @@ public record TransferCalls(
    * token is burnt instead.
    */
   private boolean isDeposit() throws IOException {
-    return ask(here.bridge().homeOf(request.token().toHex())).component1().equals(here.number());
+    return callView(source.bridge().homeOf(request.token().toHex()))
+        .component1()
+        .equals(source.number());
   }
 
   /**
@@ -68,13 +70,15 @@ public record TransferCalls(
    */
   public List<Call> list() throws IOException {
     TokenMetadata token =
-        request.isCoin()
+        request.isNativeToken()
             ? new TokenMetadata(
-                "", ChainText.nativeUnit(here.file()), NativeToken.declared(here.file()).decimals())
-            : TokenMetadata.read(here, request.token());
+                "",
+                ChainText.nativeUnit(source.file()),
+                NativeToken.declared(source.file()).decimals())
+            : TokenMetadata.read(source, request.token());
     String amount = token.format(request.amount());
     List<Call> calls = new ArrayList<>();
-    if (!request.isCoin() && isDeposit()) {
+    if (!request.isNativeToken() && isDeposit()) {
       calls.addAll(approvals(amount));
     }
     calls.add(send(amount));
@@ -82,9 +86,9 @@ public record TransferCalls(
   }
 
   private List<Call> approvals(String amount) throws IOException {
-    BridgedToken token = here.token(request.token());
-    String bridge = here.file().bridge().toHex();
-    BigInteger allowance = ask(token.allowance(sender.toHex(), bridge));
+    BridgedToken token = source.token(request.token());
+    String bridge = source.file().bridge().toHex();
+    BigInteger allowance = callView(token.allowance(sender.toHex(), bridge));
     if (allowance.compareTo(request.amount()) >= 0) {
       return List.of();
     }
@@ -102,8 +106,8 @@ public record TransferCalls(
         exact);
   }
 
-  private Call approval(String what, String data) {
-    return new Call(what, request.token(), BigInteger.ZERO, data, APPROVE_GAS);
+  private Call approval(String description, String data) {
+    return new Call(description, request.token(), BigInteger.ZERO, data, APPROVE_GAS);
   }
 
   /**
@@ -112,8 +116,10 @@ public record TransferCalls(
    */
   private boolean isAccepted(Call approval) throws IOException {
     try {
-      String answer = here.chain().call(sender.toHex(), approval.to().toHex(), approval.data());
-      return Numeric.cleanHexPrefix(answer).isEmpty() || Numeric.toBigInt(answer).signum() != 0;
+      String returnData =
+          source.chain().call(sender.toHex(), approval.to().toHex(), approval.data());
+      return Numeric.cleanHexPrefix(returnData).isEmpty()
+          || Numeric.toBigInt(returnData).signum() != 0;
     } catch (RefusedException reverted) {
       return false;
     }
@@ -126,10 +132,11 @@ public record TransferCalls(
    */
   private Call send(String amount) throws IOException {
     String data =
-        here.bridge()
+        source
+            .bridge()
             .send(
                 request.token().toHex(),
-                there.number(),
+                destination.number(),
                 request.recipient().toHex(),
                 request.amount(),
                 BigInteger.valueOf(request.deadlineSeconds()),
@@ -139,9 +146,14 @@ public record TransferCalls(
                 BigInteger.ZERO)
             .encodeFunctionCall();
     return new Call(
-        "send " + amount + " to " + request.recipient().toHex() + " on " + ChainText.label(there),
-        here.file().bridge(),
-        Transfer.value(fee(), request.isCoin() ? request.amount() : BigInteger.ZERO),
+        "send "
+            + amount
+            + " to "
+            + request.recipient().toHex()
+            + " on "
+            + ChainText.label(destination),
+        source.file().bridge(),
+        Transfer.value(fee(), request.isNativeToken() ? request.amount() : BigInteger.ZERO),
         data,
         SEND_GAS);
   }

@@ -1,6 +1,6 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.Inbox;
@@ -39,28 +39,31 @@ public record TransferPayout(State state, String why) {
    */
   public static TransferPayout read(ChainFile destination, MessageId id, String transaction)
       throws IOException {
-    try (DeployedChain at = DeployedChain.connect(destination)) {
+    try (DeployedChain deployment = DeployedChain.connect(destination)) {
       List<Log> logs =
-          at.chain()
+          deployment
+              .chain()
               .receipt(transaction)
               .orElseThrow(() ->
                   new IOException(
                       "chain " + destination.id() + " has no receipt of " + transaction + " yet"))
               .getLogs();
       Optional<Log> delay = delayOf(destination, id, logs);
-      return delay.isEmpty() ? new TransferPayout(State.PAID, "") : ofDelay(at, delay.get());
+      return delay.isEmpty()
+          ? new TransferPayout(State.PAID, "")
+          : ofDelay(deployment, delay.get());
     }
   }
 
-  private static Optional<Log> delayOf(ChainFile at, MessageId id, List<Log> logs) {
+  private static Optional<Log> delayOf(ChainFile destination, MessageId id, List<Log> logs) {
     BigInteger index = BigInteger.valueOf(id.index());
     for (int i = 0; i < logs.size(); i++) {
-      if (EventLogs.isOf(logs.get(i), at.bridge(), TokenBridge.TRANSFERDELAYED_EVENT)) {
+      if (EventLogs.isOf(logs.get(i), destination.bridge(), TokenBridge.TRANSFERDELAYED_EVENT)) {
         var delay = TokenBridge.getTransferDelayedEventFromLog(logs.get(i));
         // A delayed refund emits the same event, with an index of the reverse stream.
         boolean isRefund =
             i + 1 < logs.size()
-                && EventLogs.isOf(logs.get(i + 1), at.inbox(), Inbox.ANSWERRECEIVED_EVENT)
+                && EventLogs.isOf(logs.get(i + 1), destination.inbox(), Inbox.ANSWERRECEIVED_EVENT)
                 && Inbox.getAnswerReceivedEventFromLog(logs.get(i + 1)).index.equals(index);
         if (delay.source.longValue() == id.stream().source().value()
             && delay.index.equals(index)
@@ -72,20 +75,21 @@ public record TransferPayout(State state, String why) {
     return Optional.empty();
   }
 
-  private static TransferPayout ofDelay(DeployedChain at, Log log) throws IOException {
+  private static TransferPayout ofDelay(DeployedChain deployment, Log log) throws IOException {
     var delay = TokenBridge.getTransferDelayedEventFromLog(log);
-    TokenBridge bridge = at.bridge();
-    var waiting = ask(bridge.delayed(delay.id));
+    TokenBridge bridge = deployment.bridge();
+    var waiting = callView(bridge.delayed(delay.id));
     if (waiting.component5().signum() == 0) {
       long block = log.getBlockNumber().longValueExact();
-      Optional<Log> released = new DelayedPayouts(at).releases(delay.id).since(block).newest();
+      Optional<Log> released =
+          new DelayedPayouts(deployment).releases(delay.id).since(block).newest();
       return new TransferPayout(released.isPresent() ? State.PAID : State.CANCELLED, "");
     }
     String why = "until an account releases it";
-    if (ask(bridge.isPaused(delay.source))) {
+    if (callView(bridge.isPaused(delay.source))) {
       why = "until the pause ends";
-    } else if (delay.readyAt.compareTo(ChainTime.now(at.chain())) > 0
-        && RateLimit.read(at, BridgeAddress.fromHex(waiting.component1()), delay.source)
+    } else if (delay.readyAt.compareTo(ChainTime.now(deployment.chain())) > 0
+        && RateLimit.read(deployment, BridgeAddress.fromHex(waiting.component1()), delay.source)
             .isPresent()) {
       why = "for the rate limit, until " + ChainTime.instant(delay.readyAt);
     }

@@ -1,6 +1,6 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
@@ -27,8 +27,8 @@ final class TransferQuote {
    */
   private static final BigInteger CALL_OVERHEAD_GAS = BigInteger.valueOf(30_000);
 
-  private final DeployedChain here;
-  private final DeployedChain there;
+  private final DeployedChain source;
+  private final DeployedChain destination;
   private final QuoteRequest.OfTransfer request;
   private final TokenRoute route;
   private final QuoteWarnings warnings;
@@ -39,29 +39,32 @@ final class TransferQuote {
    * @param isContract whether the recipient is a contract on the destination. A delegated account
    *     (EIP-7702) counts only for a transfer with a call, because it is not a contract but can be
    *     called
-   * @param isContractHere whether the recipient's address is a contract on the source
+   * @param isContractOnSource whether the recipient's address is a contract on the source
    * @param refusal why the destination's TokenBridge would refuse to pay the recipient
    */
   private record Arrival(
       BridgeAddress recipient,
       IoFuture<Boolean> isContract,
-      IoFuture<Boolean> isContractHere,
+      IoFuture<Boolean> isContractOnSource,
       IoFuture<Optional<String>> refusal) {}
 
   TransferQuote(
-      QuoteRequest.OfTransfer request, TokenRoute route, DeployedChain here, DeployedChain there) {
-    this.here = here;
-    this.there = there;
+      QuoteRequest.OfTransfer request,
+      TokenRoute route,
+      DeployedChain source,
+      DeployedChain destination) {
+    this.source = source;
+    this.destination = destination;
     this.request = request;
     this.route = route;
-    this.warnings = new QuoteWarnings(here, there);
+    this.warnings = new QuoteWarnings(source, destination);
   }
 
   Quote read() throws IOException {
-    if (route.arrives().isEmpty()) {
+    if (route.destinationToken().isEmpty()) {
       warnings.add(
           "unknown-token",
-          "Token " + request.token().toHex() + " doesn't go to chain " + there.id() + ".",
+          "Token " + request.token().toHex() + " doesn't go to chain " + destination.id() + ".",
           "Choose one of /v1/deployment or `mallard token list`.",
           true);
       return new Quote(
@@ -74,17 +77,21 @@ final class TransferQuote {
           warnings.found());
     }
     IoFuture<BigInteger> fee =
-        IoFuture.ask(Transfer.quote(here, there.file(), request.callGas(), request.dataBytes()));
+        IoFuture.start(
+            Transfer.quote(source, destination.file(), request.callGas(), request.dataBytes()));
     Optional<BridgeAddress> sender = request.account();
     Optional<BridgeAddress> recipient = request.recipient().or(() -> sender);
-    var wei = IoFuture.ask(sender, who -> here.balance(BridgeAddress.ZERO, who));
+    var wei = IoFuture.start(sender, account -> source.balance(BridgeAddress.ZERO, account));
     var balance =
-        request.isCoin() ? wei : IoFuture.ask(sender, who -> here.balance(request.token(), who));
-    var allowance = IoFuture.ask(sender.filter(who -> needsApproval()), this::allowance);
-    var balanceThere = IoFuture.ask(recipient, who -> there.balance(route.arrives().get(), who));
+        request.isNativeToken()
+            ? wei
+            : IoFuture.start(sender, holder -> source.balance(request.token(), holder));
+    var allowance = IoFuture.start(sender.filter(who -> needsApproval()), this::allowance);
+    var destinationBalance =
+        IoFuture.start(recipient, who -> destination.balance(route.destinationToken().get(), who));
     Optional<Arrival> arrival = recipient.map(this::arrival);
-    warnings.found().addAll(route.trust());
-    warnOfWaiting();
+    warnings.found().addAll(route.trustWarnings());
+    warnOfPausesAndLimit();
     Optional<Price> price = price(fee);
     if (sender.isPresent()) {
       warnOfLowBalance(balance.get().orElseThrow(), wei.get().orElseThrow(), price);
@@ -94,20 +101,20 @@ final class TransferQuote {
     }
     return new Quote(
         price,
-        route.arrives(),
+        route.destinationToken(),
         balance.get(),
         allowance.get(),
-        balanceThere.get(),
+        destinationBalance.get(),
         limitSeconds(),
         warnings.found());
   }
 
-  private void warnOfWaiting() {
-    if (route.isHeldHere()) {
-      warnings.pausedHere();
+  private void warnOfPausesAndLimit() {
+    if (route.isSourcePaused()) {
+      warnings.sourcePaused();
     }
-    if (route.isHeldThere()) {
-      warnings.pausedThere(request.isCall());
+    if (route.isDestinationPaused()) {
+      warnings.destinationPaused(request.isCall());
     }
     long seconds = limitSeconds();
     if (seconds > 0) {
@@ -118,7 +125,7 @@ final class TransferQuote {
           String.format(
               Locale.ROOT,
               "Chain %s releases only so much of this token at once%s: your transfer would wait there for %s%s.",
-              there.id(),
+              destination.id(),
               isFull ? ", and earlier transfers have used that up" : "",
               minutes(seconds),
               bucket.isExact() ? "" : " or longer"),
@@ -131,7 +138,7 @@ final class TransferQuote {
   }
 
   private long limitSeconds() {
-    return route.limit().map(limit -> limit.secondsFor(request.amount())).orElse(0L);
+    return route.limit().map(limit -> limit.delaySeconds(request.amount())).orElse(0L);
   }
 
   private static String minutes(long seconds) {
@@ -140,7 +147,7 @@ final class TransferQuote {
   }
 
   private Optional<Price> price(IoFuture<BigInteger> fee) throws IOException {
-    BigInteger nativeTokens = request.isCoin() ? request.amount() : BigInteger.ZERO;
+    BigInteger nativeTokens = request.isNativeToken() ? request.amount() : BigInteger.ZERO;
     return warnings.fee(fee).map(wei -> new Price(wei, Transfer.value(wei, nativeTokens)));
   }
 
@@ -149,35 +156,36 @@ final class TransferQuote {
    * leaves its origin chain; it burns a wrapped token.
    */
   private boolean needsApproval() {
-    return !request.isCoin() && route.homeChain().equals(here.number());
+    return !request.isNativeToken() && route.originChain().equals(source.number());
   }
 
   private BigInteger allowance(BridgeAddress owner) throws IOException {
-    return ask(here.token(request.token()).allowance(owner.toHex(), here.file().bridge().toHex()));
+    return callView(
+        source.token(request.token()).allowance(owner.toHex(), source.file().bridge().toHex()));
   }
 
   private void warnOfLowBalance(
       BigInteger balance, BigInteger nativeTokens, Optional<Price> price) {
     if (balance.compareTo(request.amount()) < 0
         || price.map(wei -> nativeTokens.compareTo(wei.value()) < 0).orElse(false)) {
-      warnings.tooPoor();
+      warnings.insufficientBalance();
     }
   }
 
   private Arrival arrival(BridgeAddress recipient) {
     return new Arrival(
         recipient,
-        IoFuture.ask(() ->
+        IoFuture.start(() ->
             request.isCall()
-                ? there.chain().hasCode(recipient.toHex())
-                : there.chain().isContract(recipient.toHex())),
-        IoFuture.ask(() -> here.chain().isContract(recipient.toHex())),
-        IoFuture.ask(() ->
-            there
+                ? destination.chain().hasCode(recipient.toHex())
+                : destination.chain().isContract(recipient.toHex())),
+        IoFuture.start(() -> source.chain().isContract(recipient.toHex())),
+        IoFuture.start(() ->
+            destination
                 .chain()
-                .refusal(
-                    there.file().inbox().toHex(),
-                    there.file().bridge().toHex(),
+                .revertReason(
+                    destination.file().inbox().toHex(),
+                    destination.file().bridge().toHex(),
                     arrivalCall(recipient),
                     route.arrivalGas().add(CALL_OVERHEAD_GAS))));
   }
@@ -204,16 +212,16 @@ final class TransferQuote {
           recipient.toHex() + " is a contract, and isn't told that tokens have come.",
           "Make sure that it can pass them on.",
           false);
-    } else if (arrival.isContractHere().get()) {
+    } else if (arrival.isContractOnSource().get()) {
       warnings.add(
           "recipient-is-a-contract",
           String.format(
               Locale.ROOT,
               "%s is a contract on chain %s, but not on chain %s: perhaps nobody can use what it gets there.",
               recipient.toHex(),
-              here.id(),
-              there.id()),
-          "Name an account that is yours on chain " + there.id() + ".",
+              source.id(),
+              destination.id()),
+          "Name an account that is yours on chain " + destination.id() + ".",
           false);
     }
   }
@@ -225,15 +233,18 @@ final class TransferQuote {
   private String arrivalCall(BridgeAddress recipient) {
     Bytes payload =
         Bytes.concatenate(
-            Bytes.ofUnsignedLong(route.homeChain().longValueExact()),
-            Bytes.wrap(route.homeToken().toBytes()),
+            Bytes.ofUnsignedLong(route.originChain().longValueExact()),
+            Bytes.wrap(route.originToken().toBytes()),
             Bytes.wrap(new byte[AMOUNT_BYTES]),
             Bytes.wrap(recipient.toBytes()),
             Bytes.wrap(recipient.toBytes()));
-    return there
+    return destination
         .bridge()
         .onMessageDelivered(
-            here.number(), BigInteger.ONE, here.file().bridge().toHex(), payload.toArrayUnsafe())
+            source.number(),
+            BigInteger.ONE,
+            source.file().bridge().toHex(),
+            payload.toArrayUnsafe())
         .encodeFunctionCall();
   }
 }

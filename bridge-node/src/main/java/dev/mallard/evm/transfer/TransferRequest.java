@@ -26,13 +26,13 @@ public record TransferRequest(
     long callGas,
     Bytes data) {
   /** Returns whether the source chain's native token is transferred. */
-  public boolean isCoin() {
+  public boolean isNativeToken() {
     return token.equals(BridgeAddress.ZERO);
   }
 
   /** Returns a quote request for this transfer, which also checks the sender and the recipient. */
-  public QuoteRequest asked(BridgeAddress sender, RsmId from, RsmId to) {
-    return asked(from, to, Optional.of(sender), Optional.of(recipient));
+  public QuoteRequest toQuoteRequest(BridgeAddress sender, RsmId from, RsmId to) {
+    return toQuoteRequest(from, to, Optional.of(sender), Optional.of(recipient));
   }
 
   /**
@@ -41,7 +41,7 @@ public record TransferRequest(
    *
    * @param checked the recipient to check, if any
    */
-  QuoteRequest asked(
+  QuoteRequest toQuoteRequest(
       RsmId from, RsmId to, Optional<BridgeAddress> sender, Optional<BridgeAddress> checked) {
     return new QuoteRequest.OfTransfer(
         from, to, token, amount, callGas, data.size(), sender, checked);

@@ -25,15 +25,17 @@ final class TrustWarnings {
   /**
    * Returns warnings about outdated contracts, expired validator sets and announced replacements.
    *
-   * @param here the status of the destination's validator set, as the source's contracts hold it
-   * @param there the status of the source's validator set on the destination; empty if the
+   * @param onSource the status of the destination's validator set, as the source's contracts hold
+   *     it
+   * @param onDestination the status of the source's validator set on the destination; empty if the
    *     destination is unreachable
    * @param isDeposit whether the tokens are locked on the source; otherwise they return to their
    *     origin chain, which is never refused
    */
   static List<Quote.Warning> of(
-      RemoteSetStatus here, Optional<RemoteSetStatus> there, boolean isDeposit) {
-    List<RemoteSetStatus> both = Stream.concat(Stream.of(here), there.stream()).toList();
+      RemoteSetStatus onSource, Optional<RemoteSetStatus> onDestination, boolean isDeposit) {
+    List<RemoteSetStatus> both =
+        Stream.concat(Stream.of(onSource), onDestination.stream()).toList();
     List<Quote.Warning> warnings = new ArrayList<>();
     both.stream()
         .filter(set -> !set.version().weaknesses().isEmpty())
@@ -43,19 +45,20 @@ final class TrustWarnings {
     // reports it is in flight.
     boolean isShared = both.stream().allMatch(set -> set.version().has(SHARED_NOTICE));
     for (RemoteSetStatus set : both) {
-      boolean isHere = set.chain() == here.chain();
+      boolean isOnSource = set.chain() == onSource.chain();
       if (set.isExpired()) {
-        warnings.add(expired(set, isHere, isDeposit));
+        warnings.add(expired(set, isOnSource, isDeposit));
       }
-      boolean isFatal = isDeposit && (isHere || isShared);
+      boolean isFatal = isDeposit && (isOnSource || isShared);
       if (set.isLapsed()) {
         warnings.add(lapsed(set.notice(), isFatal));
       } else {
         set.notice().readyAt().ifPresent(readyAt -> warnings.add(announced(set, readyAt, isFatal)));
       }
     }
-    if (here.notice().isOnlyRemote() && there.flatMap(set -> set.notice().readyAt()).isEmpty()) {
-      warnings.add(reported(here.notice(), isDeposit));
+    if (onSource.notice().isOnlyRemote()
+        && onDestination.flatMap(set -> set.notice().readyAt()).isEmpty()) {
+      warnings.add(reported(onSource.notice(), isDeposit));
     }
     return warnings;
   }
@@ -74,12 +77,12 @@ final class TrustWarnings {
         false);
   }
 
-  private static Quote.Warning expired(RemoteSetStatus set, boolean isHere, boolean isDeposit) {
+  private static Quote.Warning expired(RemoteSetStatus set, boolean isOnSource, boolean isDeposit) {
     return new Quote.Warning(
         "set-expired",
         QuoteWarnings.sentence(
-            set.expiry()
-                + (isHere
+            set.describeExpiry()
+                + (isOnSource
                     ? ", so no tokens or refunds can come back"
                     : ", so nothing arrives there")),
         isDeposit

@@ -31,10 +31,10 @@ public sealed interface BondPlan {
    * The remaining allowance does not cover even the smallest bond with which the key enters the
    * validator set.
    *
-   * @param least that smallest bond
-   * @param roomAt when the allowance will cover it
+   * @param minimum that smallest bond
+   * @param possibleAt when the allowance will cover it
    */
-  record NotYet(BigInteger least, Instant roomAt) implements BondPlan {}
+  record NotYet(BigInteger minimum, Instant possibleAt) implements BondPlan {}
 
   /** The key has left, and its bond is too large ever to return within one allowance. */
   record TooLarge() implements BondPlan {}
@@ -45,7 +45,7 @@ public sealed interface BondPlan {
    *
    * @param wanted the wanted total bond
    * @param bondMin the registry's minimum bond
-   * @param places the maximum size of the validator set
+   * @param validatorsMax the maximum size of the validator set
    * @param leftFrom the first epoch without the key; 0 if the key has never left an epoch
    */
   static BondPlan of(
@@ -53,38 +53,40 @@ public sealed interface BondPlan {
       Member own,
       BigInteger wanted,
       BigInteger bondMin,
-      long places,
+      long validatorsMax,
       long leftFrom) {
     StakeLimits.Cap cap = outlook.limits().flatMap(StakeLimits::cap).orElse(null);
     if (cap == null) {
       return new Whole();
     }
     BigInteger target = wanted.max(own.bonded());
-    BigInteger free = own.isListed() ? own.bonded() : own.stakeBehind();
-    BigInteger place = own.isListed() ? BigInteger.ZERO : price(outlook, bondMin, places);
+    BigInteger exempt = own.isListed() ? own.bonded() : own.stakeBehind();
+    BigInteger entryBond =
+        own.isListed() ? BigInteger.ZERO : entryBond(outlook, bondMin, validatorsMax);
     if (!own.isListed() && outlook.version().has(RETURNING_BONDS)) {
-      free = leftFrom == 0 ? BigInteger.ZERO : own.bonded();
-      if (leftFrom <= outlook.epoch() && free.compareTo(cap.allowance().max(place)) > 0) {
+      exempt = leftFrom == 0 ? BigInteger.ZERO : own.bonded();
+      if (leftFrom <= outlook.epoch() && exempt.compareTo(cap.allowance().max(entryBond)) > 0) {
         return new TooLarge();
       }
     }
     // While the allowance is unused, the registry accepts the smallest bond that enters the set,
     // even if that exceeds the allowance.
-    BigInteger room = cap.room().equals(cap.allowance()) ? cap.room().max(place) : cap.room();
-    if (target.subtract(free).compareTo(room) <= 0) {
+    BigInteger available =
+        cap.available().equals(cap.allowance()) ? cap.available().max(entryBond) : cap.available();
+    if (target.subtract(exempt).compareTo(available) <= 0) {
       return new Whole();
     }
-    BigInteger least = place.max(own.bonded());
-    BigInteger needed = least.subtract(free);
-    if (needed.compareTo(cap.allowance().max(place)) > 0) {
+    BigInteger minimum = entryBond.max(own.bonded());
+    BigInteger needed = minimum.subtract(exempt);
+    if (needed.compareTo(cap.allowance().max(entryBond)) > 0) {
       return new TooLarge();
     }
-    if (needed.compareTo(room) > 0) {
-      return new NotYet(least, outlook.now().plus(cap.timeUntil(needed)));
+    if (needed.compareTo(available) > 0) {
+      return new NotYet(minimum, outlook.now().plus(cap.timeUntil(needed)));
     }
-    BigInteger bond = least.max(free.add(worthBonding(room, cap))).min(target);
+    BigInteger bond = minimum.max(exempt.add(worthBonding(available, cap))).min(target);
     // The remainder is negative if entering the set took more than the allowance.
-    BigInteger left = cap.room().subtract(bond.subtract(free));
+    BigInteger left = cap.available().subtract(bond.subtract(exempt));
     StakeLimits.Cap after = new StakeLimits.Cap(left, cap.allowance(), cap.period());
     return new Part(bond, outlook.now().plus(after.timeUntil(target.subtract(bond))));
   }
@@ -93,10 +95,13 @@ public sealed interface BondPlan {
    * Returns the smallest bond that enters the validator set. If the set is full, it must exceed the
    * set's smallest bond.
    */
-  private static BigInteger price(EpochOutlook outlook, BigInteger bondMin, long places) {
+  private static BigInteger entryBond(
+      EpochOutlook outlook, BigInteger bondMin, long validatorsMax) {
     List<BigInteger> bonds =
         outlook.members().stream().filter(Member::isListed).map(Member::bonded).sorted().toList();
-    return bonds.size() < places ? bondMin : bondMin.max(bonds.getFirst().add(BigInteger.ONE));
+    return bonds.size() < validatorsMax
+        ? bondMin
+        : bondMin.max(bonds.getFirst().add(BigInteger.ONE));
   }
 
   /**
@@ -104,9 +109,9 @@ public sealed interface BondPlan {
    * 1 % of the allowance remains. Tiny top-ups are not worthwhile: the allowance recovers every
    * second, and each top-up restarts the wait of all the key's stake that does not count yet.
    */
-  private static BigInteger worthBonding(BigInteger room, StakeLimits.Cap cap) {
-    return room.multiply(BigInteger.valueOf(100)).compareTo(cap.allowance()) < 0
+  private static BigInteger worthBonding(BigInteger available, StakeLimits.Cap cap) {
+    return available.multiply(BigInteger.valueOf(100)).compareTo(cap.allowance()) < 0
         ? BigInteger.ZERO
-        : new BigDecimal(room).round(new MathContext(3, RoundingMode.DOWN)).toBigInteger();
+        : new BigDecimal(available).round(new MathContext(3, RoundingMode.DOWN)).toBigInteger();
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.evm.validator;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.contracts.StakeRegistry;
@@ -58,12 +58,15 @@ record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd)
         return Optional.of(String.valueOf(refused.getMessage()));
       }
       List<Member> offline =
-          members.stream().filter(member -> member.isListed() && !member.isAwake()).toList();
+          members.stream()
+              .filter(member -> member.isListed() && !member.hasRecentHeartbeat())
+              .toList();
       List<Member> excluded =
           offline.stream().filter(one -> excludesSilent && now.isAfter(one.silentAfter())).toList();
-      Instant latestEnd = startedAt.plusSeconds(ask(registry.epochSecondsMax()).longValueExact());
+      Instant latestEnd =
+          startedAt.plusSeconds(callView(registry.epochSecondsMax()).longValueExact());
       return Optional.of(
-          new EpochObstacle(kept(offline), kept(excluded), latestEnd)
+          new EpochObstacle(retainedStake(offline), retainedStake(excluded), latestEnd)
               .explain(argument(data, 0), argument(data, 1)));
     }
   }
@@ -103,8 +106,10 @@ record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd)
     return stake.shiftRight(1).add(BigInteger.ONE).min(stake);
   }
 
-  private static BigInteger kept(List<Member> members) {
-    return members.stream().map(EpochOutlook::kept).reduce(BigInteger.ZERO, BigInteger::add);
+  private static BigInteger retainedStake(List<Member> members) {
+    return members.stream()
+        .map(EpochOutlook::retainedStake)
+        .reduce(BigInteger.ZERO, BigInteger::add);
   }
 
   private static BigInteger argument(byte[] data, int index) {

@@ -1,8 +1,8 @@
 package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.chain.evm.ContractsVersion;
@@ -32,9 +32,9 @@ import java.util.stream.Stream;
  * @param startedAt when the current epoch began
  * @param now the chain's time, which also advances while the chain produces no block
  * @param obstacle why the epoch cannot end now; empty if it can
- * @param isStakeElsewhere whether the chain's staking module holds the stake, in which case there
+ * @param hasStakingModule whether the chain's staking module holds the stake, in which case there
  *     are no bonds
- * @param isKnownEverywhere whether all connected chains have adopted the current validator set
+ * @param isConfirmedByAllChains whether all connected chains have adopted the current validator set
  * @param members the current validators, the candidates, and the keys whose bond is still held,
  *     sorted by key
  * @param formerKeys replaced keys that no longer validate, but can still get their bond slashed
@@ -47,8 +47,8 @@ public record EpochOutlook(
     Instant startedAt,
     Instant now,
     Optional<String> obstacle,
-    boolean isStakeElsewhere,
-    boolean isKnownEverywhere,
+    boolean hasStakingModule,
+    boolean isConfirmedByAllChains,
     List<Member> members,
     List<Member> formerKeys,
     Duration evidence,
@@ -82,14 +82,14 @@ public record EpochOutlook(
    * @param isListed whether it is a candidate for future epochs
    * @param isSlashed whether it was slashed or tombstoned for attesting to something that the chain
    *     never sent
-   * @param isHeir whether it replaces another key, whose stake it takes over without a wait
+   * @param isReplacement whether it replaces another key, whose stake it takes over without a wait
    * @param countsFrom when its most recently bonded stake begins to count; the delay gives other
    *     validators time to respond
-   * @param isAwake whether its node has sent a heartbeat in the last day
+   * @param hasRecentHeartbeat whether its node has sent a heartbeat in the last day
    * @param silentAfter the time after which the next epoch excludes it, unless its node sends a
    *     heartbeat
-   * @param isBelieved for a key that has left, whether a connected chain may still trust it
-   * @param freeAt for a key that has left, when its unbonding period ends; the end moves earlier
+   * @param isTrusted for a key that has left, whether a connected chain may still trust it
+   * @param unbondsAt for a key that has left, when its unbonding period ends; the end moves earlier
    *     once no chain trusts the key
    */
   public record Member(
@@ -99,12 +99,12 @@ public record EpochOutlook(
       BigInteger bonded,
       boolean isListed,
       boolean isSlashed,
-      boolean isHeir,
+      boolean isReplacement,
       Instant countsFrom,
-      boolean isAwake,
+      boolean hasRecentHeartbeat,
       Instant silentAfter,
-      boolean isBelieved,
-      Optional<Instant> freeAt) {
+      boolean isTrusted,
+      Optional<Instant> unbondsAt) {
     /** Returns whether the key is in the current validator set. */
     public boolean isActive() {
       return stake.signum() > 0;
@@ -115,7 +115,7 @@ public record EpochOutlook(
      * connected chain. The chain's outgoing streams then no longer need its node.
      */
     public boolean hasLeft() {
-      return !isListed && !isActive() && !isBelieved;
+      return !isListed && !isActive() && !isTrusted;
     }
   }
 
@@ -128,24 +128,24 @@ public record EpochOutlook(
   public static EpochOutlook read(
       BridgeAddress registry, ChainClient chain, Optional<BridgeAddress> own) throws IOException {
     StakeRegistry contract = chain.load(StakeRegistry::load, registry.toHex());
-    BigInteger epoch = ask(contract.epoch());
+    BigInteger epoch = callView(contract.epoch());
     Instant now = time(ChainTime.now(chain)).orElseThrow();
     Map<BridgeAddress, BigInteger> present = table(contract, epoch);
     TreeSet<BridgeAddress> keys = new TreeSet<>(present.keySet());
     own.ifPresent(keys::add);
-    keys.addAll(stakes(ask(contract.candidates())).keySet());
+    keys.addAll(stakes(callView(contract.candidates())).keySet());
     for (long back = 1; back <= EPOCHS_BACK && back < epoch.longValueExact(); back++) {
       keys.addAll(table(contract, epoch.subtract(BigInteger.valueOf(back))).keySet());
     }
     Rules rules =
         new Rules(
-            chain.load(Outbox::load, ask(contract.outbox())),
+            chain.load(Outbox::load, callView(contract.outbox())),
             epoch,
             now,
-            ask(contract.AWAKE_SECONDS()),
-            ask(contract.epochSecondsMin()),
-            ask(contract.SILENT_SECONDS()),
-            ask(contract.epochs(BigInteger.ONE)).component2());
+            callView(contract.AWAKE_SECONDS()),
+            callView(contract.epochSecondsMin()),
+            callView(contract.SILENT_SECONDS()),
+            callView(contract.epochs(BigInteger.ONE)).component2());
     List<Member> members = new ArrayList<>();
     List<Member> formerKeys = new ArrayList<>();
     for (BridgeAddress key : keys) {
@@ -154,25 +154,25 @@ public record EpochOutlook(
           || member.bonded().signum() > 0
           || own.filter(key::equals).isPresent()) {
         members.add(member);
-      } else if (!member.isSlashed() && member.freeAt().filter(now::isBefore).isPresent()) {
+      } else if (!member.isSlashed() && member.unbondsAt().filter(now::isBefore).isPresent()) {
         formerKeys.add(member);
       }
     }
     ContractsVersion version =
         ContractsVersion.read(chain.web3j(), rules.outbox().getContractAddress());
     BigInteger total = present.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
-    Instant startedAt = time(ask(contract.epochs(epoch)).component2()).orElseThrow();
+    Instant startedAt = time(callView(contract.epochs(epoch)).component2()).orElseThrow();
     return new EpochOutlook(
         chain.chainId(),
         epoch.longValueExact(),
         startedAt,
         now,
         EpochObstacle.find(contract, chain, members, startedAt, now, version.has(STAKE_LIMITS)),
-        isNonZero(ask(contract.stakeModule())),
-        isKnownEverywhere(rules.outbox(), epoch),
+        isNonZero(callView(contract.stakeModule())),
+        isConfirmedByAllChains(rules.outbox(), epoch),
         members,
         formerKeys,
-        Duration.ofSeconds(ask(contract.evidenceSeconds()).longValue()),
+        Duration.ofSeconds(callView(contract.evidenceSeconds()).longValue()),
         version,
         version.has(STAKE_LIMITS)
             ? Optional.of(StakeLimits.read(contract, total))
@@ -183,41 +183,42 @@ public record EpochOutlook(
       Outbox outbox,
       BigInteger epoch,
       Instant now,
-      BigInteger awake,
+      BigInteger heartbeatSeconds,
       BigInteger epochMin,
-      BigInteger silent,
+      BigInteger silentSeconds,
       BigInteger firstEpochAt) {}
 
   private static Member member(
       StakeRegistry contract, BridgeAddress key, BigInteger stake, Rules rules) throws IOException {
-    var link = ask(contract.links(key.toHex()));
-    var node = ask(contract.nodes(key.toHex()));
+    var link = callView(contract.links(key.toHex()));
+    var node = callView(contract.nodes(key.toHex()));
     boolean isListed = isNonZero(link.component1());
-    Optional<Instant> freeAt =
-        isListed ? Optional.empty() : time(ask(contract.bondFreeAt(key.toHex())));
+    Optional<Instant> unbondsAt =
+        isListed ? Optional.empty() : time(callView(contract.bondFreeAt(key.toHex())));
     return new Member(
         key,
         stake,
         node.component3().equals(rules.epoch()) ? node.component4() : stake,
         link.component2(),
         isListed,
-        askAddress(contract.ownerOf(key.toHex())).equals(RegistryReader.NOBODY),
+        callAddressView(contract.ownerOf(key.toHex())).equals(RegistryReader.NOBODY),
         node.component4().signum() > 0 && node.component3().equals(rules.epoch()),
         time(node.component2().add(rules.epochMin())).orElseThrow(),
-        !rules.now().isAfter(time(node.component1().add(rules.awake())).orElseThrow()),
-        time(node.component1().max(rules.firstEpochAt()).add(rules.silent())).orElseThrow(),
-        freeAt.filter(rules.now()::isBefore).isPresent()
-            && !isKnownEverywhere(rules.outbox(), ask(contract.leftFrom(key.toHex()))),
-        freeAt);
+        !rules.now().isAfter(time(node.component1().add(rules.heartbeatSeconds())).orElseThrow()),
+        time(node.component1().max(rules.firstEpochAt()).add(rules.silentSeconds())).orElseThrow(),
+        unbondsAt.filter(rules.now()::isBefore).isPresent()
+            && !isConfirmedByAllChains(rules.outbox(), callView(contract.leftFrom(key.toHex()))),
+        unbondsAt);
   }
 
-  private static boolean isKnownEverywhere(Outbox outbox, BigInteger epoch) throws IOException {
-    return ask(outbox.confirmedAt(epoch)).signum() > 0;
+  private static boolean isConfirmedByAllChains(Outbox outbox, BigInteger epoch)
+      throws IOException {
+    return callView(outbox.confirmedAt(epoch)).signum() > 0;
   }
 
   private static Map<BridgeAddress, BigInteger> table(StakeRegistry contract, BigInteger epoch)
       throws IOException {
-    return epoch.signum() == 0 ? Map.of() : stakes(ask(contract.table(epoch)).component1());
+    return epoch.signum() == 0 ? Map.of() : stakes(callView(contract.table(epoch)).component1());
   }
 
   private static Map<BridgeAddress, BigInteger> stakes(List<?> validators) {
@@ -264,25 +265,26 @@ public record EpochOutlook(
    */
   public Optional<Instant> endWithoutSilent() {
     List<Member> listed = members.stream().filter(Member::isListed).toList();
-    BigInteger awake = sum(listed.stream().filter(Member::isAwake).map(Member::bonded));
-    List<Member> asleep =
+    BigInteger onlineStake =
+        sum(listed.stream().filter(Member::hasRecentHeartbeat).map(Member::bonded));
+    List<Member> offline =
         listed.stream()
-            .filter(member -> !member.isAwake())
+            .filter(member -> !member.hasRecentHeartbeat())
             .sorted(Comparator.comparing(Member::silentAfter))
             .toList();
-    BigInteger counted = sum(asleep.stream().map(EpochOutlook::kept));
-    if (limits.isEmpty() || awake.compareTo(counted) <= 0) {
+    BigInteger counted = sum(offline.stream().map(EpochOutlook::retainedStake));
+    if (limits.isEmpty() || onlineStake.compareTo(counted) <= 0) {
       return Optional.empty();
     }
     Optional<Instant> time = Optional.empty();
-    for (Member member : asleep) {
-      if (awake.compareTo(counted.shiftLeft(1)) > 0) {
+    for (Member member : offline) {
+      if (onlineStake.compareTo(counted.shiftLeft(1)) > 0) {
         break;
       }
-      counted = counted.subtract(kept(member));
+      counted = counted.subtract(retainedStake(member));
       time = Optional.of(member.silentAfter());
     }
-    boolean isEnough = awake.add(counted).compareTo(limits.get().floor()) >= 0;
+    boolean isEnough = onlineStake.add(counted).compareTo(limits.get().floor()) >= 0;
     return time.filter(end -> isEnough && end.isAfter(now));
   }
 
@@ -290,7 +292,7 @@ public record EpochOutlook(
    * Returns the stake that a member without a recent heartbeat keeps in the next epoch. Such a
    * member cannot gain stake.
    */
-  static BigInteger kept(Member member) {
+  static BigInteger retainedStake(Member member) {
     return member.bonded().min(member.stakeBehind());
   }
 

@@ -1,7 +1,7 @@
 package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
@@ -36,7 +36,7 @@ public final class FeeAccount {
   private final Inbox inbox;
   private final Outbox outbox;
   private final boolean paysDeliveries;
-  private final BigInteger home;
+  private final BigInteger localChain;
   private final BridgeAddress key;
 
   /**
@@ -50,14 +50,14 @@ public final class FeeAccount {
    *
    * @param remote the chain on which senders paid the fees
    * @param inbox the address of that chain's Inbox
-   * @param home the chain that the key validates
+   * @param localChain the chain that the key validates
    */
-  public FeeAccount(ChainClient remote, BridgeAddress inbox, RsmId home, BridgeAddress key)
+  public FeeAccount(ChainClient remote, BridgeAddress inbox, RsmId localChain, BridgeAddress key)
       throws IOException {
     this.remote = remote;
     this.inbox = inbox(remote, inbox);
-    this.outbox = remote.load(Outbox::load, ask(this.inbox.outbox()));
-    this.home = BigInteger.valueOf(home.value());
+    this.outbox = remote.load(Outbox::load, callView(this.inbox.outbox()));
+    this.localChain = BigInteger.valueOf(localChain.value());
     this.key = key;
     ContractsVersion version = ContractsVersion.read(remote.web3j(), outbox.getContractAddress());
     if (version.problem().isPresent()) {
@@ -71,7 +71,7 @@ public final class FeeAccount {
    * destinations of its Outbox.
    */
   public static List<RsmId> earners(ChainClient chain, BridgeAddress inbox) throws IOException {
-    String outbox = ask(inbox(chain, inbox).outbox());
+    String outbox = callView(inbox(chain, inbox).outbox());
     return ContractViews.destinations(chain.load(Outbox::load, outbox)).stream()
         .map(id -> new RsmId(id.longValueExact()))
         .toList();
@@ -88,7 +88,7 @@ public final class FeeAccount {
    * Returns the newest epoch of the key's chain that the remote chain knows, or 0 if it knows none.
    */
   public long newestEpoch() throws IOException {
-    return ask(inbox.stream(home)).component3().longValue();
+    return callView(inbox.stream(localChain)).component3().longValue();
   }
 
   /**
@@ -98,13 +98,13 @@ public final class FeeAccount {
   public List<EpochFees> read(long first, long last) throws IOException {
     List<EpochFees> earned = new ArrayList<>();
     for (long done = 0; done <= last - first; done += EPOCHS_AT_ONCE) {
-      List<IoFuture<Optional<EpochFees>>> asked = new ArrayList<>();
+      List<IoFuture<Optional<EpochFees>>> pending = new ArrayList<>();
       for (long i = done; i < done + EPOCHS_AT_ONCE && i <= last - first; i++) {
         long epoch = first + i;
-        asked.add(IoFuture.ask(() -> read(epoch)));
+        pending.add(IoFuture.start(() -> read(epoch)));
       }
-      for (IoFuture<Optional<EpochFees>> answer : asked) {
-        answer.get().ifPresent(earned::add);
+      for (IoFuture<Optional<EpochFees>> result : pending) {
+        result.get().ifPresent(earned::add);
       }
     }
     return earned;
@@ -112,22 +112,23 @@ public final class FeeAccount {
 
   private Optional<EpochFees> read(long number) throws IOException {
     BigInteger epoch = BigInteger.valueOf(number);
-    BigInteger shared = ask(outbox.feesEarned(home, epoch));
+    BigInteger shared = callView(outbox.feesEarned(localChain, epoch));
     // Every delivery also adds to the shared fees, so zero means that no validator earned anything.
-    Optional<Row> place = shared.signum() == 0 ? Optional.empty() : place(epoch);
-    if (place.isEmpty()) {
+    Optional<Row> validator = shared.signum() == 0 ? Optional.empty() : findKey(epoch);
+    if (validator.isEmpty()) {
       return Optional.empty();
     }
-    int index = place.get().index();
-    BigInteger share = shared.multiply(place.get().stake()).divide(place.get().total());
-    BigInteger paid = ask(outbox.feesPaid(home, epoch, key.toHex()));
+    int index = validator.get().index();
+    BigInteger share = shared.multiply(validator.get().stake()).divide(validator.get().total());
+    BigInteger paid = callView(outbox.feesPaid(localChain, epoch, key.toHex()));
     if (!paysDeliveries) {
       BigInteger due = share.subtract(paid).max(BigInteger.ZERO);
       return Optional.of(new EpochFees(number, index, share, paid, BigInteger.ZERO, due));
     }
-    BigInteger unpaid = ask(outbox.deliveryFees(home, epoch, key.toHex()));
-    BigInteger claimed = ask(outbox.deliveryFeesPaid(home, epoch, key.toHex()));
-    BigInteger due = ask(outbox.feesDue(home, epoch, BigInteger.valueOf(index))).component2();
+    BigInteger unpaid = callView(outbox.deliveryFees(localChain, epoch, key.toHex()));
+    BigInteger claimed = callView(outbox.deliveryFeesPaid(localChain, epoch, key.toHex()));
+    BigInteger due =
+        callView(outbox.feesDue(localChain, epoch, BigInteger.valueOf(index))).component2();
     return Optional.of(
         new EpochFees(number, index, share, paid.add(claimed), unpaid.add(claimed), due));
   }
@@ -143,7 +144,7 @@ public final class FeeAccount {
    * Finds the key in an epoch's validator set by binary search, since sets are sorted by key. The
    * search first tries the last known index and its neighbour.
    */
-  private Optional<Row> place(BigInteger epoch) throws IOException {
+  private Optional<Row> findKey(BigInteger epoch) throws IOException {
     int low = 0;
     int high = VALIDATORS_MAX;
     int index = lastIndex;
@@ -172,7 +173,7 @@ public final class FeeAccount {
    */
   private Optional<Row> row(BigInteger epoch, int index) throws IOException {
     try {
-      var row = ask(inbox.validatorAt(home, epoch, BigInteger.valueOf(index)));
+      var row = callView(inbox.validatorAt(localChain, epoch, BigInteger.valueOf(index)));
       return Optional.of(row.component1())
           .filter(ContractViews::isNonZero)
           .map(BridgeAddress::fromHex)
@@ -191,15 +192,15 @@ public final class FeeAccount {
    * Returns a plan with one claim transaction for each epoch. Any account may pay the gas; the fees
    * go to the bridge key's account.
    */
-  public TransactionPlan claim(Wallet payer, List<EpochFees> epochs) {
+  public TransactionPlan planClaim(Wallet payer, List<EpochFees> epochs) {
     List<Step> steps = new ArrayList<>();
     for (EpochFees fees : epochs) {
       Step.Check isPaid = () -> read(fees.epoch()).filter(now -> now.due().signum() > 0).isEmpty();
-      Step.Act pay =
+      Step.Task pay =
           payer.transaction(
               outbox,
               outbox.payFees(
-                  home, BigInteger.valueOf(fees.epoch()), BigInteger.valueOf(fees.index())));
+                  localChain, BigInteger.valueOf(fees.epoch()), BigInteger.valueOf(fees.index())));
       steps.add(
           new Step(
               "claim the fees of epoch " + fees.epoch() + " for " + key.toHex(),
@@ -208,7 +209,7 @@ public final class FeeAccount {
               () -> {
                 if (!isPaid.holds()) {
                   // Another account may have claimed the fees since the plan was shown.
-                  pay.carryOut();
+                  pay.execute();
                 }
               }));
     }

@@ -1,7 +1,7 @@
 package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.chain.TimedWait;
@@ -44,7 +44,7 @@ public final class KeyReuse {
    * The topics of the two events that register a key. Both have the key as their second indexed
    * argument.
    */
-  private static final List<String> KINDS =
+  private static final List<String> REGISTRATION_TOPICS =
       List.of(
           EventEncoder.encode(StakeRegistry.REGISTERED_EVENT),
           EventEncoder.encode(StakeRegistry.KEYREPLACED_EVENT));
@@ -82,8 +82,9 @@ public final class KeyReuse {
    *     uses version 1 attestations and the chain's history cannot be searched
    */
   public void requireSafe(BridgeAddress key) throws IOException {
-    Digests here = digests(ask(chain.load(StakeRegistry::load, registry.toHex()).outbox()));
-    if (here == Digests.NAMED) {
+    Digests ownDigests =
+        digests(callView(chain.load(StakeRegistry::load, registry.toHex()).outbox()));
+    if (ownDigests == Digests.NAMED) {
       return;
     }
     Set<BridgeAddress> writers = new LinkedHashSet<>();
@@ -94,7 +95,7 @@ public final class KeyReuse {
         Optional<String> outbox = outboxOf(writer);
         isRisky =
             outbox.isPresent()
-                && (here == Digests.UNNAMED || digests(outbox.get()) == Digests.UNNAMED);
+                && (ownDigests == Digests.UNNAMED || digests(outbox.get()) == Digests.UNNAMED);
       } catch (IOException unknown) {
         gap = Optional.of("contract " + writer.toHex() + ": " + unknown.getMessage());
       }
@@ -108,16 +109,16 @@ public final class KeyReuse {
       }
     }
     if (gap.isPresent()) {
-      String doubt =
+      String warning =
           "could not find out whether "
               + key.toHex()
               + " has served another deployment on this chain ("
               + gap.get()
               + ")";
-      if (here == Digests.UNNAMED) {
-        throw new IOException(doubt + ": if it never has, add --unused-key");
+      if (ownDigests == Digests.UNNAMED) {
+        throw new IOException(warning + ": if it never has, add --unused-key");
       }
-      lines.accept("Warning: " + doubt + "; if it has, make a new key");
+      lines.accept("Warning: " + warning + "; if it has, make a new key");
     }
   }
 
@@ -130,15 +131,15 @@ public final class KeyReuse {
     TimedWait wait = new TimedWait(SEARCH_TIMEOUT, lines, InstantSource.system());
     try {
       return chain
-          .logsAnywhere(KINDS, word)
-          .newest(1, chain.latestBlock(), log -> isFullWith(log, writers), wait)
+          .logsAnywhere(REGISTRATION_TOPICS, word)
+          .newest(1, chain.latestBlock(), log -> addAndCheckLimit(log, writers), wait)
           .map(last -> CONTRACTS_MAX + " or more contracts name it");
     } catch (IOException failed) {
       return Optional.of(String.valueOf(failed.getMessage()));
     }
   }
 
-  private boolean isFullWith(Log log, Set<BridgeAddress> writers) {
+  private boolean addAndCheckLimit(Log log, Set<BridgeAddress> writers) {
     BridgeAddress writer = BridgeAddress.fromHex(log.getAddress());
     if (!writer.equals(registry)) {
       writers.add(writer);
@@ -171,7 +172,7 @@ public final class KeyReuse {
     Outbox outbox = chain.load(Outbox::load, address);
     List<BigInteger> remotes = ContractViews.destinations(outbox);
     for (BigInteger remote : remotes) {
-      if (!isNonZero(ask(outbox.outboxAt(remote)))) {
+      if (!isNonZero(callView(outbox.outboxAt(remote)))) {
         return Digests.UNNAMED;
       }
     }

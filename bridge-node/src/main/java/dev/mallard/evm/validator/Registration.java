@@ -1,8 +1,8 @@
 package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.RETURNING_BONDS;
-import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
@@ -59,45 +59,45 @@ public final class Registration {
    * @param bond the wanted total bond in wei, including any existing bond; ignored if a staking
    *     module holds the stake
    */
-  public TransactionPlan joining(BridgeSigner signer, Endpoint endpoint, BigInteger bond)
+  public TransactionPlan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond)
       throws IOException {
     if (!isRegistered()) {
-      BigInteger paid = isStakeElsewhere() ? BigInteger.ZERO : bond;
+      BigInteger paid = hasStakingModule() ? BigInteger.ZERO : bond;
       byte[] proof = proof(signer);
       Step register =
           new Step(
-              "register " + key.toHex() + " at " + endpoint + bonding(paid),
+              "register " + key.toHex() + " at " + endpoint + describeBond(paid),
               400_000,
               this::isRegistered,
               transaction(paid, registry.register(key.toHex(), endpoint.toString(), proof, paid)));
       return new TransactionPlan(owner, paid, List.of(register));
     }
     if (isReplaced()) {
-      throw replaced();
+      throw replacedKeyError();
     }
-    BigInteger wanted = isStakeElsewhere() ? stakeElsewhere() : bond;
+    BigInteger wanted = hasStakingModule() ? moduleStake() : bond;
     BigInteger missing =
-        isStakeElsewhere() ? BigInteger.ZERO : bond.subtract(bonded()).max(BigInteger.ZERO);
+        hasStakingModule() ? BigInteger.ZERO : bond.subtract(bonded()).max(BigInteger.ZERO);
     Step add =
         new Step(
             (isListed()
                     ? "have more stake count for " + key.toHex()
                     : "let " + key.toHex() + " come back")
-                + bonding(missing),
+                + describeBond(missing),
             200_000,
             () ->
                 isListed()
-                    && (isStakeElsewhere()
+                    && (hasStakingModule()
                         ? bonded().equals(wanted)
                         : bonded().compareTo(wanted) >= 0),
             transaction(missing, registry.addStake(key.toHex(), missing)));
-    Step correct =
+    Step updateEndpoint =
         new Step(
             "tell the registry that the node is at " + endpoint,
             80_000,
-            () -> isKnownAt(endpoint),
+            () -> hasEndpoint(endpoint),
             owner.transaction(registry, registry.updateEndpoint(key.toHex(), endpoint.toString())));
-    return new TransactionPlan(owner, missing, List.of(add, correct));
+    return new TransactionPlan(owner, missing, List.of(add, updateEndpoint));
   }
 
   /**
@@ -107,13 +107,13 @@ public final class Registration {
    * @param bond the wanted total bond in wei, including any existing bond
    * @throws IOException if the owner needs the administrator's admission
    */
-  public BondPlan plan(EpochOutlook outlook, BigInteger bond) throws IOException {
+  public BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException {
     EpochOutlook.Member own = outlook.member(key).orElseThrow();
     if (isRegistered() && isReplaced()) {
-      throw replaced();
+      throw replacedKeyError();
     }
-    long leftFrom = ask(registry.leftFrom(key.toHex())).longValueExact();
-    boolean isTopUp = !isStakeElsewhere() && bond.compareTo(own.bonded()) > 0;
+    long leftFrom = callView(registry.leftFrom(key.toHex())).longValueExact();
+    boolean isTopUp = !hasStakingModule() && bond.compareTo(own.bonded()) > 0;
     boolean bringsStake =
         outlook.version().has(RETURNING_BONDS)
             ? isTopUp || (!own.isListed() && leftFrom <= outlook.epoch())
@@ -121,7 +121,7 @@ public final class Registration {
     if (outlook.epoch() > 0
         && bringsStake
         && outlook.limits().filter(StakeLimits::needsAdmission).isPresent()
-        && !ask(registry.isAdmitted(owner.address()))) {
+        && !callView(registry.isAdmitted(owner.address()))) {
       throw new IOException(
           "chain "
               + chain.chainId()
@@ -130,11 +130,11 @@ public final class Registration {
               + owner.address()
               + " true`, and repeat this command once that is carried out");
     }
-    long places = ask(registry.validatorsMax()).longValueExact();
-    return BondPlan.of(outlook, own, bond, bondMin(), places, leftFrom);
+    long validatorsMax = callView(registry.validatorsMax()).longValueExact();
+    return BondPlan.of(outlook, own, bond, bondMin(), validatorsMax, leftFrom);
   }
 
-  private IOException replaced() {
+  private IOException replacedKeyError() {
     return new IOException(
         "another key has replaced "
             + key.toHex()
@@ -145,7 +145,7 @@ public final class Registration {
    * Returns a plan that removes the key from the validator set at the end of the epoch. The bond
    * stays locked until the unbonding period ends.
    */
-  public TransactionPlan leaving() throws IOException {
+  public TransactionPlan planLeave() throws IOException {
     requireRegistered();
     Step leave =
         new Step(
@@ -162,7 +162,7 @@ public final class Registration {
    *
    * @param next the new key, whose account needs a balance because it sends a heartbeat itself
    */
-  public TransactionPlan replacement(BridgeKey next) throws IOException {
+  public TransactionPlan planKeyRotation(BridgeKey next) throws IOException {
     requireRegistered();
     String successor = next.address().toHex();
     Registration after =
@@ -172,7 +172,7 @@ public final class Registration {
       throw new IOException(
           successor + " is registered already: make a new key with `mallard init --dir FOLDER`");
     }
-    Step awake =
+    Step heartbeat =
         new Step(
             "say that the node of " + successor + " runs",
             50_000,
@@ -185,20 +185,20 @@ public final class Registration {
             350_000,
             after::isRegistered,
             owner.transaction(registry, registry.replaceKey(key.toHex(), successor, proof)));
-    return owner.plan(List.of(awake, replace));
+    return owner.plan(List.of(heartbeat, replace));
   }
 
   /** Returns a plan that pays the bond of a key that has left back to its owner. */
-  public TransactionPlan withdrawal() throws IOException {
+  public TransactionPlan planWithdrawal() throws IOException {
     Step withdraw =
         new Step(
-            isStakeElsewhere()
+            hasStakingModule()
                 ? "forget " + key.toHex() + ", so that its operator may register another key"
                 : "take back the bond of " + key.toHex(),
             100_000,
             () -> !isRegistered(),
             owner.transaction(registry, registry.withdraw(key.toHex())));
-    Step block = ChainTime.reaching(owner, ask(registry.bondFreeAt(key.toHex())));
+    Step block = ChainTime.planBlockAt(owner, callView(registry.bondFreeAt(key.toHex())));
     return owner.plan(List.of(block, withdraw));
   }
 
@@ -206,7 +206,7 @@ public final class Registration {
    * Returns a plan that tops up the bridge key's account, which pays for the node's deliveries, to
    * the given balance.
    */
-  public TransactionPlan funding(BigInteger wei) throws IOException {
+  public TransactionPlan planFunding(BigInteger wei) throws IOException {
     String account = key.toHex();
     BigInteger missing = wei.subtract(chain.balance(account)).max(BigInteger.ZERO);
     Step fund =
@@ -222,36 +222,36 @@ public final class Registration {
     return new TransactionPlan(owner, missing, List.of(fund));
   }
 
-  private static String bonding(BigInteger wei) {
+  private static String describeBond(BigInteger wei) {
     return wei.signum() == 0 ? "" : ", and bond " + Amounts.ofWei(wei) + " native tokens";
   }
 
-  private Step.Act transaction(BigInteger value, RemoteFunctionCall<?> call) {
+  private Step.Task transaction(BigInteger value, RemoteFunctionCall<?> call) {
     return () -> owner.send(registry, value, call);
   }
 
   /** Returns the registry's minimum bond, in wei. */
   public BigInteger bondMin() throws IOException {
-    return ask(registry.bondMin());
+    return callView(registry.bondMin());
   }
 
   /**
    * Returns whether a staking module holds the stake, in which case nothing is bonded in the
    * registry.
    */
-  public boolean isStakeElsewhere() throws IOException {
-    return isNonZero(ask(registry.stakeModule()));
+  public boolean hasStakingModule() throws IOException {
+    return isNonZero(callView(registry.stakeModule()));
   }
 
   /** Returns the owner's stake in the staking module, in wei. */
-  private BigInteger stakeElsewhere() throws IOException {
-    String module = ask(registry.stakeModule());
-    return ask(chain.load(CosmosStaking::load, module).stakeOf(owner.address()));
+  private BigInteger moduleStake() throws IOException {
+    String module = callView(registry.stakeModule());
+    return callView(chain.load(CosmosStaking::load, module).stakeOf(owner.address()));
   }
 
   private boolean isReplaced() throws IOException {
-    return isStakeElsewhere()
-        ? !isSame(ask(registry.keyOf(owner.address())), key.toHex())
+    return hasStakingModule()
+        ? !isSame(callView(registry.keyOf(owner.address())), key.toHex())
         : bonded().signum() == 0;
   }
 
@@ -260,12 +260,12 @@ public final class Registration {
    * wei. The amount remains after the key has left.
    */
   public BigInteger bonded() throws IOException {
-    return ask(registry.links(key.toHex())).component2();
+    return callView(registry.links(key.toHex())).component2();
   }
 
   /** Returns whether the key is a candidate for future epochs. */
   private boolean isListed() throws IOException {
-    return isNonZero(ask(registry.links(key.toHex())).component1());
+    return isNonZero(callView(registry.links(key.toHex())).component1());
   }
 
   private byte[] proof(BridgeSigner signer) {
@@ -284,7 +284,7 @@ public final class Registration {
    * @throws IOException if another account has registered the key, or the key is tombstoned
    */
   public boolean isRegistered() throws IOException {
-    BridgeAddress registrant = askAddress(registry.ownerOf(key.toHex()));
+    BridgeAddress registrant = callAddressView(registry.ownerOf(key.toHex()));
     if (registrant.equals(BridgeAddress.ZERO)) {
       return false;
     }
@@ -292,7 +292,7 @@ public final class Registration {
       throw new IOException(
           key.toHex()
               + " is tombstoned (permanently excluded) because it signed what its chain never sent"
-              + (isStakeElsewhere() ? "" : ": make a new key with `mallard init`"));
+              + (hasStakingModule() ? "" : ": make a new key with `mallard init`"));
     }
     if (!registrant.equals(BridgeAddress.fromHex(owner.address()))) {
       throw new IOException(
@@ -313,8 +313,8 @@ public final class Registration {
     }
   }
 
-  private boolean isKnownAt(Endpoint endpoint) throws IOException {
-    List<?> listed = ask(registry.candidates());
+  private boolean hasEndpoint(Endpoint endpoint) throws IOException {
+    List<?> listed = callView(registry.candidates());
     return listed.stream()
         .map(StakeRegistry.Validator.class::cast)
         .anyMatch(validator ->

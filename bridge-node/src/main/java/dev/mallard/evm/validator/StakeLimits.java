@@ -1,6 +1,6 @@
 package dev.mallard.evm.validator;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
 import java.io.IOException;
@@ -24,17 +24,17 @@ public record StakeLimits(BigInteger floor, Optional<Cap> cap, boolean needsAdmi
   /**
    * The allowance for new bonds, which all owners share.
    *
-   * @param room the unused allowance: the wei that may be bonded now
+   * @param available the unused allowance: the wei that may be bonded now
    * @param allowance the most wei that may be bonded at once; it recovers linearly within {@code
    *     period}
    */
-  public record Cap(BigInteger room, BigInteger allowance, Duration period) {
+  public record Cap(BigInteger available, BigInteger allowance, Duration period) {
     /**
      * Returns the minimum wait until the given amount may be bonded. For an amount above the
      * allowance, it returns the wait until the allowance has fully recovered.
      */
     public Duration timeUntil(BigInteger wei) {
-      BigInteger missing = wei.min(allowance).subtract(room).max(BigInteger.ZERO);
+      BigInteger missing = wei.min(allowance).subtract(available).max(BigInteger.ZERO);
       BigInteger seconds =
           ceilDiv(missing.multiply(BigInteger.valueOf(period.toSeconds())), allowance);
       return Duration.ofSeconds(seconds.longValueExact());
@@ -53,14 +53,16 @@ public record StakeLimits(BigInteger floor, Optional<Cap> cap, boolean needsAdmi
    * @param total the total stake of the current epoch, in wei
    */
   static StakeLimits read(StakeRegistry registry, BigInteger total) throws IOException {
-    BigInteger room = ask(registry.bondRoom());
+    BigInteger available = callView(registry.bondRoom());
     Optional<Cap> cap = Optional.empty();
-    if (!room.equals(UNCAPPED) && total.signum() > 0) {
-      BigInteger seconds = ask(registry.growthSeconds()).min(PERIOD_SECONDS_MAX);
-      BigInteger allowance = ceilDiv(total, ask(registry.GROWTH_PARTS()));
-      cap = Optional.of(new Cap(room, allowance, Duration.ofSeconds(seconds.longValueExact())));
+    if (!available.equals(UNCAPPED) && total.signum() > 0) {
+      BigInteger seconds = callView(registry.growthSeconds()).min(PERIOD_SECONDS_MAX);
+      BigInteger allowance = ceilDiv(total, callView(registry.GROWTH_PARTS()));
+      cap =
+          Optional.of(new Cap(available, allowance, Duration.ofSeconds(seconds.longValueExact())));
     }
-    return new StakeLimits(ask(registry.stakeFloor()), cap, ask(registry.needsAdmission()));
+    return new StakeLimits(
+        callView(registry.stakeFloor()), cap, callView(registry.needsAdmission()));
   }
 
   private static BigInteger ceilDiv(BigInteger dividend, BigInteger divisor) {

@@ -37,26 +37,26 @@ public final class IndexColumns {
   private static final int HAS_TRANSFER = 2;
 
   /** The immutable fields of each message, keyed by stream and index. */
-  public static final Column<Told> MESSAGE =
+  public static final Column<StoredMessage> MESSAGE =
       new Column<>(
           "message",
           Size.LARGE,
           MESSAGE_VERSION,
-          told -> StoreKeys.numbered(told.message().stream(), told.message().index()),
-          IndexColumns::putTold,
-          (key, in) -> told(StoreKeys.streamOf(key), StoreKeys.numberAtEnd(key), in));
+          stored -> StoreKeys.numbered(stored.message().stream(), stored.message().index()),
+          IndexColumns::putMessage,
+          (key, in) -> readMessage(StoreKeys.streamOf(key), StoreKeys.numberAtEnd(key), in));
 
   /**
    * The stages that messages have reached, as ranges keyed by stream, kind and first message index.
    */
-  public static final Column<Staged> STAGE =
+  public static final Column<StoredRange> STAGE =
       new Column<>(
           "message_stage",
           Size.SMALL,
           STAGE_VERSION,
-          staged -> staged.of().key(staged.range().first()),
+          stored -> stored.streamKind().key(stored.range().first()),
           (out, staged) -> putRange(out, staged.range()),
-          IndexColumns::staged);
+          IndexColumns::readRange);
 
   /** Message keys by {@link #arrival} number. Listings and pruning follow this order. */
   public static final Family ARRIVAL = new Family("message_arrival", Size.SMALL);
@@ -78,9 +78,9 @@ public final class IndexColumns {
    *
    * @param arrival the message's position in the order in which messages were indexed
    */
-  record Told(long arrival, MessageRecord message) {}
+  record StoredMessage(long arrival, MessageRecord message) {}
 
-  record Staged(StageTable.StreamKind of, StageRange range) {}
+  record StoredRange(StageTable.StreamKind streamKind, StageRange range) {}
 
   private IndexColumns() {}
 
@@ -111,7 +111,8 @@ public final class IndexColumns {
   }
 
   /** Adds a row that lists the messages from {@code first} to {@code last} under a transaction. */
-  static void list(RecordBatch batch, Hash32 transaction, StreamId stream, long first, long last)
+  static void putTransaction(
+      RecordBatch batch, Hash32 transaction, StreamId stream, long first, long last)
       throws StoreException {
     batch.put(TRANSACTION, transaction(transaction, stream, first), arrival(last));
   }
@@ -122,22 +123,22 @@ public final class IndexColumns {
     out.blob(range.outcomes()).blob(range.note());
   }
 
-  private static Staged staged(byte[] key, RecordReader in) throws StoreException {
+  private static StoredRange readRange(byte[] key, RecordReader in) throws StoreException {
     int kind = key[StoreKeys.STREAM_BYTES] & 0xff;
     long first = StoreKeys.numberAtEnd(key);
     StageRange range =
-        new StageRange(first, in.u64(), in.u64(), hashIfAny(in), in.blob(), in.blob());
-    return new Staged(
-        new StageTable.StreamKind(StoreKeys.streamOf(key), kind), range.checked(kind));
+        new StageRange(first, in.u64(), in.u64(), readOptionalHash(in), in.blob(), in.blob());
+    return new StoredRange(
+        new StageTable.StreamKind(StoreKeys.streamOf(key), kind), range.validated(kind));
   }
 
-  static Optional<Hash32> hashIfAny(RecordReader in) throws StoreException {
+  static Optional<Hash32> readOptionalHash(RecordReader in) throws StoreException {
     return in.u8() == 1 ? Optional.of(in.hash()) : Optional.empty();
   }
 
-  private static void putTold(RecordWriter out, Told told) {
-    MessageRecord message = told.message();
-    out.u64(told.arrival())
+  private static void putMessage(RecordWriter out, StoredMessage stored) {
+    MessageRecord message = stored.message();
+    out.u64(stored.arrival())
         .u64(message.sequence())
         .u64(message.epoch())
         .blob(message.sender())
@@ -152,21 +153,24 @@ public final class IndexColumns {
     message.transfer().ifPresent(transfer -> out.blob(transfer.head()));
   }
 
-  private static Told told(StreamId stream, long index, RecordReader r) throws StoreException {
-    long arrival = r.u64();
-    long sequence = r.u64();
-    long epoch = r.u64();
-    Bytes sender = r.blob();
-    Bytes recipient = r.blob();
-    int flags = r.u32();
-    long deadlineSeconds = r.u64();
-    int payloadBytes = r.u32();
-    int has = r.u8();
+  private static StoredMessage readMessage(StreamId stream, long index, RecordReader in)
+      throws StoreException {
+    long arrival = in.u64();
+    long sequence = in.u64();
+    long epoch = in.u64();
+    Bytes sender = in.blob();
+    Bytes recipient = in.blob();
+    int flags = in.u32();
+    long deadlineSeconds = in.u64();
+    int payloadBytes = in.u32();
+    int presenceBits = in.u8();
     Optional<Hash32> transaction =
-        (has & HAS_TRANSACTION) == 0 ? Optional.empty() : Optional.of(r.hash());
+        (presenceBits & HAS_TRANSACTION) == 0 ? Optional.empty() : Optional.of(in.hash());
     Optional<TokenTransfer> transfer =
-        (has & HAS_TRANSFER) == 0 ? Optional.empty() : Optional.of(new TokenTransfer(r.blob()));
-    return new Told(
+        (presenceBits & HAS_TRANSFER) == 0
+            ? Optional.empty()
+            : Optional.of(new TokenTransfer(in.blob()));
+    return new StoredMessage(
         arrival,
         new MessageRecord(
             stream,

@@ -32,7 +32,7 @@ final class IndexedRanges {
    * Returns whether the cache is exact from the given message index on. For older messages, the
    * caller must query the database.
    */
-  boolean knows(long first) {
+  boolean isExactFrom(long first) {
     return first > floor;
   }
 
@@ -42,20 +42,20 @@ final class IndexedRanges {
   }
 
   /** Returns the parts of a range that have not been added yet. */
-  List<StageRange> untold(StageRange range) {
-    List<StageRange> untold = new ArrayList<>();
+  List<StageRange> missingParts(StageRange range) {
+    List<StageRange> missing = new ArrayList<>();
     Map.Entry<Long, Long> before = ranges.floorEntry(range.first());
     long next = before == null ? range.first() : Math.max(range.first(), before.getValue() + 1);
-    for (Map.Entry<Long, Long> told = ranges.higherEntry(range.first());
-        told != null && told.getKey() <= range.last();
-        told = ranges.higherEntry(told.getKey())) {
-      untold.add(range.part(next, told.getKey() - 1));
-      next = told.getValue() + 1;
+    for (Map.Entry<Long, Long> cached = ranges.higherEntry(range.first());
+        cached != null && cached.getKey() <= range.last();
+        cached = ranges.higherEntry(cached.getKey())) {
+      missing.add(range.subRange(next, cached.getKey() - 1));
+      next = cached.getValue() + 1;
     }
     if (next <= range.last()) {
-      untold.add(range.part(next, range.last()));
+      missing.add(range.subRange(next, range.last()));
     }
-    return untold;
+    return missing;
   }
 
   void add(long from, long to) {
@@ -64,12 +64,12 @@ final class IndexedRanges {
     }
     long first = from;
     long last = to;
-    for (Map.Entry<Long, Long> told = ranges.floorEntry(last + 1);
-        told != null && told.getValue() >= first - 1;
-        told = ranges.floorEntry(last + 1)) {
-      first = Math.min(first, told.getKey());
-      last = Math.max(last, told.getValue());
-      ranges.remove(told.getKey());
+    for (Map.Entry<Long, Long> cached = ranges.floorEntry(last + 1);
+        cached != null && cached.getValue() >= first - 1;
+        cached = ranges.floorEntry(last + 1)) {
+      first = Math.min(first, cached.getKey());
+      last = Math.max(last, cached.getValue());
+      ranges.remove(cached.getKey());
     }
     ranges.put(first, last);
     if (ranges.size() > RANGES_MAX) {

@@ -36,10 +36,10 @@ public record JournalOneMessage(long arrival, MessageRecord message) {
             in.u64(),
             in.u32(),
             Optional.empty(),
-            IndexColumns.hashIfAny(in),
+            IndexColumns.readOptionalHash(in),
             new MessageOutcome(
-                IndexColumns.hashIfAny(in),
-                IndexColumns.hashIfAny(in),
+                IndexColumns.readOptionalHash(in),
+                IndexColumns.readOptionalHash(in),
                 outcome(in),
                 Optional.empty(),
                 Optional.empty(),
@@ -53,18 +53,19 @@ public record JournalOneMessage(long arrival, MessageRecord message) {
    */
   public void write(RecordWriter out, RecordBatch batch) throws StoreException {
     long index = message.index();
-    MessageOutcome fate = message.fate();
-    IndexColumns.MESSAGE.put(batch, out, new IndexColumns.Told(arrival, message));
-    list(message.sourceTransaction(), batch);
-    for (Map.Entry<MessageStage, Long> reached : fate.times().entrySet()) {
+    MessageOutcome status = message.status();
+    IndexColumns.MESSAGE.put(batch, out, new IndexColumns.StoredMessage(arrival, message));
+    putTransaction(message.sourceTransaction(), batch);
+    for (Map.Entry<MessageStage, Long> reached : status.times().entrySet()) {
       Optional<Hash32> transaction =
           switch (reached.getKey()) {
-            case EXECUTED -> fate.deliveryTransaction();
-            case RECEIPT -> fate.receiptTransaction();
+            case EXECUTED -> status.deliveryTransaction();
+            case RECEIPT -> status.receiptTransaction();
             default -> Optional.empty();
           };
       Bytes outcome =
-          fate.outcome()
+          status
+              .outcome()
               .filter(known -> transaction.isPresent())
               .map(known -> Bytes.of(known.code()))
               .orElse(Bytes.EMPTY);
@@ -72,14 +73,15 @@ public record JournalOneMessage(long arrival, MessageRecord message) {
           new StageTable.StreamKind(message.stream(), reached.getKey().code());
       StageRange range =
           new StageRange(index, index, reached.getValue(), transaction, outcome, Bytes.EMPTY);
-      IndexColumns.STAGE.put(batch, out, new IndexColumns.Staged(kind, range));
-      list(transaction, batch);
+      IndexColumns.STAGE.put(batch, out, new IndexColumns.StoredRange(kind, range));
+      putTransaction(transaction, batch);
     }
   }
 
-  private void list(Optional<Hash32> transaction, RecordBatch batch) throws StoreException {
+  private void putTransaction(Optional<Hash32> transaction, RecordBatch batch)
+      throws StoreException {
     if (transaction.isPresent()) {
-      IndexColumns.list(
+      IndexColumns.putTransaction(
           batch, transaction.get(), message.stream(), message.index(), message.index());
     }
   }

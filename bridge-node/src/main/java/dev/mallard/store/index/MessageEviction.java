@@ -52,28 +52,29 @@ final class MessageEviction {
               .computeIfAbsent(StoreKeys.streamOf(key), any -> new ArrayList<>())
               .add(StoreKeys.numberAtEnd(key));
         });
-    List<IndexColumns.Told> messages = new ArrayList<>();
+    List<IndexColumns.StoredMessage> messages = new ArrayList<>();
     for (Map.Entry<StreamId, List<Long>> stream : indexes.entrySet()) {
       messages.addAll(deleteRecords(stream.getKey(), stream.getValue().stream().sorted().toList()));
     }
     deleteRows(IndexColumns.ARRIVAL, Bytes.EMPTY, from, end);
-    unlist(messages, end);
+    deleteIndexRows(messages, end);
     return indexes.keySet();
   }
 
   /** Deletes a stream's messages whose index is above {@code count}. */
   void evictAfter(StreamId stream, long count) throws StoreException {
-    List<IndexColumns.Told> messages = read(stream, count + 1, StoreKeys.streamEnd(stream));
-    for (IndexColumns.Told told : messages) {
-      batch.delete(IndexColumns.MESSAGE, StoreKeys.numbered(stream, told.message().index()));
+    List<IndexColumns.StoredMessage> messages =
+        read(stream, count + 1, StoreKeys.streamEnd(stream));
+    for (IndexColumns.StoredMessage stored : messages) {
+      batch.delete(IndexColumns.MESSAGE, StoreKeys.numbered(stream, stored.message().index()));
     }
-    unlist(messages, 0);
+    deleteIndexRows(messages, 0);
   }
 
   /** Deletes the message records with the given ascending indexes, and returns their contents. */
-  private List<IndexColumns.Told> deleteRecords(StreamId stream, List<Long> sorted)
+  private List<IndexColumns.StoredMessage> deleteRecords(StreamId stream, List<Long> sorted)
       throws StoreException {
-    List<IndexColumns.Told> messages = new ArrayList<>();
+    List<IndexColumns.StoredMessage> messages = new ArrayList<>();
     int from = 0;
     for (int to = 1; to <= sorted.size(); to++) {
       long end = sorted.get(to - 1) + 1;
@@ -87,7 +88,7 @@ final class MessageEviction {
     return messages;
   }
 
-  private List<IndexColumns.Told> read(StreamId stream, long first, byte[] end)
+  private List<IndexColumns.StoredMessage> read(StreamId stream, long first, byte[] end)
       throws StoreException {
     return IndexColumns.MESSAGE.list(database, StoreKeys.numbered(stream, first), end);
   }
@@ -99,19 +100,20 @@ final class MessageEviction {
    * @param end an arrival number below which no message remains, so that range deletions may extend
    *     up to it
    */
-  private void unlist(List<IndexColumns.Told> messages, long end) throws StoreException {
+  private void deleteIndexRows(List<IndexColumns.StoredMessage> messages, long end)
+      throws StoreException {
     Map<Bytes, List<Long>> arrivals = new HashMap<>();
-    for (IndexColumns.Told told : messages) {
-      MessageRecord message = told.message();
-      boolean isLater = told.arrival() >= end;
+    for (IndexColumns.StoredMessage stored : messages) {
+      MessageRecord message = stored.message();
+      boolean isLater = stored.arrival() >= end;
       if (isLater) {
-        batch.delete(IndexColumns.ARRIVAL, IndexColumns.arrival(told.arrival()));
+        batch.delete(IndexColumns.ARRIVAL, IndexColumns.arrival(stored.arrival()));
       }
       for (Bytes account : accounts(message)) {
         if (isLater) {
-          batch.delete(IndexColumns.SENDER, IndexColumns.sender(account, told.arrival()));
+          batch.delete(IndexColumns.SENDER, IndexColumns.sender(account, stored.arrival()));
         } else {
-          arrivals.computeIfAbsent(account, any -> new ArrayList<>()).add(told.arrival());
+          arrivals.computeIfAbsent(account, any -> new ArrayList<>()).add(stored.arrival());
         }
       }
       if (message.sourceTransaction().isPresent()) {

@@ -75,7 +75,7 @@ public interface MessageIndex {
   /**
    * Returns whether an entry can be retried if it fails; false if the entry is not in the index.
    */
-  default boolean mayRunAgain(StreamId stream, long index) throws StoreException {
+  default boolean isRetryable(StreamId stream, long index) throws StoreException {
     return false;
   }
 
@@ -120,7 +120,7 @@ public interface MessageIndex {
    * Replaces the complete set of messages sent in unfinalized blocks. These messages are kept only
    * in memory, but look-ups and searches return them like any other.
    */
-  default void onUnfinal(List<UnfinalEntries> blocks) {}
+  default void onUnfinalized(List<UnfinalEntries> blocks) {}
 
   /**
    * Records that the Inbox was rewound to {@code count} entries, which voids its results for all
@@ -135,7 +135,7 @@ public interface MessageIndex {
    * Sets the listener that receives each stored message that is looked up by its id. The listener
    * must not block.
    */
-  default void tellReadsTo(Consumer<MessageRecord> reader) {}
+  default void setReadListener(Consumer<MessageRecord> listener) {}
 
   /**
    * Returns the facts about an entry from the local chain's finalized blocks, to be served to the
@@ -159,7 +159,7 @@ public interface MessageIndex {
    * Returns the responses that their recipients have not handled, as a map from a message's index
    * to the index of the reverse stream's entry that carried its response.
    */
-  default Map<Long, Long> untaken(StreamId stream) throws StoreException {
+  default Map<Long, Long> untakenAnswers(StreamId stream) throws StoreException {
     return Map.of();
   }
 
@@ -170,7 +170,7 @@ public interface MessageIndex {
    */
   record Change(StreamId stream, long first, long last) {
     /** Returns whether the range contains the given message. */
-    public boolean has(MessageId id) {
+    public boolean contains(MessageId id) {
       return id.stream().equals(stream) && id.index() >= first && id.index() <= last;
     }
   }
@@ -180,7 +180,7 @@ public interface MessageIndex {
    *
    * @param listener must not block; may be called on any thread
    */
-  default void tellChangesTo(Consumer<List<Change>> listener) {}
+  default void setChangeListener(Consumer<List<Change>> listener) {}
 
   /** Returns a message, if it is in the index. */
   Optional<MessageRecord> find(StreamId stream, long index) throws StoreException;

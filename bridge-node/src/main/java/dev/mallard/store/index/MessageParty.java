@@ -19,7 +19,7 @@ public record MessageParty(Bytes account, Role role) {
   }
 
   /** Returns whether the account has this role in the given message. */
-  public boolean isOf(MessageRecord message) {
+  public boolean matches(MessageRecord message) {
     return (role != Role.RECIPIENT && senders(message).contains(account))
         || (role != Role.SENDER && recipients(message).contains(account));
   }

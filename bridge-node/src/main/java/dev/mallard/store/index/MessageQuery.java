@@ -70,24 +70,25 @@ public record MessageQuery(
    * Returns whether a message matches the stream, sender, party and account criteria. The
    * transaction and the filter are not checked.
    */
-  boolean fits(MessageRecord message) {
+  boolean matchesFields(MessageRecord message) {
     return stream.map(message.stream()::equals).orElse(true)
         && sender.map(message.sender()::equals).orElse(true)
-        && party.map(one -> one.isOf(message)).orElse(true)
+        && party.map(wanted -> wanted.matches(message)).orElse(true)
         && account
-            .map(one -> message.transfer().map(t -> t.accounts().contains(one)).orElse(false))
+            .map(element ->
+                message.transfer().map(t -> t.accounts().contains(element)).orElse(false))
             .orElse(true);
   }
 
   /** Returns whether the filter accepts a message, whose stages must have been loaded. */
-  boolean passes(MessageRecord message) {
+  boolean matchesFilter(MessageRecord message) {
     return filter.isEmpty() || filter.get().test(message);
   }
 
   /** Returns whether a message of an unfinalized block matches all criteria. */
-  boolean fitsUnfinal(MessageRecord message) {
-    return fits(message)
-        && passes(message)
+  boolean matchesUnfinalized(MessageRecord message) {
+    return matchesFields(message)
+        && matchesFilter(message)
         && (transaction.isEmpty() || transaction.equals(message.sourceTransaction()));
   }
 }

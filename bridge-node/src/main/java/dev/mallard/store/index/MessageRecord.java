@@ -30,10 +30,10 @@ public record MessageRecord(
     int payloadBytes,
     Optional<TokenTransfer> transfer,
     Optional<Hash32> sourceTransaction,
-    MessageOutcome fate) {
+    MessageOutcome status) {
 
   /** Returns a copy with the given source transaction and progress. */
-  MessageRecord with(Optional<Hash32> sent, MessageOutcome became) {
+  MessageRecord with(Optional<Hash32> transaction, MessageOutcome newStatus) {
     return new MessageRecord(
         stream,
         index,
@@ -45,8 +45,8 @@ public record MessageRecord(
         deadlineSeconds,
         payloadBytes,
         transfer,
-        sent,
-        became);
+        transaction,
+        newStatus);
   }
 
   /** Returns the message's id for display: stream and index, as in {@code 31337-31338-7}. */
@@ -64,21 +64,22 @@ public record MessageRecord(
    * the result assumes that it fails.
    */
   public boolean isAnswered() {
-    return has(fate.isExecuted() ? OutboxEntry.RECEIPT : OutboxEntry.RECEIPT | OutboxEntry.REFUND);
+    return has(
+        status.isExecuted() ? OutboxEntry.RECEIPT : OutboxEntry.RECEIPT | OutboxEntry.REFUND);
   }
 
   /** Returns whether the message has failed but can still be retried. */
-  public boolean mayRunAgain() {
-    return has(OutboxEntry.KEEP) && fate.outcome().equals(Optional.of(Outcome.FAILED));
+  public boolean isRetryable() {
+    return has(OutboxEntry.KEEP) && status.outcome().equals(Optional.of(Outcome.FAILED));
   }
 
   /**
    * Returns the chain on which the message's tokens are currently delayed: the destination for a
    * payout, or the source for a refund.
    */
-  public Optional<RsmId> waitsAt() {
-    return fate.delay().filter(TransferDelay::isOpen).isEmpty()
+  public Optional<RsmId> delayedOn() {
+    return status.delay().filter(TransferDelay::isOpen).isEmpty()
         ? Optional.empty()
-        : fate.outcome().map(o -> fate.isExecuted() ? stream.destination() : stream.source());
+        : status.outcome().map(o -> status.isExecuted() ? stream.destination() : stream.source());
   }
 }

@@ -52,7 +52,7 @@ final class MessageSearch {
   }
 
   /** Collects one page of results during a scan. */
-  private final class Walk {
+  private final class PageCollector {
     private final MessageQuery query;
     private final StageTable stages = new StageTable(database);
     private final List<MessageRecord> found = new ArrayList<>();
@@ -60,7 +60,7 @@ final class MessageSearch {
     private long last;
     private boolean isEnded = true;
 
-    Walk(MessageQuery query, long before, List<MessageRecord> newest) {
+    PageCollector(MessageQuery query, long before, List<MessageRecord> newest) {
       this.query = query;
       this.last = before;
       this.found.addAll(newest);
@@ -70,16 +70,16 @@ final class MessageSearch {
      * Examines the next message of the listing. Returns false without examining it if the page is
      * full or the scan limit is reached.
      */
-    boolean visit(long number, Optional<IndexColumns.Told> told) throws StoreException {
+    boolean visit(long number, Optional<IndexColumns.StoredMessage> stored) throws StoreException {
       if (found.size() == query.limit() || scanned == scanMax) {
         isEnded = false;
         return false;
       }
       scanned++;
       last = number;
-      if (told.isPresent() && query.fits(told.get().message())) {
-        MessageRecord message = withStages(told.get().message(), stages);
-        if (query.passes(message)) {
+      if (stored.isPresent() && query.matchesFields(stored.get().message())) {
+        MessageRecord message = withStages(stored.get().message(), stages);
+        if (query.matchesFilter(message)) {
           found.add(message);
         }
       }
@@ -94,31 +94,33 @@ final class MessageSearch {
   }
 
   Optional<MessageRecord> find(StreamId stream, long index) throws StoreException {
-    Optional<IndexColumns.Told> told = told(StoreKeys.numbered(stream, index));
-    return told.isEmpty()
+    Optional<IndexColumns.StoredMessage> stored = readMessage(StoreKeys.numbered(stream, index));
+    return stored.isEmpty()
         ? Optional.empty()
-        : Optional.of(withStages(told.get().message(), new StageTable(database)));
+        : Optional.of(withStages(stored.get().message(), new StageTable(database)));
   }
 
   /**
    * Returns one page of the messages that match a query.
    *
-   * @param unfinal the matching messages of unfinalized blocks, newest first; they precede all
+   * @param unfinalized the matching messages of unfinalized blocks, newest first; they precede all
    *     others on the first page
    */
-  MessageIndex.Page search(MessageQuery query, List<MessageRecord> unfinal) throws StoreException {
+  MessageIndex.Page search(MessageQuery query, List<MessageRecord> unfinalized)
+      throws StoreException {
     if (query.limit() < 1 || query.limit() > MessageQuery.LIMIT_MAX) {
       throw new IllegalArgumentException(
           "limit is " + query.limit() + ", must be 1 to " + MessageQuery.LIMIT_MAX);
     }
     Listing listing = listing(query);
-    long before = query.before().map(token -> number(listing, token)).orElse(-1L);
-    Walk walk =
-        new Walk(query, before, query.before().isEmpty() ? unknown(query, unfinal) : List.of());
+    long before = query.before().map(token -> parseToken(listing, token)).orElse(-1L);
+    PageCollector collector =
+        new PageCollector(
+            query, before, query.before().isEmpty() ? notYetStored(query, unfinalized) : List.of());
     if (query.transaction().isPresent()) {
-      walkTransaction(query.transaction().get(), before, walk);
+      scanTransaction(query.transaction().get(), before, collector);
     } else if (query.party().isPresent() && listing.family() == IndexColumns.ARRIVAL) {
-      walkCandidates(query.party().get().account(), before, walk);
+      scanCandidates(query.party().get().account(), before, collector);
     } else {
       database.scanDown(
           listing.family(),
@@ -127,24 +129,24 @@ final class MessageSearch {
           row -> {
             long number = StoreKeys.numberAtEnd(row.key());
             return listing.family() == IndexColumns.MESSAGE
-                ? walk.visit(number, Optional.of(IndexColumns.MESSAGE.decode(database, row)))
-                : walk.visit(number, told(row.value()));
+                ? collector.visit(number, Optional.of(IndexColumns.MESSAGE.decode(database, row)))
+                : collector.visit(number, readMessage(row.value()));
           });
     }
-    return walk.page(listing);
+    return collector.page(listing);
   }
 
   /** Returns those unfinalized messages that are not stored yet, up to the query's limit. */
-  private List<MessageRecord> unknown(MessageQuery query, List<MessageRecord> unfinal)
+  private List<MessageRecord> notYetStored(MessageQuery query, List<MessageRecord> unfinalized)
       throws StoreException {
-    List<MessageRecord> unknown = new ArrayList<>();
-    for (MessageRecord message : unfinal) {
-      if (unknown.size() < query.limit()
-          && told(StoreKeys.numbered(message.stream(), message.index())).isEmpty()) {
-        unknown.add(message);
+    List<MessageRecord> notStored = new ArrayList<>();
+    for (MessageRecord message : unfinalized) {
+      if (notStored.size() < query.limit()
+          && readMessage(StoreKeys.numbered(message.stream(), message.index())).isEmpty()) {
+        notStored.add(message);
       }
     }
-    return unknown;
+    return notStored;
   }
 
   private static Listing listing(MessageQuery query) {
@@ -171,12 +173,12 @@ final class MessageSearch {
     return new Listing(IndexColumns.SENDER, Bytes.wrap(first, 0, first.length - Long.BYTES), tag);
   }
 
-  private static long number(Listing listing, String token) {
+  private static long parseToken(Listing listing, String token) {
     try {
       if (token.length() > 1 && token.charAt(0) == listing.tag()) {
         return Long.parseUnsignedLong(token.substring(1));
       }
-    } catch (NumberFormatException notOne) {
+    } catch (NumberFormatException invalid) {
       // The exception below covers every invalid token.
     }
     throw new IllegalArgumentException("'before' is not what a page of this query returned");
@@ -186,7 +188,8 @@ final class MessageSearch {
    * Scans all messages by descending arrival number, skipping those whose fingerprints rule out the
    * account.
    */
-  private void walkCandidates(Bytes account, long before, Walk walk) throws StoreException {
+  private void scanCandidates(Bytes account, long before, PageCollector collector)
+      throws StoreException {
     byte[] from = IndexColumns.arrival(0);
     byte[] to = IndexColumns.arrival(before);
     long newest = database.lastNumber(IndexColumns.ARRIVAL, from, to).orElse(0);
@@ -194,9 +197,10 @@ final class MessageSearch {
     long arrival = fingerprints.nextCandidate(account, newest, oldest);
     while (arrival >= oldest) {
       Optional<byte[]> key = database.get(IndexColumns.ARRIVAL, IndexColumns.arrival(arrival));
-      Optional<IndexColumns.Told> told = key.isEmpty() ? Optional.empty() : told(key.get());
-      fingerprints.note(arrival, told.map(IndexColumns.Told::message));
-      if (!walk.visit(arrival, told)) {
+      Optional<IndexColumns.StoredMessage> stored =
+          key.isEmpty() ? Optional.empty() : readMessage(key.get());
+      fingerprints.put(arrival, stored.map(IndexColumns.StoredMessage::message));
+      if (!collector.visit(arrival, stored)) {
         return;
       }
       arrival = fingerprints.nextCandidate(account, arrival - 1, oldest);
@@ -207,8 +211,9 @@ final class MessageSearch {
    * Scans the messages of a transaction by descending arrival number. The block gas limit bounds
    * their count.
    */
-  private void walkTransaction(Hash32 transaction, long before, Walk walk) throws StoreException {
-    List<IndexColumns.Told> rows = new ArrayList<>();
+  private void scanTransaction(Hash32 transaction, long before, PageCollector collector)
+      throws StoreException {
+    List<IndexColumns.StoredMessage> rows = new ArrayList<>();
     Bytes prefix = Bytes.wrap(transaction.toBytes());
     byte[] end =
         Bytes.concatenate(prefix, Bytes.repeat((byte) 0xff, StoreKeys.SEQUENCE_BYTES + 1))
@@ -230,16 +235,16 @@ final class MessageSearch {
               });
           return rows.size() < scanMax;
         });
-    rows.sort(Comparator.comparingLong(IndexColumns.Told::arrival).reversed());
-    for (IndexColumns.Told row : rows) {
+    rows.sort(Comparator.comparingLong(IndexColumns.StoredMessage::arrival).reversed());
+    for (IndexColumns.StoredMessage row : rows) {
       if (Long.compareUnsigned(row.arrival(), before) < 0
-          && !walk.visit(row.arrival(), Optional.of(row))) {
+          && !collector.visit(row.arrival(), Optional.of(row))) {
         return;
       }
     }
   }
 
-  private Optional<IndexColumns.Told> told(byte[] key) throws StoreException {
+  private Optional<IndexColumns.StoredMessage> readMessage(byte[] key) throws StoreException {
     return IndexColumns.MESSAGE.get(database, key);
   }
 
@@ -248,19 +253,19 @@ final class MessageSearch {
    * precedence because it is certified, except for a retryable message, whose receipt covers only
    * the first attempt.
    */
-  private static MessageRecord withStages(MessageRecord told, StageTable stages)
+  private static MessageRecord withStages(MessageRecord stored, StageTable stages)
       throws StoreException {
-    StreamId stream = told.stream();
-    long index = told.index();
+    StreamId stream = stored.stream();
+    long index = stored.index();
     Optional<StageRange> sent = stages.stage(stream, MessageStage.SENT, index);
     Optional<StageRange> seen = stages.stage(stream, MessageStage.EXECUTED, index);
-    Optional<StageRange> retried = retried(told, stages);
+    Optional<StageRange> retried = retried(stored, stages);
     Optional<StageRange> executed =
         seen.isEmpty() || retried.isPresent()
             ? retried
-            : stages.of(stream, StageTable.FINAL, index).or(() -> seen);
+            : stages.find(stream, StageTable.FINAL, index).or(() -> seen);
     Optional<StageRange> receipt = stages.stage(stream, MessageStage.RECEIPT, index);
-    Optional<StageRange> first = isKept(told) ? executed : receipt;
+    Optional<StageRange> first = hasKeepFlag(stored) ? executed : receipt;
     Optional<Outcome> outcome =
         first
             .flatMap(range -> range.outcome(index))
@@ -270,55 +275,58 @@ final class MessageSearch {
     // is ignored.
     Optional<StageRange> payer = outcome.equals(Optional.of(Outcome.EXECUTED)) ? executed : receipt;
     Optional<TransferDelay> delay =
-        told.transfer().isEmpty()
+        stored.transfer().isEmpty()
             ? Optional.empty()
-            : stages.of(stream, StageTable.DELAY, index).or(() -> payer).flatMap(StageRange::delay);
-    return told.with(
-        told.sourceTransaction().or(() -> sent.flatMap(StageRange::transaction)),
+            : stages
+                .find(stream, StageTable.DELAY, index)
+                .or(() -> payer)
+                .flatMap(StageRange::delay);
+    return stored.with(
+        stored.sourceTransaction().or(() -> sent.flatMap(StageRange::transaction)),
         new MessageOutcome(
             executed.flatMap(StageRange::transaction),
             receipt.flatMap(StageRange::transaction),
             outcome,
             stages.reason(stream, index),
             delay,
-            receipt.isEmpty() ? Optional.empty() : untaken(stream, index, stages),
+            receipt.isEmpty() ? Optional.empty() : untakenAnswers(stream, index, stages),
             stages.times(stream, index)));
   }
 
-  private static Optional<MessageId> untaken(StreamId stream, long index, StageTable stages)
+  private static Optional<MessageId> untakenAnswers(StreamId stream, long index, StageTable stages)
       throws StoreException {
     return stages
-        .of(stream, StageTable.UNTAKEN, index)
+        .find(stream, StageTable.UNTAKEN_ANSWER, index)
         .filter(answer -> answer.note().getLong(0) != 0)
         .map(answer -> new MessageId(stream.reverse(), answer.note().getLong(0)));
   }
 
-  private static Optional<StageRange> retried(MessageRecord told, StageTable stages)
+  private static Optional<StageRange> retried(MessageRecord stored, StageTable stages)
       throws StoreException {
-    return isKept(told)
-        ? stages.of(told.stream(), StageTable.RETRIED, told.index())
+    return hasKeepFlag(stored)
+        ? stages.find(stored.stream(), StageTable.RETRIED, stored.index())
         : Optional.empty();
   }
 
-  private static boolean isKept(MessageRecord told) {
-    return told.has(OutboxEntry.KEEP);
+  private static boolean hasKeepFlag(MessageRecord stored) {
+    return stored.has(OutboxEntry.KEEP);
   }
 
-  /** Implements {@link MessageIndex#mayRunAgain}. */
-  boolean mayRunAgain(StreamId stream, long index) throws StoreException {
-    Optional<IndexColumns.Told> told = told(StoreKeys.numbered(stream, index));
-    return told.isPresent() && isKept(told.get().message());
+  /** Implements {@link MessageIndex#isRetryable}. */
+  boolean isRetryable(StreamId stream, long index) throws StoreException {
+    Optional<IndexColumns.StoredMessage> stored = readMessage(StoreKeys.numbered(stream, index));
+    return stored.isPresent() && hasKeepFlag(stored.get().message());
   }
 
   /** Implements {@link MessageIndex#facts}. */
   List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     StageTable stages = new StageTable(database);
     Optional<TransferDelay> delay =
-        stages.of(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay);
+        stages.find(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay);
     Optional<StageRange> retried =
-        stages.of(stream, StageTable.RETRIED, index).filter(again -> !again.note().isEmpty());
+        stages.find(stream, StageTable.RETRIED, index).filter(retry -> !retry.note().isEmpty());
     Optional<StageRange> executed =
-        retried.isPresent() ? retried : stages.of(stream, StageTable.FINAL, index);
+        retried.isPresent() ? retried : stages.find(stream, StageTable.FINAL, index);
     if (executed.isPresent()) {
       StageRange block = executed.get();
       Optional<Bytes> reason =
@@ -327,11 +335,12 @@ final class MessageSearch {
     }
     Optional<StageRange> sent = stages.stage(stream, MessageStage.SENT, index);
     Optional<Hash32> transaction =
-        told(StoreKeys.numbered(stream, index)).flatMap(told -> told.message().sourceTransaction());
+        readMessage(StoreKeys.numbered(stream, index))
+            .flatMap(stored -> stored.message().sourceTransaction());
     if (sent.isEmpty() || transaction.isEmpty()) {
       return List.of();
     }
-    Optional<StageRange> receipt = stages.of(stream, StageTable.FINAL_RECEIPT, index);
+    Optional<StageRange> receipt = stages.find(stream, StageTable.FINAL_RECEIPT, index);
     return Stream.concat(
             fact(sent.get(), transaction, Optional.empty(), Optional.empty(), Optional.empty()),
             receipt.stream()
@@ -362,12 +371,12 @@ final class MessageSearch {
   }
 
   /**
-   * Implements {@link MessageIndex#untaken}. Only the newest {@code scanMax} records of unhandled
-   * responses are examined.
+   * Implements {@link MessageIndex#untakenAnswers}. Only the newest {@code scanMax} records of
+   * unhandled responses are examined.
    */
-  Map<Long, Long> untaken(StreamId stream) throws StoreException {
+  Map<Long, Long> untakenAnswers(StreamId stream) throws StoreException {
     return newest(
-        new StageTable.StreamKind(stream, StageTable.UNTAKEN),
+        new StageTable.StreamKind(stream, StageTable.UNTAKEN_ANSWER),
         range -> Optional.of(range.note().getLong(0)).filter(entry -> entry != 0));
   }
 
@@ -382,7 +391,7 @@ final class MessageSearch {
         kind.key(0),
         row -> {
           StageRange range = stages.decode(row);
-          value.apply(range).ifPresent(one -> found.put(range.first(), one));
+          value.apply(range).ifPresent(result -> found.put(range.first(), result));
           return ++seen[0] < scanMax;
         });
     return found;

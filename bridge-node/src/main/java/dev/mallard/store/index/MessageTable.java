@@ -44,9 +44,9 @@ final class MessageTable implements AutoCloseable {
   private final RecordBatch batch;
   private final MessageEviction eviction;
 
-  private final Map<StreamId, IndexedRanges> told = new HashMap<>();
+  private final Map<StreamId, IndexedRanges> indexedMessages = new HashMap<>();
 
-  private final Map<StageTable.StreamKind, IndexedRanges> reached = new HashMap<>();
+  private final Map<StageTable.StreamKind, IndexedRanges> indexedStages = new HashMap<>();
 
   private List<MessageIndex.Change> changes = new ArrayList<>();
   private long arrivalOldest;
@@ -67,16 +67,16 @@ final class MessageTable implements AutoCloseable {
 
   void apply(MessageUpdate update) throws StoreException {
     switch (update) {
-      case MessageUpdate.Entries entries -> tell(entries.messages());
+      case MessageUpdate.Entries entries -> addMessages(entries.messages());
       case MessageUpdate.Stage stage ->
-          reach(stage.stream(), stage.stage().code(), StageRange.of(stage));
+          putIfAbsent(stage.stream(), stage.stage().code(), StageRange.of(stage));
       case MessageUpdate.Outcomes(StreamId stream, int kind, StageRange range) -> {
-        reach(stream, kind, range);
-        list(stream, range);
+        putIfAbsent(stream, kind, range);
+        putTransaction(stream, range);
       }
       case MessageUpdate.Rewound rewound -> rewind(rewound);
-      case MessageUpdate.Fact fact -> learn(fact);
-      case MessageUpdate.Note note -> note(note.stream(), note.kind(), note.single());
+      case MessageUpdate.Fact fact -> applyFact(fact);
+      case MessageUpdate.Note note -> putSingle(note.stream(), note.kind(), note.single());
     }
     if (batch.count() >= BATCH_CHANGES_MAX) {
       writeBatch();
@@ -102,8 +102,8 @@ final class MessageTable implements AutoCloseable {
    * Adds the messages of one bundle, in index order, unless they are stored already. If the last
    * message is stored, all of them are.
    */
-  private void tell(List<MessageRecord> messages) throws StoreException {
-    if (messages.isEmpty() || isTold(messages)) {
+  private void addMessages(List<MessageRecord> messages) throws StoreException {
+    if (messages.isEmpty() || isAlreadyIndexed(messages)) {
       return;
     }
     MessageRecord newest = messages.getLast();
@@ -114,21 +114,21 @@ final class MessageTable implements AutoCloseable {
       long index = message.index();
       byte[] key = StoreKeys.numbered(stream, index);
       long arrival = arrivalNext++;
-      IndexColumns.MESSAGE.put(batch, out, new IndexColumns.Told(arrival, message));
+      IndexColumns.MESSAGE.put(batch, out, new IndexColumns.StoredMessage(arrival, message));
       batch.put(IndexColumns.ARRIVAL, IndexColumns.arrival(arrival), key);
       for (Bytes account : MessageEviction.accounts(message)) {
         batch.put(IndexColumns.SENDER, IndexColumns.sender(account, arrival), key);
       }
       if (message.sourceTransaction().isPresent()) {
-        IndexColumns.list(batch, message.sourceTransaction().get(), stream, index, index);
+        IndexColumns.putTransaction(batch, message.sourceTransaction().get(), stream, index, index);
       }
     }
   }
 
-  private boolean isTold(List<MessageRecord> messages) throws StoreException {
+  private boolean isAlreadyIndexed(List<MessageRecord> messages) throws StoreException {
     StreamId stream = messages.getLast().stream();
     long last = messages.getLast().index();
-    IndexedRanges recent = told.get(stream);
+    IndexedRanges recent = indexedMessages.get(stream);
     if (recent == null) {
       byte[] from = StoreKeys.numbered(stream, 0);
       recent =
@@ -136,9 +136,9 @@ final class MessageTable implements AutoCloseable {
               database
                   .lastNumber(IndexColumns.MESSAGE, from, StoreKeys.streamEnd(stream))
                   .orElse(0));
-      told.put(stream, recent);
+      indexedMessages.put(stream, recent);
     }
-    boolean isNew = recent.knows(last) && !recent.contains(last);
+    boolean isNew = recent.isExactFrom(last) && !recent.contains(last);
     recent.add(messages.getFirst().index(), last);
     if (isNew) {
       return false;
@@ -151,18 +151,18 @@ final class MessageTable implements AutoCloseable {
    * Stores the parts of a range that have no record of this kind yet, so that the first report
    * wins.
    */
-  private void reach(StreamId stream, int kind, StageRange range) throws StoreException {
-    StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
-    IndexedRanges recent = recent(of, range);
-    List<StageRange> untold;
-    if (recent.knows(range.first())) {
-      untold = recent.untold(range);
+  private void putIfAbsent(StreamId stream, int kind, StageRange range) throws StoreException {
+    StageTable.StreamKind streamKind = new StageTable.StreamKind(stream, kind);
+    IndexedRanges recent = beginChange(streamKind, range);
+    List<StageRange> missing;
+    if (recent.isExactFrom(range.first())) {
+      missing = recent.missingParts(range);
     } else {
       writeBatch();
-      untold = new StageTable(database).unknown(of, range);
+      missing = new StageTable(database).missingParts(streamKind, range);
     }
-    for (StageRange part : untold) {
-      put(of, part);
+    for (StageRange part : missing) {
+      put(streamKind, part);
     }
     recent.add(range.first(), range.last());
   }
@@ -171,28 +171,30 @@ final class MessageTable implements AutoCloseable {
    * Registers a change notification for the range, and returns the cache of indexed ranges for this
    * stream and kind.
    */
-  private IndexedRanges recent(StageTable.StreamKind of, StageRange range) throws StoreException {
-    changes.add(new MessageIndex.Change(of.stream(), range.first(), range.last()));
-    IndexedRanges recent = reached.get(of);
+  private IndexedRanges beginChange(StageTable.StreamKind streamKind, StageRange range)
+      throws StoreException {
+    changes.add(new MessageIndex.Change(streamKind.stream(), range.first(), range.last()));
+    IndexedRanges recent = indexedStages.get(streamKind);
     if (recent == null) {
-      recent = new IndexedRanges(new StageTable(database).highest(of));
-      reached.put(of, recent);
+      recent = new IndexedRanges(new StageTable(database).highest(streamKind));
+      indexedStages.put(streamKind, recent);
     }
     return recent;
   }
 
   /** Stores a record for a single message, replacing any earlier one of the same kind. */
-  private void note(StreamId stream, int kind, StageRange single) throws StoreException {
-    StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
-    recent(of, single).add(single.first(), single.last());
-    put(of, single);
-    list(stream, single);
+  private void putSingle(StreamId stream, int kind, StageRange single) throws StoreException {
+    StageTable.StreamKind streamKind = new StageTable.StreamKind(stream, kind);
+    beginChange(streamKind, single).add(single.first(), single.last());
+    put(streamKind, single);
+    putTransaction(stream, single);
   }
 
   /** Lists a range under its transaction, if the range has one. */
-  private void list(StreamId stream, StageRange range) throws StoreException {
+  private void putTransaction(StreamId stream, StageRange range) throws StoreException {
     if (range.transaction().isPresent()) {
-      IndexColumns.list(batch, range.transaction().get(), stream, range.first(), range.last());
+      IndexColumns.putTransaction(
+          batch, range.transaction().get(), stream, range.first(), range.last());
     }
   }
 
@@ -200,23 +202,23 @@ final class MessageTable implements AutoCloseable {
    * Stores a fact from the remote chain, replacing an earlier one for the same stage. A failure
    * reason that is already stored, such as the local chain's own, is kept.
    */
-  private void learn(MessageUpdate.Fact told) throws StoreException {
-    EntryFact fact = told.fact();
-    StreamId stream = told.stream();
-    long index = told.index();
+  private void applyFact(MessageUpdate.Fact update) throws StoreException {
+    EntryFact fact = update.fact();
+    StreamId stream = update.stream();
+    long index = update.index();
     writeBatch();
     Optional<Hash32> before =
         new StageTable(database)
-            .stage(stream, told.stage(), index)
+            .stage(stream, update.stage(), index)
             .flatMap(StageRange::transaction)
             .filter(transaction -> !transaction.equals(fact.transaction()));
     if (before.isPresent()) {
-      unlist(before.get(), stream, index);
+      deleteTransaction(before.get(), stream, index);
     }
-    note(stream, told.stage().code(), StageRange.of(told));
+    putSingle(stream, update.stage().code(), StageRange.of(update));
 
     if (!fact.reason().isEmpty()) {
-      reach(stream, StageTable.REASON, StageRange.note(index, fact.reason()));
+      putIfAbsent(stream, StageTable.REASON, StageRange.note(index, fact.reason()));
     }
   }
 
@@ -224,33 +226,34 @@ final class MessageTable implements AutoCloseable {
     StreamId stream = rewound.stream();
     writeBatch();
     for (int kind = 1; kind <= StageTable.KINDS; kind++) {
-      boolean isOwnWork =
+      boolean isSourceStage =
           kind == MessageStage.SENT.code()
               || kind == MessageStage.FINALIZED.code()
               || kind == MessageStage.CERTIFIED.code();
-      if (rewound.isIncoming() || !isOwnWork) {
-        forgetAfter(new StageTable.StreamKind(stream, kind), rewound.count());
+      if (rewound.isIncoming() || !isSourceStage) {
+        deleteRangesAfter(new StageTable.StreamKind(stream, kind), rewound.count());
       }
     }
     if (rewound.isIncoming()) {
       eviction.evictAfter(stream, rewound.count());
-      told.remove(stream);
+      indexedMessages.remove(stream);
     }
     writeBatch();
   }
 
-  private void forgetAfter(StageTable.StreamKind of, long count) throws StoreException {
+  private void deleteRangesAfter(StageTable.StreamKind streamKind, long count)
+      throws StoreException {
     StageTable stages = new StageTable(database);
-    List<StageRange> ranges = new ArrayList<>(stages.of(of, count).stream().toList());
-    ranges.addAll(stages.between(of, count + 1, Long.MAX_VALUE));
+    List<StageRange> ranges = new ArrayList<>(stages.find(streamKind, count).stream().toList());
+    ranges.addAll(stages.between(streamKind, count + 1, Long.MAX_VALUE));
     for (StageRange range : ranges) {
       if (range.first() > count) {
-        forget(of, range);
+        deleteRange(streamKind, range);
       } else {
-        put(of, range.part(range.first(), count));
+        put(streamKind, range.subRange(range.first(), count));
       }
     }
-    reached.remove(of);
+    indexedStages.remove(streamKind);
   }
 
   // --- pruning ---
@@ -260,14 +263,14 @@ final class MessageTable implements AutoCloseable {
     Set<StreamId> streams = eviction.evictArrivals(arrivalOldest, end);
     writeBatch();
     for (StreamId stream : streams) {
-      forgetStages(stream);
+      pruneStages(stream);
     }
     writeBatch();
     arrivalOldest = end;
   }
 
   /** Deletes the stage records of all messages before the stream's oldest stored message. */
-  private void forgetStages(StreamId stream) throws StoreException {
+  private void pruneStages(StreamId stream) throws StoreException {
     long kept =
         database
             .firstNumber(
@@ -275,23 +278,24 @@ final class MessageTable implements AutoCloseable {
             .orElse(Long.MAX_VALUE);
     StageTable stages = new StageTable(database);
     for (int kind = 1; kind <= StageTable.KINDS; kind++) {
-      StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
+      StageTable.StreamKind streamKind = new StageTable.StreamKind(stream, kind);
       List<StageRange> old = new ArrayList<>();
       database.scan(
           IndexColumns.STAGE,
-          of.key(0),
-          of.key(kept),
+          streamKind.key(0),
+          streamKind.key(kept),
           row -> {
             StageRange range = stages.decode(row);
             return range.last() < kept && old.add(range);
           });
       for (StageRange range : old) {
-        forget(of, range);
+        deleteRange(streamKind, range);
       }
     }
   }
 
-  private void unlist(Hash32 transaction, StreamId stream, long first) throws StoreException {
+  private void deleteTransaction(Hash32 transaction, StreamId stream, long first)
+      throws StoreException {
     batch.delete(IndexColumns.TRANSACTION, IndexColumns.transaction(transaction, stream, first));
   }
 
@@ -305,14 +309,15 @@ final class MessageTable implements AutoCloseable {
     batch.clear();
   }
 
-  private void put(StageTable.StreamKind of, StageRange range) throws StoreException {
-    IndexColumns.STAGE.put(batch, out, new IndexColumns.Staged(of, range));
+  private void put(StageTable.StreamKind streamKind, StageRange range) throws StoreException {
+    IndexColumns.STAGE.put(batch, out, new IndexColumns.StoredRange(streamKind, range));
   }
 
-  private void forget(StageTable.StreamKind of, StageRange range) throws StoreException {
-    batch.delete(IndexColumns.STAGE, of.key(range.first()));
+  private void deleteRange(StageTable.StreamKind streamKind, StageRange range)
+      throws StoreException {
+    batch.delete(IndexColumns.STAGE, streamKind.key(range.first()));
     if (range.transaction().isPresent()) {
-      unlist(range.transaction().get(), of.stream(), range.first());
+      deleteTransaction(range.transaction().get(), streamKind.stream(), range.first());
     }
   }
 

@@ -23,19 +23,19 @@ final class PartyFingerprints {
   private static final int GOLDEN_RATIO = 0x9e3779b1;
 
   private long[] arrivals = new long[0];
-  private long[] prints = new long[0];
+  private long[] fingerprints = new long[0];
 
   /**
    * Caches the fingerprints of the message with the given arrival number; {@code message} is empty
    * if it was deleted.
    */
-  synchronized void note(long arrival, Optional<MessageRecord> message) {
+  synchronized void put(long arrival, Optional<MessageRecord> message) {
     if (arrivals.length == 0) {
       arrivals = new long[SLOTS];
-      prints = new long[SLOTS];
+      fingerprints = new long[SLOTS];
     }
     arrivals[slot(arrival)] = arrival;
-    prints[slot(arrival)] = message.map(PartyFingerprints::printsOf).orElse(0L);
+    fingerprints[slot(arrival)] = message.map(PartyFingerprints::fingerprintsOf).orElse(0L);
   }
 
   /**
@@ -46,12 +46,12 @@ final class PartyFingerprints {
    *     there is no candidate
    */
   synchronized long nextCandidate(Bytes account, long from, long oldest) {
-    long wanted = printOf(account);
+    long wanted = fingerprintOf(account);
     long arrival = from;
     while (arrival >= oldest
         && arrivals.length > 0
         && arrivals[slot(arrival)] == arrival
-        && !contains(prints[slot(arrival)], wanted)) {
+        && !contains(fingerprints[slot(arrival)], wanted)) {
       arrival--;
     }
     return arrival;
@@ -61,19 +61,19 @@ final class PartyFingerprints {
     return Math.floorMod(arrival, SLOTS);
   }
 
-  private static long printsOf(MessageRecord message) {
+  private static long fingerprintsOf(MessageRecord message) {
     long all = 0;
     for (List<Bytes> accounts :
         List.of(MessageParty.senders(message), MessageParty.recipients(message))) {
       for (Bytes account : accounts) {
-        all = (all << BITS) | printOf(account);
+        all = (all << BITS) | fingerprintOf(account);
       }
     }
     return all;
   }
 
   /** Returns an account's fingerprint. It is never zero, because zero marks an unused position. */
-  private static long printOf(Bytes account) {
+  private static long fingerprintOf(Bytes account) {
     return Math.max(1, (Arrays.hashCode(account.toArrayUnsafe()) * GOLDEN_RATIO) >>> BITS);
   }
 

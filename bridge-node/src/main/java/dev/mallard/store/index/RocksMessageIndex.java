@@ -47,7 +47,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   private volatile Consumer<List<Change>> changeListener = changes -> {};
 
   /** The messages of unfinalized blocks, newest first. */
-  private final UnfinalMessages unfinal = new UnfinalMessages();
+  private final UnfinalizedMessages unfinalized = new UnfinalizedMessages();
 
   /**
    * Creates the index without starting its thread.
@@ -116,7 +116,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   @Override
   public void onFailure(StreamId stream, long index, Bytes reason) {
     int kept = Math.min(reason.size(), EntryFact.REASON_BYTES_MAX);
-    note(stream, StageTable.REASON, StageRange.note(index, reason.slice(0, kept)));
+    enqueueNote(stream, StageTable.REASON, StageRange.note(index, reason.slice(0, kept)));
   }
 
   @Override
@@ -135,12 +135,13 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   @Override
   public void onRetried(
       StreamId stream, long index, Hash32 transaction, long chainMillis, boolean isFinal) {
-    note(stream, StageTable.RETRIED, StageRange.retried(index, transaction, chainMillis, isFinal));
+    enqueueNote(
+        stream, StageTable.RETRIED, StageRange.retried(index, transaction, chainMillis, isFinal));
   }
 
   @Override
-  public boolean mayRunAgain(StreamId stream, long index) throws StoreException {
-    return search.mayRunAgain(stream, index);
+  public boolean isRetryable(StreamId stream, long index) throws StoreException {
+    return search.isRetryable(stream, index);
   }
 
   @Override
@@ -151,12 +152,13 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   @Override
   public void onDelay(StreamId stream, long index, TransferDelay delay, boolean isFinal) {
     int kind = isFinal ? StageTable.FINAL_DELAY : StageTable.DELAY;
-    note(stream, kind, StageRange.note(index, StageRange.note(delay)));
+    enqueueNote(stream, kind, StageRange.note(index, StageRange.note(delay)));
   }
 
   @Override
   public void onAnswer(StreamId stream, long index, long entry) {
-    note(stream, StageTable.UNTAKEN, StageRange.note(index, Bytes.ofUnsignedLong(entry)));
+    enqueueNote(
+        stream, StageTable.UNTAKEN_ANSWER, StageRange.note(index, Bytes.ofUnsignedLong(entry)));
   }
 
   @Override
@@ -165,13 +167,13 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   }
 
   @Override
-  public void onUnfinal(List<UnfinalEntries> blocks) {
-    changeListener.accept(unfinal.replace(blocks, this::tokenBridgeOf));
+  public void onUnfinalized(List<UnfinalEntries> blocks) {
+    changeListener.accept(unfinalized.replace(blocks, this::tokenBridgeOf));
   }
 
   @Override
-  public void tellReadsTo(Consumer<MessageRecord> hearer) {
-    readListener = hearer;
+  public void setReadListener(Consumer<MessageRecord> listener) {
+    readListener = listener;
   }
 
   @Override
@@ -185,13 +187,13 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   }
 
   @Override
-  public Map<Long, Long> untaken(StreamId stream) throws StoreException {
-    return search.untaken(stream);
+  public Map<Long, Long> untakenAnswers(StreamId stream) throws StoreException {
+    return search.untakenAnswers(stream);
   }
 
   @Override
-  public void tellChangesTo(Consumer<List<Change>> hearer) {
-    changeListener = hearer;
+  public void setChangeListener(Consumer<List<Change>> listener) {
+    changeListener = listener;
   }
 
   @Override
@@ -200,14 +202,15 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     kept.ifPresent(readListener);
     return kept.isPresent()
         ? kept
-        : unfinal.newestFirst().stream()
+        : unfinalized.newestFirst().stream()
             .filter(message -> message.stream().equals(stream) && message.index() == index)
             .findFirst();
   }
 
   @Override
   public Page search(MessageQuery query) throws StoreException {
-    return search.search(query, unfinal.newestFirst().stream().filter(query::fitsUnfinal).toList());
+    return search.search(
+        query, unfinalized.newestFirst().stream().filter(query::matchesUnfinalized).toList());
   }
 
   /**
@@ -225,19 +228,20 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     return updates;
   }
 
-  private void note(StreamId stream, int kind, StageRange single) {
+  private void enqueueNote(StreamId stream, int kind, StageRange single) {
     enqueue(new MessageUpdate.Note(stream, kind, single));
   }
 
   private void enqueue(MessageUpdate update) {
-    boolean isTaken =
-        thread.locked(() -> !thread.isClosing() && (isMergedIntoLast(update) || isQueued(update)));
-    if (!isTaken) {
+    boolean isAccepted =
+        thread.withLock(
+            () -> !thread.isClosing() && (tryMergeIntoLast(update) || tryQueue(update)));
+    if (!isAccepted) {
       onLost(update);
     }
   }
 
-  private boolean isQueued(MessageUpdate update) {
+  private boolean tryQueue(MessageUpdate update) {
     if (queuedMessages + update.weight() > queueMessagesMax) {
       return false;
     }
@@ -250,7 +254,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
    * Merges a stage update into the last queued one if possible, and returns whether it did.
    * Consecutive bundles often reach a stage in the same millisecond.
    */
-  private boolean isMergedIntoLast(MessageUpdate update) {
+  private boolean tryMergeIntoLast(MessageUpdate update) {
     if (update instanceof MessageUpdate.Stage next
         && queue.peekLast() instanceof MessageUpdate.Stage last) {
       Optional<MessageUpdate.Stage> merged = last.merged(next);

@@ -107,10 +107,10 @@ record StageRange(
   }
 
   /** Returns the sub-range from {@code from} to {@code to}, inclusive. */
-  StageRange part(long from, long to) {
-    Bytes some =
+  StageRange subRange(long from, long to) {
+    Bytes subOutcomes =
         outcomes.isEmpty() ? outcomes : outcomes.slice((int) (from - first), (int) (to - from + 1));
-    return new StageRange(from, to, wallMillis, transaction, some, note);
+    return new StageRange(from, to, wallMillis, transaction, subOutcomes, note);
   }
 
   Optional<Outcome> outcome(long index) {
@@ -123,7 +123,7 @@ record StageRange(
    * Validates the outcomes and the delay, and returns this range. Invalid data thus fails while the
    * record is decoded, and is reported as damage, instead of failing later in an accessor.
    */
-  StageRange checked(int kind) {
+  StageRange validated(int kind) {
     if (!outcomes.isEmpty() && outcomes.size() - 1 != last - first) {
       throw new IllegalArgumentException(
           outcomes.size() + " outcomes for messages " + first + " to " + last);

@@ -42,16 +42,16 @@ final class StageTable {
   static final int FINAL_RECEIPT = 14;
 
   /** The record kind for responses that a message's sender failed to handle. */
-  static final int UNTAKEN = 15;
+  static final int UNTAKEN_ANSWER = 15;
 
   /** The number of record kinds, which are numbered from 1. */
-  static final int KINDS = UNTAKEN;
+  static final int KINDS = UNTAKEN_ANSWER;
 
   /** The maximum number of records that one scan loads into the cache. */
   private static final int CHUNK = 64;
 
   private final StoreDatabase database;
-  private final Map<StreamKind, Chunk> read = new HashMap<>();
+  private final Map<StreamKind, Chunk> cache = new HashMap<>();
 
   /**
    * Identifies a stream's records of one kind: a stage's code, or one of the constants of {@code
@@ -82,25 +82,25 @@ final class StageTable {
   /** Returns the record that covers a message for the given stage, if any. */
   Optional<StageRange> stage(StreamId stream, MessageStage stage, long index)
       throws StoreException {
-    return of(new StreamKind(stream, stage.code()), index);
+    return find(new StreamKind(stream, stage.code()), index);
   }
 
   /** Returns the record that covers a message for one of this class's kind constants, if any. */
-  Optional<StageRange> of(StreamId stream, int kind, long index) throws StoreException {
-    return of(new StreamKind(stream, kind), index);
+  Optional<StageRange> find(StreamId stream, int kind, long index) throws StoreException {
+    return find(new StreamKind(stream, kind), index);
   }
 
   /** Returns the revert data of a failed message, if it is stored. */
   Optional<Bytes> reason(StreamId stream, long index) throws StoreException {
-    return of(new StreamKind(stream, REASON), index).map(StageRange::note);
+    return find(new StreamKind(stream, REASON), index).map(StageRange::note);
   }
 
   /** Returns the record of the given stream and kind that covers a message, if any. */
-  Optional<StageRange> of(StreamKind kind, long index) throws StoreException {
-    Chunk chunk = read.get(kind);
+  Optional<StageRange> find(StreamKind kind, long index) throws StoreException {
+    Chunk chunk = cache.get(kind);
     if (chunk == null || index < chunk.from() || index > chunk.to()) {
       chunk = readDown(kind, index);
-      read.put(kind, chunk);
+      cache.put(kind, chunk);
     }
     return Optional.ofNullable(chunk.ranges().floorEntry(index))
         .map(Map.Entry::getValue)
@@ -132,21 +132,21 @@ final class StageTable {
   }
 
   /** Returns the parts of a range that no record of the kind covers yet. */
-  List<StageRange> unknown(StreamKind kind, StageRange range) throws StoreException {
-    List<StageRange> known = new ArrayList<>(of(kind, range.first()).stream().toList());
+  List<StageRange> missingParts(StreamKind kind, StageRange range) throws StoreException {
+    List<StageRange> known = new ArrayList<>(find(kind, range.first()).stream().toList());
     known.addAll(between(kind, range.first() + 1, range.last() + 1));
-    List<StageRange> unknown = new ArrayList<>();
+    List<StageRange> missing = new ArrayList<>();
     long next = range.first();
     for (StageRange each : known) {
       if (each.first() > next) {
-        unknown.add(range.part(next, each.first() - 1));
+        missing.add(range.subRange(next, each.first() - 1));
       }
       next = Math.max(next, each.last() + 1);
     }
     if (next <= range.last()) {
-      unknown.add(range.part(next, range.last()));
+      missing.add(range.subRange(next, range.last()));
     }
-    return unknown;
+    return missing;
   }
 
   /**
@@ -155,7 +155,7 @@ final class StageTable {
    */
   List<StageRange> between(StreamKind kind, long from, long end) throws StoreException {
     return IndexColumns.STAGE.list(database, kind.key(from), kind.key(end)).stream()
-        .map(IndexColumns.Staged::range)
+        .map(IndexColumns.StoredRange::range)
         .toList();
   }
 

@@ -41,18 +41,18 @@ public final class CommitQueue {
    * Returns whether the node may accept external work that leads to commits of the given size.
    * Counts an overflow if not.
    */
-  public boolean hasRoom(long bytes) {
-    boolean hasRoom =
+  public boolean hasCapacity(long bytes) {
+    boolean hasCapacity =
         pendingCommits < limits.journalQueueCommitsMax()
             && pendingBytes + bytes <= limits.journalQueueBytesMax();
-    if (!hasRoom) {
+    if (!hasCapacity) {
       metrics.add(StoreMetrics.Counter.OVERFLOWS, 1);
     }
-    return hasRoom;
+    return hasCapacity;
   }
 
   /**
-   * Queues a commit, even if {@link #hasRoom} is false. If the commit is too large or the hard
+   * Queues a commit, even if {@link #hasCapacity} is false. If the commit is too large or the hard
    * limit is reached, which both indicate a bug, returns the error instead.
    */
   public Optional<RuntimeException> add(QueuedCommit commit) {

@@ -184,7 +184,7 @@ public final class FinalizedState {
     return record.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            database.reader(JournalColumns.META, key, record.get()).whole(VERSION, decoder));
+            database.reader(JournalColumns.META, key, record.get()).decodeAll(VERSION, decoder));
   }
 
   private static byte[] utf8(String text) {

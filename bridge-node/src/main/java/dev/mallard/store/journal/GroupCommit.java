@@ -48,20 +48,20 @@ public final class GroupCommit implements AutoCloseable {
    */
   public CompletableFuture<Void> submit(List<StoreWrite> writes) {
     QueuedCommit commit = QueuedCommit.of(writes);
-    refusalOf(commit).ifPresent(commit.future()::completeExceptionally);
+    enqueueOrReject(commit).ifPresent(commit.future()::completeExceptionally);
     return commit.future();
   }
 
-  /** Implements {@link Journal#hasRoom}. */
-  public boolean hasRoom(long bytes) {
-    return thread.locked(() -> !thread.isClosing() && queue.hasRoom(bytes));
+  /** Implements {@link Journal#hasCapacity}. */
+  public boolean hasCapacity(long bytes) {
+    return thread.withLock(() -> !thread.isClosing() && queue.hasCapacity(bytes));
   }
 
-  private Optional<? extends Exception> refusalOf(QueuedCommit commit) {
-    Optional<StoreException> sick = disk.failure();
-    return sick.isPresent()
-        ? sick.map(disk::refusedAfter)
-        : thread.locked(() -> thread.isClosing() ? Optional.of(closed()) : queue.add(commit));
+  private Optional<? extends Exception> enqueueOrReject(QueuedCommit commit) {
+    Optional<StoreException> diskFailure = disk.failure();
+    return diskFailure.isPresent()
+        ? diskFailure.map(disk::refusedAfter)
+        : thread.withLock(() -> thread.isClosing() ? Optional.of(closed()) : queue.add(commit));
   }
 
   private StoreException closed() {
@@ -70,12 +70,12 @@ public final class GroupCommit implements AutoCloseable {
 
   private void commit(List<QueuedCommit> group) {
     group.forEach(steps::add);
-    List<JournalSteps.Settled> settled = steps.write();
-    thread.locked(() -> {
+    List<JournalSteps.CommitResult> settled = steps.write();
+    thread.withLock(() -> {
       queue.release(group);
       return true;
     });
-    settled.forEach(JournalSteps.Settled::complete);
+    settled.forEach(JournalSteps.CommitResult::complete);
   }
 
   /** Writes the queued commits, then stops the journal thread. */

@@ -17,8 +17,8 @@ public interface Journal {
   /**
    * Makes the writes durable atomically. Concurrent commits share fsyncs ([RECV-3]), and become
    * durable in call order. A commit is not rejected for lack of capacity: the protocol's windows
-   * bound the node's own work, provided that it checks {@link #hasRoom} before accepting external
-   * work.
+   * bound the node's own work, provided that it checks {@link #hasCapacity} before accepting
+   * external work.
    *
    * @return a future that completes on the journal thread after the fsync. It fails with {@link
    *     StoreException} if the write fails; every later commit then fails too, because nothing may
@@ -31,7 +31,7 @@ public interface Journal {
    * Returns whether the disk keeps up, so that the node may accept external work that leads to
    * commits of the given size ([G-4]). Always false once the store is closing.
    */
-  boolean hasRoom(long bytes);
+  boolean hasCapacity(long bytes);
 
   /** Loads the durable state of a stream's source side. Blocks. */
   RecoveredSource loadSource(StreamId stream) throws StoreException;

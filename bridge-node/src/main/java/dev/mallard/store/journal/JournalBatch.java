@@ -37,11 +37,11 @@ final class JournalBatch implements AutoCloseable {
    * identically, and in no other way. The bundles also serve a destination that has lost them; it
    * has executed all earlier ones.
    */
-  private static final long BEHIND_MAX = C3bParameters.HELD_AHEAD_MAX;
+  private static final long RETAINED_BUNDLES_MAX = C3bParameters.HELD_AHEAD_MAX;
 
   private final RecordStore store;
   private final Set<StreamId> streams;
-  private final long batchBytesKept;
+  private final long retainedBatchBytesMax;
   private final RecordWriter out;
   private RecordBatch batch;
   private final Map<StreamId, StreamWatermarks> marks = new HashMap<>();
@@ -55,7 +55,7 @@ final class JournalBatch implements AutoCloseable {
   JournalBatch(RecordStore store, StoreIdentity identity, StoreLimits limits) {
     this.store = store;
     this.streams = Set.copyOf(identity.streams());
-    this.batchBytesKept = limits.groupBytesMax();
+    this.retainedBatchBytesMax = limits.groupBytesMax();
     this.out = new RecordWriter(limits.commitBytesMax(), store::newBuffer);
     this.batch = store.newBatch();
   }
@@ -80,7 +80,7 @@ final class JournalBatch implements AutoCloseable {
       }
       added = true;
     } finally {
-      settle(added);
+      keepOrRollBack(added);
     }
   }
 
@@ -102,7 +102,7 @@ final class JournalBatch implements AutoCloseable {
    */
   private void clear() {
     attestedInBatch.clear();
-    if (batch.sizeBytes() > batchBytesKept) {
+    if (batch.sizeBytes() > retainedBatchBytesMax) {
       batch.close();
       batch = store.newBatch();
       out.shrink();
@@ -111,7 +111,7 @@ final class JournalBatch implements AutoCloseable {
     }
   }
 
-  private void settle(boolean added) throws StoreException {
+  private void keepOrRollBack(boolean added) throws StoreException {
     if (added) {
       batch.popSavePoint();
       marks.putAll(marksInCommit);
@@ -132,10 +132,10 @@ final class JournalBatch implements AutoCloseable {
     StreamId stream = write.stream();
     switch (write) {
       case StoreWrite.Cursor cursor -> put(JournalColumns.CURSOR, cursor);
-      case StoreWrite.Outbound own -> {
-        long sequence = own.header().sequence();
-        if (marks(stream).highWater().isEmpty() || sequence > dropped(marks(stream))) {
-          put(JournalColumns.OUTBOUND, own);
+      case StoreWrite.Outbound outbound -> {
+        long sequence = outbound.header().sequence();
+        if (marks(stream).highWater().isEmpty() || sequence > outboundPrunedUpTo(marks(stream))) {
+          put(JournalColumns.OUTBOUND, outbound);
         }
       }
       case StoreWrite.OutboundCertified own -> {
@@ -175,53 +175,55 @@ final class JournalBatch implements AutoCloseable {
    * ([CERT-1]). An attestation beyond the high-water mark raises the mark. Any other must be
    * identical to the one recorded for its bundle.
    */
-  private void addHighWater(Attestation asked) throws StoreException {
-    StreamId stream = asked.stream();
-    StreamWatermarks now = marks(stream);
-    Optional<Attestation> highest = now.highWater();
-    if (highest.isPresent() && !isBeyond(asked, highest.get())) {
-      checkSignedBefore(asked, highest.get());
+  private void addHighWater(Attestation requested) throws StoreException {
+    StreamId stream = requested.stream();
+    StreamWatermarks current = marks(stream);
+    Optional<Attestation> highest = current.highWater();
+    if (highest.isPresent() && !isBeyond(requested, highest.get())) {
+      checkSignedBefore(requested, highest.get());
       return;
     }
     // After a rewind, recorded attestations can lie beyond the high-water mark.
-    Optional<Attestation> signed = storedInPlaceOf(asked);
-    if (signed.isPresent() && !signed.get().equals(asked)) {
-      checkSignedBefore(asked, signed.get());
+    Optional<Attestation> signed = storedAttestationFor(requested);
+    if (signed.isPresent() && !signed.get().equals(requested)) {
+      checkSignedBefore(requested, signed.get());
     }
-    put(JournalColumns.HIGH_WATER, asked);
-    put(JournalColumns.ATTESTED, asked);
-    BundleKey bundle = new BundleKey(stream, asked.sequence());
-    attestedInBatch.put(bundle, asked);
+    put(JournalColumns.HIGH_WATER, requested);
+    put(JournalColumns.ATTESTED, requested);
+    BundleKey bundle = new BundleKey(stream, requested.sequence());
+    attestedInBatch.put(bundle, requested);
     attestedInCommit.add(bundle);
-    moveOwn(stream, now, now.withHighWater(asked));
+    advanceOutbound(stream, current, current.withHighWater(requested));
   }
 
   /** Returns the durable attestation with the same stream and bundle number, if any. */
-  private Optional<Attestation> storedInPlaceOf(Attestation asked) throws StoreException {
-    return JournalColumns.ATTESTED.get(store, StoreKeys.numbered(asked.stream(), asked.sequence()));
+  private Optional<Attestation> storedAttestationFor(Attestation requested) throws StoreException {
+    return JournalColumns.ATTESTED.get(
+        store, StoreKeys.numbered(requested.stream(), requested.sequence()));
   }
 
-  private static boolean isBeyond(Attestation asked, Attestation highest) {
-    return asked.count() > highest.count()
-        && asked.sequence() > highest.sequence()
-        && asked.epoch().compareTo(highest.epoch()) >= 0;
+  private static boolean isBeyond(Attestation requested, Attestation highest) {
+    return requested.count() > highest.count()
+        && requested.sequence() > highest.sequence()
+        && requested.epoch().compareTo(highest.epoch()) >= 0;
   }
 
-  private void checkSignedBefore(Attestation asked, Attestation highest) throws StoreException {
-    if (asked.equals(highest)) {
+  private void checkSignedBefore(Attestation requested, Attestation highest) throws StoreException {
+    if (requested.equals(highest)) {
       return;
     }
-    BundleKey key = new BundleKey(asked.stream(), asked.sequence());
+    BundleKey key = new BundleKey(requested.stream(), requested.sequence());
     Attestation inBatch = attestedInBatch.get(key);
-    Optional<Attestation> signed = inBatch != null ? Optional.of(inBatch) : storedInPlaceOf(asked);
-    if (!signed.equals(Optional.of(asked))) {
+    Optional<Attestation> signed =
+        inBatch != null ? Optional.of(inBatch) : storedAttestationFor(requested);
+    if (!signed.equals(Optional.of(requested))) {
       throw new ConflictingWriteException(
           String.format(
                   Locale.ROOT,
                   "store %s refuses to let stream %s sign %s: %s, and the high-water mark is %s. Never sign twice; the chain or its RPC",
                   store.name(),
-                  asked.stream(),
-                  asked,
+                  requested.stream(),
+                  requested,
                   signed.map(s -> "signed before was " + s).orElse("it was not signed before"),
                   highest)
               + " changed a finalized block, or two nodes share this store");
@@ -230,19 +232,19 @@ final class JournalBatch implements AutoCloseable {
 
   private void addFrontier(StoreWrite.QuackFrontier frontier) throws StoreException {
     StreamId stream = frontier.stream();
-    StreamWatermarks now = marks(stream);
-    if (frontier.quacked() < now.quacked()) {
+    StreamWatermarks current = marks(stream);
+    if (frontier.quacked() < current.quacked()) {
       return;
     }
     put(JournalColumns.FRONTIER, frontier);
-    moveOwn(stream, now, now.withQuacked(frontier.quacked()));
+    advanceOutbound(stream, current, current.withQuacked(frontier.quacked()));
   }
 
-  private void moveOwn(StreamId stream, StreamWatermarks before, StreamWatermarks after)
+  private void advanceOutbound(StreamId stream, StreamWatermarks before, StreamWatermarks after)
       throws StoreException {
-    for (Family own :
+    for (Family family :
         List.of(JournalColumns.OUTBOUND, JournalColumns.CERTIFICATE, JournalColumns.ATTESTED)) {
-      drop(own, stream, dropped(before), dropped(after));
+      drop(family, stream, outboundPrunedUpTo(before), outboundPrunedUpTo(after));
     }
     marksInCommit.put(stream, after);
   }
@@ -253,18 +255,18 @@ final class JournalBatch implements AutoCloseable {
    */
   private void addRewound(StoreWrite.OutboundRewound rewound) throws StoreException {
     StreamId stream = rewound.stream();
-    StreamWatermarks now = marks(stream);
-    long quacked = Math.min(now.quacked(), rewound.quacked());
+    StreamWatermarks current = marks(stream);
+    long quacked = Math.min(current.quacked(), rewound.quacked());
     put(JournalColumns.FRONTIER, new StoreWrite.QuackFrontier(stream, quacked, Map.of()));
-    now = now.withQuacked(quacked);
+    current = current.withQuacked(quacked);
     if (rewound.isReadAgain()) {
       batch.delete(JournalColumns.CURSOR, StoreKeys.stream(stream));
       batch.delete(JournalColumns.HIGH_WATER, StoreKeys.stream(stream));
       dropAfter(JournalColumns.OUTBOUND, stream, quacked);
       dropAfter(JournalColumns.CERTIFICATE, stream, quacked);
-      now = now.withoutHighWater();
+      current = current.withoutHighWater();
     }
-    marksInCommit.put(stream, now);
+    marksInCommit.put(stream, current);
   }
 
   private <V> void put(Column<V> column, V value) throws StoreException {
@@ -277,13 +279,15 @@ final class JournalBatch implements AutoCloseable {
   }
 
   private void addExecuted(StoreWrite.InboundExecuted executed) throws StoreException {
-    StreamWatermarks now = marks(executed.stream());
+    StreamWatermarks current = marks(executed.stream());
     boolean isAhead =
-        executed.sequence() > now.executedSequence() && executed.count() > now.executedCount();
+        executed.sequence() > current.executedSequence()
+            && executed.count() > current.executedCount();
     boolean isBehind =
-        executed.sequence() <= now.executedSequence() && executed.count() <= now.executedCount();
+        executed.sequence() <= current.executedSequence()
+            && executed.count() <= current.executedCount();
     if (isAhead) {
-      putExecuted(executed.stream(), now.withExecuted(executed.sequence(), executed.count()));
+      putExecuted(executed.stream(), current.withExecuted(executed.sequence(), executed.count()));
     } else if (!isBehind) {
       throw new ConflictingWriteException(
           String.format(
@@ -293,25 +297,25 @@ final class JournalBatch implements AutoCloseable {
               executed.stream(),
               executed.sequence(),
               executed.count(),
-              now.executedSequence(),
-              now.executedCount()));
+              current.executedSequence(),
+              current.executedCount()));
     }
   }
 
   private void addDropped(StoreWrite.InboundDropped dropped) throws StoreException {
-    StreamWatermarks now = marks(dropped.stream());
-    if (dropped.sequence() > now.dropped()) {
-      drop(JournalColumns.INBOUND, dropped.stream(), now.dropped(), dropped.sequence());
-      putExecuted(dropped.stream(), now.withDropped(dropped.sequence()));
+    StreamWatermarks current = marks(dropped.stream());
+    if (dropped.sequence() > current.dropped()) {
+      drop(JournalColumns.INBOUND, dropped.stream(), current.dropped(), dropped.sequence());
+      putExecuted(dropped.stream(), current.withDropped(dropped.sequence()));
     }
   }
 
-  private void putExecuted(StreamId stream, StreamWatermarks now) throws StoreException {
+  private void putExecuted(StreamId stream, StreamWatermarks current) throws StoreException {
     put(
         JournalColumns.EXECUTED,
         new JournalColumns.Executed(
-            stream, now.executedSequence(), now.executedCount(), now.dropped()));
-    marksInCommit.put(stream, now);
+            stream, current.executedSequence(), current.executedCount(), current.dropped()));
+    marksInCommit.put(stream, current);
   }
 
   /**
@@ -319,9 +323,9 @@ final class JournalBatch implements AutoCloseable {
    * built if that is below the quack frontier, because after a forgery acks can cover bundles that
    * do not exist yet ([EPOCH-9]).
    */
-  private static long dropped(StreamWatermarks marks) {
+  private static long outboundPrunedUpTo(StreamWatermarks marks) {
     long built = marks.highWater().map(Attestation::sequence).orElse(marks.quacked());
-    return Math.max(0, Math.min(marks.quacked(), built) - BEHIND_MAX);
+    return Math.max(0, Math.min(marks.quacked(), built) - RETAINED_BUNDLES_MAX);
   }
 
   /** Deletes the records of bundles {@code after + 1} to {@code last}, inclusive ([GC-1]). */

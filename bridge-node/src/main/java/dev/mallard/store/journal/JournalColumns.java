@@ -140,7 +140,7 @@ public final class JournalColumns {
           "evidence",
           Size.SMALL,
           EVIDENCE_VERSION,
-          proof -> StoreKeys.named(proof.stream(), proof.replica().key()),
+          proof -> StoreKeys.ofReplica(proof.stream(), proof.replica().key()),
           JournalColumns::putEvidence,
           (key, in) -> evidence(StoreKeys.streamOf(key), in));
 
@@ -198,7 +198,7 @@ public final class JournalColumns {
 
   /** Decodes the bundle header at the start of an inbound or outbound bundle record. */
   public static BundleHeader decodeHeader(byte[] key, RecordReader in) throws StoreException {
-    return in.head(VERSION, fields -> header(key, fields));
+    return in.decodePrefix(VERSION, fields -> header(key, fields));
   }
 
   private static Column<Attestation> attestations(

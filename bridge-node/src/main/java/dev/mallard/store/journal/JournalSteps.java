@@ -24,14 +24,14 @@ public final class JournalSteps implements AutoCloseable {
   private final JournalBatch batch;
   private final List<QueuedCommit> group = new ArrayList<>();
   private final List<@Nullable Throwable> refusals = new ArrayList<>();
-  private @Nullable StoreException broken;
+  private @Nullable StoreException failure;
 
   /**
    * The result of one commit.
    *
    * @param refusal the reason why the commit failed; null if it is durable
    */
-  public record Settled(QueuedCommit commit, @Nullable Throwable refusal) {
+  public record CommitResult(QueuedCommit commit, @Nullable Throwable refusal) {
     /** Completes the commit's future with this result. */
     public void complete() {
       if (refusal == null) {
@@ -67,32 +67,32 @@ public final class JournalSteps implements AutoCloseable {
    */
   public void add(QueuedCommit commit) {
     group.add(commit);
-    refusals.add(broken == null ? refusalOf(commit) : null);
+    refusals.add(failure == null ? addOrReject(commit) : null);
   }
 
   /**
    * Makes the current group durable atomically ([G-3]), starts the next group, and returns the
    * result of each commit.
    */
-  public List<Settled> write() {
-    if (broken == null) {
+  public List<CommitResult> write() {
+    if (failure == null) {
       writeBatch();
     }
-    List<Settled> settled = new ArrayList<>(group.size());
+    List<CommitResult> results = new ArrayList<>(group.size());
     for (int i = 0; i < group.size(); i++) {
       Throwable refusal = refusals.get(i);
-      settled.add(new Settled(group.get(i), refusal == null ? broken : refusal));
+      results.add(new CommitResult(group.get(i), refusal == null ? failure : refusal));
     }
     group.clear();
     refusals.clear();
-    return settled;
+    return results;
   }
 
-  private @Nullable Throwable refusalOf(QueuedCommit commit) {
+  private @Nullable Throwable addOrReject(QueuedCommit commit) {
     try {
-      Optional<StoreException> sick = store.failure();
-      if (sick.isPresent()) {
-        throw store.refusedAfter(sick.get());
+      Optional<StoreException> diskFailure = store.failure();
+      if (diskFailure.isPresent()) {
+        throw store.refusedAfter(diskFailure.get());
       }
       batch.add(commit.writes());
       return null;
@@ -109,7 +109,7 @@ public final class JournalSteps implements AutoCloseable {
 
   private void writeBatch() {
     long bytes = batch.sizeBytes();
-    long begun = nanos.getAsLong();
+    long startNanos = nanos.getAsLong();
     try {
       batch.write();
     } catch (StoreException e) {
@@ -127,7 +127,7 @@ public final class JournalSteps implements AutoCloseable {
       metrics.add(StoreMetrics.Counter.COMMITS, accepted);
       metrics.add(StoreMetrics.Counter.BATCHES, 1);
       metrics.add(StoreMetrics.Counter.BYTES, bytes);
-      metrics.add(StoreMetrics.Counter.SYNC_MICROS, (nanos.getAsLong() - begun) / 1_000);
+      metrics.add(StoreMetrics.Counter.SYNC_MICROS, (nanos.getAsLong() - startNanos) / 1_000);
     }
   }
 
@@ -141,7 +141,7 @@ public final class JournalSteps implements AutoCloseable {
   private void onFailure(StoreException cause) {
     metrics.add(StoreMetrics.Counter.FAILURES, 1);
     store.fail(cause);
-    broken = cause;
+    failure = cause;
   }
 
   @Override

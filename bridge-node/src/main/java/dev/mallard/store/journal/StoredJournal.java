@@ -67,10 +67,10 @@ public abstract class StoredJournal implements Journal {
   public Optional<CertifiedBundle> readOutbound(StreamId stream, long sequence)
       throws StoreException {
     byte[] key = StoreKeys.numbered(stream, sequence);
-    Optional<StoreWrite.Outbound> own = JournalColumns.OUTBOUND.get(records(), key);
+    Optional<StoreWrite.Outbound> bundle = JournalColumns.OUTBOUND.get(records(), key);
     Optional<Certificate> proof = JournalColumns.CERTIFICATE.get(records(), key);
-    return own.isPresent() && proof.isPresent()
-        ? Optional.of(new CertifiedBundle(own.get().header(), own.get().body(), proof.get()))
+    return bundle.isPresent() && proof.isPresent()
+        ? Optional.of(new CertifiedBundle(bundle.get().header(), bundle.get().body(), proof.get()))
         : Optional.empty();
   }
 
@@ -83,7 +83,7 @@ public abstract class StoredJournal implements Journal {
    * Returns the header of outbound bundle {@code first} if all bundles from {@code first} to {@code
    * last} are stored, and empty otherwise. Blocks.
    */
-  public Optional<BundleHeader> readUnbroken(StreamId stream, long first, long last)
+  public Optional<BundleHeader> readHeaderIfContiguous(StreamId stream, long first, long last)
       throws StoreException {
     RecordStore store = records();
     long[] next = {first};
@@ -113,9 +113,10 @@ public abstract class StoredJournal implements Journal {
       certificates.put(proof.attestation().sequence(), proof);
     }
     List<RecoveredSource.Outbound> outbound = new ArrayList<>();
-    for (StoreWrite.Outbound own : after(JournalColumns.OUTBOUND, stream, quacked)) {
-      Optional<Certificate> proof = Optional.ofNullable(certificates.get(own.header().sequence()));
-      outbound.add(new RecoveredSource.Outbound(own.header(), own.body(), proof));
+    for (StoreWrite.Outbound bundle : after(JournalColumns.OUTBOUND, stream, quacked)) {
+      Optional<Certificate> proof =
+          Optional.ofNullable(certificates.get(bundle.header().sequence()));
+      outbound.add(new RecoveredSource.Outbound(bundle.header(), bundle.body(), proof));
     }
     return outbound;
   }

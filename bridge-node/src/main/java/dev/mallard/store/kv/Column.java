@@ -49,7 +49,7 @@ public final class Column<V> extends Family {
 
   /** Checks the record's version and decodes the whole record. */
   public V decode(byte[] key, RecordReader in) throws StoreException {
-    return in.whole(version, fields -> decoder.decode(key, fields));
+    return in.decodeAll(version, fields -> decoder.decode(key, fields));
   }
 
   /** Decodes the current row of a scan. */

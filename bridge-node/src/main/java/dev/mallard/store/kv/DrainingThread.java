@@ -45,7 +45,7 @@ public final class DrainingThread<P> implements AutoCloseable {
    * Runs {@code step} under the queue's lock and returns its result. Wakes the thread if there is
    * work, or if it must stop.
    */
-  public <T> T locked(Supplier<T> step) {
+  public <T> T withLock(Supplier<T> step) {
     lock.lock();
     try {
       T result = step.get();
@@ -69,7 +69,7 @@ public final class DrainingThread<P> implements AutoCloseable {
   private void run() {
     try {
       while (awaitWork()) {
-        work.accept(locked(take));
+        work.accept(withLock(take));
       }
     } finally {
       ended.complete(null);
@@ -99,7 +99,7 @@ public final class DrainingThread<P> implements AutoCloseable {
     if (thread == Thread.currentThread()) {
       throw new IllegalStateException(thread.getName() + " cannot close its own store");
     }
-    locked(() -> closing = true);
+    withLock(() -> closing = true);
     if (thread.isAlive()) {
       ended.join(); // This wait is uninterruptible.
     }

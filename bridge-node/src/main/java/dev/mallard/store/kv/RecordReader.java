@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
 public final class RecordReader {
   private final byte[] record;
   private final ByteBuffer buffer;
-  private final Supplier<String> what;
+  private final Supplier<String> description;
 
   /**
    * Creates a reader at the start of a record.
    *
-   * @param what describes the store's folder and the record, for error messages
+   * @param description describes the store's folder and the record, for error messages
    */
-  public RecordReader(byte[] record, Supplier<String> what) {
+  public RecordReader(byte[] record, Supplier<String> description) {
     this.record = record;
     this.buffer = ByteBuffer.wrap(record);
-    this.what = what;
+    this.description = description;
   }
 
   /**
@@ -36,8 +36,8 @@ public final class RecordReader {
   }
 
   /** Checks the format version and decodes the whole record. Trailing bytes count as damage. */
-  public <T> T whole(int version, Decoder<T> decoder) throws StoreException {
-    T value = head(version, decoder);
+  public <T> T decodeAll(int version, Decoder<T> decoder) throws StoreException {
+    T value = decodePrefix(version, decoder);
     if (buffer.hasRemaining()) {
       throw damaged(buffer.remaining() + " bytes too many", null);
     }
@@ -45,59 +45,59 @@ public final class RecordReader {
   }
 
   /** Checks the format version and decodes a prefix of the record. */
-  public <T> T head(int version, Decoder<T> decoder) throws StoreException {
+  public <T> T decodePrefix(int version, Decoder<T> decoder) throws StoreException {
     int found = u8();
     if (found > version) {
-      throw StoreFailures.newer(
-          what.get(), "record version " + found + ", this program reads " + version);
+      throw StoreFailures.newerVersion(
+          description.get(), "record version " + found + ", this program reads " + version);
     }
     if (found != version) {
       throw damaged("record version " + found + ", this program knows " + version, null);
     }
     try {
       return decoder.decode(this);
-    } catch (IllegalArgumentException impossible) {
-      throw damaged(String.valueOf(impossible.getMessage()), impossible);
+    } catch (IllegalArgumentException invalid) {
+      throw damaged(String.valueOf(invalid.getMessage()), invalid);
     }
   }
 
   /** Reads an unsigned byte. */
   public int u8() throws StoreException {
-    return need(Byte.BYTES).get() & 0xff;
+    return require(Byte.BYTES).get() & 0xff;
   }
 
   /** Reads an unsigned big-endian 16-bit number. */
   public int u16() throws StoreException {
-    return need(Short.BYTES).getShort() & 0xffff;
+    return require(Short.BYTES).getShort() & 0xffff;
   }
 
   /** Reads a big-endian 32-bit word. */
   public int u32() throws StoreException {
-    return need(Integer.BYTES).getInt();
+    return require(Integer.BYTES).getInt();
   }
 
   /** Reads a big-endian 64-bit word. */
   public long u64() throws StoreException {
-    return need(Long.BYTES).getLong();
+    return require(Long.BYTES).getLong();
   }
 
   /** Reads a 32-byte hash. */
   public Hash32 hash() throws StoreException {
-    int at = need(Hash32.HASH_BYTES).position();
+    int at = require(Hash32.HASH_BYTES).position();
     buffer.position(at + Hash32.HASH_BYTES);
     return Hash32.of(record, at);
   }
 
   /** Reads a 20-byte address. */
   public BridgeAddress address() throws StoreException {
-    int at = need(BridgeAddress.ADDRESS_BYTES).position();
+    int at = require(BridgeAddress.ADDRESS_BYTES).position();
     buffer.position(at + BridgeAddress.ADDRESS_BYTES);
     return BridgeAddress.of(record, at);
   }
 
   /** Reads {@code length} bytes, and returns a view of the record instead of a copy. */
   public Bytes raw(int length) throws StoreException {
-    int at = need(length).position();
+    int at = require(length).position();
     buffer.position(at + length);
     return length == 0 ? Bytes.EMPTY : Bytes.wrap(record, at, length);
   }
@@ -110,15 +110,16 @@ public final class RecordReader {
     return raw(u32());
   }
 
-  private ByteBuffer need(int bytes) throws StoreException {
+  private ByteBuffer require(int bytes) throws StoreException {
     if (bytes < 0 || bytes > buffer.remaining()) {
       throw damaged("it ends too early", null);
     }
     return buffer;
   }
 
-  private StoreException damaged(String why, @Nullable Throwable cause) {
-    String message = what.get() + " is damaged: " + why + ". " + StoreFailures.REMEDY_DAMAGED;
+  private StoreException damaged(String reason, @Nullable Throwable cause) {
+    String message =
+        description.get() + " is damaged: " + reason + ". " + StoreFailures.REMEDY_DAMAGED;
     return cause == null ? new StoreException(message) : new StoreException(message, cause);
   }
 }

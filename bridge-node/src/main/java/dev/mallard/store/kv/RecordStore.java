@@ -78,9 +78,9 @@ public interface RecordStore {
 
   /** Returns a reader for a record, whose error messages name the store, the family and the key. */
   default RecordReader reader(Family family, byte[] key, byte[] record) {
-    Supplier<String> what =
+    Supplier<String> description =
         () ->
             "store " + name() + ": record " + family.title() + "/" + HexFormat.of().formatHex(key);
-    return new RecordReader(record, what);
+    return new RecordReader(record, description);
   }
 }

@@ -59,7 +59,7 @@ public final class RecordWriter {
 
   /** Writes the lowest byte of {@code value}. */
   public RecordWriter u8(int value) {
-    room(Byte.BYTES).put((byte) value);
+    ensureCapacity(Byte.BYTES).put((byte) value);
     return this;
   }
 
@@ -71,26 +71,26 @@ public final class RecordWriter {
     if (value < 0 || value > 0xffff) {
       throw new IllegalArgumentException(value + " does not fit 16 bits");
     }
-    room(Short.BYTES).putShort((short) value);
+    ensureCapacity(Short.BYTES).putShort((short) value);
     return this;
   }
 
   /** Writes a big-endian 32-bit word. */
   public RecordWriter u32(int value) {
-    room(Integer.BYTES).putInt(value);
+    ensureCapacity(Integer.BYTES).putInt(value);
     return this;
   }
 
   /** Writes a big-endian 64-bit word. */
   public RecordWriter u64(long value) {
-    room(Long.BYTES).putLong(value);
+    ensureCapacity(Long.BYTES).putLong(value);
     return this;
   }
 
   /** Writes a 32-byte hash. */
   public RecordWriter hash(Hash32 hash) {
     hash.copyTo(hashBytes, 0);
-    room(Hash32.HASH_BYTES).put(hashBytes);
+    ensureCapacity(Hash32.HASH_BYTES).put(hashBytes);
     return this;
   }
 
@@ -101,13 +101,13 @@ public final class RecordWriter {
 
   /** Writes bytes without a length prefix. */
   public RecordWriter raw(Bytes bytes) {
-    bytes.appendTo(room(bytes.size()));
+    bytes.appendTo(ensureCapacity(bytes.size()));
     return this;
   }
 
   /** Writes bytes without a length prefix. */
   public RecordWriter raw(byte[] bytes) {
-    room(bytes.length).put(bytes);
+    ensureCapacity(bytes.length).put(bytes);
     return this;
   }
 
@@ -116,7 +116,7 @@ public final class RecordWriter {
     return u32(bytes.size()).raw(bytes);
   }
 
-  private ByteBuffer room(int bytes) {
+  private ByteBuffer ensureCapacity(int bytes) {
     if (bytes > buffer.remaining()) {
       grow(bytes);
     }

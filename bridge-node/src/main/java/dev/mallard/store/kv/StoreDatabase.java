@@ -60,7 +60,7 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
 
   /** An operation on the open database. */
   interface Access<T> {
-    T with(RocksDB rocks) throws RocksDBException, StoreException;
+    T apply(RocksDB rocks) throws RocksDBException, StoreException;
   }
 
   private record RocksRow(RocksIterator at) implements Row {
@@ -233,9 +233,9 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
       throw new IllegalArgumentException("not a batch of this store: " + batch.getClass());
     }
 
-    StoreException sick = failure.get();
-    if (sick != null) {
-      throw refusedAfter(sick);
+    StoreException earlierFailure = failure.get();
+    if (earlierFailure != null) {
+      throw refusedAfter(earlierFailure);
     }
     try (WriteOptions options = new WriteOptions().setSync(sync)) {
       access(
@@ -301,15 +301,15 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
     return Optional.ofNullable(failure.get());
   }
 
-  private <T> T access(String doing, Access<T> access) throws StoreException {
+  private <T> T access(String action, Access<T> access) throws StoreException {
     lock.readLock().lock();
     try {
       if (closed) {
-        throw new StoreException("store " + folder + ": cannot " + doing + ": it has been closed");
+        throw new StoreException("store " + folder + ": cannot " + action + ": it has been closed");
       }
-      return access.with(rocks);
+      return access.apply(rocks);
     } catch (RocksDBException e) {
-      throw StoreFailures.of(folder, doing, e);
+      throw StoreFailures.of(folder, action, e);
     } finally {
       lock.readLock().unlock();
     }

@@ -26,60 +26,62 @@ public final class StoreFailures {
   private StoreFailures() {}
 
   /** Returns the exception for data that a newer release has written. */
-  public static StoreException newer(String what, String difference) {
+  public static StoreException newerVersion(String subject, String difference) {
     return new StoreException(
-        what
+        subject
             + " was written by a newer version of Mallard ("
             + difference
             + "). Run that version or a later one; it was not changed");
   }
 
   /** Returns the exception for a RocksDB error. */
-  public static StoreException of(Path folder, String doing, RocksDBException cause) {
+  public static StoreException of(Path folder, String action, RocksDBException cause) {
     return new StoreException(
-        "store " + folder + ": cannot " + doing + ": " + said(cause) + ". " + remedy(cause), cause);
-  }
-
-  /** Returns the exception for a file system error. */
-  public static StoreException of(Path folder, String doing, IOException cause) {
-    String remedy = isOutOfSpace(String.valueOf(cause.getMessage())) ? REMEDY_SPACE : REMEDY_ACCESS;
-    return new StoreException(
-        String.format(Locale.ROOT, "store %s: cannot %s: %s. %s", folder, doing, cause, remedy),
+        "store " + folder + ": cannot " + action + ": " + describe(cause) + ". " + remedy(cause),
         cause);
   }
 
-  private static String said(RocksDBException cause) {
+  /** Returns the exception for a file system error. */
+  public static StoreException of(Path folder, String action, IOException cause) {
+    String remedy = isOutOfSpace(String.valueOf(cause.getMessage())) ? REMEDY_SPACE : REMEDY_ACCESS;
+    return new StoreException(
+        String.format(Locale.ROOT, "store %s: cannot %s: %s. %s", folder, action, cause, remedy),
+        cause);
+  }
+
+  private static String describe(RocksDBException cause) {
     Status status = cause.getStatus();
     String kind = status == null ? "" : status.getCode().name() + ": ";
     return kind + String.valueOf(cause.getMessage()).strip();
   }
 
   private static String remedy(RocksDBException cause) {
-    String said = said(cause);
-    if (isLocked(said)) {
+    String message = describe(cause);
+    if (isLocked(message)) {
       return "Another process has it open: stop that node first; two nodes must never share a key or a store";
     }
-    if (isOutOfSpace(cause, said)) {
+    if (isOutOfSpace(cause, message)) {
       return REMEDY_SPACE;
     }
-    if (said.contains("Permission denied") || said.contains("Read-only file system")) {
+    if (message.contains("Permission denied") || message.contains("Read-only file system")) {
       return "Give the user who runs the node write access to the folder";
     }
     return REMEDY_DAMAGED;
   }
 
-  private static boolean isLocked(String said) {
-    return said.contains("lock hold by") || said.contains("While lock file");
+  private static boolean isLocked(String message) {
+    return message.contains("lock hold by") || message.contains("While lock file");
   }
 
-  private static boolean isOutOfSpace(RocksDBException cause, String said) {
+  private static boolean isOutOfSpace(RocksDBException cause, String message) {
     Status status = cause.getStatus();
-    return (status != null && status.getSubCode() == Status.SubCode.NoSpace) || isOutOfSpace(said);
+    return (status != null && status.getSubCode() == Status.SubCode.NoSpace)
+        || isOutOfSpace(message);
   }
 
-  private static boolean isOutOfSpace(String said) {
-    return said.contains("No space left")
-        || said.contains("File too large")
-        || said.contains("Disk quota exceeded");
+  private static boolean isOutOfSpace(String message) {
+    return message.contains("No space left")
+        || message.contains("File too large")
+        || message.contains("Disk quota exceeded");
   }
 }

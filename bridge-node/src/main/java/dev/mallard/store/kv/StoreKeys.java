@@ -44,7 +44,7 @@ public final class StoreKeys {
   }
 
   /** Returns the key of a record about one replica of the stream's source. */
-  public static byte[] named(StreamId stream, BridgeAddress key) {
+  public static byte[] ofReplica(StreamId stream, BridgeAddress key) {
     return Bytes.concatenate(Bytes.wrap(stream(stream)), Bytes.wrap(key.toBytes())).toArray();
   }
 

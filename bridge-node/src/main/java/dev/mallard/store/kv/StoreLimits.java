@@ -77,7 +77,7 @@ public record StoreLimits(
   }
 
   /** Returns a copy whose journal queue is limited to at most {@code queueBytes}. */
-  public StoreLimits within(long queueBytes) {
+  public StoreLimits withQueueBytesAtMost(long queueBytes) {
     return new StoreLimits(
         journalQueueCommitsMax,
         Math.min(queueBytes, journalQueueBytesMax),

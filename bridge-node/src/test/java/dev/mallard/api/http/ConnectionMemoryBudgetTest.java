@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("G-4")
 final class ConnectionMemoryBudgetTest {
-  private final ConnectionMemoryBudget room = new ConnectionMemoryBudget(10);
+  private final ConnectionMemoryBudget budget = new ConnectionMemoryBudget(10);
   private final List<String> evicted = new ArrayList<>();
 
   private void enter(long client, String name) {
@@ -30,14 +30,14 @@ final class ConnectionMemoryBudgetTest {
           @Override
           public void evict() {
             evicted.add(name);
-            room.leave(this);
+            budget.release(this);
           }
         };
-    room.hold(holder, bytes);
+    budget.hold(holder, bytes);
   }
 
   @Test
-  void whoIsAloneMayHaveItAllAndThenLosesHisOldest() {
+  void aLoneClientMayUseTheWholeBudgetAndThenLosesItsOldestConnection() {
     List.of("a", "b").forEach(name -> enter(1, name, 5));
     assertEquals(List.of(), evicted);
     enter(1, "c");
@@ -45,7 +45,7 @@ final class ConnectionMemoryBudgetTest {
   }
 
   @Test
-  void theGreedyGiveWayToWhoeverComes() {
+  void aGreedyClientIsEvictedForNewClients() {
     enter(2, "older");
     List.of("a", "b", "c").forEach(name -> enter(1, name, 3));
     enter(3, "newcomer");
@@ -54,14 +54,14 @@ final class ConnectionMemoryBudgetTest {
   }
 
   @Test
-  void whoTakesNoAnswerGoesBeforeWhoJustGotALongerOne() {
+  void anOldSlowReaderIsEvictedBeforeANewLargerResponse() {
     List.of("slow", "slower", "slowest").forEach(name -> enter(name.length(), name, 3));
     enter(1, "honest", 4);
     assertEquals(List.of("slow"), evicted);
   }
 
   @Test
-  void anIpv6CustomerIsOneClient() throws UnknownHostException {
+  void anIpv6PrefixIsOneClient() throws UnknownHostException {
     assertEquals(client("2001:db8:1:2::1"), client("2001:db8:1:2:ffff:ffff:ffff:ffff"));
     assertNotEquals(client("2001:db8:1:2::1"), client("2001:db8:1:3::1"));
     assertNotEquals(client("::1"), client("127.0.0.1"));

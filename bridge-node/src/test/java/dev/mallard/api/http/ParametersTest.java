@@ -24,6 +24,6 @@ final class ParametersTest {
   }
 
   private static String quoted(String name) {
-    return new Parameters(Map.of(name, List.of("1")), Set.of()).mistakes().getFirst().parameter();
+    return new Parameters(Map.of(name, List.of("1")), Set.of()).errors().getFirst().parameter();
   }
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine;
 
 final class BridgeOptionsTest {
   @Test
-  void chainsThatAreNamedHaveNothingToDoWithTheLocalNetwork() throws IOException {
+  void explicitChainFilesDoNotUseTheLocalNetworkFolder() throws IOException {
     assertEquals(Path.of(".mallard/testnet"), options().folder());
     assertEquals(Path.of(""), options("--chain", "a.toml", "--chain", "b.toml").folder());
     assertEquals(Path.of("there"), options("--dir", "there").folder());

@@ -36,17 +36,17 @@ final class CommandsTest {
   /** Bound and not listening, so that its port refuses connections. */
   private final Socket reserved = new Socket();
 
-  private String closed = "";
+  private String closedEndpoint = "";
 
   @BeforeEach
   void writeConfiguration() throws IOException {
     write("bridge-key.json", "{}");
     write("bridge-key.password", "hunter2-hunter2");
     reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    closed = "127.0.0.1:" + reserved.getLocalPort();
+    closedEndpoint = "127.0.0.1:" + reserved.getLocalPort();
     String example =
         ConfigFile.example()
-            .replace("bridge.example.net:7001", closed)
+            .replace("bridge.example.net:7001", closedEndpoint)
             .replace("port = 8001", "port = " + reserved.getLocalPort());
     file = write("node.toml", example).toString();
   }
@@ -60,16 +60,16 @@ final class CommandsTest {
     return Files.writeString(folder.resolve(name), text);
   }
 
-  private CommandRun check(NodeParts parts, String... arguments) {
-    return CommandRun.of(new CheckCommand(parts), arguments);
+  private CommandRun check(NodeDependencies dependencies, String... arguments) {
+    return CommandRun.of(new CheckCommand(dependencies), arguments);
   }
 
-  private static FakeParts registered() {
-    return FakeParts.sound();
+  private static FakeNodeDependencies registered() {
+    return FakeNodeDependencies.withRegisteredKey();
   }
 
   @Test
-  void aSoundConfigurationChecksWell() {
+  void aValidConfigurationPassesTheCheck() {
     CommandRun run = check(registered(), "--config", file);
     assertEquals(ExitCode.OK, run.exitCode(), run.err());
     assertTrue(run.out().startsWith("ok    configuration"), run.out());
@@ -89,7 +89,7 @@ final class CommandsTest {
   }
 
   @Test
-  void mistakesAreAllPrintedAndHaveTheirOwnExitCode() {
+  void configurationErrorsAreAllPrintedAndHaveTheirOwnExitCode() {
     CommandRun run =
         check(registered(), "--config", file, "--set", "net.port=0", "--set", "api.prot=1");
     assertEquals(ExitCode.CONFIG, run.exitCode());
@@ -100,7 +100,7 @@ final class CommandsTest {
   }
 
   @Test
-  void aCheckInJsonHasItsErrorsAndItsRows() {
+  void jsonOutputListsErrorsAndChecks() {
     CommandRun wrong = check(registered(), "--config", file, "--json", "--set", "net.port=ä");
     assertEquals(ExitCode.CONFIG, wrong.exitCode());
     JsonObject error = new JsonObject(wrong.out()).getJsonArray("errors").getJsonObject(0);
@@ -116,15 +116,15 @@ final class CommandsTest {
             "--json",
             "--live",
             "--set",
-            "chain.rpc-urls=http://" + closed);
+            "chain.rpc-urls=http://" + closedEndpoint);
     assertEquals(ExitCode.FAILED, live.exitCode());
     JsonObject row = new JsonObject(live.out()).getJsonArray("checks").getJsonObject(0);
-    assertEquals("rpc http://" + closed, row.getString("name"));
+    assertEquals("rpc http://" + closedEndpoint, row.getString("name"));
     assertEquals("failure", row.getString("result"));
   }
 
   @Test
-  void twoNodesInOneFolderAreBothAsked() throws IOException {
+  void twoNodesInOneFolderAreBothQueried() throws IOException {
     String text = Files.readString(Path.of(file));
     String first = write("first.toml", text).toString();
     String second = write("second.toml", text).toString();
@@ -153,7 +153,7 @@ final class CommandsTest {
    * relays.
    */
   @Test
-  void chainFilesMustBeOfThisBridge() throws IOException {
+  void chainFilesMustBelongToThisBridge() throws IOException {
     String own = chainFile(31337, "0x0000000000000000000000000000000000000a02");
     String other = chainFile(31338, "0x0000000000000000000000000000000000000b02");
     assertEquals(ExitCode.OK, chainFiles(own, other).exitCode(), chainFiles(own, other).err());
@@ -182,7 +182,7 @@ final class CommandsTest {
   }
 
   @Test
-  void withoutArgumentsTheConfigurationOfThisFolderIsMeant() {
+  void theConfigurationDefaultsToTheWorkingFolder() {
     CommandRun run = check(registered());
     assertEquals(ExitCode.CONFIG, run.exitCode());
     assertTrue(run.err().contains("node.toml"), run.err());
@@ -190,7 +190,7 @@ final class CommandsTest {
   }
 
   @Test
-  void helpTellsExitCodesAndHowToStart() {
+  void helpListsExitCodesAndHowToStart() {
     CommandRun run = CommandRun.of(node(config -> () -> {}, Thread::start), "--help");
     assertEquals(ExitCode.OK, run.exitCode());
     assertTrue(run.out().contains("78"), run.out());
@@ -198,7 +198,7 @@ final class CommandsTest {
   }
 
   @Test
-  void aLiveCheckOfWhatIsWellPassesRowByRow() throws Exception {
+  void aLiveCheckReportsEachHealthyComponent() throws Exception {
     try (FakeRpc rpc = new FakeRpc(31337, Instant.now().getEpochSecond())) {
       CommandRun run = live(registered(), rpc);
       assertTrue(
@@ -211,18 +211,18 @@ final class CommandsTest {
   }
 
   @Test
-  void aLiveCheckNamesWhatFailedWithARemedyAndFails() throws Exception {
+  void aFailedLiveCheckGivesARemedyForEachFailure() throws Exception {
     try (FakeRpc rpc = new FakeRpc(5, 1_000)) {
-      rpc.answer("eth_getCode", "0x");
+      rpc.stub("eth_getCode", "0x");
       BridgeAddress other = BridgeAddress.fromHex("0x" + "0b".repeat(20));
-      CommandRun run = live(new FakeParts(other), rpc);
+      CommandRun run = live(new FakeNodeDependencies(other), rpc);
       assertEquals(ExitCode.FAILED, run.exitCode());
       assertTrue(run.out().contains("serves chain 5, not 31337"), run.out());
       assertTrue(run.out().contains("s old, more than chain.head-age-seconds-max"), run.out());
       assertTrue(run.out().contains("no contract at"), run.out());
       assertTrue(run.out().contains("is no validator in the StakeRegistry"), run.out());
       assertTrue(run.out().contains("FAIL  contracts: no Inbox here"), run.out());
-      assertTrue(run.out().contains("FAIL  a node of chain 31338: " + closed), run.out());
+      assertTrue(run.out().contains("FAIL  a node of chain 31338: " + closedEndpoint), run.out());
       assertTrue(run.out().contains("WARN  connection to chain 31338: could not"), run.out());
       long failures = run.out().lines().filter(line -> line.matches("(FAIL|WARN) .*")).count();
       long remedies = run.out().lines().filter(line -> line.startsWith("      -> ")).count();
@@ -231,11 +231,18 @@ final class CommandsTest {
   }
 
   @Test
-  void anRpcThatIsAwayIsOneRowWithARemedy() throws Exception {
+  void anUnreachableRpcFailsTheLiveCheck() throws Exception {
     CommandRun run =
-        check(registered(), "--config", file, "--live", "--set", "chain.rpc-urls=http://" + closed);
+        check(
+            registered(),
+            "--config",
+            file,
+            "--live",
+            "--set",
+            "chain.rpc-urls=http://" + closedEndpoint);
     assertEquals(ExitCode.FAILED, run.exitCode());
-    assertTrue(run.out().contains("FAIL  rpc http://" + closed + ": does not answer"), run.out());
+    assertTrue(
+        run.out().contains("FAIL  rpc http://" + closedEndpoint + ": does not answer"), run.out());
   }
 
   @Test
@@ -245,17 +252,23 @@ final class CommandsTest {
         {"health": [{"component": "store", "ok": true},
                     {"component": "peers", "ok": false, "detail": "none", "remedy": "wait"}]}
         """;
-    assertTrue(liveBeside(200, failing).contains("FAIL  node, peers: none\n      -> wait\n"));
-    assertTrue(liveBeside(200, "{\"health\": []}").contains("ok    node: runs, and is well"));
+    assertTrue(
+        liveCheckWithNodeResponse(200, failing)
+            .contains("FAIL  node, peers: none\n      -> wait\n"));
+    assertTrue(
+        liveCheckWithNodeResponse(200, "{\"health\": []}")
+            .contains("ok    node: runs, and is well"));
   }
 
   @Test
-  void aRefusedRequestIsNoHealthyNode() throws IOException {
-    assertTrue(liveBeside(401, "{\"status\": 401}").contains("node: does not run here yet"));
+  void aRejectedStatusRequestDoesNotCountAsAHealthyNode() throws IOException {
+    assertTrue(
+        liveCheckWithNodeResponse(401, "{\"status\": 401}")
+            .contains("node: does not run here yet"));
   }
 
   /** Returns the output of a live check while the node's REST port serves the given response. */
-  private String liveBeside(int status, String body) throws IOException {
+  private String liveCheckWithNodeResponse(int status, String body) throws IOException {
     HttpServer node =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     node.createContext(
@@ -275,15 +288,15 @@ final class CommandsTest {
               file,
               "--live",
               port,
-              "--set=chain.rpc-urls=http://" + closed)
+              "--set=chain.rpc-urls=http://" + closedEndpoint)
           .out();
     } finally {
       node.stop(0);
     }
   }
 
-  private CommandRun live(NodeParts parts, FakeRpc rpc) {
-    return check(parts, "--config", file, "--live", "--set", "chain.rpc-urls=" + rpc.url());
+  private CommandRun live(NodeDependencies dependencies, FakeRpc rpc) {
+    return check(dependencies, "--config", file, "--live", "--set", "chain.rpc-urls=" + rpc.url());
   }
 
   private static NodeCommand node(NodeStarter starter, ExitHook exitHook) {
@@ -298,7 +311,7 @@ final class CommandsTest {
   }
 
   @Test
-  void aNodeRunsUntilItIsToldToStopAndIsClosedInOrder() throws Exception {
+  void aNodeRunsUntilShutdownAndIsClosedGracefully() throws Exception {
     CompletableFuture<Thread> hook = new CompletableFuture<>();
     CountDownLatch closed = new CountDownLatch(1);
     CompletableFuture<CommandRun> run =
@@ -317,7 +330,7 @@ final class CommandsTest {
   }
 
   @Test
-  void aNodeThatCannotStartSaysWhy() {
+  void aNodeThatCannotStartPrintsTheCause() {
     NodeStarter broken =
         config -> {
           throw new IOException("the store is locked by another node: stop it first");
@@ -328,7 +341,7 @@ final class CommandsTest {
   }
 
   @Test
-  void aNodeWithMistakesInItsConfigurationIsNotStarted() {
+  void aNodeWithConfigurationErrorsIsNotStarted() {
     NodeStarter never =
         config -> {
           throw new IllegalStateException("started");

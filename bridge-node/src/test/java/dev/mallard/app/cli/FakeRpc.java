@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** A minimal JSON-RPC server that returns a fixed result for each method. */
 final class FakeRpc implements AutoCloseable {
   private final HttpServer server;
-  private final Map<String, Object> answers = new ConcurrentHashMap<>();
+  private final Map<String, Object> results = new ConcurrentHashMap<>();
 
   FakeRpc(long chainId, long headSeconds) throws IOException {
     JsonObject block =
@@ -21,9 +21,9 @@ final class FakeRpc implements AutoCloseable {
             .put("hash", "0x" + "1".repeat(64))
             .put("parentHash", "0x" + "0".repeat(64))
             .put("timestamp", "0x" + Long.toHexString(headSeconds));
-    answers.put("eth_chainId", "0x" + Long.toHexString(chainId));
-    answers.put("eth_getBlockByNumber", block);
-    answers.put("eth_getCode", "0x60");
+    results.put("eth_chainId", "0x" + Long.toHexString(chainId));
+    results.put("eth_getBlockByNumber", block);
+    results.put("eth_getCode", "0x60");
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
@@ -31,20 +31,20 @@ final class FakeRpc implements AutoCloseable {
           String request =
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
           String method = new JsonObject(request).getString("method");
-          byte[] answer =
+          byte[] response =
               new JsonObject()
-                  .put("result", answers.get(method))
+                  .put("result", results.get(method))
                   .encode()
                   .getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(200, answer.length);
-          exchange.getResponseBody().write(answer);
+          exchange.sendResponseHeaders(200, response.length);
+          exchange.getResponseBody().write(response);
           exchange.close();
         });
     server.start();
   }
 
-  void answer(String method, Object result) {
-    answers.put(method, result);
+  void stub(String method, Object result) {
+    results.put(method, result);
   }
 
   String url() {

@@ -23,7 +23,7 @@ final class GatewayOutcomeTest {
   private static final List<String> REPORT = List.of("message 1-2-7: executed");
 
   @Test
-  void aGatewayThatCannotBeReadIsNotTakenForSuccess() throws IOException {
+  void anUnreadableGatewayIsNotReportedAsSuccess() throws IOException {
     try (FakeRpc wrongChain = new FakeRpc(3, 0)) {
       URI rpc = URI.create(wrongChain.url());
       ChainFile file =
@@ -38,7 +38,7 @@ final class GatewayOutcomeTest {
   }
 
   @Test
-  void aReasonStaysOnItsLine() {
+  void newlinesInAFailureReasonAreReplaced() {
     List<String> lines =
         new GatewayOutcome(Optional.of("no\nway"), Optional.empty()).addTo(ID, REPORT);
     assertEquals("message 1-2-7: failed in the gateway", lines.getFirst());

@@ -65,7 +65,7 @@ final class HaltReportsTest {
 
   @ParameterizedTest
   @EnumSource(names = {"OPEN", "PUBLIC"})
-  void aReorgIsKnownWithoutTheToken(Access access) throws IOException {
+  void aReorgIsReportedWithoutTheApiToken(Access access) throws IOException {
     assertEquals(List.of(), read(access, "http", FIRST).faults());
     assertEquals(List.of(), read(access, "http", FIRST).warnings());
 
@@ -80,7 +80,7 @@ final class HaltReportsTest {
   void theReasonForAMissingStatusIsNamed() throws IOException {
     assertOnlyFails(read(Access.PRIVATE, "http", FIRST), "(status 401)");
     assertOnlyFails(read(Access.PUBLIC, "https", FIRST), "TLS");
-    view.becomeSick();
+    view.becomeUnhealthy();
     assertOnlyFails(read(Access.PUBLIC, "http", FIRST), "unwell");
   }
 

@@ -7,7 +7,7 @@ import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.api.json.Json;
-import dev.mallard.client.MessageLife;
+import dev.mallard.client.MessageLifecycle;
 import dev.mallard.evm.audit.AuditReport;
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.message.StreamProgress;
@@ -38,7 +38,7 @@ final class JsonReportsTest {
   }
 
   @Test
-  void anAudit() {
+  void anAuditReportHasTheExpectedFields() {
     AuditReport.Chain chain =
         new AuditReport.Chain(
             A,
@@ -112,9 +112,9 @@ final class JsonReportsTest {
   }
 
   @Test
-  void aMessageHasTheFieldsOfTheNodesBesideItsOwn() {
-    MessageLife.Summary summary =
-        new MessageLife.Summary(
+  void aMessageReportInlinesTheFieldsFromTheNodes() {
+    MessageLifecycle.Summary summary =
+        new MessageLifecycle.Summary(
             "executed",
             true,
             List.of(),

@@ -132,7 +132,7 @@ final class KeyCommandTest {
   }
 
   @Test
-  void whatIsNoKeyGetsItsCauseAndWritesNothing() throws IOException {
+  void invalidKeyInputIsExplainedAndWritesNothing() throws IOException {
     assertRefused(key("import ./a.json", KEY.substring(1)), "it has 63 digits, not 64");
     assertRefused(key("import ./a.json", "0".repeat(64)), "it is zero");
     assertRefused(key("import ./a.json", "f".repeat(64)), "not below the order");

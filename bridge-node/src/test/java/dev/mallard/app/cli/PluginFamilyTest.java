@@ -17,7 +17,7 @@ import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.chain.spi.HealthCheck;
 import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.chain.spi.NodeService;
-import dev.mallard.config.KeyPlace;
+import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.net.TestPorts;
 import dev.mallard.node.Await;
@@ -49,7 +49,7 @@ final class PluginFamilyTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void itsServiceRunsWithTheNodeAndAddsHealthAndMetrics() throws IOException {
+  void aPluginServiceRunsWithTheNodeAndAddsHealthAndMetrics() throws IOException {
     NodeConfig config = config();
     NodeEnvironment environment =
         new NodeEnvironment() {
@@ -65,8 +65,8 @@ final class PluginFamilyTest {
           () ->
               node.view().status().health().stream().anyMatch(row -> row.detail().equals("lags")));
       URI metrics = URI.create("http://" + HOST + ":" + config.api().port() + "/metrics");
-      try (InputStream answer = metrics.toURL().openStream()) {
-        String text = new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+      try (InputStream response = metrics.toURL().openStream()) {
+        String text = new String(response.readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(text.contains("\nmallard_acme_lag{shard=\"a\"} 2.5\n"), text);
       }
     }
@@ -74,8 +74,8 @@ final class PluginFamilyTest {
   }
 
   @Test
-  void itsLiveChecksAreRows() throws Exception {
-    List<CheckRow> rows = new LiveCheck(config(), FakeParts.sound()).run();
+  void aPluginsChecksAppearInTheLiveCheck() throws Exception {
+    List<CheckRow> rows = new LiveCheck(config(), FakeNodeDependencies.withRegisteredKey()).run();
     assertTrue(rows.contains(CheckRow.fail("licence", "expired", "renew it")), rows::toString);
   }
 
@@ -88,7 +88,7 @@ final class PluginFamilyTest {
       desk.name(Map.of(KEY.address(), endpoint));
       RsmId other = new RsmId(2);
       return new NodeConfig(
-          new NodeConfig.Identity(new KeyPlace.Keystore(folder, folder)),
+          new NodeConfig.Identity(new KeyLocation.Keystore(folder, folder)),
           new NodeConfig.Chain(ID, new Acme(new LedgerChain(file.toUri()), calls), 100, 60),
           List.of(
               new NodeConfig.Remote(

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests which stream warnings stop a transfer. */
 final class StreamWarningsTest {
   private static final StreamId OUT = new StreamId(new RsmId(1), new RsmId(2));
-  private static final Checks SOUND = new Checks(Optional::empty, Optional::empty, Optional::empty);
+  private static final Checks NO_FAULTS =
+      new Checks(Optional::empty, Optional::empty, Optional::empty);
 
   private static Warning only(boolean isDeposit, Checks checks, HaltReports halts)
       throws IOException {
@@ -55,7 +56,7 @@ final class StreamWarningsTest {
             () -> Optional.of(fault).filter(_ -> !isOutgoing));
     assertEquals(onChains, only(isDeposit, checks, HaltReports.NONE).isFatal());
     HaltReports halts = new HaltReports(List.of(fault), List.of(), List.of());
-    assertEquals(fromNode, only(isDeposit, SOUND, halts).isFatal());
+    assertEquals(fromNode, only(isDeposit, NO_FAULTS, halts).isFatal());
   }
 
   @Test

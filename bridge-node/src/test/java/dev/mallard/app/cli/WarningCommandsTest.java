@@ -52,16 +52,16 @@ final class WarningCommandsTest {
     }
   }
 
-  private static boolean saysAllIsWell(String text) {
+  private static boolean reportsHealthy(String text) {
     return text.lines().anyMatch("All is well."::equals);
   }
 
   @Test
   void doctorExplainsAnOverdueMessage() {
-    assertTrue(saysAllIsWell(run(new DoctorCommand(), "--config", config)));
+    assertTrue(reportsHealthy(run(new DoctorCommand(), "--config", config)));
     view.setOverdue(true);
     String text = run(new DoctorCommand(), "--config", config);
-    assertFalse(saysAllIsWell(text), text);
+    assertFalse(reportsHealthy(text), text);
     assertHas(
         text,
         "Warning: overdue 1-2: a message has waited for 1 min: it waits for chain 2: http://secret",
@@ -80,7 +80,7 @@ final class WarningCommandsTest {
   void doctorShowsEachEndpoint() {
     view.addFaultyEndpoint();
     String text = run(new DoctorCommand(), "--config", config);
-    assertFalse(saysAllIsWell(text), text);
+    assertFalse(reportsHealthy(text), text);
     assertHas(
         text,
         "Warning: rpc http://127.0.0.1:8545: wrong_chain: it serves chain 9",
@@ -93,7 +93,7 @@ final class WarningCommandsTest {
     view.setOverdue(true);
     view.addFaultyEndpoint();
     String one = run(new StatusCommand(), "--config", config);
-    assertFalse(saysAllIsWell(one), one);
+    assertFalse(reportsHealthy(one), one);
     assertHas(
         one,
         "READY, but a message is overdue",

@@ -28,7 +28,7 @@ final class LossTimerTest {
    * timeout to its maximum.
    */
   @Test
-  void lossesThatOthersMendedDoNotStretchTheTimeout() {
+  void lossesRepairedByOtherSendersDoNotInflateTheTimeout() {
     LossTimer timer = new LossTimer(3_000, 1_000, 30_000);
     for (int i = 0; i < 100; i++) {
       timer.onSample(400);

@@ -16,78 +16,78 @@ final class SlowPairsTest {
   private final SlowPairs pairs = new SlowPairs(3_000, 1_000, 30_000);
 
   @Test
-  void whatCrossesAfterAllTellsHowLongThePairTakes() {
+  void lateDeliverySetsThePairsTimeout() {
     pairs.onLost(PAIR);
-    assertEquals(0, pairs.patienceMillis(PAIR), "down, for all that is known");
+    assertEquals(0, pairs.timeoutMillis(PAIR), "down, for all that is known");
     pairs.onCrossing(PAIR, 2_200, false);
-    assertTrue(pairs.patienceMillis(PAIR) > 2_200);
-    assertTrue(pairs.isExplaining(PAIR, 2_250));
-    assertFalse(pairs.isExplaining(PAIR, 20_000), "the replica's own delay");
-    assertEquals(0, pairs.patienceMillis(OTHER));
+    assertTrue(pairs.timeoutMillis(PAIR) > 2_200);
+    assertTrue(pairs.isExpectedDelay(PAIR, 2_250));
+    assertFalse(pairs.isExpectedDelay(PAIR, 20_000), "the replica's own delay");
+    assertEquals(0, pairs.timeoutMillis(OTHER));
   }
 
   @Test
-  void whatNobodyMissedMakesNoPairSlow() {
+  void deliveryWithoutComplaintDoesNotMarkPairSlow() {
     pairs.onCrossing(PAIR, 5_000, true);
-    assertEquals(0, pairs.patienceMillis(PAIR));
+    assertEquals(0, pairs.timeoutMillis(PAIR));
   }
 
   @Test
-  void nobodyIsWaitedForLongerThanTwiceTheInitialTimeout() {
+  void pairTimeoutIsCappedAtTwiceTheInitialTimeout() {
     for (int i = 0; i < 50; i++) {
       pairs.onCrossing(PAIR, 6_000, false);
     }
-    assertEquals(6_000, pairs.patienceMillis(PAIR));
+    assertEquals(6_000, pairs.timeoutMillis(PAIR));
   }
 
   @Test
-  void whoIsSlowerThanThatIsDown() {
+  void pairSlowerThanTheCapCountsAsOffline() {
     pairs.onCrossing(PAIR, 6_001, false);
-    assertEquals(0, pairs.patienceMillis(PAIR));
+    assertEquals(0, pairs.timeoutMillis(PAIR));
     pairs.onCrossing(PAIR, 5_900, false);
     for (int i = 0; i < SlowPairs.LOSSES_MAX; i++) {
-      assertEquals(6_000, pairs.patienceMillis(PAIR));
+      assertEquals(6_000, pairs.timeoutMillis(PAIR));
       pairs.onLost(PAIR);
       pairs.onCrossing(PAIR, 7_000, false);
     }
-    assertEquals(0, pairs.patienceMillis(PAIR), "all that was waited for came too late");
+    assertEquals(0, pairs.timeoutMillis(PAIR), "all that was waited for came too late");
   }
 
   @Test
-  void aPairOfWhichNothingIsKnownExplainsNothing() {
-    assertFalse(pairs.isExplaining(PAIR, 0), "acknowledged within the same millisecond");
+  void unknownPairExplainsNoDelay() {
+    assertFalse(pairs.isExpectedDelay(PAIR, 0), "acknowledged within the same millisecond");
   }
 
   @Test
-  void aPairBetweenWhichNothingCrossesAnyMoreIsNotWaitedFor() {
+  void pairThatStopsDeliveringGetsNoExtraTime() {
     pairs.onCrossing(PAIR, 4_000, false);
     for (int i = 1; i < SlowPairs.LOSSES_MAX; i++) {
       pairs.onLost(PAIR);
     }
     pairs.onCrossing(PAIR, 4_000, true);
     for (int i = 0; i < SlowPairs.LOSSES_MAX; i++) {
-      assertTrue(pairs.patienceMillis(PAIR) >= 4_000);
+      assertTrue(pairs.timeoutMillis(PAIR) >= 4_000);
       pairs.onLost(PAIR);
     }
-    assertEquals(0, pairs.patienceMillis(PAIR));
+    assertEquals(0, pairs.timeoutMillis(PAIR));
   }
 
   @Test
-  void aPairThatIsQuickAgainIsLikeAnyOther() {
+  void recoveredPairIsNoLongerSlow() {
     pairs.onCrossing(PAIR, 4_000, false);
     for (int i = 0; i < 100; i++) {
       pairs.onCrossing(PAIR, 60, true);
     }
-    assertEquals(0, pairs.patienceMillis(PAIR));
-    assertFalse(pairs.isExplaining(PAIR, 60));
+    assertEquals(0, pairs.timeoutMillis(PAIR));
+    assertFalse(pairs.isExpectedDelay(PAIR, 60));
   }
 
   @Test
-  void onlySoManyPairsAreRemembered() {
+  void numberOfTrackedPairsIsBounded() {
     for (int i = 0; i < SlowPairs.PAIRS_MAX + 10; i++) {
       pairs.onCrossing(new SendPair(i, 0), 2_000, false);
     }
-    assertEquals(0, pairs.patienceMillis(new SendPair(9, 0)));
-    assertTrue(pairs.patienceMillis(new SendPair(10, 0)) > 2_000);
+    assertEquals(0, pairs.timeoutMillis(new SendPair(9, 0)));
+    assertTrue(pairs.timeoutMillis(new SendPair(10, 0)) > 2_000);
   }
 }

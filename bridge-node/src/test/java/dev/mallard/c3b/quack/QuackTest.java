@@ -16,7 +16,7 @@ final class QuackTest {
 
   @Test
   @Tag("QUACK-2")
-  void aQuackCarriesTheNewestAcksOfAllBehindIt() {
+  void quackProofHoldsTheNewestAckOfEachSupportingReplica() {
     QuackTracker quacks = new QuackTracker(GRADED, 0);
     assertFalse(quacks.onAck(3, 9, FakeStream.ack(3, 9)));
     assertFalse(quacks.onAck(2, 4, FakeStream.ack(2, 4)));
@@ -30,7 +30,7 @@ final class QuackTest {
 
   @Test
   @Tag("QUACK-1")
-  void whatMayFailAloneQuacksNothing() {
+  void acksWithAtMostUStakeFormNoQuack() {
     QuackTracker quacks = new QuackTracker(GRADED, 0);
     assertFalse(quacks.onAck(1, Long.MAX_VALUE, FakeStream.ack(1, Long.MAX_VALUE)));
     assertEquals(0, quacks.quacked());

@@ -31,12 +31,12 @@ final class StakeFrontierPropertyTest {
       long before = frontier.frontier();
       boolean isMoved = frontier.raise(replica, value);
       highest[replica] = Math.max(highest[replica], value);
-      assertEquals(byHand(table, quack, highest), frontier.frontier());
+      assertEquals(bruteForceFrontier(table, quack, highest), frontier.frontier());
       assertEquals(isMoved, frontier.frontier() > before);
     }
   }
 
-  private static long byHand(StakeTable table, Stake threshold, long[] values) {
+  private static long bruteForceFrontier(StakeTable table, Stake threshold, long[] values) {
     return LongStream.of(values)
         .filter(candidate -> {
           Stake reached = Stake.ZERO;

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 /** Tests the fetch requests of replica 0 of four while it catches up. */
 final class FetchPlanTest {
   private static final int BATCH = 64;
-  private static final int PATIENCE = 1_000;
+  private static final int TIMEOUT_MILLIS = 1_000;
 
   private static final StakeTable TABLE = Tables.bft(1, 1, 1, 1, 1);
 
-  private final FetchPlan plan = new FetchPlan(TABLE.replica(0), BATCH, PATIENCE, 30_000);
+  private final FetchPlan plan = new FetchPlan(TABLE.replica(0), BATCH, TIMEOUT_MILLIS, 30_000);
   private final BitSet held = new BitSet();
 
   FetchPlanTest() {
@@ -39,21 +39,21 @@ final class FetchPlanTest {
     return request;
   }
 
-  private void answer(Request request) {
+  private void fulfil(Request request) {
     held.set((int) request.from(), (int) request.from() + request.count());
   }
 
   /** Asking the unresponsive peer again would delay all later bundles by another timeout. */
   @Test
   @Tag("GC-2")
-  void whoDidNotAnswerIsNotAskedAgainWhileAnotherPeerIsFree() {
+  void unresponsivePeerIsSkippedWhileAnotherPeerIsFree() {
     Request answered = next(0);
     Request ignored = next(0);
     Request alsoAnswered = next(0);
-    answer(answered);
-    answer(alsoAnswered);
-    assertEquals(answered.peer(), next(PATIENCE - 1).peer());
-    Request again = next(PATIENCE);
+    fulfil(answered);
+    fulfil(alsoAnswered);
+    assertEquals(answered.peer(), next(TIMEOUT_MILLIS - 1).peer());
+    Request again = next(TIMEOUT_MILLIS);
     assertEquals(ignored.from(), again.from());
     assertEquals(alsoAnswered.peer(), again.peer());
   }
@@ -61,7 +61,7 @@ final class FetchPlanTest {
   /** A former validator may be the only holder of a bundle. */
   @Test
   @Tag("EPOCH-4")
-  void whoValidatedBeforeIsAskedOnceNobodyElseAnswers() {
+  void formerValidatorIsAskedWhenNoCurrentValidatorResponds() {
     ReplicaId former = new ReplicaId(TABLE.rsm(), BridgeAddress.fromHex("0x" + "f".repeat(40)));
     plan.onPeers(TABLE, List.of(former), List.of());
     Set<ReplicaId> asked = new LinkedHashSet<>();
@@ -79,7 +79,7 @@ final class FetchPlanTest {
    */
   @Test
   @Tag("EPOCH-4")
-  void whoValidatesIsNotForgottenForThoseWhoLeft() {
+  void currentValidatorsAreRetriedDespiteManyFormerValidators() {
     List<ReplicaId> former =
         IntStream.range(0, 300)
             .mapToObj(i ->
@@ -102,13 +102,13 @@ final class FetchPlanTest {
   /** Later bundles may be unverifiable without the oldest one, because it may end an epoch. */
   @Test
   @Tag("GC-2")
-  void whoHoldsTheOldestBundleIsAskedForItThoughItWasSilentAboutOthers() {
+  void everyUnresponsivePeerIsEventuallyAskedForTheOldestBundle() {
     StakeTable three = Tables.bft(1, 1, 1, 1);
     plan.onPeers(three, List.of(), List.of());
     Request first = plan.next(0, 1, 1, sequence -> true);
     assertNotNull(first);
     Set<ReplicaId> asked = new LinkedHashSet<>(List.of(first.peer()));
-    for (long now = PATIENCE / 2; now < 100 * PATIENCE; now += PATIENCE / 10) {
+    for (long now = TIMEOUT_MILLIS / 2; now < 100 * TIMEOUT_MILLIS; now += TIMEOUT_MILLIS / 10) {
       Request request = plan.next(now, 1, 3, sequence -> true);
       if (request != null && request.from() == 1) {
         asked.add(request.peer());
@@ -123,11 +123,11 @@ final class FetchPlanTest {
    */
   @Test
   @Tag("EPOCH-4")
-  void theSourceIsAskedOnceNobodyElseAnswers() {
+  void sourceIsAskedWhenNoLocalPeerResponds() {
     StakeTable source = Tables.bft(9, 1, 1);
     plan.onPeers(TABLE, List.of(), source.replicas());
     List<ReplicaId> asked = new ArrayList<>();
-    for (long now = 0; now < 1_000 * PATIENCE; now += PATIENCE) {
+    for (long now = 0; now < 1_000 * TIMEOUT_MILLIS; now += TIMEOUT_MILLIS) {
       Request request = plan.next(now, 1, 1, sequence -> true);
       if (request != null) {
         asked.add(request.peer());

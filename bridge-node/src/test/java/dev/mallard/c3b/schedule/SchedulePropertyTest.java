@@ -59,7 +59,7 @@ final class SchedulePropertyTest {
 
   @Property(tries = 300)
   @Tag("SCHED-3")
-  void pairsBeginWithTheFirstAndEnd(
+  void pairsStartWithTheFirstPairAndAreBoundedAndDistinct(
       @ForAll("tables") StakeTable source,
       @ForAll("tables") StakeTable destination,
       @ForAll @LongRange(min = 1, max = 10_000) long sequence) {
@@ -72,7 +72,7 @@ final class SchedulePropertyTest {
 
   @Property(tries = 300)
   @Tag("SCHED-3")
-  void whateverMayFailOnePairJoinsTwoCorrectReplicas(
+  void somePairJoinsTwoCorrectReplicasUnderAnyToleratedFaults(
       @ForAll("tables") StakeTable source,
       @ForAll("tables") StakeTable destination,
       @ForAll @LongRange(min = 1, max = 10_000) long sequence) {

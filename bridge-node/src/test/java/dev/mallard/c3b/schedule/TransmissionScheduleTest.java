@@ -37,7 +37,7 @@ final class TransmissionScheduleTest {
 
   @Test
   @Tag("SCHED-1")
-  void everybodyGetsTheSlotsOfHamiltonsMethod() {
+  void slotsAreApportionedByHamiltonsMethod() {
     int[] slots = new int[4];
     Arrays.stream(owners(new SlotRing(GRADED, 256))).forEach(owner -> slots[owner]++);
     assertArrayEquals(new int[] {102, 77, 51, 26}, slots);
@@ -56,7 +56,7 @@ final class TransmissionScheduleTest {
   @ParameterizedTest
   @CsvSource({"4,4", "3,4", "4,3", "9,10", "12,13", "16,4", "4,16", "19,19"})
   @Tag("SCHED-2")
-  void aQuantumUsesAllWaysBetweenReplicasAlike(int senders, int receivers) {
+  void aQuantumLoadsAllLinksEvenly(int senders, int receivers) {
     TransmissionSchedule schedule =
         new TransmissionSchedule(equal(1, senders), equal(2, receivers), 256);
     long busiest =
@@ -105,7 +105,7 @@ final class TransmissionScheduleTest {
 
   @Test
   @Tag("SCHED-3")
-  void equalReplicasOfThreeToleratedFaultsTakeThreePairs() {
+  void fourEqualReplicasOnEachSideNeedThreePairs() {
     List<SendPair> pairs = new TransmissionSchedule(EQUAL, EQUAL, 4).pairs(1);
     assertEquals(List.of(new SendPair(1, 1), new SendPair(2, 2), new SendPair(3, 3)), pairs);
   }

@@ -26,7 +26,7 @@ final class CouncilCallTest {
           "StakeRegistry",
           StakeRegistry.BINARY);
 
-  private static String given(String parameter) {
+  private static String sampleArgument(String parameter) {
     if (parameter.startsWith("bool")) {
       return "true";
     }
@@ -40,12 +40,12 @@ final class CouncilCallTest {
    * execution.
    */
   @Test
-  void contractsHaveAllOfTheseFunctions() {
+  void everyCallExistsInItsContract() {
     for (CouncilCall call : CouncilCall.all()) {
       List<String> arguments =
           call.parameters().stream()
               .filter(parameter -> !parameter.startsWith("bytes"))
-              .map(CouncilCallTest::given)
+              .map(CouncilCallTest::sampleArgument)
               .toList();
       String data = call.encode(arguments, new byte[] {7});
       String selector = data.substring(2, 10);
@@ -57,7 +57,7 @@ final class CouncilCallTest {
   }
 
   @Test
-  void whatDoesNotFitIsNamed() {
+  void invalidArgumentIsNamedInTheError() {
     CouncilCall price = CouncilCall.named("outbox.setprice").orElseThrow();
     assertRefused(price, "Outbox.setPrice CHAIN WEIPERGAS MESSAGEGAS", "7");
     assertRefused(price, "messageGas '4294967296' is no number of 32 bits", "7", "1", "4294967296");
@@ -78,7 +78,7 @@ final class CouncilCallTest {
   }
 
   @Test
-  void eachVersionRefusesItsOwnCalls() {
+  void eachVersionRejectsTheCallsItDoesNotSupport() {
     assertEquals(
         List.of(
             "Inbox.reanchor",
@@ -111,15 +111,15 @@ final class CouncilCallTest {
 
   /** An approver must be able to see or verify every value that the contract will read. */
   @Test
-  void validatorsThatAreNamedCanBeCompared() {
+  void decodedCallExposesItsValidatorSet() {
     CouncilCall renew = CouncilCall.named("Inbox.renewTable").orElseThrow();
     byte[] forged = {3, 0, 0, 0, 0, 0, 0, 1, 4, 7};
     byte[] data = Numeric.hexStringToByteArray(renew.encode(List.of("1002"), forged));
-    CouncilCall.Given given = CouncilCall.read("Inbox", data).orElseThrow();
-    assertTrue(given.call().namesTable());
-    assertEquals(List.of("1002"), given.arguments());
-    assertEquals("0x03000000000000010407", given.table());
-    assertEquals(260, given.epoch().intValueExact());
+    CouncilCall.Invocation invocation = CouncilCall.read("Inbox", data).orElseThrow();
+    assertTrue(invocation.call().hasValidatorSet());
+    assertEquals(List.of("1002"), invocation.arguments());
+    assertEquals("0x03000000000000010407", invocation.table());
+    assertEquals(260, invocation.epoch().intValueExact());
   }
 
   /**
@@ -127,10 +127,11 @@ final class CouncilCallTest {
    * call.
    */
   @Test
-  void whatIsWrittenOtherwiseIsShownAsItIs() {
+  void malformedCallIsShownAsHexAndControlCharactersAreMasked() {
     CouncilCall renew = CouncilCall.named("Inbox.renewTable").orElseThrow();
-    String sound = renew.encode(List.of("1002"), new byte[] {7});
-    for (String data : List.of(sound.substring(0, 60), sound + "00", sound.substring(0, 10))) {
+    String canonical = renew.encode(List.of("1002"), new byte[] {7});
+    for (String data :
+        List.of(canonical.substring(0, 60), canonical + "00", canonical.substring(0, 10))) {
       byte[] bytes = Numeric.hexStringToByteArray(data);
       assertEquals("Inbox " + data, CouncilCall.describe("Inbox", bytes));
     }
@@ -143,7 +144,7 @@ final class CouncilCallTest {
   }
 
   @Test
-  void anEmptyNameOrOneOfSeveralWordsCannotBeMisread() {
+  void emptyOrMultiWordArgumentsAreQuoted() {
     CouncilCall token = CouncilCall.named("TokenBridge.registerWrapped").orElseThrow();
     String data = token.encode(List.of("7", "native", "", "USD \"T\" 6", "18"), new byte[0]);
     String text = CouncilCall.describe("TokenBridge", Numeric.hexStringToByteArray(data));

@@ -54,7 +54,7 @@ final class DeployedChainTest {
   }
 
   @Test
-  void onlyThisChainsCouncilIsOne() throws IOException {
+  void onlyAContractThatNamesThisChainsRegistryIsACouncil() throws IOException {
     String padding = "0x" + "00".repeat(12);
     assertEquals(
         List.of(true, false, false, false),
@@ -66,7 +66,7 @@ final class DeployedChainTest {
   }
 
   @Test
-  void aFailingRpcIsNotTakenForASingleAdministrator() {
+  void anRpcFailureIsNotTreatedAsASingleAdministrator() {
     JsonObject error = JsonObject.of("code", -32603, "message", "database is closed");
     assertThrows(IOException.class, () -> isCouncil("error", error));
   }

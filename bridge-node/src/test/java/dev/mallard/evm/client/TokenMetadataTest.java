@@ -39,9 +39,9 @@ final class TokenMetadataTest {
   }
 
   @Test
-  void anythingElseIsNoName() {
+  void malformedOrBlankDataDecodesToAnEmptyName() {
     Bytes huge = Bytes32.ZERO.not();
-    for (Bytes answer :
+    for (Bytes returnData :
         List.of(
             Bytes.EMPTY,
             Bytes32.ZERO,
@@ -53,12 +53,12 @@ final class TokenMetadataTest {
             Bytes.concatenate(word(64), word(1)),
             Bytes.concatenate(huge, word(1), word(1)),
             Bytes.concatenate(word(32), huge, word(1)))) {
-      assertEquals("", TokenMetadata.text(answer), answer::toHexString);
+      assertEquals("", TokenMetadata.text(returnData), returnData::toHexString);
     }
   }
 
   @Test
-  void aNameIsCutToWhatAWrappedTokenHoldsAndShowsAsItIs() {
+  void aNameIsTruncatedAndStrippedOfControlCharacters() {
     assertEquals("X[31mY", TokenMetadata.text(string("X\u001b[31m\nY")));
     assertEquals("a" + "🦆".repeat(15), TokenMetadata.text(string("a" + "🦆".repeat(40))));
   }
@@ -84,7 +84,7 @@ final class TokenMetadataTest {
   }
 
   @Test
-  void aNativeTokenIsNamedByTheChainFileOrAsWalletsKnowIt() {
+  void aNativeTokenIsNamedByTheChainFileOrByItsWellKnownName() {
     assertEquals("name \"Ether\", symbol \"ETH\", 18 decimals", nativeToken(1, Optional.empty()));
     assertEquals("name \"Ether\", symbol \"ETH\", 18 decimals", nativeToken(1, Optional.of("ETH")));
     assertEquals(
@@ -95,17 +95,17 @@ final class TokenMetadataTest {
   }
 
   @Test
-  void aNativeTokenThatItsFileDoesNotNameIsCalledAsItsWrappedToken() {
+  void anUnnamedNativeTokenTakesTheNameOfItsWrappedToken() {
     ChainFile chain = chain(77, Optional.empty(), Optional.empty());
-    var home = new BridgeDirectory.Place(chain.id(), BridgeAddress.ZERO);
-    var token = new BridgeDirectory.Token("DUCK", "Duck", 18, home, List.of(home));
+    var origin = new BridgeDirectory.ChainAddress(chain.id(), BridgeAddress.ZERO);
+    var token = new BridgeDirectory.Token("DUCK", "Duck", 18, origin, List.of(origin));
     assertEquals(
         new BridgeDirectory.Currency("DUCK", "Duck", 18),
         QuoteService.describe(chain, List.of(token)).nativeToken());
   }
 
   @Test
-  void aTransactionIsBelowTheExplorersPath() {
+  void aTransactionUrlExtendsTheExplorersPath() {
     Map.of(
             "https://scan.example", "https://scan.example/tx/0x12",
             "https://scan.example/l2/", "https://scan.example/l2/tx/0x12",

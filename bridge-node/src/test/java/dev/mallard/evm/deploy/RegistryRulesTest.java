@@ -18,16 +18,22 @@ final class RegistryRulesTest {
    */
   @ParameterizedTest
   @ValueSource(ints = {14, 21, 28, 365})
-  void tablesEndBeforeStakeIsFree(int days) {
+  void validatorSetsExpireBeforeUnbondingEnds(int days) {
     Duration unbonding = Duration.ofDays(days);
     RegistryRules rules = RegistryRules.withStakingModule(BigInteger.ONE, unbonding);
-    Duration noticed = Duration.ofHours(1);
+    Duration detectionDelay = Duration.ofHours(1);
     assertTrue(
-        rules.table().plus(rules.evidence()).plus(noticed).compareTo(unbonding) < 0,
+        rules
+                .trustingPeriod()
+                .plus(rules.evidencePeriod())
+                .plus(detectionDelay)
+                .compareTo(unbonding)
+            < 0,
         rules::toString);
-    assertTrue(rules.table().minus(rules.epochMax()).toDays() >= 7, rules::toString);
+    assertTrue(rules.trustingPeriod().minus(rules.epochMax()).toDays() >= 7, rules::toString);
     assertTrue(rules.epochMin().compareTo(rules.epochMax()) < 0, rules::toString);
-    assertTrue(rules.table().compareTo(RegistryRules.TABLE_MAX) <= 0, rules::toString);
+    assertTrue(
+        rules.trustingPeriod().compareTo(RegistryRules.TRUSTING_PERIOD_MAX) <= 0, rules::toString);
   }
 
   @Test

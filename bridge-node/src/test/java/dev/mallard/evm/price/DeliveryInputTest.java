@@ -16,13 +16,13 @@ import org.web3j.abi.datatypes.Function;
 import org.web3j.abi.datatypes.generated.Uint64;
 
 final class DeliveryInputTest {
-  private static final String NOBODY = BridgeAddress.ZERO.toHex();
+  private static final String ZERO_ADDRESS = BridgeAddress.ZERO.toHex();
 
   private static Inbox.Entry entry(int flags, long gasLimit, long fee, int bytes) {
     return new Inbox.Entry(
         BigInteger.ONE,
-        NOBODY,
-        NOBODY,
+        ZERO_ADDRESS,
+        ZERO_ADDRESS,
         BigInteger.valueOf(gasLimit),
         BigInteger.valueOf(flags),
         BigInteger.ZERO,
@@ -55,7 +55,7 @@ final class DeliveryInputTest {
   }
 
   @Test
-  void otherDataIsRefused() {
+  void malformedCallDataIsRefused() {
     String call = call();
     assertThrows(IOException.class, () -> DeliveryInput.messages(call, 5));
     for (String wrong : List.of("0x", "text", call.substring(0, 600), "0x" + "ff".repeat(200))) {

@@ -71,9 +71,9 @@ final class BusyNodeTest {
         exchange -> {
           String text =
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-          byte[] answer = answer(text).getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(200, answer.length);
-          exchange.getResponseBody().write(answer);
+          byte[] response = respond(text).getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(200, response.length);
+          exchange.getResponseBody().write(response);
           exchange.close();
         });
     node.start();
@@ -84,16 +84,16 @@ final class BusyNodeTest {
     node.stop(0);
   }
 
-  private String answer(String text) {
+  private String respond(String text) {
     if (text.startsWith("{")) {
-      return answer(new JsonObject(text)).encode();
+      return respond(new JsonObject(text)).encode();
     }
-    JsonArray answers = new JsonArray();
-    new JsonArray(text).forEach(call -> answers.add(answer((JsonObject) call)));
-    return answers.encode();
+    JsonArray responses = new JsonArray();
+    new JsonArray(text).forEach(call -> responses.add(respond((JsonObject) call)));
+    return responses.encode();
   }
 
-  private JsonObject answer(JsonObject call) {
+  private JsonObject respond(JsonObject call) {
     String text = call.encode();
     if (text.contains("eth_getTransactionReceipt") && refusals.getAndDecrement() <= 0) {
       return new JsonObject()
@@ -110,9 +110,9 @@ final class BusyNodeTest {
         text.contains("eth_getLogs")
             ? new JsonArray()
             : text.contains("eth_getBlockByNumber") ? block : result;
-    JsonObject answer =
+    JsonObject response =
         text.contains(failing) ? failure.copy() : new JsonObject().put("result", value);
-    return answer.put("jsonrpc", "2.0").put("id", call.getValue("id"));
+    return response.put("jsonrpc", "2.0").put("id", call.getValue("id"));
   }
 
   private ChainFile chain(RsmId id, List<BridgeAddress> tokens) {
@@ -152,7 +152,7 @@ final class BusyNodeTest {
    * address.
    */
   @Test
-  void aNodeThatIsTooBusySaysNothingAboutTheRecipient() throws IOException {
+  void aBusyRpcIsNotTreatedAsARefusedRecipient() throws IOException {
     assertFalse(isRefused(quote()));
     failing = "\"from\":\"" + INBOX.toHex();
     assertThrows(IOException.class, this::quote);
@@ -178,7 +178,7 @@ final class BusyNodeTest {
   }
 
   @Test
-  void aTokenListIsWholeOnlyIfTheNodeAnsweredEverything() {
+  void aTokenListIsCompleteOnlyIfEveryRequestGotAResponse() {
     assertTrue(isListComplete());
     failing = NAME;
     assertFalse(isListComplete());
@@ -191,7 +191,7 @@ final class BusyNodeTest {
    * failed would send it twice.
    */
   @Test
-  void whatWasSentIsAwaitedWhileTheNodeIsBusy() throws IOException {
+  void aReceiptIsStillAwaitedWhileTheRpcIsBusy() throws IOException {
     refusals.set(3);
     failing = "eth_getTransactionReceipt";
     try (ChainClient chain =
@@ -202,8 +202,8 @@ final class BusyNodeTest {
   }
 
   @Test
-  void whatATokenCallsItselfIsShortAndSeen() {
-    assertEquals("USD €", TokenMetadata.legible("U\u202eS\u200bD\n €\u0007"));
-    assertEquals("🦆".repeat(64), TokenMetadata.legible("🦆".repeat(100_000)));
+  void aTokenNameIsTruncatedAndStrippedOfInvisibleCharacters() {
+    assertEquals("USD €", TokenMetadata.sanitize("U\u202eS\u200bD\n €\u0007"));
+    assertEquals("🦆".repeat(64), TokenMetadata.sanitize("🦆".repeat(100_000)));
   }
 }

@@ -22,6 +22,6 @@ final class LimitBucketTest {
   void theExcessOverTheCapacityWaitsForAWeekAtMost(
       BigInteger used, BigInteger amount, long seconds) {
     LimitBucket bucket = new LimitBucket(BigInteger.valueOf(100), BigInteger.TEN, used, true);
-    assertEquals(seconds, bucket.secondsFor(amount));
+    assertEquals(seconds, bucket.delaySeconds(amount));
   }
 }

@@ -37,7 +37,7 @@ final class TokenScanTest {
   private static final long DEPLOYMENT = 100;
 
   private final NavigableSet<Long> registered = new ConcurrentSkipListSet<>();
-  private final AtomicLong oldestAsked = new AtomicLong(Long.MAX_VALUE);
+  private final AtomicLong oldestRequested = new AtomicLong(Long.MAX_VALUE);
   private volatile long head = 25_000;
   private volatile long oldestKept;
   private HttpServer node;
@@ -51,9 +51,9 @@ final class TokenScanTest {
         exchange -> {
           String text =
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-          byte[] answer = answer(new JsonObject(text)).encode().getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(200, answer.length);
-          exchange.getResponseBody().write(answer);
+          byte[] response = respond(new JsonObject(text)).encode().getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(200, response.length);
+          exchange.getResponseBody().write(response);
           exchange.close();
         });
     node.start();
@@ -69,16 +69,16 @@ final class TokenScanTest {
     node.stop(0);
   }
 
-  private JsonObject answer(JsonObject call) {
-    JsonObject answer = new JsonObject().put("jsonrpc", "2.0").put("id", call.getValue("id"));
+  private JsonObject respond(JsonObject call) {
+    JsonObject response = new JsonObject().put("jsonrpc", "2.0").put("id", call.getValue("id"));
     if (call.getString("method").equals("eth_blockNumber")) {
-      return answer.put("result", "0x" + Long.toHexString(head));
+      return response.put("result", "0x" + Long.toHexString(head));
     }
     JsonObject filter = call.getJsonArray("params").getJsonObject(0);
     long from = Long.decode(filter.getString("fromBlock"));
-    oldestAsked.accumulateAndGet(from, Math::min);
+    oldestRequested.accumulateAndGet(from, Math::min);
     if (from < oldestKept) {
-      return answer.put(
+      return response.put(
           "error", new JsonObject().put("code", 4444).put("message", "pruned history unavailable"));
     }
     JsonArray logs = new JsonArray();
@@ -94,7 +94,7 @@ final class TokenScanTest {
               .put("data", "0x")
               .put("topics", new JsonArray(topics)));
     }
-    return answer.put("result", logs);
+    return response.put("result", logs);
   }
 
   private static BridgeAddress token(long block) {
@@ -112,13 +112,13 @@ final class TokenScanTest {
     registered.addAll(List.of(DEPLOYMENT, 14_743L, 14_744L, head));
     assertFinds(DEPLOYMENT, 14_743, 14_744, 25_000);
     assertTrue(scan.isComplete());
-    assertEquals(DEPLOYMENT, oldestAsked.getAndSet(Long.MAX_VALUE));
+    assertEquals(DEPLOYMENT, oldestRequested.getAndSet(Long.MAX_VALUE));
 
     // A reorg adds the first of these tokens to a block that was already scanned.
     registered.addAll(List.of(24_990L, 40_000L));
     head = 40_000;
     assertFinds(DEPLOYMENT, 14_743, 14_744, 24_990, 25_000, 40_000);
-    assertTrue(oldestAsked.get() > 24_000, oldestAsked::toString);
+    assertTrue(oldestRequested.get() > 24_000, oldestRequested::toString);
   }
 
   @Test

@@ -45,9 +45,9 @@ final class EpochOutlookTest {
   }
 
   /** Returns an outlook whose allowance for new bonds is 10 wei and recovers in 10 days. */
-  private static EpochOutlook outlook(long floor, long room, Member... members) {
+  private static EpochOutlook outlook(long floor, long available, Member... members) {
     StakeLimits.Cap cap =
-        new StakeLimits.Cap(BigInteger.valueOf(room), BigInteger.TEN, Duration.ofDays(10));
+        new StakeLimits.Cap(BigInteger.valueOf(available), BigInteger.TEN, Duration.ofDays(10));
     return new EpochOutlook(
         1,
         1,
@@ -71,26 +71,26 @@ final class EpochOutlookTest {
   }
 
   @Test
-  void nobodyWaitsForLessThanAThirdOrForHalf() {
+  void noWaitIsReportedIfUnderAThirdOrHalfOfTheStakeIsSilent() {
     assertEquals(Optional.empty(), outlook(1, 0, member(67, 30), member(33, 2)).endWithoutSilent());
     assertEquals(Optional.empty(), outlook(1, 0, member(50, 30), member(50, 2)).endWithoutSilent());
   }
 
   @Test
-  void aPlaceInAFullSetIsSoldOnlyWhileTheAllowanceIsUnused() {
-    BigInteger price = BigInteger.valueOf(41);
-    assertEquals(new BondPlan.Part(price, after(35)), planInFullSet(10, 45));
+  void aFullSetCanBeEnteredOnlyWhileTheAllowanceIsUnused() {
+    BigInteger entryBond = BigInteger.valueOf(41);
+    assertEquals(new BondPlan.Part(entryBond, after(35)), planInFullSet(10, 45));
     assertEquals(new BondPlan.Whole(), planInFullSet(10, 41));
-    assertEquals(new BondPlan.NotYet(price, after(3)), planInFullSet(7, 45));
+    assertEquals(new BondPlan.NotYet(entryBond, after(3)), planInFullSet(7, 45));
   }
 
-  private static BondPlan planInFullSet(long room, long wanted) {
-    EpochOutlook outlook = outlook(50, room, member(60, 30), member(40, 30));
+  private static BondPlan planInFullSet(long available, long wanted) {
+    EpochOutlook outlook = outlook(50, available, member(60, 30), member(40, 30));
     return BondPlan.of(outlook, member(0, 30), BigInteger.valueOf(wanted), BigInteger.ONE, 2, 0);
   }
 
   @Test
-  void aReturningBondLeavesTheAllowanceForNewStakeAlone() {
+  void aReturningBondDoesNotUseTheAllowanceForNewStake() {
     assertEquals(new BondPlan.Whole(), planReturn(10, 10, 1));
     assertEquals(new BondPlan.Part(BigInteger.TEN, after(2)), planReturn(10, 12, 1));
     assertEquals(new BondPlan.TooLarge(), planReturn(11, 11, 1));

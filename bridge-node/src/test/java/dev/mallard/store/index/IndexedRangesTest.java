@@ -17,44 +17,44 @@ class IndexedRangesTest {
   }
 
   @Test
-  void whatIsUntoldIsWhatNoEarlierRangeCovered() {
+  void missingPartsAreThoseNoEarlierRangeCovered() {
     Random random = new Random(1);
     for (int round = 0; round < 100; round++) {
       IndexedRanges ranges = new IndexedRanges(0);
-      BitSet told = new BitSet();
+      BitSet added = new BitSet();
       for (int step = 0; step < 30; step++) {
         int first = 1 + random.nextInt(100);
         int last = first + random.nextInt(12);
         BitSet expected = new BitSet();
         expected.set(first, last + 1);
-        expected.andNot(told);
+        expected.andNot(added);
 
-        BitSet untold = new BitSet();
-        for (StageRange part : ranges.untold(range(first, last))) {
+        BitSet missing = new BitSet();
+        for (StageRange part : ranges.missingParts(range(first, last))) {
           assertTrue(part.first() <= part.last());
-          untold.set((int) part.first(), (int) part.last() + 1);
+          missing.set((int) part.first(), (int) part.last() + 1);
         }
-        assertEquals(expected, untold);
-        assertEquals(told.get(last), ranges.contains(last));
+        assertEquals(expected, missing);
+        assertEquals(added.get(last), ranges.contains(last));
         ranges.add(first, last);
-        told.or(expected);
+        added.or(expected);
       }
     }
   }
 
   @Test
   @Tag("G-4")
-  void whatIsStoredOrForgottenIsLeftToTheDatabase() {
+  void cacheIsNotExactForStoredOrEvictedRanges() {
     IndexedRanges ranges = new IndexedRanges(10);
-    assertFalse(ranges.knows(10));
+    assertFalse(ranges.isExactFrom(10));
 
     for (int i = 0; i < IndexedRanges.RANGES_MAX; i++) {
       ranges.add(20 + 3L * i, 21 + 3L * i);
     }
-    assertTrue(ranges.knows(11));
+    assertTrue(ranges.isExactFrom(11));
 
     ranges.add(9_000, 9_000);
-    assertFalse(ranges.knows(21));
-    assertTrue(ranges.knows(22));
+    assertFalse(ranges.isExactFrom(21));
+    assertTrue(ranges.isExactFrom(22));
   }
 }

@@ -92,7 +92,7 @@ class MessageIndexTest {
         Bytes.repeat((byte) 1, 40));
   }
 
-  private void tell(StreamId stream, long first, long last) {
+  private void addMessages(StreamId stream, long first, long last) {
     List<OutboxEntry> entries =
         LongStream.rangeClosed(first, last).mapToObj(i -> entry(i)).toList();
     List<Hash32> transactions =
@@ -103,7 +103,7 @@ class MessageIndexTest {
   private void awaitStage(StreamId stream, long index, MessageStage stage) throws Exception {
     eventually(
         "message " + index + " is " + stage,
-        () -> index().find(stream, index).map(m -> m.fate().has(stage)).orElse(false));
+        () -> index().find(stream, index).map(m -> m.status().has(stage)).orElse(false));
   }
 
   /** Runs a query through all its pages, and returns the message indices. */
@@ -140,7 +140,7 @@ class MessageIndexTest {
     return pages;
   }
 
-  private void tellOne(StreamId stream, long index, Bytes recipient) throws Exception {
+  private void addMessageTo(StreamId stream, long index, Bytes recipient) throws Exception {
     OutboxEntry entry =
         new OutboxEntry(index, sender(0), recipient, 50_000, 0, 0, BigInteger.ONE, Bytes.EMPTY);
     index().onEntries(stream, 4, 2, List.of(entry), List.of());
@@ -151,28 +151,29 @@ class MessageIndexTest {
   void aSearchByRecipientIsBoundedAndSkipsWhatItHasRead() throws Exception {
     Bytes rare = sender(7);
     assertEquals(List.of(List.of()), pagesOf(rare));
-    tellOne(OUT, 1, rare);
-    tell(OUT, 2, 700);
-    tellOne(OUT, 701, rare);
+    addMessageTo(OUT, 1, rare);
+    addMessages(OUT, 2, 700);
+    addMessageTo(OUT, 701, rare);
     assertEquals(List.of(List.of(701L), List.of(), List.of(1L)), pagesOf(rare));
     assertEquals(List.of(List.of(701L, 1L)), pagesOf(rare));
     assertEquals(List.of(List.of()), pagesOf(sender(8)));
-    tellOne(OUT, 702, rare);
+    addMessageTo(OUT, 702, rare);
     assertEquals(List.of(List.of(702L, 701L), List.of(1L)), pagesOf(rare));
   }
 
   private static boolean isExecutedLast(MessageRecord message) {
-    return message.fate().has(MessageStage.EXECUTED) && !message.fate().has(MessageStage.RECEIPT);
+    return message.status().has(MessageStage.EXECUTED)
+        && !message.status().has(MessageStage.RECEIPT);
   }
 
-  private static List<Long> down(long from, long to) {
+  private static List<Long> descending(long from, long to) {
     return LongStream.rangeClosed(to, from).map(i -> from + to - i).boxed().toList();
   }
 
   @Test
   @Tag("G-7")
-  void heldQuackedAndExecutedAreKeptApart() throws Exception {
-    tell(OUT, 1, 3);
+  void stagesAreRecordedSeparatelyAndSurviveARestart() throws Exception {
+    addMessages(OUT, 1, 3);
     index().onStage(OUT, 1, 3, MessageStage.SENT, 1_000);
     index().onStage(OUT, 1, 2, MessageStage.QUACKED, 4_000);
     index().onStage(OUT, 1, 2, MessageStage.QUACKED, 6_000);
@@ -211,23 +212,23 @@ class MessageIndexTest {
         first);
     assertEquals(
         Map.of(MessageStage.SENT, 1_000L, MessageStage.QUACKED, 4_000L),
-        index().find(OUT, 2).orElseThrow().fate().times());
+        index().find(OUT, 2).orElseThrow().status().times());
     assertEquals(
-        Map.of(MessageStage.SENT, 1_000L), index().find(OUT, 3).orElseThrow().fate().times());
+        Map.of(MessageStage.SENT, 1_000L), index().find(OUT, 3).orElseThrow().status().times());
     assertTrue(index().find(OUT, 4).isEmpty());
   }
 
   @Test
   void searchesPageNewestFirst() throws Exception {
-    tell(OUT, 1, 100);
-    tell(IN, 1, 20);
+    addMessages(OUT, 1, 100);
+    addMessages(IN, 1, 20);
     index().onStage(OUT, 1, 100, MessageStage.SENT, 1);
     index().onStage(OUT, 31, 60, MessageStage.EXECUTED, 2);
     index().onStage(IN, 1, 20, MessageStage.HELD, 3);
     awaitStage(IN, 20, MessageStage.HELD);
 
-    List<Long> everything = new ArrayList<>(down(20, 1));
-    everything.addAll(down(100, 1));
+    List<Long> everything = new ArrayList<>(descending(20, 1));
+    everything.addAll(descending(100, 1));
     assertEquals(everything, indices(ALL, 7));
     MessageQuery ofOut =
         new MessageQuery(
@@ -237,7 +238,7 @@ class MessageIndexTest {
             Optional.empty(),
             Optional.empty(),
             1);
-    assertEquals(down(100, 1), indices(ofOut, 9));
+    assertEquals(descending(100, 1), indices(ofOut, 9));
     MessageQuery executed =
         new MessageQuery(
             Optional.of(OUT),
@@ -246,7 +247,7 @@ class MessageIndexTest {
             Optional.of(MessageIndexTest::isExecutedLast),
             Optional.empty(),
             1);
-    assertEquals(down(60, 31), indices(executed, 30));
+    assertEquals(descending(60, 31), indices(executed, 30));
     MessageQuery ofTransaction =
         new MessageQuery(
             Optional.of(OUT),
@@ -255,7 +256,7 @@ class MessageIndexTest {
             Optional.empty(),
             Optional.empty(),
             1);
-    assertEquals(down(39, 30), indices(ofTransaction, 4));
+    assertEquals(descending(39, 30), indices(ofTransaction, 4));
     MessageQuery ofSender =
         new MessageQuery(
             Optional.of(IN),
@@ -269,7 +270,7 @@ class MessageIndexTest {
 
   @Test
   void aMessageIsFoundByEachOfItsTransactions() throws Exception {
-    tell(OUT, 5, 6);
+    addMessages(OUT, 5, 6);
     index().onOutcomes(OUT, 5, List.of(Outcome.EXECUTED), MessageStage.EXECUTED, hash(81), 1);
     index().onOutcomes(OUT, 5, List.of(Outcome.EXECUTED), MessageStage.RECEIPT, hash(82), 2);
     awaitStage(OUT, 5, MessageStage.RECEIPT);
@@ -290,17 +291,17 @@ class MessageIndexTest {
   @Tag("G-4")
   void onlyTheNewestMessagesAreKept() throws Exception {
     for (long first = 1; first <= 5_001; first += 100) {
-      tell(OUT, first, first + 99);
+      addMessages(OUT, first, first + 99);
     }
     eventually(
         "the oldest are pruned",
         () -> index().find(OUT, 5_100).isPresent() && index().find(OUT, 4_100).isEmpty());
-    assertEquals(down(5_100, 4_101), indices(ALL, 200));
+    assertEquals(descending(5_100, 4_101), indices(ALL, 200));
     close();
     open();
-    tell(OUT, 5_101, 5_101);
+    addMessages(OUT, 5_101, 5_101);
     eventually("one in, one out", () -> index().find(OUT, 4_101).isEmpty());
-    assertEquals(down(5_101, 4_102), indices(ALL, 200));
+    assertEquals(descending(5_101, 4_102), indices(ALL, 200));
     MessageQuery ofSender =
         new MessageQuery(
             Optional.empty(),
@@ -323,8 +324,8 @@ class MessageIndexTest {
 
   @Test
   @Tag("G-4")
-  void aRangeOfAnyLengthCostsWhatIsKeptOfIt() throws Exception {
-    tell(OUT, 1, 900);
+  void aHugeStageRangeIsIndexedPromptly() throws Exception {
+    addMessages(OUT, 1, 900);
     index().onStage(OUT, 1, Long.MAX_VALUE / 2, MessageStage.QUACKED, 5);
     awaitStage(OUT, 900, MessageStage.QUACKED);
     awaitStage(OUT, 1, MessageStage.QUACKED);
@@ -332,8 +333,8 @@ class MessageIndexTest {
 
   @Test
   @Tag("G-4")
-  void aSearchLooksAtABoundedNumberOfRecordsAndCanGoOn() throws Exception {
-    tell(OUT, 1, 900);
+  void aSearchScansABoundedNumberOfRecordsAndCanContinue() throws Exception {
+    addMessages(OUT, 1, 900);
     index().onStage(OUT, 1, 900, MessageStage.SENT, 1);
     index().onStage(OUT, 3, 3, MessageStage.EXECUTED, 2);
     awaitStage(OUT, 3, MessageStage.EXECUTED);
@@ -353,10 +354,10 @@ class MessageIndexTest {
 
   @Test
   @Tag("G-4")
-  void whatFitsNoRecordIsLeftOutAndTheIndexGoesOn() throws Exception {
+  void anOversizedUpdateIsDroppedWithoutStoppingTheIndex() throws Exception {
     List<Outcome> many = Collections.nCopies(65_530, Outcome.EXECUTED);
     index().onOutcomes(OUT, 1, many, MessageStage.RECEIPT, hash(1), 5);
-    tell(OUT, 1, 1);
+    addMessages(OUT, 1, 1);
     eventually("goes on", () -> index().find(OUT, 1).isPresent());
     assertEquals(Optional.empty(), store.indexFailure());
   }
@@ -364,14 +365,14 @@ class MessageIndexTest {
   @Test
   @Tag("G-4")
   void updatesBeyondTheQueueAreCountedAndLost() throws Exception {
-    tell(OUT, 1, 20_001);
+    addMessages(OUT, 1, 20_001);
     assertEquals(20_001, store.metrics().get(StoreMetrics.Counter.INDEX_LOST_MESSAGES));
-    tell(OUT, 1, 1);
+    addMessages(OUT, 1, 1);
     eventually("goes on", () -> index().find(OUT, 1).isPresent());
   }
 
   @Test
-  void tokensThatNoPageReturnedAreRefused() {
+  void invalidContinuationTokensAreRefused() {
     for (String token : List.of("", "a", "x1", "a-1", "a1x", "i5", "a99999999999999999999999")) {
       MessageQuery query =
           new MessageQuery(
@@ -386,15 +387,15 @@ class MessageIndexTest {
   }
 
   @Test
-  void whoeverHearsOfAChangeCanReadIt() throws Exception {
-    List<MessageIndex.Change> heard = new CopyOnWriteArrayList<>();
+  void changesAreReadableWhenTheListenerIsNotified() throws Exception {
+    List<MessageIndex.Change> notified = new CopyOnWriteArrayList<>();
     List<Boolean> readable = new CopyOnWriteArrayList<>();
     index()
-        .tellChangesTo(changes -> {
-          heard.addAll(changes);
-          changes.forEach(change -> readable.add(isKept(change)));
+        .setChangeListener(changes -> {
+          notified.addAll(changes);
+          changes.forEach(change -> readable.add(isStored(change)));
         });
-    tell(OUT, 1, 5);
+    addMessages(OUT, 1, 5);
     index().onStage(OUT, 2, 3, MessageStage.QUACKED, 9);
     index().onFailure(OUT, 4, Bytes.EMPTY);
     eventually("all three are told", () -> readable.size() == 3);
@@ -403,11 +404,11 @@ class MessageIndexTest {
             new MessageIndex.Change(OUT, 1, 5),
             new MessageIndex.Change(OUT, 2, 3),
             new MessageIndex.Change(OUT, 4, 4)),
-        heard);
+        notified);
     assertEquals(List.of(true, true, true), readable);
   }
 
-  private boolean isKept(MessageIndex.Change change) {
+  private boolean isStored(MessageIndex.Change change) {
     try {
       return index().find(change.stream(), change.first()).isPresent();
     } catch (StoreException unreadable) {

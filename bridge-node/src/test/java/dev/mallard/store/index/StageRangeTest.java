@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 class StageRangeTest {
   /** A note with the length of an encoded delay, but with an unknown state code. */
-  private static final Bytes NO_DELAY = Bytes.fromHexString("ff".repeat(17));
+  private static final Bytes INVALID_DELAY = Bytes.fromHexString("ff".repeat(17));
 
   @Test
   void outcomesMustMatchTheRangeAndExist() {
@@ -27,25 +27,26 @@ class StageRangeTest {
 
   @Test
   void aDelayMustHaveAKnownStateButAReasonMayBeAnything() throws StoreException {
-    StageRange range = range(1, Bytes.EMPTY, NO_DELAY);
+    StageRange range = range(1, Bytes.EMPTY, INVALID_DELAY);
     assertDamaged(StageTable.DELAY, range, "damaged");
-    assertEquals(range, reread(StageTable.REASON, range));
+    assertEquals(range, roundTrip(StageTable.REASON, range));
   }
 
   private static StageRange range(long last, Bytes outcomes, Bytes note) {
     return new StageRange(1, last, 0, Optional.empty(), outcomes, note);
   }
 
-  private static StageRange reread(int kind, StageRange range) throws StoreException {
-    StageTable.StreamKind of = new StageTable.StreamKind(StoreFixtures.OUT, kind);
-    byte[] record = StoreFixtures.bytes(IndexColumns.STAGE, new IndexColumns.Staged(of, range));
+  private static StageRange roundTrip(int kind, StageRange range) throws StoreException {
+    StageTable.StreamKind streamKind = new StageTable.StreamKind(StoreFixtures.OUT, kind);
+    byte[] record =
+        StoreFixtures.bytes(IndexColumns.STAGE, new IndexColumns.StoredRange(streamKind, range));
     return IndexColumns.STAGE
-        .decode(of.key(range.first()), new RecordReader(record, () -> "the record"))
+        .decode(streamKind.key(range.first()), new RecordReader(record, () -> "the record"))
         .range();
   }
 
-  private static void assertDamaged(int kind, StageRange range, String why) {
-    String message = assertThrows(StoreException.class, () -> reread(kind, range)).getMessage();
-    assertTrue(message.contains("is damaged") && message.contains(why), message);
+  private static void assertDamaged(int kind, StageRange range, String reason) {
+    String message = assertThrows(StoreException.class, () -> roundTrip(kind, range)).getMessage();
+    assertTrue(message.contains("is damaged") && message.contains(reason), message);
   }
 }

@@ -38,8 +38,8 @@ public final class StoreRecordFuzzer {
           in -> JournalColumns.EVIDENCE.decode(key(), in),
           in -> JournalColumns.STAKES.decode(StoreKeys.numbered(OUT, Epoch.FIRST.number()), in),
           in -> IndexColumns.MESSAGE.decode(key(), in).message().transfer().map(String::valueOf),
-          in -> used(IndexColumns.STAGE.decode(DELAYS.key(1), in).range()),
-          in -> in.whole(1, r -> JournalOneMessage.read(key(), r)));
+          in -> callAccessors(IndexColumns.STAGE.decode(DELAYS.key(1), in).range()),
+          in -> in.decodeAll(1, r -> JournalOneMessage.read(key(), r)));
 
   private StoreRecordFuzzer() {}
 
@@ -75,10 +75,10 @@ public final class StoreRecordFuzzer {
         bytes(
             JournalColumns.STAKES,
             new StoreWrite.Stakes(OUT, new EpochStart(StoreSample.table(), 1))),
-        bytes(IndexColumns.MESSAGE, new IndexColumns.Told(1, message)),
+        bytes(IndexColumns.MESSAGE, new IndexColumns.StoredMessage(1, message)),
         bytes(
             IndexColumns.STAGE,
-            new IndexColumns.Staged(
+            new IndexColumns.StoredRange(
                 DELAYS, new StageRange(1, 2, 3, transaction, Bytes.of(1, 2), Bytes.EMPTY))));
   }
 
@@ -93,7 +93,7 @@ public final class StoreRecordFuzzer {
     }
   }
 
-  private static List<?> used(StageRange range) {
+  private static List<?> callAccessors(StageRange range) {
     return List.of(range.outcome(range.first()), range.outcome(range.last()), range.delay());
   }
 

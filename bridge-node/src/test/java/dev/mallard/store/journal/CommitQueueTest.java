@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class CommitQueueTest {
   @Test
   @Tag("G-4")
-  void farMoreThanTheWindowsAllowIsABugThatTheMessageNames() {
+  void exceedingTheHardLimitReturnsADescriptiveError() {
     CommitQueue queue = new CommitQueue("a-folder", StoreLimits.defaults(), new StoreMetrics());
     for (int i = 0; i < CommitQueue.COMMITS_MAX; i++) {
       assertEquals(Optional.empty(), queue.add(QueuedCommit.of(List.of())));

@@ -57,7 +57,7 @@ class JournalColumnsTest {
   }
 
   @Property(tries = 100)
-  void recordsComeBack(@ForAll @LongRange(min = 1, max = Long.MAX_VALUE / 8) long sequence)
+  void recordsSurviveARoundTrip(@ForAll @LongRange(min = 1, max = Long.MAX_VALUE / 8) long sequence)
       throws Exception {
     List<byte[]> records = records(sequence);
     assertEquals(
@@ -78,7 +78,7 @@ class JournalColumnsTest {
   }
 
   @Property(tries = 300)
-  void cutOrLengthenedRecordsAreDamage(
+  void truncatedOrExtendedRecordsAreReportedAsDamaged(
       @ForAll @IntRange(max = 5) int kind, @ForAll @IntRange(min = 1, max = 2_000) int change) {
     byte[] record = records(9).get(kind);
     byte[] cut = Arrays.copyOf(record, record.length - Math.min(change, record.length));
@@ -89,7 +89,7 @@ class JournalColumnsTest {
   }
 
   @Property(tries = 500)
-  void randomBytesAreDamageOrARecordNeverACrash(
+  void randomBytesDecodeOrAreReportedAsDamaged(
       @ForAll @IntRange(max = 5) int kind, @ForAll @Size(max = 400) byte[] noise) throws Exception {
     byte[] record = Arrays.copyOf(noise, Math.max(1, noise.length));
     record[0] = JournalColumns.VERSION;
@@ -101,7 +101,7 @@ class JournalColumnsTest {
   }
 
   @Property(tries = 20)
-  void anUnknownRecordVersionIsNamed(@ForAll @IntRange(min = 3, max = 255) int version) {
+  void anUnknownRecordVersionIsReported(@ForAll @IntRange(min = 3, max = 255) int version) {
     byte[] record = records(9).get(3);
     record[0] = (byte) version;
     StoreException damage = assertThrows(StoreException.class, () -> decode(3, 9, record));

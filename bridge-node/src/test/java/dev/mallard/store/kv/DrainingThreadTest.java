@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class DrainingThreadTest {
   private final Numbers numbers = new Numbers();
-  private final List<List<Integer>> worked = new ArrayList<>();
+  private final List<List<Integer>> processed = new ArrayList<>();
   private final CountDownLatch started = new CountDownLatch(1);
-  private final CountDownLatch goOn = new CountDownLatch(1);
+  private final CountDownLatch resume = new CountDownLatch(1);
 
   /** A queue of numbers that hands out at most two at a time. */
   private static final class Numbers {
@@ -36,36 +36,36 @@ class DrainingThreadTest {
     }
   }
 
-  private void work(List<Integer> piece) {
-    worked.add(piece);
+  private void work(List<Integer> batch) {
+    processed.add(batch);
     started.countDown();
     try {
-      goOn.await();
+      resume.await();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
   }
 
   @Test
-  void whatComesWhileItWorksIsTakenTogetherAndWorkedOffBeforeItEnds() throws Exception {
+  void workQueuedWhileBusyIsBatchedAndDrainedOnClose() throws Exception {
     DrainingThread<List<Integer>> thread =
         new DrainingThread<>("test", numbers::isEmpty, numbers::take, this::work);
     thread.start();
-    assertTrue(thread.locked(() -> numbers.waiting.add(1)));
+    assertTrue(thread.withLock(() -> numbers.waiting.add(1)));
     started.await();
-    IntStream.rangeClosed(2, 4).forEach(i -> thread.locked(() -> numbers.waiting.add(i)));
-    goOn.countDown();
+    IntStream.rangeClosed(2, 4).forEach(i -> thread.withLock(() -> numbers.waiting.add(i)));
+    resume.countDown();
     thread.close();
-    assertEquals(List.of(List.of(1), List.of(2, 3), List.of(4)), worked);
-    assertTrue(thread.locked(thread::isClosing));
+    assertEquals(List.of(List.of(1), List.of(2, 3), List.of(4)), processed);
+    assertTrue(thread.withLock(thread::isClosing));
   }
 
   @Test
-  void anInterruptWhileItClosesIsKeptForLater() throws Exception {
+  void closePreservesTheInterruptFlag() throws Exception {
     DrainingThread<List<Integer>> thread =
         new DrainingThread<>("test", numbers::isEmpty, numbers::take, this::work);
     thread.start();
-    thread.locked(() -> numbers.waiting.add(1));
+    thread.withLock(() -> numbers.waiting.add(1));
     started.await();
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
     Thread closer =
@@ -75,15 +75,15 @@ class DrainingThreadTest {
               thread.close();
               interrupted.complete(Thread.currentThread().isInterrupted());
             });
-    StoreFixtures.eventually("closing", () -> thread.locked(thread::isClosing));
-    goOn.countDown();
+    StoreFixtures.eventually("closing", () -> thread.withLock(thread::isClosing));
+    resume.countDown();
     closer.join();
     assertTrue(interrupted.join());
-    assertEquals(List.of(List.of(1)), worked);
+    assertEquals(List.of(List.of(1)), processed);
   }
 
   @Test
-  void itRefusesToWaitForItself() throws Exception {
+  void closeFromTheWorkerThreadIsRejected() throws Exception {
     CompletableFuture<Throwable> failure = new CompletableFuture<>();
     ArrayDeque<Runnable> self = new ArrayDeque<>();
     DrainingThread<List<Integer>> thread =
@@ -91,7 +91,7 @@ class DrainingThreadTest {
             "test",
             numbers::isEmpty,
             numbers::take,
-            piece -> {
+            batch -> {
               try {
                 self.remove().run();
                 failure.complete(new AssertionError("it closed itself"));
@@ -101,7 +101,7 @@ class DrainingThreadTest {
             });
     self.add(thread::close);
     thread.start();
-    thread.locked(() -> numbers.waiting.add(1));
+    thread.withLock(() -> numbers.waiting.add(1));
     assertInstanceOf(IllegalStateException.class, failure.get());
     thread.close();
   }

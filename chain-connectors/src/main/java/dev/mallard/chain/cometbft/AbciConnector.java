@@ -107,26 +107,26 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
     if (!found.equals(cursor.block())) {
       return new OutboxRead.FinalityBroken(cursor.block(), found);
     }
-    ProvenState state = chain.after(finalized.ref());
+    ProvenState state = chain.stateAfter(finalized.ref());
     JsonNode link = state.link(stream.destination());
     long sent = number(link, "sent");
     List<BlockEntries> blocks = new ArrayList<>();
     Hash32 acc = cursor.acc();
     for (long count = cursor.count(); count < sent; count++) {
-      JsonNode departure = state.get("out/" + stream.destination().value() + "/" + (count + 1));
-      BlockHead block = AbciJson.head(departure.required("block"));
+      JsonNode outboxRecord = state.get("out/" + stream.destination().value() + "/" + (count + 1));
+      BlockHead block = AbciJson.head(outboxRecord.required("block"));
       boolean isSameBlock = !blocks.isEmpty() && blocks.getLast().block().equals(block);
       if (count - cursor.count() == READ_ENTRIES_MAX
           || (!isSameBlock && blocks.size() == blocksMax)) {
         BlockRef parent = new BlockRef(block.ref().number() - 1, block.parentHash());
         return new OutboxRead.Progress(blocks, new OutboxCursor(parent, count, acc));
       }
-      OutboxEntry entry = AbciJson.entry(departure.required("entry"));
+      OutboxEntry entry = AbciJson.entry(outboxRecord.required("entry"));
       List<Hash32> accs = accumulator.chain(stream, acc, List.of(entry));
       acc = accs.getLast();
-      BlockEntries one =
-          new BlockEntries(block, List.of(entry), List.of(hash(departure, "tx")), accs);
-      blocks.add(isSameBlock ? blocks.removeLast().and(one) : one);
+      BlockEntries blockEntries =
+          new BlockEntries(block, List.of(entry), List.of(hash(outboxRecord, "tx")), accs);
+      blocks.add(isSameBlock ? blocks.removeLast().and(blockEntries) : blockEntries);
     }
     return acc.equals(hash(link, "sentAcc"))
         ? new OutboxRead.Progress(blocks, new OutboxCursor(finalized.ref(), sent, acc))
@@ -136,12 +136,12 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
 
   @Override
   public Epoch firstEpoch(StreamId outgoing) throws ChainUnavailableException {
-    return new Epoch(number(newest().link(outgoing.destination()), "firstEpoch"));
+    return new Epoch(number(latestState().link(outgoing.destination()), "firstEpoch"));
   }
 
   @Override
   public boolean isAllReported(StreamId outgoing) throws ChainUnavailableException {
-    JsonNode link = newest().link(outgoing.destination());
+    JsonNode link = latestState().link(outgoing.destination());
     return number(link, "reported") == number(link, "messages");
   }
 
@@ -149,7 +149,7 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
 
   @Override
   public InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException {
-    JsonNode link = chain.after(at).link(stream.source());
+    JsonNode link = chain.stateAfter(at).link(stream.source());
     return new InboxState(
         at,
         number(link, "accepted"),
@@ -162,8 +162,8 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
       throws ChainUnavailableException {
     RsmId source = incoming.source();
-    ProvenState state = chain.after(toBlock);
-    long before = deliveries(chain.after(Math.max(0, fromBlock - 1)), source);
+    ProvenState state = chain.stateAfter(toBlock);
+    long before = deliveries(chain.stateAfter(Math.max(0, fromBlock - 1)), source);
     long last = deliveries(state, source);
     List<InboxEvent> events = new ArrayList<>();
     for (long delivery = before + 1; delivery <= last; delivery++) {
@@ -178,13 +178,13 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
 
   @Override
   public StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
-    return newest().table(source, epoch);
+    return latestState().table(source, epoch);
   }
 
   @Override
   public Optional<Instant> believesUntil(RsmId source, BlockRef at)
       throws ChainUnavailableException {
-    ProvenState state = chain.after(at);
+    ProvenState state = chain.stateAfter(at);
     long end =
         TableUpdate.end(state.tableUpdate(source, new Epoch(number(state.link(source), "epoch"))));
     return Optional.of(
@@ -234,7 +234,7 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
 
   @Override
   public StakeTable table(Epoch epoch) throws ChainUnavailableException {
-    return newest().table(own, epoch);
+    return latestState().table(own, epoch);
   }
 
   /**
@@ -243,10 +243,10 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
    */
   @Override
   public boolean isBonded(BridgeAddress key) throws ChainUnavailableException {
-    return newest().find("member/" + Bytes.wrap(key.toBytes()).toHexString()).isPresent();
+    return latestState().find("member/" + Bytes.wrap(key.toBytes()).toHexString()).isPresent();
   }
 
-  private ProvenState newest() throws ChainUnavailableException {
+  private ProvenState latestState() throws ChainUnavailableException {
     return chain.advance().state();
   }
 

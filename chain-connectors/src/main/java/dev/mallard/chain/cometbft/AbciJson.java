@@ -46,11 +46,11 @@ final class AbciJson {
   }
 
   /** Decodes the record of one delivery into Inbox events. */
-  static List<InboxEvent> events(JsonNode arrival) {
-    BlockHead block = head(arrival.required("block"));
-    Hash32 transaction = hash(arrival, "tx");
+  static List<InboxEvent> events(JsonNode deliveryRecord) {
+    BlockHead block = head(deliveryRecord.required("block"));
+    Hash32 transaction = hash(deliveryRecord, "tx");
     List<InboxEvent> events = new ArrayList<>();
-    for (JsonNode receipt : arrival.path("receipts")) {
+    for (JsonNode receipt : deliveryRecord.path("receipts")) {
       events.add(
           new InboxEvent.ReceiptReceived(
               block, transaction, number(receipt, "first"), outcomes(receipt)));
@@ -59,10 +59,10 @@ final class AbciJson {
         new InboxEvent.Delivered(
             block,
             transaction,
-            number(arrival, "first"),
-            number(arrival, "sequence"),
-            address(arrival, "submitter"),
-            outcomes(arrival)));
+            number(deliveryRecord, "first"),
+            number(deliveryRecord, "sequence"),
+            address(deliveryRecord, "submitter"),
+            outcomes(deliveryRecord)));
     return events;
   }
 

@@ -25,10 +25,10 @@ final class AbciSubmitter implements DeliverySubmitter {
       Bytes.wrap("Mallard transaction\n".getBytes(StandardCharsets.US_ASCII));
 
   /** The number of blocks after which an unexecuted transaction expires. */
-  private static final int LIFE_BLOCKS = 30;
+  private static final int EXPIRY_BLOCKS = 30;
 
-  private static final int REMEMBERED_MAX = 256;
-  private static final int CODE_TAKEN = 0;
+  private static final int ATTEMPTS_KEPT_MAX = 256;
+  private static final int CODE_ACCEPTED = 0;
   private static final int CODE_DELIVERED = 2;
 
   private final RsmId source;
@@ -52,23 +52,23 @@ final class AbciSubmitter implements DeliverySubmitter {
   @Override
   public Submission submit(Delivery delivery) throws ChainUnavailableException {
     ProvenChain.Tip tip = chain.advance();
-    if (accepted(tip) >= delivery.lastIndex()) {
+    if (acceptedCount(tip) >= delivery.lastIndex()) {
       return new Submission.AlreadyDelivered();
     }
     long number = submissions.incrementAndGet();
-    Attempt attempt = new Attempt(delivery.lastIndex(), tip.height() + LIFE_BLOCKS);
+    Attempt attempt = new Attempt(delivery.lastIndex(), tip.height() + EXPIRY_BLOCKS);
     attempts.put(number, attempt);
-    attempts.remove(number - REMEMBERED_MAX);
+    attempts.remove(number - ATTEMPTS_KEPT_MAX);
     Bytes body = AbciJson.transaction(delivery, attempt.untilBlock(), number);
     Bytes signed =
         Bytes.concatenate(account.sign(Bytes.concatenate(PREFIX, body).toArrayUnsafe()), body);
-    List<CometAnswers.Admission> answers = nodes.all(rpc -> rpc.broadcast(signed));
-    if (answers.stream().anyMatch(answer -> answer.code() == CODE_TAKEN)) {
-      Bytes named = Bytes.concatenate(Bytes.wrap(account.address().toBytes()), body);
-      return new Submission.Sent(KeccakAccumulator.keccak(named.toArrayUnsafe()), number);
+    List<CometResponseParser.Admission> responses = nodes.all(rpc -> rpc.broadcast(signed));
+    if (responses.stream().anyMatch(response -> response.code() == CODE_ACCEPTED)) {
+      Bytes senderAndBody = Bytes.concatenate(Bytes.wrap(account.address().toBytes()), body);
+      return new Submission.Sent(KeccakAccumulator.keccak(senderAndBody.toArrayUnsafe()), number);
     }
-    return answers.stream()
-        .filter(answer -> answer.code() != CODE_DELIVERED)
+    return responses.stream()
+        .filter(reply -> reply.code() != CODE_DELIVERED)
         .findFirst()
         .<Submission>map(answer -> new Submission.Refused(answer.log()))
         .orElseGet(() -> new Submission.NotYet("another delivery of it is reported as pending"));
@@ -77,13 +77,13 @@ final class AbciSubmitter implements DeliverySubmitter {
   @Override
   public SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
     ProvenChain.Tip tip = chain.advance();
-    Optional<BlockHead> ran =
+    Optional<BlockHead> executedIn =
         tip.state().find("tx/" + sent.transaction().toHex()).map(AbciJson::head);
-    if (ran.isPresent()) {
-      return new SubmissionStatus.Mined(sent.transaction(), ran.get().ref(), true, 0);
+    if (executedIn.isPresent()) {
+      return new SubmissionStatus.Mined(sent.transaction(), executedIn.get().ref(), true, 0);
     }
     Attempt attempt = attempts.get(sent.nonce());
-    if (attempt != null && accepted(tip) >= attempt.lastIndex()) {
+    if (attempt != null && acceptedCount(tip) >= attempt.lastIndex()) {
       // Another node delivered first. A failed transaction leaves no record in the state, so the
       // tip is reported as its block.
       return new SubmissionStatus.Mined(sent.transaction(), tip.head().ref(), false, 0);
@@ -93,7 +93,7 @@ final class AbciSubmitter implements DeliverySubmitter {
         : new SubmissionStatus.Pending(sent);
   }
 
-  private long accepted(ProvenChain.Tip tip) throws ChainUnavailableException {
+  private long acceptedCount(ProvenChain.Tip tip) throws ChainUnavailableException {
     return AbciJson.number(tip.state().link(source), "accepted");
   }
 }

@@ -26,31 +26,31 @@ record BlockVerifier(Duration trustingPeriod) {
    * Verifies the initial trusted block against the height and hash that the operator configured or
    * an earlier run saved.
    */
-  Verdict verifyNamed(BlockRef named, UntrustedBlock block) {
-    Bytes hash = Bytes.wrap(named.hash().toBytes());
-    return block.header().height() == named.number() && block.header().hash().equals(hash)
+  Verdict verifyInitial(BlockRef expected, UntrustedBlock block) {
+    Bytes hash = Bytes.wrap(expected.hash().toBytes());
+    return block.header().height() == expected.number() && block.header().hash().equals(hash)
         ? verifySigned(block, Optional.empty())
         : new Verdict.Refused(Flaw.OTHER_HASH);
   }
 
   /** Verifies a block against an older block that is already verified. */
   Verdict verify(VerifiedBlock trusted, UntrustedBlock block, Instant now) {
-    Header before = trusted.header();
+    Header trustedHeader = trusted.header();
     Header header = block.header();
-    if (!before.time().plus(trustingPeriod).isAfter(now)) {
+    if (!trustedHeader.time().plus(trustingPeriod).isAfter(now)) {
       return new Verdict.Refused(Flaw.TRUST_EXPIRED);
     }
-    if (!header.chainId().equals(before.chainId())) {
+    if (!header.chainId().equals(trustedHeader.chainId())) {
       return new Verdict.Refused(Flaw.OTHER_CHAIN);
     }
-    if (header.height() <= before.height() || !header.time().isAfter(before.time())) {
+    if (header.height() <= trustedHeader.height() || !header.time().isAfter(trustedHeader.time())) {
       return new Verdict.Refused(Flaw.NOT_NEWER);
     }
     if (header.time().isAfter(now.plus(CLOCK_DRIFT_MAX))) {
       return new Verdict.Refused(Flaw.FROM_THE_FUTURE);
     }
-    boolean isNext = header.height() == before.height() + 1;
-    if (isNext && !header.validatorsHash().equals(before.nextValidatorsHash())) {
+    boolean isNext = header.height() == trustedHeader.height() + 1;
+    if (isNext && !header.validatorsHash().equals(trustedHeader.nextValidatorsHash())) {
       return new Verdict.Refused(Flaw.UNEXPECTED_VALIDATORS);
     }
     return verifySigned(block, isNext ? Optional.empty() : Optional.of(trusted.validators()));
@@ -65,7 +65,7 @@ record BlockVerifier(Duration trustingPeriod) {
    *     be correct
    */
   private static Verdict verifySigned(UntrustedBlock block, Optional<ValidatorSet> trusted) {
-    if (!isOwnCommit(block)) {
+    if (!isCommitForHeader(block)) {
       return new Verdict.Refused(Flaw.OTHER_COMMIT);
     }
     if (!ValidatorSet.hash(block.validators()).equals(block.header().validatorsHash())) {
@@ -86,23 +86,23 @@ record BlockVerifier(Duration trustingPeriod) {
         : new Verdict.Refused(Flaw.TOO_LITTLE_POWER);
   }
 
-  private static boolean isOwnCommit(UntrustedBlock block) {
+  private static boolean isCommitForHeader(UntrustedBlock block) {
     return block.commit().height() == block.header().height()
         && block.commit().block().hash().equals(block.header().hash());
   }
 
   /**
-   * Returns the validators that match {@code among} and validly signed the block. A vote belongs to
-   * the validator at the same index. Invalid votes are ignored.
+   * Returns the validators that match {@code filter} and validly signed the block. A vote belongs
+   * to the validator at the same index. Invalid votes are ignored.
    */
   private static List<CometValidator> signers(
-      UntrustedBlock block, Predicate<CometValidator> among) {
+      UntrustedBlock block, Predicate<CometValidator> filter) {
     List<CometValidator> signers = new ArrayList<>();
     for (int i = 0; i < block.validators().size(); i++) {
       Commit.Vote vote = block.commit().votes().get(i);
       CometValidator validator = block.validators().get(i);
       if (vote.choice() == Commit.Choice.BLOCK
-          && among.test(validator)
+          && filter.test(validator)
           && validator.hasSigned(
               block.commit().signedBytes(block.header().chainId(), vote.time()),
               vote.signature())) {

@@ -18,27 +18,27 @@ import java.util.stream.Collectors;
  * Thread-safe.
  */
 final class CometNodes {
-  private static final Duration SLOW = Duration.ofSeconds(1);
+  private static final Duration SLOW_THRESHOLD = Duration.ofSeconds(1);
 
   /**
    * A slow endpoint is skipped for this multiple of its response time, as long as another endpoint
    * responds.
    */
-  private static final int REST_TIMES = 10;
+  private static final int BACKOFF_FACTOR = 10;
 
   private final List<Node> nodes;
   private final InstantSource clock;
 
   /** A request to one endpoint, which throws if the response is missing or invalid. */
-  interface Question<T> {
-    T ask(CometRpc rpc) throws IOException;
+  interface Request<T> {
+    T send(CometRpc rpc) throws IOException;
   }
 
   private static final class Node {
     final CometRpc rpc;
     final AtomicLong failures = new AtomicLong();
     volatile String lastError = "";
-    volatile Instant restsUntil = Instant.MIN;
+    volatile Instant backoffUntil = Instant.MIN;
 
     Node(URI url) {
       rpc = new CometRpc(url);
@@ -51,57 +51,57 @@ final class CometNodes {
   }
 
   /** Returns the first valid response. Use it for data that comes with a proof. */
-  <T> T any(Question<T> question) throws ChainUnavailableException {
-    return ask(question, 1).getFirst();
+  <T> T any(Request<T> request) throws ChainUnavailableException {
+    return query(request, 1).getFirst();
   }
 
   /**
    * Returns the valid responses of all endpoints that are not backed off, and at least one. Use it
    * where a Byzantine endpoint could withhold data.
    */
-  <T> List<T> all(Question<T> question) throws ChainUnavailableException {
-    return ask(question, nodes.size());
+  <T> List<T> all(Request<T> request) throws ChainUnavailableException {
+    return query(request, nodes.size());
   }
 
-  private <T> List<T> ask(Question<T> question, int answersMax) throws ChainUnavailableException {
-    List<T> answers = new ArrayList<>();
-    List<Node> resting = new ArrayList<>();
+  private <T> List<T> query(Request<T> request, int responsesMax) throws ChainUnavailableException {
+    List<T> responses = new ArrayList<>();
+    List<Node> backedOff = new ArrayList<>();
     for (Node node : nodes) {
-      if (clock.instant().isBefore(node.restsUntil)) {
-        resting.add(node);
-      } else if (answers.size() < answersMax) {
-        ask(node, question).ifPresent(answers::add);
+      if (clock.instant().isBefore(node.backoffUntil)) {
+        backedOff.add(node);
+      } else if (responses.size() < responsesMax) {
+        query(node, request).ifPresent(responses::add);
       }
     }
-    for (Node node : resting) {
-      if (answers.isEmpty()) {
-        ask(node, question).ifPresent(answers::add);
+    for (Node node : backedOff) {
+      if (responses.isEmpty()) {
+        query(node, request).ifPresent(responses::add);
       }
     }
-    if (answers.isEmpty()) {
+    if (responses.isEmpty()) {
       throw new ChainUnavailableException(
           "no good answer from chain.abci-urls: "
               + nodes.stream()
                   .map(node -> node.rpc + ": " + node.lastError)
                   .collect(Collectors.joining("; ")));
     }
-    return answers;
+    return responses;
   }
 
-  private <T> Optional<T> ask(Node node, Question<T> question) {
+  private <T> Optional<T> query(Node node, Request<T> request) {
     Instant begin = clock.instant();
     try {
-      T answer = question.ask(node.rpc);
+      T response = request.send(node.rpc);
       node.lastError = "";
-      return Optional.of(answer);
+      return Optional.of(response);
     } catch (IOException e) {
       node.failures.incrementAndGet();
       node.lastError = String.valueOf(e.getMessage());
       return Optional.empty();
     } finally {
       Duration took = Duration.between(begin, clock.instant());
-      if (took.compareTo(SLOW) > 0) {
-        node.restsUntil = begin.plus(took.multipliedBy(REST_TIMES));
+      if (took.compareTo(SLOW_THRESHOLD) > 0) {
+        node.backoffUntil = begin.plus(took.multipliedBy(BACKOFF_FACTOR));
       }
     }
   }

@@ -14,23 +14,23 @@ import org.apache.tuweni.bytes.Bytes;
  * bounded ([G-4]).
  */
 final class CometRpc implements BlockSource {
-  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
-  private static final int ANSWER_BYTES_MAX = 4 << 20;
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
+  private static final int RESPONSE_BYTES_MAX = 4 << 20;
   private static final int PAGE_VALIDATORS = 100;
 
   /** The maximum size of a validator set ([G-4]). CometBFT has the same limit. */
   private static final int VALIDATORS_MAX = 10_000;
 
   private final HttpEndpoint http;
-  private final CometAnswers answers = new CometAnswers();
+  private final CometResponseParser parser = new CometResponseParser();
 
   CometRpc(URI url) {
-    this.http = new HttpEndpoint(url, ANSWER_TIMEOUT, ANSWER_BYTES_MAX);
+    this.http = new HttpEndpoint(url, RESPONSE_TIMEOUT, RESPONSE_BYTES_MAX);
   }
 
   @Override
   public SignedHeader signedHeader(long height) throws IOException {
-    return answers.signedHeader(http.get("/commit?height=" + height));
+    return parser.signedHeader(http.get("/commit?height=" + height));
   }
 
   @Override
@@ -38,7 +38,7 @@ final class CometRpc implements BlockSource {
     List<CometValidator> validators = new ArrayList<>();
     for (int page = 1; ; page++) {
       String query = "height=" + height + "&page=" + page + "&per_page=" + PAGE_VALIDATORS;
-      CometAnswers.Page next = answers.validators(http.get("/validators?" + query));
+      CometResponseParser.Page next = parser.validators(http.get("/validators?" + query));
       validators.addAll(next.validators());
       if (validators.size() >= next.total()) {
         return validators;
@@ -51,20 +51,20 @@ final class CometRpc implements BlockSource {
 
   /** Returns the latest block height that the node claims to have. */
   long height() throws IOException {
-    return answers.height(http.get("/status"));
+    return parser.height(http.get("/status"));
   }
 
   StateProof proof(Bytes appHash, String key) throws IOException {
-    return answers.proof(
+    return parser.proof(
         http.get("/abci_query?prove=true&path=%22" + key + "%22&data=" + appHash.toHexString()));
   }
 
-  CometAnswers.Admission broadcast(Bytes transaction) throws IOException {
+  CometResponseParser.Admission broadcast(Bytes transaction) throws IOException {
     String call =
         "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"broadcast_tx_sync\",\"params\":[\""
             + transaction.toBase64String()
             + "\"]}";
-    return answers.admission(http.post(call.getBytes(StandardCharsets.US_ASCII)));
+    return parser.admission(http.post(call.getBytes(StandardCharsets.US_ASCII)));
   }
 
   /** Returns the endpoint's URL without credentials. */

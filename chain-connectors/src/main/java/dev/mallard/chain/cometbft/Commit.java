@@ -47,8 +47,8 @@ record Commit(long height, int round, BlockId block, List<Vote> votes) {
           .setChainId(chainId)
           .build()
           .writeDelimitedTo(signed);
-    } catch (IOException notInMemory) {
-      throw new UncheckedIOException(notInMemory);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
     }
     return Bytes.wrap(signed.toByteArray());
   }

@@ -39,9 +39,9 @@ public final class LightClient implements FinalityProof {
   private static final int STEPS_MAX = 64;
 
   /** The time after which a proof from a slow source is abandoned. */
-  private static final Duration ANSWER_TIME_MAX = Duration.ofSeconds(10);
+  private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration NOTE_PAUSE = Duration.ofHours(1);
+  private static final Duration SAVE_INTERVAL = Duration.ofHours(1);
   private static final Logger LOG = LoggerFactory.getLogger(LightClient.class);
 
   /** The block sources, starting with the one that most recently supplied a valid proof. */
@@ -58,7 +58,7 @@ public final class LightClient implements FinalityProof {
   private final BlockVerifier verifier;
   private final InstantSource clock;
   private final NavigableMap<Long, VerifiedBlock> proven = new TreeMap<>();
-  private Instant notedAt;
+  private Instant savedAt;
 
   /**
    * Creates a light client without sending any request.
@@ -76,7 +76,7 @@ public final class LightClient implements FinalityProof {
     this.file = file;
     this.verifier = new BlockVerifier(options.trustingPeriod());
     this.clock = clock;
-    this.notedAt = clock.instant();
+    this.savedAt = clock.instant();
   }
 
   private static List<BlockSource> sources(LightClientOptions options) {
@@ -85,7 +85,7 @@ public final class LightClient implements FinalityProof {
 
   @Override
   public synchronized Optional<String> objection(BlockHead head) throws ChainUnavailableException {
-    BlockHead signed = signed(head.ref().number());
+    BlockHead signed = provenHead(head.ref().number());
     return signed.equals(head)
         ? Optional.empty()
         : Optional.of(
@@ -95,7 +95,7 @@ public final class LightClient implements FinalityProof {
                 + signed.ref());
   }
 
-  private BlockHead signed(long height) throws ChainUnavailableException {
+  private BlockHead provenHead(long height) throws ChainUnavailableException {
     List<String> failures = new ArrayList<>();
     for (BlockSource source : List.copyOf(sources)) {
       try {
@@ -120,7 +120,7 @@ public final class LightClient implements FinalityProof {
    */
   synchronized VerifiedBlock prove(BlockSource source, long height) throws IOException {
     if (proven.isEmpty()) {
-      remember(start(source));
+      remember(verifyInitialBlock(source));
     }
     Map.Entry<Long, VerifiedBlock> nearest = proven.floorEntry(height);
     if (nearest == null) {
@@ -128,12 +128,12 @@ public final class LightClient implements FinalityProof {
     }
     VerifiedBlock trusted = nearest.getValue();
     long wanted = height;
-    Instant end = clock.instant().plus(ANSWER_TIME_MAX);
+    Instant deadline = clock.instant().plus(PROOF_TIMEOUT);
     for (int step = 0; trusted.header().height() < height; step++) {
-      if (step == STEPS_MAX || clock.instant().isAfter(end)) {
+      if (step == STEPS_MAX || clock.instant().isAfter(deadline)) {
         throw new IOException("proven up to block " + trusted.header().height() + " so far");
       }
-      UntrustedBlock block = ask(source, wanted, Optional.of(trusted.validators()));
+      UntrustedBlock block = fetch(source, wanted, Optional.of(trusted.validators()));
       switch (verifier.verify(trusted, block, clock.instant())) {
         case Verdict.Verified(VerifiedBlock verified) -> {
           remember(verified);
@@ -142,7 +142,7 @@ public final class LightClient implements FinalityProof {
         }
         case Verdict.TooFar() ->
             wanted = trusted.header().height() + (wanted - trusted.header().height()) / 2;
-        case Verdict.Refused(Verdict.Flaw flaw) -> throw refused(wanted, flaw);
+        case Verdict.Refused(Verdict.Flaw flaw) -> throw invalidProof(wanted, flaw);
       }
     }
     return trusted;
@@ -152,15 +152,15 @@ public final class LightClient implements FinalityProof {
    * Verifies and returns the initial trusted block. Tries the block saved by an earlier run and the
    * configured block, the newer first.
    */
-  private VerifiedBlock start(BlockSource source) throws IOException {
-    List<TrustedBlock> vouched =
-        Stream.concat(noted().stream(), Stream.of(configured))
+  private VerifiedBlock verifyInitialBlock(BlockSource source) throws IOException {
+    List<TrustedBlock> candidates =
+        Stream.concat(loadSavedBlock().stream(), Stream.of(configured))
             .sorted(Comparator.comparingLong((TrustedBlock b) -> b.ref().number()).reversed())
             .toList();
     Optional<IOException> failure = Optional.empty();
-    for (TrustedBlock block : vouched) {
+    for (TrustedBlock block : candidates) {
       try {
-        return start(source, block);
+        return verifyInitialBlock(source, block);
       } catch (IOException e) {
         failure = Optional.of(e);
       }
@@ -168,24 +168,26 @@ public final class LightClient implements FinalityProof {
     throw failure.orElseThrow();
   }
 
-  private VerifiedBlock start(BlockSource source, TrustedBlock named) throws IOException {
-    long height = named.ref().number();
-    return switch (verifier.verifyNamed(named.ref(), ask(source, height, Optional.empty()))) {
+  private VerifiedBlock verifyInitialBlock(BlockSource source, TrustedBlock candidate)
+      throws IOException {
+    long height = candidate.ref().number();
+    return switch (verifier.verifyInitial(
+        candidate.ref(), fetch(source, height, Optional.empty()))) {
       case Verdict.Verified(VerifiedBlock verified) -> verified;
-      case Verdict.Refused(Verdict.Flaw flaw) -> throw refused(height, flaw);
+      case Verdict.Refused(Verdict.Flaw flaw) -> throw invalidProof(height, flaw);
       case Verdict.TooFar() -> throw new IllegalStateException("a named block is never too far");
     };
   }
 
-  private static IOException refused(long height, Verdict.Flaw flaw) {
-    return new IOException("its proof of block " + height + " is not good: " + flaw.sentence());
+  private static IOException invalidProof(long height, Verdict.Flaw flaw) {
+    return new IOException("its proof of block " + height + " is not good: " + flaw.message());
   }
 
   /**
    * Fetches a block. Validator sets rarely change, so the set is requested only if its hash differs
    * from that of the known set.
    */
-  private static UntrustedBlock ask(BlockSource source, long height, Optional<ValidatorSet> known)
+  private static UntrustedBlock fetch(BlockSource source, long height, Optional<ValidatorSet> known)
       throws IOException {
     SignedHeader signed = source.signedHeader(height);
     if (signed.header().height() != height) {
@@ -205,9 +207,9 @@ public final class LightClient implements FinalityProof {
       proven.pollFirstEntry();
     }
     Instant now = clock.instant();
-    if (!now.isBefore(notedAt.plus(NOTE_PAUSE))) {
-      notedAt = now;
-      note(new TrustedBlock(block.header().head().ref()));
+    if (!now.isBefore(savedAt.plus(SAVE_INTERVAL))) {
+      savedAt = now;
+      saveBlock(new TrustedBlock(block.header().head().ref()));
     }
   }
 
@@ -215,15 +217,15 @@ public final class LightClient implements FinalityProof {
    * Returns the block saved by an earlier run. Returns empty if the file is missing or unreadable,
    * in which case the configured block is used.
    */
-  private Optional<TrustedBlock> noted() {
+  private Optional<TrustedBlock> loadSavedBlock() {
     try {
       return TrustedBlock.parse(Files.readString(file));
-    } catch (IOException none) {
+    } catch (IOException unreadable) {
       return Optional.empty();
     }
   }
 
-  private void note(TrustedBlock block) {
+  private void saveBlock(TrustedBlock block) {
     try {
       AtomicFile.write(file, block + "\n");
     } catch (IOException e) {

@@ -44,7 +44,7 @@ final class ProvenChain {
     long heightMin = known == null ? 1 : known.height() + 1;
     VerifiedBlock newest =
         Collections.max(
-            nodes.all(rpc -> newest(rpc, heightMin)),
+            nodes.all(rpc -> proveNewest(rpc, heightMin)),
             Comparator.comparingLong(block -> block.header().height()));
     long height = newest.header().height() - 1;
     if (known != null && known.height() == height) {
@@ -65,7 +65,7 @@ final class ProvenChain {
    * serves barely enough votes, so one validator could break every such proof with a signature that
    * only CometBFT accepts. The previous block's commit also includes the votes that arrived later.
    */
-  private VerifiedBlock newest(CometRpc rpc, long heightMin) throws IOException {
+  private VerifiedBlock proveNewest(CometRpc rpc, long heightMin) throws IOException {
     long height = Math.max(heightMin, rpc.height());
     try {
       return lightClient.prove(rpc, height);
@@ -79,29 +79,29 @@ final class ProvenChain {
 
   /** Returns the proven reference of the block at the given height. */
   BlockRef block(long height) throws ChainUnavailableException {
-    Tip known = reach(height);
+    Tip known = tipFor(height);
     return (known.height() == height
             ? known.head()
             : AbciJson.head(known.state().get("block/" + height)))
         .ref();
   }
 
-  ProvenState after(long height) throws ChainUnavailableException {
-    Tip known = reach(height);
+  ProvenState stateAfter(long height) throws ChainUnavailableException {
+    Tip known = tipFor(height);
     return known.height() == height
         ? known.state()
         : new ProvenState(
             nodes, AbciJson.bytes(known.state().get("block/" + (height + 1)), "before"));
   }
 
-  ProvenState after(BlockRef block) throws ChainUnavailableException {
+  ProvenState stateAfter(BlockRef block) throws ChainUnavailableException {
     if (!block(block.number()).equals(block)) {
       throw new ChainUnavailableException("block " + block + " is not of chain " + id);
     }
-    return after(block.number());
+    return stateAfter(block.number());
   }
 
-  private Tip reach(long height) throws ChainUnavailableException {
+  private Tip tipFor(long height) throws ChainUnavailableException {
     Tip known = tip;
     return known != null && known.height() >= height ? known : advance();
   }

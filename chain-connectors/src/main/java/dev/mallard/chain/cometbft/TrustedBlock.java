@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
  * {@code height:hash}.
  */
 public record TrustedBlock(BlockRef ref) {
-  private static final Pattern FORM =
+  private static final Pattern FORMAT =
       Pattern.compile("([1-9][0-9]{0,17}):(?:0x)?([0-9a-fA-F]{64})");
 
   /** Parses {@code height:hash}, or returns empty if the text is malformed. */
   public static Optional<TrustedBlock> parse(String text) {
-    Matcher parts = FORM.matcher(text.strip());
+    Matcher parts = FORMAT.matcher(text.strip());
     return parts.matches()
         ? Optional.of(
             new TrustedBlock(

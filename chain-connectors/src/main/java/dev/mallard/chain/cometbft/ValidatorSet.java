@@ -17,13 +17,13 @@ final class ValidatorSet {
 
   private final List<CometValidator> validators;
   private final Map<Bytes, Long> powers;
-  private final long power;
+  private final long totalPower;
   private final Bytes hash;
 
   private ValidatorSet(List<CometValidator> validators, Map<Bytes, Long> powers, long power) {
     this.validators = List.copyOf(validators);
     this.powers = powers;
-    this.power = power;
+    this.totalPower = power;
     this.hash = hash(validators);
   }
 
@@ -35,8 +35,8 @@ final class ValidatorSet {
     Map<Bytes, Long> powers = new LinkedHashMap<>();
     long sum = 0;
     for (CometValidator validator : validators) {
-      boolean isSound = validator.power() > 0 && validator.power() <= POWER_MAX - sum;
-      if (!isSound || powers.put(validator.publicKey(), validator.power()) != null) {
+      boolean isValid = validator.power() > 0 && validator.power() <= POWER_MAX - sum;
+      if (!isValid || powers.put(validator.publicKey(), validator.power()) != null) {
         return Optional.empty();
       }
       sum += validator.power();
@@ -67,13 +67,13 @@ final class ValidatorSet {
    * Returns whether the given validators hold more than {@code numerator / 3} of this set's voting
    * power.
    */
-  boolean isMoreThanThirds(int numerator, Collection<CometValidator> some) {
-    long theirs =
-        some.stream()
+  boolean isMoreThanThirds(int numerator, Collection<CometValidator> signers) {
+    long signedPower =
+        signers.stream()
             .map(CometValidator::publicKey)
             .distinct()
             .mapToLong(key -> powers.getOrDefault(key, 0L))
             .sum();
-    return 3 * theirs > numerator * power;
+    return 3 * signedPower > numerator * totalPower;
   }
 }

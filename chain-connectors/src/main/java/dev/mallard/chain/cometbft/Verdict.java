@@ -32,14 +32,14 @@ sealed interface Verdict {
     UNEXPECTED_VALIDATORS("its validators are not those that the block before it named"),
     TOO_LITTLE_POWER("validators with two thirds of the power or less have signed it");
 
-    private final String sentence;
+    private final String message;
 
-    Flaw(String sentence) {
-      this.sentence = sentence;
+    Flaw(String message) {
+      this.message = message;
     }
 
-    String sentence() {
-      return sentence;
+    String message() {
+      return message;
     }
   }
 }

@@ -43,7 +43,8 @@ import org.slf4j.LoggerFactory;
  */
 final class EtcdAccess {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdAccess.class);
-  private static final List<String> FILES = List.of("password-file", "cacert", "cert", "key");
+  private static final List<String> FILE_OPTIONS =
+      List.of("password-file", "cacert", "cert", "key");
 
   private final Map<String, Path> files = new HashMap<>();
   private final String userInfo;
@@ -55,12 +56,12 @@ final class EtcdAccess {
     String query = member.getQuery();
     for (String option : query == null ? new String[0] : query.split("&", -1)) {
       String[] parts = option.split("=", 2);
-      if (parts.length < 2 || !FILES.contains(parts[0])) {
+      if (parts.length < 2 || !FILE_OPTIONS.contains(parts[0])) {
         throw new IOException(
             "'"
                 + parts[0]
                 + "' in an etcd member's address: write NAME=FILE, with one of "
-                + FILES);
+                + FILE_OPTIONS);
       }
       if (!Files.isReadable(Path.of(parts[1]))) {
         throw new IOException(
@@ -126,18 +127,18 @@ final class EtcdAccess {
       }
       TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
       trust.init(trusted);
-      KeyStore own = emptyStore();
+      KeyStore keyStore = emptyStore();
       Path key = files.get("key");
       if (key != null) {
         PrivateKey secret = privateKey(key);
         Certificate[] chain = certificates("cert");
-        if (!isPair(secret, chain[0])) {
+        if (!isKeyPair(secret, chain[0])) {
           throw new IOException(key + " is not the key of the certificate in " + files.get("cert"));
         }
-        own.setKeyEntry("client", secret, new char[0], chain);
+        keyStore.setKeyEntry("client", secret, new char[0], chain);
       }
       KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-      keys.init(own, new char[0]);
+      keys.init(keyStore, new char[0]);
       SSLContext tls = SSLContext.getInstance("TLS");
       tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
       return new Tls(trust, keys, tls);
@@ -148,22 +149,22 @@ final class EtcdAccess {
     }
   }
 
-  private static boolean isPair(PrivateKey key, Certificate certificate)
+  private static boolean isKeyPair(PrivateKey key, Certificate certificate)
       throws GeneralSecurityException {
-    String kind = certificate.getPublicKey().getAlgorithm();
+    String algorithm = certificate.getPublicKey().getAlgorithm();
     Signature proof =
         Signature.getInstance(
-            switch (kind) {
+            switch (algorithm) {
               case "RSA" -> "SHA256withRSA";
               case "EC" -> "SHA256withECDSA";
-              default -> kind;
+              default -> algorithm;
             });
     try {
       proof.initSign(key);
       byte[] signature = proof.sign();
       proof.initVerify(certificate.getPublicKey());
       return proof.verify(signature);
-    } catch (InvalidKeyException | SignatureException ofAnotherKind) {
+    } catch (InvalidKeyException | SignatureException wrongKeyType) {
       return false;
     }
   }

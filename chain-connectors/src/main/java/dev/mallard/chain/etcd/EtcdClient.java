@@ -52,9 +52,9 @@ public final class EtcdClient implements AutoCloseable {
    */
   @Deprecated public static final int REPEATED_MAX = 1 << 20;
 
-  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(8);
   private static final Duration MAINTENANCE_TIMEOUT = Duration.ofMinutes(10);
-  private static final List<String> LOGIN_WANTED =
+  private static final List<String> LOGIN_REQUIRED_ERRORS =
       List.of(
           "user name is empty",
           "invalid auth token",
@@ -118,9 +118,9 @@ public final class EtcdClient implements AutoCloseable {
    */
   public Reading range(KeyRange keys, int keysMax, long revision) throws IOException {
     try {
-      RangeResponse answer =
+      RangeResponse response =
           call(EtcdMethod.RANGE, request(keys, revision).setLimit(keysMax).build());
-      return reading(answer.getHeader(), List.of(answer));
+      return reading(response.getHeader(), List.of(response));
     } catch (EtcdException e) {
       if (!e.says(EtcdException.TOO_LONG)) {
         throw e;
@@ -137,19 +137,19 @@ public final class EtcdClient implements AutoCloseable {
    * Reads up to 128 keys in one transaction.
    *
    * @param keys the keys to read with their values, which must be small
-   * @param bare the keys to read without their values
+   * @param keysOnly the keys to read without their values
    */
-  public Reading read(Collection<Key> keys, Collection<Key> bare, long revision)
+  public Reading read(Collection<Key> keys, Collection<Key> keysOnly, long revision)
       throws IOException {
     TxnRequest.Builder request = TxnRequest.newBuilder();
     Stream.concat(
             keys.stream().map(key -> request(KeyRange.of(key), revision)),
-            bare.stream().map(key -> request(KeyRange.of(key), revision).setKeysOnly(true)))
+            keysOnly.stream().map(key -> request(KeyRange.of(key), revision).setKeysOnly(true)))
         .forEach(range -> request.addSuccess(RequestOp.newBuilder().setRequestRange(range)));
-    TxnResponse answer = call(EtcdMethod.TXN, request.build());
+    TxnResponse response = call(EtcdMethod.TXN, request.build());
     return reading(
-        answer.getHeader(),
-        answer.getResponsesList().stream().map(ResponseOp::getResponseRange).toList());
+        response.getHeader(),
+        response.getResponsesList().stream().map(ResponseOp::getResponseRange).toList());
   }
 
   /** Reads a few keys with small values at the latest revision. */
@@ -184,9 +184,9 @@ public final class EtcdClient implements AutoCloseable {
    * @throws IOException if the request fails; the transaction may or may not have been committed
    */
   public OptionalLong commit(Transaction transaction) throws IOException {
-    TxnResponse answer = call(EtcdMethod.TXN, transaction.toRequest());
-    return answer.getSucceeded()
-        ? OptionalLong.of(answer.getHeader().getRevision())
+    TxnResponse response = call(EtcdMethod.TXN, transaction.toRequest());
+    return response.getSucceeded()
+        ? OptionalLong.of(response.getHeader().getRevision())
         : OptionalLong.empty();
   }
 
@@ -205,7 +205,7 @@ public final class EtcdClient implements AutoCloseable {
                     .setStartRevision(revision))
             .build();
     return new EtcdWatch(
-        channel.stream(EtcdMethod.WATCH.name(), request.toByteArray(), token, ANSWER_TIMEOUT));
+        channel.stream(EtcdMethod.WATCH.name(), request.toByteArray(), token, RESPONSE_TIMEOUT));
   }
 
   /** Grants a lease and returns its id. If {@code id} is 0, etcd chooses the id. */
@@ -283,7 +283,7 @@ public final class EtcdClient implements AutoCloseable {
    * @throws EtcdException if etcd rejects the request
    */
   public <Q extends MessageLite, A> A call(EtcdMethod<Q, A> method, Q request) throws IOException {
-    return call(method, request, ANSWER_TIMEOUT);
+    return call(method, request, RESPONSE_TIMEOUT);
   }
 
   /**
@@ -296,7 +296,7 @@ public final class EtcdClient implements AutoCloseable {
   @Deprecated
   public ProtoMessage call(String method, ProtoWriter request) throws IOException {
     return new ProtoMessage(
-        Bytes.wrap(exchange(method, request.toBytes().toArrayUnsafe(), ANSWER_TIMEOUT)));
+        Bytes.wrap(exchange(method, request.toBytes().toArrayUnsafe(), RESPONSE_TIMEOUT)));
   }
 
   private <Q extends MessageLite, A> A call(EtcdMethod<Q, A> method, Q request, Duration timeout)
@@ -308,7 +308,7 @@ public final class EtcdClient implements AutoCloseable {
     try {
       return channel.call(method, request, token, timeout);
     } catch (EtcdException refused) {
-      if (LOGIN_WANTED.stream().noneMatch(refused::says)) {
+      if (LOGIN_REQUIRED_ERRORS.stream().noneMatch(refused::says)) {
         throw refused;
       }
       token = logIn(access.login().orElseThrow(() -> refused));
@@ -317,16 +317,16 @@ public final class EtcdClient implements AutoCloseable {
   }
 
   private String logIn(AuthenticateRequest user) throws IOException {
-    byte[] answer =
-        channel.call(EtcdMethod.AUTHENTICATE.name(), user.toByteArray(), "", ANSWER_TIMEOUT);
-    return parse(EtcdMethod.AUTHENTICATE, answer).getToken();
+    byte[] response =
+        channel.call(EtcdMethod.AUTHENTICATE.name(), user.toByteArray(), "", RESPONSE_TIMEOUT);
+    return parse(EtcdMethod.AUTHENTICATE, response).getToken();
   }
 
   /**
    * Parses a response without copying: the message's keys and values share the response's array.
    */
-  private static <A> A parse(EtcdMethod<?, A> method, byte[] answer) throws IOException {
-    CodedInputStream in = UnsafeByteOperations.unsafeWrap(answer).newCodedInput();
+  private static <A> A parse(EtcdMethod<?, A> method, byte[] response) throws IOException {
+    CodedInputStream in = UnsafeByteOperations.unsafeWrap(response).newCodedInput();
     in.enableAliasing(true);
     try {
       return method.answers().parseFrom(in);

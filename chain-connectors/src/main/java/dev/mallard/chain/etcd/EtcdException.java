@@ -53,7 +53,7 @@ public final class EtcdException extends IOException {
    * Returns whether the error message contains the given text. etcd's own clients also identify
    * errors by their message.
    */
-  public boolean says(String words) {
-    return String.valueOf(getMessage()).contains(words);
+  public boolean says(String text) {
+    return String.valueOf(getMessage()).contains(text);
   }
 }

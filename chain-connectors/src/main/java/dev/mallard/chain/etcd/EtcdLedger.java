@@ -26,7 +26,7 @@ public final class EtcdLedger implements Ledger {
   /** The maximum number of blocks in one read request. */
   private static final int READ_MAX = 12;
 
-  private static final Duration WATCH_AGAIN = Duration.ofSeconds(1);
+  private static final Duration WATCH_RETRY_DELAY = Duration.ofSeconds(1);
 
   private final EtcdClient member;
   private final Key prefix;
@@ -37,12 +37,12 @@ public final class EtcdLedger implements Ledger {
   /**
    * Creates a ledger without connecting.
    *
-   * @param place a member's client URL, such as {@code http://127.0.0.1:2379/mallard/}. Its path is
+   * @param url a member's client URL, such as {@code http://127.0.0.1:2379/mallard/}. Its path is
    *     the prefix of all the bridge's keys, under which no other client may write
    */
-  public EtcdLedger(URI place) throws IOException {
-    this.member = new EtcdClient(place);
-    this.prefix = Key.of(place.getPath().substring(1));
+  public EtcdLedger(URI url) throws IOException {
+    this.member = new EtcdClient(url);
+    this.prefix = Key.of(url.getPath().substring(1));
     this.newestKey = prefix.plus("newest");
     this.blocksPrefix = prefix.plus("blocks/");
   }
@@ -97,20 +97,20 @@ public final class EtcdLedger implements Ledger {
   }
 
   @Override
-  public void onAppended(Runnable hint) {
-    watchers.add(Thread.ofPlatform().name("etcd-hints").daemon().start(() -> watch(hint)));
+  public void onAppended(Runnable listener) {
+    watchers.add(Thread.ofPlatform().name("etcd-hints").daemon().start(() -> watch(listener)));
   }
 
-  private void watch(Runnable hint) {
+  private void watch(Runnable listener) {
     while (!Thread.currentThread().isInterrupted()) {
       try (EtcdWatch watch = member.watch(KeyRange.of(newestKey), EtcdClient.NOW)) {
         while (!Thread.currentThread().isInterrupted()) {
-          hint.run();
+          listener.run();
           watch.take();
         }
-      } catch (IOException | RuntimeException away) {
-        LOG.debug("no hints from {}: {}", name(), away.getMessage());
-        LockSupport.parkNanos(WATCH_AGAIN.toNanos());
+      } catch (IOException | RuntimeException failure) {
+        LOG.debug("no hints from {}: {}", name(), failure.getMessage());
+        LockSupport.parkNanos(WATCH_RETRY_DELAY.toNanos());
       }
     }
   }

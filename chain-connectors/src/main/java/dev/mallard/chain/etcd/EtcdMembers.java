@@ -28,13 +28,13 @@ public final class EtcdMembers {
   private final EtcdClient member;
   private final Key prefix;
   private final Key formatsPrefix;
-  private final LedgerDesk desk;
+  private final LedgerDesk ledgerClient;
 
-  public EtcdMembers(EtcdLedger ledger, LedgerDesk desk) {
+  public EtcdMembers(EtcdLedger ledger, LedgerDesk ledgerClient) {
     this.member = ledger.member();
     this.prefix = ledger.prefix().plus("members/");
     this.formatsPrefix = ledger.prefix().plus("formats/");
-    this.desk = desk;
+    this.ledgerClient = ledgerClient;
   }
 
   /**
@@ -42,13 +42,13 @@ public final class EtcdMembers {
    * this key's registrations for other members.
    */
   public void register(BridgeAddress key, Endpoint endpoint) throws IOException {
-    desk.hasEpoch(); // This call throws if the cluster has another chain id.
+    ledgerClient.hasEpoch(); // This call throws if the cluster has another chain id.
     Key own = ownKey();
     Transaction writes =
         new Transaction().put(own, key.toHex() + "@" + endpoint).put(formatKeyOf(own), FORMAT);
     for (KeyValue node : nodes().found().values()) {
       if (!node.key().equals(own) && node.text().startsWith(key.toHex())) {
-        forget(node.key(), writes);
+        unregister(node.key(), writes);
       }
     }
     member.commit(writes);
@@ -63,7 +63,8 @@ public final class EtcdMembers {
   public boolean isRegistered(BridgeAddress key) throws IOException {
     Optional<KeyValue> node = member.get(ownKey());
     node.filter(other -> !other.text().startsWith(key.toHex()))
-        .ifPresent(_ -> LOG.debug("chain {}: another node has taken this one's place", desk.rsm()));
+        .ifPresent(_ ->
+            LOG.debug("chain {}: another node has taken this one's place", ledgerClient.rsm()));
     return node.isPresent();
   }
 
@@ -91,9 +92,9 @@ public final class EtcdMembers {
     Map<Key, KeyValue> nodes = new HashMap<>(nodes().found());
     Map<BridgeAddress, String> validators = new HashMap<>();
     int voters = 0;
-    for (Member each : list().getMembersList()) {
-      KeyValue node = nodes.remove(keyOf(each.getId()));
-      boolean isVoter = !each.getIsLearner();
+    for (Member clusterMember : listMembers().getMembersList()) {
+      KeyValue node = nodes.remove(keyOf(clusterMember.getId()));
+      boolean isVoter = !clusterMember.getIsLearner();
       voters += isVoter ? 1 : 0;
       if (isVoter && node != null) {
         String[] parts = node.text().split("@", 2);
@@ -101,20 +102,20 @@ public final class EtcdMembers {
       }
     }
     for (Key removed : nodes.keySet()) {
-      member.commit(forget(removed, new Transaction()));
+      member.commit(unregister(removed, new Transaction()));
     }
     boolean isEnough =
-        validators.size() == voters || (2 * validators.size() > voters && desk.hasEpoch());
-    if (isEnough && desk.name(validators)) {
+        validators.size() == voters || (2 * validators.size() > voters && ledgerClient.hasEpoch());
+    if (isEnough && ledgerClient.name(validators)) {
       LOG.info(
           "chain {}: an epoch begins with the nodes of {} of {} members",
-          desk.rsm(),
+          ledgerClient.rsm(),
           validators.size(),
           voters);
     }
   }
 
-  private Transaction forget(Key node, Transaction writes) {
+  private Transaction unregister(Key node, Transaction writes) {
     return writes.delete(KeyRange.of(node)).delete(KeyRange.of(formatKeyOf(node)));
   }
 
@@ -123,10 +124,10 @@ public final class EtcdMembers {
   }
 
   private Key ownKey() throws IOException {
-    return keyOf(list().getHeader().getMemberId());
+    return keyOf(listMembers().getHeader().getMemberId());
   }
 
-  private MemberListResponse list() throws IOException {
+  private MemberListResponse listMembers() throws IOException {
     return member.call(
         EtcdMethod.MEMBER_LIST, MemberListRequest.newBuilder().setLinearizable(true).build());
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * call.
  */
 public final class EtcdWatch implements AutoCloseable {
-  private final GrpcStream answers;
+  private final GrpcStream responses;
   private final CodedInputStream in;
 
   /** The value to pass to {@link CodedInputStream#popLimit} at the end of a response. */
@@ -23,9 +23,9 @@ public final class EtcdWatch implements AutoCloseable {
   private @Nullable KeyValue next;
   private @Nullable EtcdException cancellation;
 
-  EtcdWatch(GrpcStream answers) {
-    this.answers = answers;
-    this.in = CodedInputStream.newInstance(answers);
+  EtcdWatch(GrpcStream responses) {
+    this.responses = responses;
+    this.in = CodedInputStream.newInstance(responses);
     this.outerLimit = Integer.MAX_VALUE;
   }
 
@@ -36,12 +36,12 @@ public final class EtcdWatch implements AutoCloseable {
    */
   public KeyValue peek() throws IOException {
     while (next == null) {
-      if (isWithinAnswer()) {
+      if (isWithinResponse()) {
         readField();
       } else if (cancellation != null) {
         throw cancellation;
       } else {
-        beginAnswer();
+        beginResponse();
       }
     }
     return next;
@@ -59,17 +59,17 @@ public final class EtcdWatch implements AutoCloseable {
    * change taken last.
    */
   public boolean hasMoreOf(long revision) throws IOException {
-    while (next == null && isWithinAnswer()) {
+    while (next == null && isWithinResponse()) {
       readField();
     }
     return next != null && next.revision() == revision;
   }
 
-  private boolean isWithinAnswer() {
+  private boolean isWithinResponse() {
     return in.getBytesUntilLimit() > 0;
   }
 
-  private void beginAnswer() throws IOException {
+  private void beginResponse() throws IOException {
     in.popLimit(outerLimit);
     in.resetSizeCounter();
     in.readRawByte(); // Skip the compression flag: the client never requests compression.
@@ -101,7 +101,7 @@ public final class EtcdWatch implements AutoCloseable {
 
   private byte[] readBounded() throws IOException {
     int length = in.readRawVarint32();
-    if (length > GrpcConnection.ANSWER_BYTES_MAX) {
+    if (length > GrpcConnection.RESPONSE_BYTES_MAX) {
       throw new EtcdException(EtcdException.TOO_LONG);
     }
     return in.readRawBytes(length);
@@ -109,6 +109,6 @@ public final class EtcdWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    answers.close();
+    responses.close();
   }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Thread-safe.
  */
 final class GrpcChannel implements AutoCloseable {
-  private static final Duration CONNECT_WAIT = Duration.ofSeconds(8);
+  private static final Duration CONNECT_LOCK_TIMEOUT = Duration.ofSeconds(8);
   private static final int HTTP_PORT = 80;
   private static final int HTTPS_PORT = 443;
 
@@ -28,7 +28,7 @@ final class GrpcChannel implements AutoCloseable {
   private final String origin;
   private final EtcdAccess access;
   private final boolean isSecure;
-  private final ReentrantLock connecting = new ReentrantLock();
+  private final ReentrantLock connectLock = new ReentrantLock();
   private final AtomicLong connectionsMade = new AtomicLong();
 
   /**
@@ -62,7 +62,7 @@ final class GrpcChannel implements AutoCloseable {
    * @param token the authentication token, or an empty string if there is none
    */
   byte[] call(String method, byte[] request, String token, Duration timeout) throws IOException {
-    return enter().call(method, request, token, timeout);
+    return acquireConnection().call(method, request, token, timeout);
   }
 
   /**
@@ -72,25 +72,25 @@ final class GrpcChannel implements AutoCloseable {
    */
   GrpcStream stream(String method, byte[] request, String token, Duration timeout)
       throws IOException {
-    return enter().stream(method, request, token, timeout);
+    return acquireConnection().stream(method, request, token, timeout);
   }
 
-  private GrpcConnection enter() throws IOException {
+  private GrpcConnection acquireConnection() throws IOException {
     try {
-      if (!connecting.tryLock(CONNECT_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw GrpcLoop.explained(new IOException("timeout"));
+      if (!connectLock.tryLock(CONNECT_LOCK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw GrpcLoop.toIoException(new IOException("timeout"));
       }
     } catch (InterruptedException e) {
       throw GrpcLoop.interrupted();
     }
     try {
-      if (connections.isEmpty() || !connections.getLast().enter()) {
+      if (connections.isEmpty() || !connections.getLast().tryAcquire()) {
         connections.removeIf(GrpcConnection::isClosed);
         connect();
       }
       return connections.getLast();
     } finally {
-      connecting.unlock();
+      connectLock.unlock();
     }
   }
 

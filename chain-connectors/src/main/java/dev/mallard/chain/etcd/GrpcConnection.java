@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GrpcConnection {
   /** The maximum size of a unary response, and of one change in a watch ([G-4]). */
-  static final int ANSWER_BYTES_MAX = 6 << 20;
+  static final int RESPONSE_BYTES_MAX = 6 << 20;
 
   /** The protobuf package that prefixes every method name. */
   static final String PACKAGE = "etcdserverpb.";
@@ -49,7 +49,7 @@ final class GrpcConnection {
    * The keepalive interval. etcd disconnects a client that pings more often than every five
    * seconds, or without making any calls.
    */
-  private static final Duration PING = Duration.ofSeconds(10);
+  private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
 
   /**
    * The flow control window of one call: the number of bytes that etcd may send ahead of the
@@ -75,35 +75,35 @@ final class GrpcConnection {
   private final HttpClientConnection http;
   private final GrpcClient grpc;
 
-  private int calls = 1;
+  private int activeCalls = 1;
   private boolean wasUsed = true;
-  private boolean isPinged;
+  private boolean isPingOutstanding;
   private boolean isRetired;
   private boolean isClosed;
 
   private GrpcConnection(HttpClientAgent agent, HttpClientConnection http) {
     this.agent = agent;
     this.http = http;
-    this.grpc = new Limited(http);
+    this.grpc = new SizeLimitedClient(http);
     http.exceptionHandler(_ -> retire()).shutdownHandler(_ -> retire()).closeHandler(_ -> close());
-    checkLater();
+    scheduleKeepAlive();
   }
 
   /**
    * A gRPC client with a maximum message size. Vert.x has no factory that accepts both a connection
    * and that limit.
    */
-  private static final class Limited extends GrpcClientImpl {
-    Limited(HttpClientConnection http) {
+  private static final class SizeLimitedClient extends GrpcClientImpl {
+    SizeLimitedClient(HttpClientConnection http) {
       super(
           GrpcLoop.vertx(),
-          new GrpcClientOptions().setMaxMessageSize(ANSWER_BYTES_MAX),
+          new GrpcClientOptions().setMaxMessageSize(RESPONSE_BYTES_MAX),
           http,
           false);
     }
   }
 
-  /** Opens a connection with one call already reserved, as if by {@link #enter}. */
+  /** Opens a connection with one call already reserved, as if by {@link #tryAcquire}. */
   static GrpcConnection open(String host, InetSocketAddress address, Optional<EtcdAccess.Tls> tls)
       throws IOException {
     HttpConnectOptions server =
@@ -112,10 +112,10 @@ final class GrpcConnection {
             .setHost(host)
             .setPort(address.getPort());
     CompletableFuture<GrpcConnection> opened = new CompletableFuture<>();
-    Promise<Void> givenUp = Promise.promise();
+    Promise<Void> cancelled = Promise.promise();
     GrpcLoop.run(() -> {
       HttpClientAgent agent = GrpcLoop.vertx().createHttpClient(options(tls));
-      givenUp.future().onSuccess(_ -> agent.close());
+      cancelled.future().onSuccess(_ -> agent.close());
       agent
           .connect(server)
           .expecting(HTTP_2)
@@ -125,7 +125,7 @@ final class GrpcConnection {
     try {
       return GrpcLoop.await(opened, HANDSHAKE_TIMEOUT);
     } catch (IOException e) {
-      GrpcLoop.run(givenUp::complete);
+      GrpcLoop.run(cancelled::complete);
       throw e;
     }
   }
@@ -139,82 +139,82 @@ final class GrpcConnection {
             .setInitialSettings(
                 new Http2Settings().setInitialWindowSize(CALL_WINDOW_BYTES).setPushEnabled(false))
             .setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES);
-    tls.ifPresent(own ->
+    tls.ifPresent(config ->
         options
             .setSsl(true)
             .setUseAlpn(true)
-            .setTrustOptions(TrustOptions.wrap(own.trust()))
-            .setKeyCertOptions(KeyCertOptions.wrap(own.keys())));
+            .setTrustOptions(TrustOptions.wrap(config.trust()))
+            .setKeyCertOptions(KeyCertOptions.wrap(config.keys())));
     return options;
   }
 
   /**
    * Reserves a call, which the caller must then make. Returns false if the connection is retired.
    */
-  synchronized boolean enter() {
+  synchronized boolean tryAcquire() {
     if (!isRetired) {
-      calls++;
+      activeCalls++;
       wasUsed = true;
     }
     return !isRetired;
   }
 
-  private synchronized void leave() {
-    if (--calls == 0 && isRetired) {
+  private synchronized void release() {
+    if (--activeCalls == 0 && isRetired) {
       close();
     }
   }
 
   private synchronized void retire() {
     isRetired = true;
-    if (calls == 0) {
+    if (activeCalls == 0) {
       close();
     }
   }
 
-  private void checkLater() {
-    GrpcLoop.vertx().setTimer(PING.toMillis(), _ -> check());
+  private void scheduleKeepAlive() {
+    GrpcLoop.vertx().setTimer(PING_INTERVAL.toMillis(), _ -> keepAlive());
   }
 
   /**
    * Closes the connection if it is idle or the last ping went unanswered, and otherwise sends a
    * ping. This detects a member that has disappeared without closing the connection.
    */
-  private synchronized void check() {
-    if (isClosed || isPinged || (calls == 0 && !wasUsed)) {
+  private synchronized void keepAlive() {
+    if (isClosed || isPingOutstanding || (activeCalls == 0 && !wasUsed)) {
       close();
     } else {
       wasUsed = false;
-      isPinged = true;
-      http.ping(Buffer.buffer(new byte[Long.BYTES])).onSuccess(_ -> ponged());
-      checkLater();
+      isPingOutstanding = true;
+      http.ping(Buffer.buffer(new byte[Long.BYTES])).onSuccess(_ -> onPong());
+      scheduleKeepAlive();
     }
   }
 
-  private synchronized void ponged() {
-    isPinged = false;
+  private synchronized void onPong() {
+    isPingOutstanding = false;
   }
 
   /** Makes a unary call and returns its response. */
   byte[] call(String method, byte[] request, String token, Duration timeout) throws IOException {
     Buffer message = Buffer.buffer(request);
-    CompletableFuture<Buffer> answer = new CompletableFuture<>();
-    Promise<Void> givenUp = Promise.promise();
+    CompletableFuture<Buffer> result = new CompletableFuture<>();
+    Promise<Void> cancelled = Promise.promise();
     GrpcLoop.run(() ->
         grpc.request()
             .compose(call -> {
-              givenUp.future().onSuccess(_ -> call.cancel());
-              return send(call, method, message, token, answer);
+              cancelled.future().onSuccess(_ -> call.cancel());
+              return send(call, method, message, token, result);
             })
-            .onFailure(answer::completeExceptionally));
+            .onFailure(result::completeExceptionally));
     try {
-      return GrpcLoop.await(answer, timeout).getBytes();
+      return GrpcLoop.await(result, timeout).getBytes();
     } catch (IOException e) {
-      GrpcLoop.run(givenUp::complete);
+      GrpcLoop.run(cancelled::complete);
       retireAfter(e);
       throw e;
     } finally {
-      leave();
+      release();
     }
   }
 
@@ -223,28 +223,28 @@ final class GrpcConnection {
       String method,
       Buffer message,
       String token,
-      CompletableFuture<Buffer> answer) {
+      CompletableFuture<Buffer> result) {
     addHeaders(call.fullMethodName(PACKAGE + method).headers(), token);
-    Future<?> response = call.response().onSuccess(head -> receive(head, answer));
+    Future<?> response = call.response().onSuccess(head -> receive(head, result));
     call.end(message);
     return response;
   }
 
   private static void receive(
-      GrpcClientResponse<Buffer, Buffer> response, CompletableFuture<Buffer> answer) {
+      GrpcClientResponse<Buffer, Buffer> response, CompletableFuture<Buffer> result) {
     AtomicReference<@Nullable Buffer> message = new AtomicReference<>();
     response
         .messageHandler(received -> message.set(received.payload()))
         .invalidMessageHandler(
-            _ -> answer.completeExceptionally(new EtcdException(EtcdException.TOO_LONG)))
-        .errorHandler(_ -> answer.completeExceptionally(new IOException("it has hung up")))
-        .exceptionHandler(answer::completeExceptionally)
+            _ -> result.completeExceptionally(new EtcdException(EtcdException.TOO_LONG)))
+        .errorHandler(_ -> result.completeExceptionally(new IOException("it has hung up")))
+        .exceptionHandler(result::completeExceptionally)
         .endHandler(_ -> {
-          Buffer only = message.get();
-          if (only != null && response.status() == GrpcStatus.OK) {
-            answer.complete(only);
+          Buffer payload = message.get();
+          if (payload != null && response.status() == GrpcStatus.OK) {
+            result.complete(payload);
           } else {
-            answer.completeExceptionally(refusal(response.headers(), response.trailers()));
+            result.completeExceptionally(statusException(response.headers(), response.trailers()));
           }
         });
   }
@@ -252,13 +252,13 @@ final class GrpcConnection {
   /** Starts a streaming call, which stays reserved until the returned stream is closed. */
   GrpcStream stream(String method, byte[] request, String token, Duration timeout)
       throws IOException {
-    GrpcStream answers = new GrpcStream(this::leave);
+    GrpcStream responses = new GrpcStream(this::release);
     try {
-      GrpcLoop.await(answers.start(http, method, request, token), timeout);
-      return answers;
+      GrpcLoop.await(responses.start(http, method, request, token), timeout);
+      return responses;
     } catch (IOException e) {
       retireAfter(e);
-      answers.close();
+      responses.close();
       throw e;
     }
   }
@@ -281,7 +281,7 @@ final class GrpcConnection {
   }
 
   /** Returns an exception with the gRPC status message with which a call ended. */
-  static EtcdException refusal(MultiMap headers, MultiMap trailers) {
+  static EtcdException statusException(MultiMap headers, MultiMap trailers) {
     MultiMap end = headers.contains(GrpcHeaderNames.GRPC_STATUS) ? headers : trailers;
     String reason = Objects.requireNonNullElse(end.get(GrpcHeaderNames.GRPC_MESSAGE), "");
     return new EtcdException(reason.isEmpty() ? "it has hung up" : reason);

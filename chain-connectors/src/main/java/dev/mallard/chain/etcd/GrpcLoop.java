@@ -71,9 +71,9 @@ final class GrpcLoop {
     } catch (InterruptedException e) {
       throw interrupted();
     } catch (TimeoutException e) {
-      throw noAnswer("timeout", e);
+      throw noResponse("timeout", e);
     } catch (ExecutionException e) {
-      throw explained(Objects.requireNonNullElse(e.getCause(), e));
+      throw toIoException(Objects.requireNonNullElse(e.getCause(), e));
     }
   }
 
@@ -83,21 +83,21 @@ final class GrpcLoop {
     return new InterruptedIOException("interrupted");
   }
 
-  static IOException explained(Throwable failure) {
-    Throwable first = failure;
-    while (first.getCause() != null) {
-      first = first.getCause();
+  static IOException toIoException(Throwable failure) {
+    Throwable rootCause = failure;
+    while (rootCause.getCause() != null) {
+      rootCause = rootCause.getCause();
     }
     return switch (failure) {
       case EtcdException refusal -> refusal;
       case ConnectException e when !e.toString().contains("timed out") ->
           new IOException("nothing listens there", e);
       default ->
-          noAnswer(Objects.requireNonNullElse(first.getMessage(), "it has hung up"), failure);
+          noResponse(Objects.requireNonNullElse(rootCause.getMessage(), "it has hung up"), failure);
     };
   }
 
-  private static IOException noAnswer(String why, Throwable cause) {
-    return new IOException("no answer as from etcd's client port: " + why, cause);
+  private static IOException noResponse(String reason, Throwable cause) {
+    return new IOException("no answer as from etcd's client port: " + reason, cause);
   }
 }

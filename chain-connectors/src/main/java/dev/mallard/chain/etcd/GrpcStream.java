@@ -33,12 +33,12 @@ final class GrpcStream extends InputStream {
   private static final int FRAMES_MAX = 64;
 
   /** The sentinel that is queued after the last frame. */
-  private final Buffer end = Buffer.buffer(0);
+  private final Buffer endOfStream = Buffer.buffer(0);
 
   private final BlockingQueue<Buffer> frames = new ArrayBlockingQueue<>(FRAMES_MAX + 1);
-  private final AtomicReference<@Nullable Throwable> ending = new AtomicReference<>();
+  private final AtomicReference<@Nullable Throwable> endReason = new AtomicReference<>();
   private final CompletableFuture<HttpClientResponse> response = new CompletableFuture<>();
-  private final Promise<Void> givenUp = Promise.promise();
+  private final Promise<Void> cancelled = Promise.promise();
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private final Runnable onClosed;
 
@@ -66,7 +66,7 @@ final class GrpcStream extends InputStream {
   }
 
   private Future<?> send(HttpClientRequest call, String method, Buffer body, String token) {
-    givenUp.future().onSuccess(_ -> call.reset(GrpcError.CANCELLED.http2ResetCode));
+    cancelled.future().onSuccess(_ -> call.reset(GrpcError.CANCELLED.http2ResetCode));
     call.setMethod(HttpMethod.POST)
         .setURI("/" + GrpcConnection.PACKAGE + method)
         .putHeader(HttpHeaders.CONTENT_TYPE, GRPC)
@@ -76,23 +76,25 @@ final class GrpcStream extends InputStream {
     return call.send(body).onSuccess(this::receive);
   }
 
-  private void receive(HttpClientResponse answers) {
-    if (!String.valueOf(answers.getHeader(HttpHeaders.CONTENT_TYPE)).startsWith(GRPC)) {
+  private void receive(HttpClientResponse httpResponse) {
+    if (!String.valueOf(httpResponse.getHeader(HttpHeaders.CONTENT_TYPE)).startsWith(GRPC)) {
       response.completeExceptionally(new IOException("it does not speak gRPC"));
       return;
     }
-    answers
+    httpResponse
         .pause()
         .handler(frames::add)
         .exceptionHandler(this::endWith)
-        .endHandler(_ -> endWith(GrpcConnection.refusal(answers.headers(), answers.trailers())))
+        .endHandler(_ ->
+            endWith(
+                GrpcConnection.statusException(httpResponse.headers(), httpResponse.trailers())))
         .fetch(FRAMES_MAX);
-    response.complete(answers);
+    response.complete(httpResponse);
   }
 
   private void endWith(Throwable reason) {
-    if (ending.compareAndSet(null, reason)) {
-      frames.add(end);
+    if (endReason.compareAndSet(null, reason)) {
+      frames.add(endOfStream);
     }
   }
 
@@ -118,9 +120,9 @@ final class GrpcStream extends InputStream {
   @SuppressWarnings("ReferenceEquality")
   private void awaitBytes() throws IOException {
     while (position == frame.length()) {
-      Throwable reason = ending.get();
-      if (reason != null && frame == end) {
-        throw GrpcLoop.explained(reason);
+      Throwable reason = endReason.get();
+      if (reason != null && frame == endOfStream) {
+        throw GrpcLoop.toIoException(reason);
       }
       try {
         frame = frames.take();
@@ -128,7 +130,7 @@ final class GrpcStream extends InputStream {
         throw GrpcLoop.interrupted();
       }
       position = 0;
-      if (frame != end && ++framesTaken == FRAMES_MAX / 2) {
+      if (frame != endOfStream && ++framesTaken == FRAMES_MAX / 2) {
         framesTaken = 0;
         GrpcLoop.run(() -> response.resultNow().fetch(FRAMES_MAX / 2));
       }
@@ -139,7 +141,7 @@ final class GrpcStream extends InputStream {
   public void close() {
     if (!isClosed.getAndSet(true)) {
       endWith(new EtcdException("the watch is closed"));
-      GrpcLoop.run(givenUp::complete);
+      GrpcLoop.run(cancelled::complete);
       onClosed.run();
     }
   }

@@ -48,9 +48,9 @@ public record Key(String chars) implements Comparable<Key> {
    * Returns this key with a suffix appended. Appending {@link #END} gives the first key after all
    * keys that start with this key.
    */
-  public Key plus(Key more) {
-    if (!more.equals(END)) {
-      return new Key(chars + more.chars);
+  public Key plus(Key suffix) {
+    if (!suffix.equals(END)) {
+      return new Key(chars + suffix.chars);
     }
     for (int at = size() - 1; at >= 0; at--) {
       if (chars.charAt(at) < 0xff) {

@@ -8,7 +8,7 @@ import org.apache.tuweni.bytes.Bytes;
 /** A range of keys, from {@code from} (inclusive) to {@code to} (exclusive). */
 public record KeyRange(Key from, Key to) {
   /** The single zero byte, which means "unbounded" at either end of a range in etcd's requests. */
-  private static final Key OPEN = Key.EMPTY.next();
+  private static final Key UNBOUNDED = Key.EMPTY.next();
 
   /** Returns the range that contains only the given key. */
   public static KeyRange of(Key key) {
@@ -24,7 +24,7 @@ public record KeyRange(Key from, Key to) {
   public static KeyRange read(Bytes key, Bytes end) {
     return end.isEmpty()
         ? of(Key.of(key))
-        : new KeyRange(Key.of(key), Key.of(end).equals(OPEN) ? Key.END : Key.of(end));
+        : new KeyRange(Key.of(key), Key.of(end).equals(UNBOUNDED) ? Key.END : Key.of(end));
   }
 
   /**
@@ -59,11 +59,13 @@ public record KeyRange(Key from, Key to) {
     if (isEmpty()) {
       throw new IllegalArgumentException("etcd would take " + this + " for other keys");
     }
-    return (from.size() == 0 ? OPEN : from).toWire();
+    return (from.size() == 0 ? UNBOUNDED : from).toWire();
   }
 
   /** Returns the {@code range_end} field for range, delete and watch requests. */
   ByteString wireEnd() {
-    return to.equals(from.next()) ? ByteString.EMPTY : (to.equals(Key.END) ? OPEN : to).toWire();
+    return to.equals(from.next())
+        ? ByteString.EMPTY
+        : (to.equals(Key.END) ? UNBOUNDED : to).toWire();
   }
 }

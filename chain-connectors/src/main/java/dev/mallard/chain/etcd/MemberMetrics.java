@@ -30,7 +30,7 @@ record MemberMetrics(String page) {
     try (HttpClient http = client.build()) {
       HttpEndpoint member = new HttpEndpoint(URI.create(origin), http, TIMEOUT, PAGE_BYTES_MAX);
       return new MemberMetrics(new String(member.get("/metrics"), StandardCharsets.UTF_8));
-    } catch (IOException elsewhere) {
+    } catch (IOException unavailable) {
       return new MemberMetrics("");
     }
   }

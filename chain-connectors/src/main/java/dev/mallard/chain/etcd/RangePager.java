@@ -24,7 +24,7 @@ public final class RangePager {
   private static final int SMALL_STEPS = 8;
 
   private final Source source;
-  private KeyRange last = KeyRange.below(Key.EMPTY);
+  private KeyRange lastRange = KeyRange.below(Key.EMPTY);
   private BigInteger width = BigInteger.ONE;
 
   /** An estimate of the number of keys after the last page. */
@@ -49,13 +49,13 @@ public final class RangePager {
    * previous call's range.
    */
   public EtcdClient.Reading read(KeyRange rest, int keysMax, long revision) throws IOException {
-    if (!rest.to().equals(last.to()) || rest.from().isBefore(last.from())) {
+    if (!rest.to().equals(lastRange.to()) || rest.from().isBefore(lastRange.from())) {
       remaining = 0;
     }
-    last = rest;
+    lastRange = rest;
     Key from = rest.from();
     for (int misses = 0; ; misses++) {
-      Key bound = remaining > (long) UNBOUNDED_PAGES * keysMax ? behind(from) : Key.END;
+      Key bound = remaining > (long) UNBOUNDED_PAGES * keysMax ? windowEnd(from) : Key.END;
       boolean isLast = !bound.isBefore(rest.to());
       EtcdClient.Reading read =
           source.range(new KeyRange(from, isLast ? rest.to() : bound), keysMax, revision);
@@ -64,7 +64,10 @@ public final class RangePager {
       if (!read.isAll()) {
         Key first = found == 1 ? from : read.found().firstKey();
         width =
-            number(read.found().lastKey()).subtract(number(first)).add(BigInteger.ONE).shiftLeft(1);
+            toNumber(read.found().lastKey())
+                .subtract(toNumber(first))
+                .add(BigInteger.ONE)
+                .shiftLeft(1);
       } else if (2 * found <= keysMax) {
         width = width.shiftLeft(misses < SMALL_STEPS ? 2 : Byte.SIZE);
       }
@@ -79,8 +82,8 @@ public final class RangePager {
   }
 
   /** Returns the exclusive end of the window that starts at the given key. */
-  private Key behind(Key from) {
-    byte[] sum = number(from).add(width).toByteArray();
+  private Key windowEnd(Key from) {
+    byte[] sum = toNumber(from).add(width).toByteArray();
     Bytes digits = Bytes.wrap(sum).trimLeadingZeros();
     return digits.size() > PRECISION_BYTES
         ? Key.END
@@ -89,7 +92,7 @@ public final class RangePager {
                 .trimTrailingZeros());
   }
 
-  private static BigInteger number(Key key) {
+  private static BigInteger toNumber(Key key) {
     Key first = key.cut(PRECISION_BYTES);
     return new BigInteger(1, first.toBytes().toArrayUnsafe())
         .shiftLeft(Byte.SIZE * (PRECISION_BYTES - first.size()));

@@ -23,7 +23,7 @@ final class StatusReader {
 
   private final GrpcChannel channel;
   private final EtcdAccess access;
-  private volatile Quota known = new Quota(0, 0);
+  private volatile Quota cachedQuota = new Quota(0, 0);
 
   /**
    * A quota that is cached for one connection. The quota changes only when etcd restarts, which
@@ -87,11 +87,11 @@ final class StatusReader {
   }
 
   private long quotaFromMetrics() throws IOException {
-    Quota quota = known;
+    Quota quota = cachedQuota;
     long connection = channel.connectionsMade();
     if (quota.bytes() == 0 || quota.connection() != connection) {
       quota = new Quota(connection, MemberMetrics.fetch(channel.name(), access).gauge(QUOTA));
-      known = quota;
+      cachedQuota = quota;
     }
     return quota.bytes();
   }

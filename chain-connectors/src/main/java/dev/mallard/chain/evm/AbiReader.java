@@ -32,7 +32,7 @@ final class AbiReader {
 
   /** Returns the unsigned number in the given word, which must fit in {@code bits} bits. */
   BigInteger unsigned(int word, int bits) throws EndpointFaultException {
-    return unsignedAt(at(word), bits);
+    return unsignedAt(positionOf(word), bits);
   }
 
   /** Returns the number in the given word, which must be below 2^63. */
@@ -41,14 +41,14 @@ final class AbiReader {
   }
 
   Hash32 hash(int word) throws EndpointFaultException {
-    requireWord(at(word));
-    return Hash32.of(bytes, at(word));
+    requireWord(positionOf(word));
+    return Hash32.of(bytes, positionOf(word));
   }
 
   BridgeAddress address(int word) throws EndpointFaultException {
     // This throws unless the padding is zero.
     BigInteger _ = unsigned(word, BridgeAddress.ADDRESS_BYTES * Byte.SIZE);
-    return BridgeAddress.of(bytes, at(word + 1) - BridgeAddress.ADDRESS_BYTES);
+    return BridgeAddress.of(bytes, positionOf(word + 1) - BridgeAddress.ADDRESS_BYTES);
   }
 
   boolean bool(int word) throws EndpointFaultException {
@@ -57,11 +57,11 @@ final class AbiReader {
 
   /** Returns the dynamic byte array whose offset is in the given word. */
   byte[] dynamicBytes(int word) throws EndpointFaultException {
-    int at = follow(word);
-    int length = lengthAt(at);
-    int from = at + WORD_BYTES;
+    int position = resolveOffset(word);
+    int length = lengthAt(position);
+    int from = position + WORD_BYTES;
     if (length > bytes.length - from) {
-      throw garbage("bytes beyond the end");
+      throw malformed("bytes beyond the end");
     }
     return Arrays.copyOfRange(bytes, from, from + length);
   }
@@ -71,9 +71,9 @@ final class AbiReader {
    * word. Each element is word 0 of its reader.
    */
   List<AbiReader> array(int word) throws EndpointFaultException {
-    int at = follow(word);
-    return IntStream.rangeClosed(1, elementsAt(at))
-        .mapToObj(i -> new AbiReader(bytes, at + i * WORD_BYTES))
+    int position = resolveOffset(word);
+    return IntStream.rangeClosed(1, elementCountAt(position))
+        .mapToObj(i -> new AbiReader(bytes, position + i * WORD_BYTES))
         .toList();
   }
 
@@ -82,57 +82,57 @@ final class AbiReader {
    * given word.
    */
   List<AbiReader> tuples(int word) throws EndpointFaultException {
-    int at = follow(word);
-    int length = elementsAt(at);
-    AbiReader offsets = new AbiReader(bytes, at + WORD_BYTES);
+    int position = resolveOffset(word);
+    int length = elementCountAt(position);
+    AbiReader offsets = new AbiReader(bytes, position + WORD_BYTES);
     List<AbiReader> tuples = new ArrayList<>(length);
     for (int i = 0; i < length; i++) {
-      tuples.add(new AbiReader(bytes, offsets.follow(i)));
+      tuples.add(new AbiReader(bytes, offsets.resolveOffset(i)));
     }
     return tuples;
   }
 
-  private int at(int word) {
+  private int positionOf(int word) {
     return start + word * WORD_BYTES;
   }
 
-  private int follow(int word) throws EndpointFaultException {
-    return start + lengthAt(at(word));
+  private int resolveOffset(int word) throws EndpointFaultException {
+    return start + lengthAt(positionOf(word));
   }
 
-  private int elementsAt(int at) throws EndpointFaultException {
-    int length = lengthAt(at);
-    if (length > (bytes.length - at) / WORD_BYTES - 1) {
-      throw garbage("a list beyond the end");
+  private int elementCountAt(int position) throws EndpointFaultException {
+    int length = lengthAt(position);
+    if (length > (bytes.length - position) / WORD_BYTES - 1) {
+      throw malformed("a list beyond the end");
     }
     return length;
   }
 
-  private int lengthAt(int at) throws EndpointFaultException {
-    BigInteger value = unsignedAt(at, Integer.SIZE - 1);
+  private int lengthAt(int position) throws EndpointFaultException {
+    BigInteger value = unsignedAt(position, Integer.SIZE - 1);
     if (value.intValue() > bytes.length) {
-      throw garbage("a length beyond the end");
+      throw malformed("a length beyond the end");
     }
     return value.intValue();
   }
 
-  private BigInteger unsignedAt(int at, int bits) throws EndpointFaultException {
-    requireWord(at);
-    BigInteger value = new BigInteger(1, bytes, at, WORD_BYTES);
+  private BigInteger unsignedAt(int position, int bits) throws EndpointFaultException {
+    requireWord(position);
+    BigInteger value = new BigInteger(1, bytes, position, WORD_BYTES);
     if (value.bitLength() > bits) {
-      throw garbage("a number of more than " + bits + " bits");
+      throw malformed("a number of more than " + bits + " bits");
     }
     return value;
   }
 
-  private void requireWord(int at) throws EndpointFaultException {
-    if (at < 0 || at > bytes.length - WORD_BYTES) {
-      throw garbage("no word where one must be");
+  private void requireWord(int position) throws EndpointFaultException {
+    if (position < 0 || position > bytes.length - WORD_BYTES) {
+      throw malformed("no word where one must be");
     }
   }
 
-  private EndpointFaultException garbage(String what) {
+  private EndpointFaultException malformed(String problem) {
     return new EndpointFaultException(
-        "malformed answer: ABI data of " + bytes.length + " bytes has " + what);
+        "malformed answer: ABI data of " + bytes.length + " bytes has " + problem);
   }
 }

@@ -20,10 +20,10 @@ record AccountState(GasPrice price, long mined, long pending, BigInteger balance
     RpcPool.Reading<AccountState> reading =
         endpoint -> {
           AccountState state = read(endpoint, account);
-          tip.require(state.block());
+          tip.requireNotBehind(state.block());
           return state;
         };
-    AccountState state = tip.fresh(() -> pool.read("the account " + account, reading));
+    AccountState state = tip.readFresh(() -> pool.read("the account " + account, reading));
     if (pool.quorum() == 1) {
       // With a larger quorum, one endpoint must not raise the tip and make all others look stale.
       tip.raise(state.block());
@@ -37,7 +37,7 @@ record AccountState(GasPrice price, long mined, long pending, BigInteger balance
     calls.add(RpcCall.nonce(account, "latest"));
     calls.add(RpcCall.nonce(account, "pending"));
     calls.add(new RpcCall("eth_getBalance", List.of(account.toHex(), "latest")));
-    List<RpcAnswer> answers = endpoint.ask(calls);
+    List<RpcResponse> answers = endpoint.send(calls);
     return new AccountState(
         GasPrice.read(endpoint, answers.subList(0, 2)),
         answers.get(2).object("the nonce").asNumber(),

@@ -22,20 +22,20 @@ record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId stream) {
   /**
    * A hash chain proof that links an accumulator to an earlier one.
    *
-   * @param to the earlier count and accumulator
+   * @param earlier the earlier count and accumulator
    * @param entryHashes the hashes of the entries between the two, oldest first
    */
-  record Way(OutboxLogs.Tally to, List<Hash32> entryHashes) {}
+  record Proof(OutboxLogs.StreamState earlier, List<Hash32> entryHashes) {}
 
   /**
    * Returns the accumulator after {@code count} entries, searching backwards from the given block.
    * Returns empty if that entry was sent too many blocks earlier.
    */
-  Optional<Hash32> acc(long count, long block) throws ChainUnavailableException {
+  Optional<Hash32> accumulatorAt(long count, long block) throws ChainUnavailableException {
     return pool.read(
         "what stream " + stream + " was at entry " + count,
         endpoint ->
-            logs(endpoint).sentBefore(block, new OutboxLogs.Wanted(count, count)).stream()
+            logs(endpoint).sentBefore(block, new OutboxLogs.IndexRange(count, count)).stream()
                 .map(SentLog::acc)
                 .findFirst());
   }
@@ -44,13 +44,14 @@ record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId stream) {
    * Builds the proof from {@code from} back to an earlier count, and verifies that the entries read
    * reproduce the accumulator of {@code from}.
    */
-  Way back(OutboxLogs.Tally from, long count, long block) throws ChainUnavailableException {
+  Proof proveEarlier(OutboxLogs.StreamState from, long count, long block)
+      throws ChainUnavailableException {
     return pool.read(
         "the entries of stream " + stream + " up to " + from.count(),
-        endpoint -> back(logs(endpoint), from, count, block));
+        endpoint -> proveEarlier(logs(endpoint), from, count, block));
   }
 
-  private Way back(OutboxLogs logs, OutboxLogs.Tally from, long count, long block)
+  private Proof proveEarlier(OutboxLogs logs, OutboxLogs.StreamState from, long count, long block)
       throws EndpointFaultException {
     List<Hash32> hashes = new ArrayList<>();
     long last = from.count();
@@ -58,7 +59,7 @@ record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId stream) {
     Hash32 acc = Hash32.ZERO;
     while (last >= Math.max(1, count)) {
       long first = Math.max(Math.max(1, count), last - QUERY_ENTRIES + 1);
-      List<SentLog> sent = logs.sentBefore(before, new OutboxLogs.Wanted(first, last));
+      List<SentLog> sent = logs.sentBefore(before, new OutboxLogs.IndexRange(first, last));
       if (sent.isEmpty()) {
         throw new EndpointFaultException("entry " + last + " was sent too many blocks ago");
       }
@@ -73,10 +74,10 @@ record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId stream) {
       last = first - 1;
     }
     requireLeadsTo(from, acc, hashes);
-    return new Way(new OutboxLogs.Tally(count, acc), hashes);
+    return new Proof(new OutboxLogs.StreamState(count, acc), hashes);
   }
 
-  private static void requireLeadsTo(OutboxLogs.Tally end, Hash32 start, List<Hash32> hashes)
+  private static void requireLeadsTo(OutboxLogs.StreamState end, Hash32 start, List<Hash32> hashes)
       throws EndpointFaultException {
     Hash32 acc = start;
     for (Hash32 hash : hashes) {

@@ -24,7 +24,7 @@ final class Agreement<T> implements RpcPool.Collector<T, T> {
   private final int quorum;
   private final Merge<T> merge;
   private final Consumer<EndpointState> onOutvoted;
-  private final Map<EndpointState, T> earlier = new LinkedHashMap<>();
+  private final Map<EndpointState, T> earlierResponses = new LinkedHashMap<>();
 
   Agreement(int quorum, Merge<T> merge, Consumer<EndpointState> onOutvoted) {
     this.quorum = quorum;
@@ -40,7 +40,7 @@ final class Agreement<T> implements RpcPool.Collector<T, T> {
   public Optional<T> add(EndpointState endpoint, T response) {
     T common = response;
     List<EndpointState> dissenting = new ArrayList<>();
-    for (Map.Entry<EndpointState, T> other : earlier.entrySet()) {
+    for (Map.Entry<EndpointState, T> other : earlierResponses.entrySet()) {
       Optional<T> merged = merge.of(common, other.getValue());
       if (merged.isPresent()) {
         common = merged.get();
@@ -48,8 +48,8 @@ final class Agreement<T> implements RpcPool.Collector<T, T> {
         dissenting.add(other.getKey());
       }
     }
-    earlier.put(endpoint, response);
-    if (earlier.size() - dissenting.size() < quorum) {
+    earlierResponses.put(endpoint, response);
+    if (earlierResponses.size() - dissenting.size() < quorum) {
       return Optional.empty();
     }
     dissenting.forEach(onOutvoted);

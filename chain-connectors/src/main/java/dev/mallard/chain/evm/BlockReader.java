@@ -17,10 +17,10 @@ final class BlockReader {
   /**
    * Parses the header in the response to an {@code eth_getBlockBy*} call.
    *
-   * @param what names the block in error messages
+   * @param description names the block in error messages
    */
-  static BlockHead head(RpcAnswer answer, String what) throws EndpointFaultException {
-    RpcObject block = answer.object("block " + what);
+  static BlockHead head(RpcResponse response, String description) throws EndpointFaultException {
+    RpcObject block = response.object("block " + description);
     return new BlockHead(
         new BlockRef(block.number("number"), block.hash("hash")),
         block.hash("parentHash"),
@@ -28,8 +28,8 @@ final class BlockReader {
   }
 
   /** Parses the header in a response, and fails unless it has the requested block number. */
-  static BlockHead head(RpcAnswer answer, long number) throws EndpointFaultException {
-    BlockHead head = head(answer, Long.toString(number));
+  static BlockHead head(RpcResponse response, long number) throws EndpointFaultException {
+    BlockHead head = head(response, Long.toString(number));
     if (head.ref().number() != number) {
       throw new EndpointFaultException.Suspect("asked for block " + number + ", got " + head.ref());
     }
@@ -38,7 +38,7 @@ final class BlockReader {
 
   /** Returns the endpoint's newest finalized block. */
   static BlockRef finalized(RpcEndpoint endpoint) throws EndpointFaultException {
-    return head(endpoint.ask(RpcCall.block("finalized")), "finalized").ref();
+    return head(endpoint.send(RpcCall.block("finalized")), "finalized").ref();
   }
 
   /**
@@ -51,10 +51,10 @@ final class BlockReader {
     for (long number = from; number <= to; number++) {
       calls.add(RpcCall.block(number));
     }
-    List<RpcAnswer> answers = endpoint.ask(calls);
-    List<BlockHead> heads = new ArrayList<>(answers.size());
-    for (RpcAnswer answer : answers) {
-      BlockHead head = head(answer, from + heads.size());
+    List<RpcResponse> responses = endpoint.send(calls);
+    List<BlockHead> heads = new ArrayList<>(responses.size());
+    for (RpcResponse response : responses) {
+      BlockHead head = head(response, from + heads.size());
       if (!heads.isEmpty()) {
         checkLink(heads.getLast().ref(), head);
       }
@@ -80,11 +80,11 @@ final class BlockReader {
   static Map<BlockRef, BlockHead> byHash(RpcEndpoint endpoint, Set<BlockRef> blocks)
       throws EndpointFaultException {
     List<BlockRef> order = List.copyOf(blocks);
-    List<RpcAnswer> answers =
-        endpoint.ask(order.stream().map(block -> RpcCall.block(block.hash())).toList());
+    List<RpcResponse> responses =
+        endpoint.send(order.stream().map(block -> RpcCall.block(block.hash())).toList());
     Map<BlockRef, BlockHead> heads = new LinkedHashMap<>();
     for (int i = 0; i < order.size(); i++) {
-      BlockHead head = head(answers.get(i), order.get(i).toString());
+      BlockHead head = head(responses.get(i), order.get(i).toString());
       if (!head.ref().equals(order.get(i))) {
         throw new EndpointFaultException.Suspect(
             "asked for block " + order.get(i) + " by hash, got " + head.ref());

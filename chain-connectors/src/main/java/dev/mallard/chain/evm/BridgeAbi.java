@@ -25,9 +25,9 @@ final class BridgeAbi {
   @SuppressWarnings("NullAway") // Encoding a call needs no connection.
   private static final Web3j OFFLINE = null;
 
-  private static final String NOWHERE = BridgeAddress.ZERO.toHex();
+  private static final String ZERO_ADDRESS = BridgeAddress.ZERO.toHex();
   private static final TransactionManager NO_SENDER =
-      new ReadonlyTransactionManager(OFFLINE, NOWHERE);
+      new ReadonlyTransactionManager(OFFLINE, ZERO_ADDRESS);
   private static final DefaultGasProvider NO_GAS = new DefaultGasProvider();
 
   /** The topic of {@code Sent}, which the Outbox emits for each outgoing entry ([OUT-1]). */
@@ -57,9 +57,10 @@ final class BridgeAbi {
   static final Hash32 ANSWER_RECEIVED = topic(Inbox.ANSWERRECEIVED_EVENT);
 
   // These wrappers only encode calls. Responses are untrusted, so AbiReader decodes them.
-  static final Outbox OUTBOX = Outbox.load(NOWHERE, OFFLINE, NO_SENDER, NO_GAS);
-  static final Inbox INBOX = Inbox.load(NOWHERE, OFFLINE, NO_SENDER, NO_GAS);
-  static final StakeRegistry REGISTRY = StakeRegistry.load(NOWHERE, OFFLINE, NO_SENDER, NO_GAS);
+  static final Outbox OUTBOX = Outbox.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+  static final Inbox INBOX = Inbox.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+  static final StakeRegistry REGISTRY =
+      StakeRegistry.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
   private BridgeAbi() {}
 
@@ -99,7 +100,7 @@ final class BridgeAbi {
    * Returns whether deployed code, given in hex, appears to implement a function: a dispatcher
    * contains a {@code PUSH4} of each function's selector.
    */
-  static boolean dispatches(String code, RemoteFunctionCall<?> call) {
+  static boolean hasFunction(String code, RemoteFunctionCall<?> call) {
     String push4 = "63";
     return code.toLowerCase(Locale.ROOT)
         .contains(push4 + call.encodeFunctionCall().substring(2, 10));

@@ -42,7 +42,7 @@ final class Broadcaster {
    * @param response the response that the caller should act on
    * @param isPooled whether any endpoint accepted the transaction
    */
-  record Outcome(RpcAnswer response, boolean isPooled) {}
+  record Outcome(RpcResponse response, boolean isPooled) {}
 
   Broadcaster(RpcPool pool) {
     this.pool = pool;
@@ -58,22 +58,22 @@ final class Broadcaster {
    * @throws ChainUnavailableException if no endpoint responded
    */
   Outcome offer(SenderAccount.Signed signed, boolean isStrict) throws ChainUnavailableException {
-    Map<EndpointState, RpcAnswer> responses = new LinkedHashMap<>();
+    Map<EndpointState, RpcResponse> responses = new LinkedHashMap<>();
     List<EndpointState> later = new ArrayList<>(pool.candidates());
-    RpcAnswer _ =
+    RpcResponse _ =
         pool.collect(
             "the answer to a transaction",
             endpoint -> send(endpoint, signed),
-            new RpcPool.Collector<RpcAnswer, RpcAnswer>() {
+            new RpcPool.Collector<RpcResponse, RpcResponse>() {
               @Override
-              public Optional<RpcAnswer> add(EndpointState endpoint, RpcAnswer response) {
+              public Optional<RpcResponse> add(EndpointState endpoint, RpcResponse response) {
                 onResponse(signed, endpoint);
                 responses.put(endpoint, response);
                 return Optional.of(response).filter(it -> !isStrict && isAccepted(it));
               }
 
               @Override
-              public Optional<RpcAnswer> conclude() {
+              public Optional<RpcResponse> conclude() {
                 return responses.values().stream().findFirst();
               }
             });
@@ -123,15 +123,15 @@ final class Broadcaster {
     }
   }
 
-  private static Outcome outcome(Map<EndpointState, RpcAnswer> responses, boolean isStrict) {
-    Optional<RpcAnswer> accepted =
+  private static Outcome outcome(Map<EndpointState, RpcResponse> responses, boolean isStrict) {
+    Optional<RpcResponse> accepted =
         responses.values().stream().filter(Broadcaster::isAccepted).findFirst();
     if (accepted.isEmpty()) {
-      RpcAnswer clearest =
+      RpcResponse mostSpecific =
           responses.values().stream()
               .min(Comparator.comparingInt(response -> rank(SendVerdict.of(response))))
               .orElseThrow();
-      return new Outcome(clearest, false);
+      return new Outcome(mostSpecific, false);
     }
     responses.forEach((endpoint, response) -> {
       SendVerdict verdict = SendVerdict.of(response);
@@ -139,11 +139,11 @@ final class Broadcaster {
         endpoint.onRefusal(response.toString());
       }
     });
-    Optional<RpcAnswer> objection =
+    Optional<RpcResponse> correctableRefusal =
         responses.values().stream()
-            .filter(it -> isStrict && isCurable(SendVerdict.of(it)))
+            .filter(it -> isStrict && isCorrectable(SendVerdict.of(it)))
             .findFirst();
-    return new Outcome(objection.orElseGet(accepted::get), true);
+    return new Outcome(correctableRefusal.orElseGet(accepted::get), true);
   }
 
   /**
@@ -151,17 +151,17 @@ final class Broadcaster {
    * unrecognized ones last.
    */
   private static int rank(SendVerdict verdict) {
-    if (verdict == SendVerdict.OUTBID || isCurable(verdict)) {
+    if (verdict == SendVerdict.OUTBID || isCorrectable(verdict)) {
       return 0;
     }
     return verdict == SendVerdict.UNKNOWN ? 2 : 1;
   }
 
-  private static boolean isCurable(SendVerdict verdict) {
+  private static boolean isCorrectable(SendVerdict verdict) {
     return verdict.isRejection() && verdict != SendVerdict.CANNOT_PAY;
   }
 
-  private static boolean isAccepted(RpcAnswer response) {
+  private static boolean isAccepted(RpcResponse response) {
     return SendVerdict.of(response) == SendVerdict.ACCEPTED;
   }
 
@@ -180,17 +180,17 @@ final class Broadcaster {
    * Sends a raw transaction. A gateway may forward it and still report an error, so after such an
    * error the transaction is looked up by hash.
    */
-  private static RpcAnswer send(RpcEndpoint endpoint, SenderAccount.Signed signed)
+  private static RpcResponse send(RpcEndpoint endpoint, SenderAccount.Signed signed)
       throws EndpointFaultException {
     try {
-      return endpoint.ask(new RpcCall("eth_sendRawTransaction", List.of(signed.raw())));
-    } catch (EndpointFaultException.Refused gateway) {
-      RpcAnswer known =
-          endpoint.ask(new RpcCall("eth_getTransactionByHash", List.of(signed.hash().toHex())));
-      if (known instanceof RpcAnswer.Result result && result.value().isObject()) {
+      return endpoint.send(new RpcCall("eth_sendRawTransaction", List.of(signed.raw())));
+    } catch (EndpointFaultException.Refused gatewayError) {
+      RpcResponse known =
+          endpoint.send(new RpcCall("eth_getTransactionByHash", List.of(signed.hash().toHex())));
+      if (known instanceof RpcResponse.Result result && result.value().isObject()) {
         return known;
       }
-      throw gateway;
+      throw gatewayError;
     }
   }
 }

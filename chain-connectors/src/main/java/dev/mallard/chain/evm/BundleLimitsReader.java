@@ -23,8 +23,8 @@ public final class BundleLimitsReader {
    * failed call proves nothing: an endpoint's own failure can look like a revert.
    */
   public static boolean isVersion1(String outboxCode) {
-    return BridgeAbi.dispatches(outboxCode, OUTBOX.firstEpoch(BigInteger.ZERO))
-        && !BridgeAbi.dispatches(outboxCode, OUTBOX.limits(BigInteger.ZERO));
+    return BridgeAbi.hasFunction(outboxCode, OUTBOX.firstEpoch(BigInteger.ZERO))
+        && !BridgeAbi.hasFunction(outboxCode, OUTBOX.limits(BigInteger.ZERO));
   }
 
   /**
@@ -49,11 +49,11 @@ public final class BundleLimitsReader {
       RpcEndpoint endpoint, BridgeAddress outbox, RsmId destination, BlockRef finalized)
       throws EndpointFaultException {
     RpcCall code = RpcCall.code(outbox, RpcCall.quantity(finalized.number()));
-    if (isVersion1(Numeric.toHexString(endpoint.ask(code).object("the Outbox's code").asData()))) {
+    if (isVersion1(Numeric.toHexString(endpoint.send(code).object("the Outbox's code").asData()))) {
       return Optional.of(BundleLimits.V1);
     }
     RpcCall call = RpcCall.view(outbox, OUTBOX.limits(id(destination)), finalized);
-    AbiReader fields = endpoint.ask(call).abi("the bundle limits");
+    AbiReader fields = endpoint.send(call).abi("the bundle limits");
     long gas = limit(fields.number(0), BundleLimits.V1.gasMax());
     int entries = (int) limit(fields.number(1), BundleLimits.V1.entriesMax());
     int payloadBytes = (int) limit(fields.number(2), BundleLimits.V1.payloadBytesMax());

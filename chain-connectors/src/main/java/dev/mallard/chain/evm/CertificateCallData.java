@@ -16,7 +16,7 @@ record CertificateCallData(Bytes signers, Bytes signatures) {
   private static final int SIGNATURE_BYTES = 64;
   private static final int S_OFFSET = 32;
   private static final int PARITY = 0x80;
-  private static final int CODES_A_BYTE = 4;
+  private static final int CODES_PER_BYTE = 4;
   private static final int HAS_SIGNED = 0b10;
 
   /**
@@ -24,7 +24,7 @@ record CertificateCallData(Bytes signers, Bytes signatures) {
    * is not checked: a missing one is encoded with even parity, and the Inbox rejects the mismatch.
    */
   static CertificateCallData of(Bytes bitmap, Bytes compact) {
-    byte[] codes = new byte[bitmap.size() * Byte.SIZE / CODES_A_BYTE];
+    byte[] codes = new byte[bitmap.size() * Byte.SIZE / CODES_PER_BYTE];
     MutableBytes plain = compact.mutableCopy();
     int length = 0;
     int at = S_OFFSET;
@@ -37,9 +37,9 @@ record CertificateCallData(Bytes signers, Bytes signatures) {
         parity = (plain.get(at) & PARITY) == 0 ? 0 : 1;
         plain.set(at, (byte) (plain.get(at) & ~PARITY));
       }
-      int shift = Byte.SIZE - 2 - 2 * (i % CODES_A_BYTE);
-      codes[i / CODES_A_BYTE] |= (byte) ((HAS_SIGNED | parity) << shift);
-      length = i / CODES_A_BYTE + 1;
+      int shift = Byte.SIZE - 2 - 2 * (i % CODES_PER_BYTE);
+      codes[i / CODES_PER_BYTE] |= (byte) ((HAS_SIGNED | parity) << shift);
+      length = i / CODES_PER_BYTE + 1;
       at += SIGNATURE_BYTES;
     }
     return new CertificateCallData(Bytes.wrap(codes, 0, length), plain);

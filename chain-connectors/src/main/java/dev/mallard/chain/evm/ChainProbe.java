@@ -79,30 +79,30 @@ final class ChainProbe {
    *     otherwise learn at run time
    */
   ProbeReport run(Instant now, boolean withRpcLimits) throws EndpointFaultException {
-    RpcAnswer latest = ask(RpcCall.block("latest"));
+    RpcResponse latest = send(RpcCall.block("latest"));
     BlockHead head = BlockReader.head(latest, "latest");
     RpcObject header = latest.object("block latest");
-    GasPrice price = GasPrice.read(endpoint, List.of(latest, ask(GasPrice.calls().getLast())));
-    finality(header, head.ref().number());
-    fees(price, header);
+    GasPrice price = GasPrice.read(endpoint, List.of(latest, send(GasPrice.calls().getLast())));
+    detectFinality(header, head.ref().number());
+    detectFees(price, header);
     String client =
-        optional(new RpcCall("web3_clientVersion", List.of()))
-            .map(name -> JsonRpcWire.quotable(name.asString("")))
+        trySend(new RpcCall("web3_clientVersion", List.of()))
+            .map(name -> JsonRpcWire.sanitize(name.asString("")))
             .orElse("");
-    gasLimit(price, evmVersion(), client);
-    emptyBlocks(header, head, now);
-    requirements(head);
+    detectGasLimit(price, detectEvmVersion(), client);
+    detectEmptyBlocks(header, head, now);
+    checkRequirements(head);
     if (withRpcLimits) {
-      rpcLimits(head.ref().number());
+      detectRpcLimits(head.ref().number());
     }
-    sizeLimit(client);
+    detectSizeLimit(client);
     return new ProbeReport(client, profile, evidence, price.total(), problems, warnings);
   }
 
-  private void finality(RpcObject header, long latest) throws EndpointFaultException {
-    RpcAnswer tagged = ask(RpcCall.block("finalized"));
+  private void detectFinality(RpcObject header, long latest) throws EndpointFaultException {
+    RpcResponse tagged = send(RpcCall.block("finalized"));
     long finalized =
-        tagged instanceof RpcAnswer.Failure || tagged.value().isNull()
+        tagged instanceof RpcResponse.Failure || tagged.value().isNull()
             ? -1
             : BlockReader.head(tagged, "finalized").ref().number();
     Optional<String> bft = finalized > 0 ? Optional.empty() : bftEvidence(header, latest);
@@ -126,7 +126,7 @@ final class ChainProbe {
     } else {
       problems.add(
           "the chain node names no finalized block"
-              + (tagged instanceof RpcAnswer.Failure failure ? " (" + failure + ")" : "")
+              + (tagged instanceof RpcResponse.Failure failure ? " (" + failure + ")" : "")
               + bft.map(shown -> ", but " + shown + ": give")
                   .orElse(
                       " and shows no BFT consensus. If the chain is new or syncing, wait. Only if it never reorgs, as under QBFT or IBFT, give")
@@ -145,7 +145,7 @@ final class ChainProbe {
       return Optional.of("block headers carry the IBFT/QBFT digest");
     }
     for (String method : BFT_METHODS) {
-      if (optional(new RpcCall(method, List.of("latest")))
+      if (trySend(new RpcCall(method, List.of("latest")))
           .filter(list -> list.isArray() && !list.isEmpty())
           .isPresent()) {
         return Optional.of(method + " lists validators");
@@ -154,7 +154,7 @@ final class ChainProbe {
     return Optional.empty();
   }
 
-  private void fees(GasPrice price, RpcObject header) {
+  private void detectFees(GasPrice price, RpcObject header) {
     detect(
         ProfileKey.TRANSACTION_TYPE,
         price.hasBaseFee() ? "eip1559" : "legacy",
@@ -180,7 +180,7 @@ final class ChainProbe {
    * Detects the EVM version by running opcodes. A trial that fails for an unrelated reason yields
    * an older version, which is safe because contracts built for it also run on newer ones.
    */
-  private EvmVersion evmVersion() throws EndpointFaultException {
+  private EvmVersion detectEvmVersion() throws EndpointFaultException {
     Optional<EvmVersion> version = EvmTrial.version(endpoint);
     if (version.isPresent()) {
       detect(ProfileKey.EVM_VERSION, version.get(), "its opcodes run");
@@ -205,24 +205,24 @@ final class ChainProbe {
    * Detects the highest gas limit of one transaction. An override can only lower it, because a
    * bundle that is cut for too high a limit blocks its stream.
    */
-  private void gasLimit(GasPrice price, EvmVersion version, String client)
+  private void detectGasLimit(GasPrice price, EvmVersion version, String client)
       throws EndpointFaultException {
     long limit = price.blockGasMax();
-    String how = "the block gas limit";
-    Optional<Long> ofSonic = optional(SonicRules.CALL).flatMap(SonicRules::transactionGasMax);
-    if (ofSonic.isPresent()) {
+    String basis = "the block gas limit";
+    Optional<Long> sonicLimit = trySend(SonicRules.CALL).flatMap(SonicRules::transactionGasMax);
+    if (sonicLimit.isPresent()) {
       // On Sonic this limit replaces the EIP-7825 cap, also under Osaka's rules.
-      if (ofSonic.get() < limit) {
-        limit = ofSonic.get();
-        how = "Sonic's event gas limit, from eth_getRules";
+      if (sonicLimit.get() < limit) {
+        limit = sonicLimit.get();
+        basis = "Sonic's event gas limit, from eth_getRules";
       }
     } else if (limit > OSAKA_TRANSACTION_GAS_MAX
         && version == EvmVersion.CANCUN
         && EvmTrial.isOsaka(endpoint)) {
       limit = OSAKA_TRANSACTION_GAS_MAX;
-      how = "Osaka's cap, EIP-7825";
+      basis = "Osaka's cap, EIP-7825";
     }
-    if (ofSonic.isEmpty()
+    if (sonicLimit.isEmpty()
         && SonicRules.isClient(client)
         && !overrides.has(ProfileKey.TRANSACTION_GAS_MAX)) {
       warnings.add(
@@ -231,7 +231,7 @@ final class ChainProbe {
     if (ProfileKey.TRANSACTION_GAS_MAX.parse(Long.toString(limit)).isEmpty()) {
       problems.add("blocks hold only " + limit + " gas: raise the block gas limit");
     } else if (limit <= overrides.transactionGasMax()) {
-      set(ProfileKey.TRANSACTION_GAS_MAX, limit, how);
+      set(ProfileKey.TRANSACTION_GAS_MAX, limit, basis);
     }
   }
 
@@ -239,7 +239,7 @@ final class ChainProbe {
    * Infers the transaction size limit from the client's name, because no RPC method reports it. A
    * chain with instant finality that hides its client is assumed to run GoQuorum.
    */
-  private void sizeLimit(String client) {
+  private void detectSizeLimit(String client) {
     if (client.contains("quorum") || (client.isEmpty() && profile.isFinalityInstant())) {
       detect(
           ProfileKey.TRANSACTION_BYTES_MAX,
@@ -253,7 +253,7 @@ final class ChainProbe {
     }
   }
 
-  private void emptyBlocks(RpcObject header, BlockHead head, Instant now)
+  private void detectEmptyBlocks(RpcObject header, BlockHead head, Instant now)
       throws EndpointFaultException {
     if (BlockReader.isAvalanche(header)) {
       detect(ProfileKey.EMPTY_BLOCKS, false, "block headers are Avalanche's");
@@ -263,7 +263,7 @@ final class ChainProbe {
     boolean isOnDemand =
         number > SAMPLED_BLOCKS && now.getEpochSecond() - head.timestampSeconds() > IDLE_SECONDS;
     for (int back = 0; isOnDemand && back < SAMPLED_BLOCKS; back++) {
-      RpcObject block = ask(RpcCall.block(number - back)).object("a recent block");
+      RpcObject block = send(RpcCall.block(number - back)).object("a recent block");
       isOnDemand = block.has("gasUsed") && block.number("gasUsed") > 0;
     }
     detect(ProfileKey.EMPTY_BLOCKS, true, isOnDemand ? "assumed" : "no sign of blocks on demand");
@@ -274,7 +274,7 @@ final class ChainProbe {
     }
   }
 
-  private void requirements(BlockHead head) throws EndpointFaultException {
+  private void checkRequirements(BlockHead head) throws EndpointFaultException {
     if (head.timestampSeconds() > TIMESTAMP_SECONDS_MAX) {
       problems.add(
           "block timestamps are not in seconds, so epochs and deadlines would be wrong: use QBFT or IBFT in place of Raft");
@@ -284,7 +284,7 @@ final class ChainProbe {
           "logs by block hash (EIP-234)", RpcCall.logs(BridgeAddress.ZERO, List.of(), head.ref()));
       require(
           "calls by block hash (EIP-1898)",
-          RpcCall.call(BridgeAddress.ZERO, "0x", RpcCall.exactly(head.ref().hash())));
+          RpcCall.call(BridgeAddress.ZERO, "0x", RpcCall.atBlockHash(head.ref().hash())));
     }
   }
 
@@ -293,16 +293,16 @@ final class ChainProbe {
    * error does not count, because a reorg may have removed the newest block.
    */
   private void require(String feature, RpcCall call) throws EndpointFaultException {
-    if (ask(call) instanceof RpcAnswer.Failure failure
-        && (failure.isUnexplained() || failure.code() == RpcAnswer.NO_SUCH_METHOD)) {
+    if (send(call) instanceof RpcResponse.Failure failure
+        && (failure.isUnexplained() || failure.code() == RpcResponse.NO_SUCH_METHOD)) {
       problems.add("the RPC refuses " + feature + ", with " + failure + ": use another chain node");
     }
   }
 
-  private void rpcLimits(long latest) {
+  private void detectRpcLimits(long latest) {
     try {
-      List<RpcAnswer> _ =
-          endpoint.ask(Collections.nCopies(RpcEndpoint.BATCH_CALLS_MAX, RpcCall.chainId()));
+      List<RpcResponse> _ =
+          endpoint.send(Collections.nCopies(RpcEndpoint.BATCH_CALLS_MAX, RpcCall.chainId()));
       detect(
           ProfileKey.BATCH_CALLS_MAX,
           endpoint.batchCallsMax(),
@@ -310,7 +310,7 @@ final class ChainProbe {
       LogReader.Query<RpcObject> query =
           (from, to) ->
               endpoint
-                  .ask(RpcCall.logs(BridgeAddress.ZERO, List.of(), from, to))
+                  .send(RpcCall.logs(BridgeAddress.ZERO, List.of(), from, to))
                   .object("logs")
                   .elements();
       LogReader.Page<RpcObject> page = endpoint.logs().newest(Math.min(1, latest), latest, query);
@@ -329,28 +329,28 @@ final class ChainProbe {
     }
   }
 
-  private void detect(ProfileKey key, Object value, String how) {
+  private void detect(ProfileKey key, Object value, String basis) {
     if (!overrides.has(key)) {
-      set(key, value, how);
+      set(key, value, basis);
     }
   }
 
-  private void set(ProfileKey key, Object value, String how) {
+  private void set(ProfileKey key, Object value, String basis) {
     profile = profile.with(key, value);
-    evidence.put(key, how);
+    evidence.put(key, basis);
   }
 
-  private RpcAnswer ask(RpcCall call) throws EndpointFaultException {
-    return RpcRetry.ask(endpoint, call);
+  private RpcResponse send(RpcCall call) throws EndpointFaultException {
+    return RpcRetry.send(endpoint, call);
   }
 
   /**
    * Returns the result of a call, or empty if it fails. The endpoint may lack the method, or its
    * gateway may forbid it.
    */
-  private Optional<JsonNode> optional(RpcCall call) {
+  private Optional<JsonNode> trySend(RpcCall call) {
     try {
-      return Optional.of(endpoint.ask(call).value());
+      return Optional.of(endpoint.send(call).value());
     } catch (EndpointFaultException unavailable) {
       return Optional.empty();
     }

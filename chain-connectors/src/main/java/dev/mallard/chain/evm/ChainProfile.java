@@ -56,8 +56,8 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
       Optional<Object> value = values.apply(key);
       try {
         profile = value.isPresent() ? profile.with(key, value.get()) : profile;
-      } catch (IllegalArgumentException wrong) {
-        errors.accept(key, String.valueOf(wrong.getMessage()));
+      } catch (IllegalArgumentException invalid) {
+        errors.accept(key, String.valueOf(invalid.getMessage()));
       }
     }
     return profile;

@@ -21,7 +21,7 @@ final class ChainTip {
   }
 
   /** Fails if a response comes from a block below the highest one seen so far. */
-  void require(long block) throws EndpointFaultException {
+  void requireNotBehind(long block) throws EndpointFaultException {
     long known = height.get();
     if (block < known) {
       throw new EndpointFaultException.Behind(
@@ -33,15 +33,15 @@ final class ChainTip {
    * Sends calls that read the newest state, and fails if the backend that serves them is behind the
    * known height.
    */
-  List<RpcAnswer> ask(RpcEndpoint endpoint, List<RpcCall> calls) throws EndpointFaultException {
+  List<RpcResponse> send(RpcEndpoint endpoint, List<RpcCall> calls) throws EndpointFaultException {
     if (height.get() == 0) {
-      return endpoint.ask(calls);
+      return endpoint.send(calls);
     }
     List<RpcCall> all = new ArrayList<>(List.of(new RpcCall("eth_blockNumber", List.of())));
     all.addAll(calls);
-    List<RpcAnswer> answers = endpoint.ask(all);
-    require(answers.getFirst().object("the newest block").asNumber());
-    return answers.subList(1, answers.size());
+    List<RpcResponse> responses = endpoint.send(all);
+    requireNotBehind(responses.getFirst().object("the newest block").asNumber());
+    return responses.subList(1, responses.size());
   }
 
   void raise(long block) {
@@ -49,10 +49,11 @@ final class ChainTip {
   }
 
   /**
-   * Runs a read that calls {@link #require}. If no endpoint reaches the known height, the chain has
-   * become shorter or the height was wrong, so the height is reset and the read is repeated.
+   * Runs a read that calls {@link #requireNotBehind}. If no endpoint reaches the known height, the
+   * chain has become shorter or the height was wrong, so the height is reset and the read is
+   * repeated.
    */
-  <T> T fresh(Read<T> read) throws ChainUnavailableException {
+  <T> T readFresh(Read<T> read) throws ChainUnavailableException {
     try {
       return read.run();
     } catch (ChainUnavailableException e) {

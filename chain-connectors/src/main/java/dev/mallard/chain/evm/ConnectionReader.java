@@ -88,11 +88,11 @@ final class ConnectionReader {
   private ContractsVersion readVersion(RpcEndpoint endpoint) throws EndpointFaultException {
     return ContractsVersion.read(
         call -> {
-          RpcAnswer answer = endpoint.ask(call);
-          if (answer.object("the Outbox").asData().length == 0) {
+          RpcResponse response = endpoint.send(call);
+          if (response.object("the Outbox").asData().length == 0) {
             throw new EndpointFaultException("no contract at " + outbox);
           }
-          return answer;
+          return response;
         },
         outbox);
   }

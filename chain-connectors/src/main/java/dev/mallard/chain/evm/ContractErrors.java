@@ -17,7 +17,7 @@ import org.web3j.abi.datatypes.Address;
  */
 public final class ContractErrors {
   /** The selector of {@code Error(string)}, with which Solidity's {@code require} reverts. */
-  private static final String TEXT = "08c379a0";
+  private static final String ERROR_STRING_SELECTOR = "08c379a0";
 
   private static final int SELECTOR_BYTES = 4;
   private static final int WORD_BYTES = 32;
@@ -54,7 +54,7 @@ public final class ContractErrors {
   }
 
   private static Optional<String> name(String selector) {
-    return TEXT.equals(selector)
+    return ERROR_STRING_SELECTOR.equals(selector)
         ? Optional.of("Error")
         : KnownErrors.find(selector).map(known -> known.error().getName());
   }
@@ -69,7 +69,7 @@ public final class ContractErrors {
       return "no reason was given";
     }
     String selector = HexFormat.of().formatHex(data, 0, SELECTOR_BYTES);
-    if (TEXT.equals(selector)) {
+    if (ERROR_STRING_SELECTOR.equals(selector)) {
       return "it says: " + text(data);
     }
     return KnownErrors.find(selector)
@@ -78,13 +78,14 @@ public final class ContractErrors {
   }
 
   private static String sentence(KnownErrors.Known known, byte[] data) {
-    String said = known.sentence();
+    String message = known.sentence();
     var parameters = known.error().getParameters();
     for (int i = 0; i < parameters.size(); i++) {
       String argument = argument(parameters.get(i), data, SELECTOR_BYTES + i * WORD_BYTES);
-      said = said.replace("{" + i + "}", argument).replace("{" + i + " time}", time(argument));
+      message =
+          message.replace("{" + i + "}", argument).replace("{" + i + " time}", time(argument));
     }
-    return said;
+    return message;
   }
 
   private static String argument(TypeReference<?> type, byte[] data, int from) {

@@ -20,41 +20,42 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
   /**
    * Returns the configuration errors that the contracts reveal, or an empty list if there are none.
    */
-  List<Mistake> mistakes(StreamId outgoing) throws ChainUnavailableException {
-    return pool.confirmed("what the contracts say of each other", rpc -> mistakes(rpc, outgoing));
+  List<Mistake> findErrors(StreamId outgoing) throws ChainUnavailableException {
+    return pool.confirmed("what the contracts say of each other", rpc -> findErrors(rpc, outgoing));
   }
 
-  private List<Mistake> mistakes(RpcEndpoint endpoint, StreamId outgoing)
+  private List<Mistake> findErrors(RpcEndpoint endpoint, StreamId outgoing)
       throws EndpointFaultException {
     BridgeAddress outbox = options.outbox();
     BridgeAddress inbox = options.inbox();
-    List<RpcAnswer> answers =
-        endpoint.ask(
+    List<RpcResponse> responses =
+        endpoint.send(
             List.of(
                 RpcCall.view(outbox, OUTBOX.inbox(), "latest"),
                 RpcCall.view(inbox, INBOX.outbox(), "latest"),
                 RpcCall.view(outbox, INBOX.outbox(), "latest")));
-    Optional<BridgeAddress> inboxOfOutbox = named(answers.getFirst());
-    Optional<BridgeAddress> outboxOfInbox = named(answers.get(1));
+    Optional<BridgeAddress> inboxOfOutbox = returnedAddress(responses.getFirst());
+    Optional<BridgeAddress> outboxOfInbox = returnedAddress(responses.get(1));
     boolean isOutboxNamed = outboxOfInbox.equals(Optional.of(outbox));
     boolean isInboxNamed = inboxOfOutbox.equals(Optional.of(inbox));
     if (isOutboxNamed && isInboxNamed) {
-      Optional<String> newer = ContractsVersion.read(endpoint::ask, outbox).problem();
+      Optional<String> newer = ContractsVersion.read(endpoint::send, outbox).problem();
       return newer.isPresent()
-          ? List.of(wrong("outbox", outbox, newer.get()))
-          : lateStart(endpoint, outgoing);
+          ? List.of(configError("outbox", outbox, newer.get()))
+          : checkDeploymentBlock(endpoint, outgoing);
     }
     if (outboxOfInbox.isPresent() && !isOutboxNamed && (isInboxNamed || inboxOfOutbox.isEmpty())) {
       return List.of(
-          wrong("outbox", outbox, "write " + outboxOfInbox.get() + ", which the Inbox names"));
+          configError(
+              "outbox", outbox, "write " + outboxOfInbox.get() + ", which the Inbox names"));
     }
     if (inboxOfOutbox.isPresent() && !isInboxNamed && (isOutboxNamed || outboxOfInbox.isEmpty())) {
       return List.of(
-          wrong("inbox", inbox, "write " + inboxOfOutbox.get() + ", which the Outbox names"));
+          configError("inbox", inbox, "write " + inboxOfOutbox.get() + ", which the Outbox names"));
     }
     if (inboxOfOutbox.isPresent()) {
       return List.of(
-          wrong(
+          configError(
               "inbox",
               inbox,
               "it belongs to Outbox "
@@ -65,32 +66,32 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
                   + inboxOfOutbox.get()
                   + ": write both of one deployment"));
     }
-    String exchanged = named(answers.get(2)).isPresent() ? "this is the Inbox: " : "";
+    String swappedHint = returnedAddress(responses.get(2)).isPresent() ? "this is the Inbox: " : "";
     return List.of(
-        wrong("outbox", outbox, exchanged + "write the address of this chain's Outbox"),
-        wrong("inbox", inbox, "write the address of this chain's Inbox"));
+        configError("outbox", outbox, swappedHint + "write the address of this chain's Outbox"),
+        configError("inbox", inbox, "write the address of this chain's Inbox"));
   }
 
   /**
    * Reports an error if the stream already had entries before the configured deployment block. The
    * node would never read those entries.
    */
-  private List<Mistake> lateStart(RpcEndpoint endpoint, StreamId outgoing)
+  private List<Mistake> checkDeploymentBlock(RpcEndpoint endpoint, StreamId outgoing)
       throws EndpointFaultException {
     long start = options.deploymentBlock();
     if (start < 2) {
       return List.of();
     }
-    RpcAnswer before =
-        endpoint.ask(
+    RpcResponse before =
+        endpoint.send(
             RpcCall.view(
                 options.outbox(),
                 BridgeAbi.stream(outgoing.destination()),
                 RpcCall.quantity(start - 1)));
-    if (before instanceof RpcAnswer.Failure || data(before).length == 0) {
+    if (before instanceof RpcResponse.Failure || data(before).length == 0) {
       return List.of(); // The state is pruned, or the Outbox was not deployed yet.
     }
-    long missed = OutboxLogs.tally(before, options.outbox()).count();
+    long missed = OutboxLogs.parseState(before, options.outbox()).count();
     return missed == 0
         ? List.of()
         : List.of(
@@ -102,7 +103,7 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
                     + " messages were sent before this one"));
   }
 
-  private static Mistake wrong(String key, BridgeAddress value, String remedy) {
+  private static Mistake configError(String key, BridgeAddress value, String remedy) {
     return new Mistake(key, value.toString(), remedy);
   }
 
@@ -110,8 +111,9 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
    * Returns the address that a getter returned, or empty if the result is not a single word or is
    * the zero address.
    */
-  private static Optional<BridgeAddress> named(RpcAnswer answer) throws EndpointFaultException {
-    byte[] data = data(answer);
+  private static Optional<BridgeAddress> returnedAddress(RpcResponse response)
+      throws EndpointFaultException {
+    byte[] data = data(response);
     if (data.length != WORD_BYTES) {
       return Optional.empty();
     }
@@ -122,8 +124,8 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
    * Returns a call's return data. The data is empty if the call reverted, as it does on an
    * unrelated contract, or if the account has no code.
    */
-  private static byte[] data(RpcAnswer answer) throws EndpointFaultException {
-    boolean isReverted = answer instanceof RpcAnswer.Failure failure && failure.isRevert();
-    return isReverted ? new byte[0] : answer.object("a contract's answer").asData();
+  private static byte[] data(RpcResponse response) throws EndpointFaultException {
+    boolean isReverted = response instanceof RpcResponse.Failure failure && failure.isRevert();
+    return isReverted ? new byte[0] : response.object("a contract's answer").asData();
   }
 }

@@ -47,7 +47,7 @@ public record ContractsVersion(long major, long minor) {
   /** Sends one JSON-RPC call. */
   @FunctionalInterface
   interface Rpc {
-    RpcAnswer ask(RpcCall call) throws EndpointFaultException;
+    RpcResponse send(RpcCall call) throws EndpointFaultException;
   }
 
   /**
@@ -55,12 +55,12 @@ public record ContractsVersion(long major, long minor) {
    * failed call proves nothing: an endpoint's own failure can look like a revert.
    */
   static ContractsVersion read(Rpc rpc, BridgeAddress outbox) throws EndpointFaultException {
-    byte[] code = rpc.ask(RpcCall.code(outbox, "latest")).object("the Outbox's code").asData();
-    if (!BridgeAbi.dispatches(Numeric.toHexString(code), OUTBOX.VERSION())) {
+    byte[] code = rpc.send(RpcCall.code(outbox, "latest")).object("the Outbox's code").asData();
+    if (!BridgeAbi.hasFunction(Numeric.toHexString(code), OUTBOX.VERSION())) {
       return UNVERSIONED;
     }
     RpcCall call = RpcCall.view(outbox, OUTBOX.VERSION(), "latest");
-    AbiReader fields = rpc.ask(call).abi("the contracts' version");
+    AbiReader fields = rpc.send(call).abi("the contracts' version");
     return new ContractsVersion(fields.number(0), fields.number(1));
   }
 
@@ -72,17 +72,18 @@ public record ContractsVersion(long major, long minor) {
    */
   public static ContractsVersion read(Web3j web3j, String outbox) throws IOException {
     EthGetCode code = web3j.ethGetCode(outbox, DefaultBlockParameterName.LATEST).send();
-    if (!BridgeAbi.dispatches(resultOf(code), OUTBOX.VERSION())) {
+    if (!BridgeAbi.hasFunction(resultOf(code), OUTBOX.VERSION())) {
       return UNVERSIONED;
     }
     Transaction call =
         Transaction.createEthCallTransaction(null, outbox, OUTBOX.VERSION().encodeFunctionCall());
-    String answer = resultOf(web3j.ethCall(call, DefaultBlockParameterName.LATEST).send());
-    if (!answer.matches("0x(0{60}\\p{XDigit}{4}){2}")) {
+    String response = resultOf(web3j.ethCall(call, DefaultBlockParameterName.LATEST).send());
+    if (!response.matches("0x(0{60}\\p{XDigit}{4}){2}")) {
       throw new IOException("the contract at " + outbox + " reports no valid version");
     }
     return new ContractsVersion(
-        Long.parseLong(answer.substring(62, 66), 16), Long.parseLong(answer.substring(126), 16));
+        Long.parseLong(response.substring(62, 66), 16),
+        Long.parseLong(response.substring(126), 16));
   }
 
   private static String resultOf(Response<String> response) throws IOException {

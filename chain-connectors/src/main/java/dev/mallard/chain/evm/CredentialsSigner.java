@@ -10,7 +10,7 @@ import org.web3j.crypto.Sign;
 /** Signs with an in-memory private key, such as one that web3j has loaded from a keystore. */
 public final class CredentialsSigner implements TransactionSigner {
   private static final int V_ODD = 28;
-  private static final int S_AT = 32;
+  private static final int S_OFFSET = 32;
 
   private final Credentials credentials;
 
@@ -37,7 +37,7 @@ public final class CredentialsSigner implements TransactionSigner {
     byte[] compact =
         Bytes.concatenate(Bytes.wrap(signature.getR()), Bytes.wrap(signature.getS())).toArray();
     if (signature.getV()[0] == V_ODD) {
-      compact[S_AT] |= (byte) 0x80;
+      compact[S_OFFSET] |= (byte) 0x80;
     }
     return Bytes.wrap(compact);
   }

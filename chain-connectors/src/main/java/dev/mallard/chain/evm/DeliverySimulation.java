@@ -24,15 +24,15 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
    * A guessed gas limit is used only if the call fails with a fifth less. This bounds the excess,
    * because some chains charge for unused gas.
    */
-  private static final int GUESS_EXCESS_PART = 5;
+  private static final int GUESS_EXCESS_DIVISOR = 5;
 
   private static final long INVALID_PARAMS = -32602;
 
   /** The names of the Inbox errors that only a higher gas limit fixes. */
-  private static final Set<String> LACKS_GAS =
+  private static final Set<String> OUT_OF_GAS_ERRORS =
       Set.of(Inbox.INSUFFICIENTGAS_ERROR.getName(), Inbox.TABLENOTSTORED_ERROR.getName());
 
-  private static final Submission BLIND =
+  private static final Submission NO_STATE_OVERRIDES =
       new Submission.NotYet("this RPC simulates nothing behind a pending delivery");
 
   private static final Submission NEXT_EPOCH =
@@ -53,8 +53,8 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
      * Returns whether the endpoint cannot simulate on top of a pending delivery, because it lacks
      * state overrides. Only one delivery can then be in flight at a time.
      */
-    boolean isBlind() {
-      return refusal.equals(Optional.of(BLIND));
+    boolean lacksStateOverrides() {
+      return refusal.equals(Optional.of(NO_STATE_OVERRIDES));
     }
   }
 
@@ -64,77 +64,81 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
    *
    * @param guess a gas limit to try before {@code eth_estimateGas}; 0 for none
    * @param gasMax the highest gas limit to consider
-   * @param behind the nonce of the preceding delivery, if one is in flight
+   * @param precedingNonce the nonce of the preceding delivery, if one is in flight
    */
-  Verdict ask(
+  Verdict simulate(
       RpcEndpoint endpoint,
       Delivery delivery,
       String data,
       long guess,
       long gasMax,
-      OptionalLong behind)
+      OptionalLong precedingNonce)
       throws EndpointFaultException {
-    Map<String, String> ahead = Map.of();
-    if (behind.isPresent()) {
+    Map<String, String> stateOverrides = Map.of();
+    if (precedingNonce.isPresent()) {
       RsmId source = delivery.stream().source();
-      List<RpcAnswer> answers =
-          tip.ask(endpoint, List.of(RpcCall.nonce(from, "latest"), InboxSlots.call(inbox, source)));
-      boolean isMined = answers.getFirst().object("the nonce").asNumber() > behind.getAsLong();
-      InboxSlots now = InboxSlots.read(source, answers.getLast());
-      if (now.count() >= delivery.lastIndex()) {
+      List<RpcResponse> responses =
+          tip.send(
+              endpoint, List.of(RpcCall.nonce(from, "latest"), InboxSlots.call(inbox, source)));
+      boolean isMined =
+          responses.getFirst().object("the nonce").asNumber() > precedingNonce.getAsLong();
+      InboxSlots slots = InboxSlots.read(source, responses.getLast());
+      if (slots.count() >= delivery.lastIndex()) {
         return Verdict.refused(new Submission.AlreadyDelivered());
       }
-      if (now.count() < delivery.firstIndex() - 1) {
+      if (slots.count() < delivery.firstIndex() - 1) {
         if (isMined) {
           return Verdict.refused(new Submission.NotYet("the delivery before it has failed"));
         }
-        ahead = now.asBefore(delivery);
+        stateOverrides = slots.overridesBefore(delivery);
       }
     }
     if (guess > 0) {
-      RpcCall less = call("eth_call", data, guess - guess / GUESS_EXCESS_PART, ahead);
-      List<RpcAnswer> trials =
-          tip.ask(endpoint, List.of(less, call("eth_call", data, guess, ahead)));
-      if (trials.getFirst() instanceof RpcAnswer.Failure
-          && trials.getLast() instanceof RpcAnswer.Result) {
+      RpcCall less = call("eth_call", data, guess - guess / GUESS_EXCESS_DIVISOR, stateOverrides);
+      List<RpcResponse> trials =
+          tip.send(endpoint, List.of(less, call("eth_call", data, guess, stateOverrides)));
+      if (trials.getFirst() instanceof RpcResponse.Failure
+          && trials.getLast() instanceof RpcResponse.Result) {
         return new Verdict(Optional.empty(), guess);
       }
     }
-    RpcAnswer estimate =
-        tip.ask(endpoint, List.of(call("eth_estimateGas", data, gasMax, ahead))).getFirst();
-    return verdict(estimate, gasMax, !ahead.isEmpty());
+    RpcResponse estimate =
+        tip.send(endpoint, List.of(call("eth_estimateGas", data, gasMax, stateOverrides)))
+            .getFirst();
+    return verdict(estimate, gasMax, !stateOverrides.isEmpty());
   }
 
-  private RpcCall call(String method, String data, long gas, Map<String, String> ahead) {
+  private RpcCall call(String method, String data, long gas, Map<String, String> stateOverrides) {
     List<Object> params = new ArrayList<>();
     params.add(
         Map.of(
             "from", from.toHex(), "to", inbox.toHex(), "data", data, "gas", RpcCall.quantity(gas)));
     params.add("latest");
-    if (!ahead.isEmpty()) {
-      params.add(Map.of(inbox.toHex(), Map.of("stateDiff", ahead)));
+    if (!stateOverrides.isEmpty()) {
+      params.add(Map.of(inbox.toHex(), Map.of("stateDiff", stateOverrides)));
     }
     return new RpcCall(method, params);
   }
 
-  private Verdict verdict(RpcAnswer said, long gasMax, boolean isAhead)
+  private Verdict verdict(RpcResponse response, long gasMax, boolean hasOverrides)
       throws EndpointFaultException {
-    if (!(said instanceof RpcAnswer.Failure failure)) {
-      return new Verdict(Optional.empty(), said.object("the gas").asNumber());
+    if (!(response instanceof RpcResponse.Failure failure)) {
+      return new Verdict(Optional.empty(), response.object("the gas").asNumber());
     }
     String text = failure.message().toLowerCase(Locale.ROOT);
     String name = failure.errorName();
     boolean hasReason = failure.data().length() > 2;
     boolean isReverted = hasReason || text.contains("revert");
-    if (isAhead && (name.equals(Inbox.GAP_ERROR.getName()) || failure.code() == INVALID_PARAMS)) {
-      return Verdict.refused(BLIND);
+    if (hasOverrides
+        && (name.equals(Inbox.GAP_ERROR.getName()) || failure.code() == INVALID_PARAMS)) {
+      return Verdict.refused(NO_STATE_OVERRIDES);
     }
-    if (isAhead && name.equals(Inbox.WRONGEPOCH_ERROR.getName())) {
+    if (hasOverrides && name.equals(Inbox.WRONGEPOCH_ERROR.getName())) {
       return Verdict.refused(NEXT_EPOCH);
     }
     // The bridge's contracts always revert with a reason, so a revert without one means that a
     // nested call ran out of gas.
-    if (hasReason ? LACKS_GAS.contains(name) : isReverted || text.contains("gas")) {
+    if (hasReason ? OUT_OF_GAS_ERRORS.contains(name) : isReverted || text.contains("gas")) {
       return new Verdict(Optional.empty(), gasMax + 1);
     }
     if (!isReverted) {

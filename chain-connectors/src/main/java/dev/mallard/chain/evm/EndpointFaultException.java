@@ -19,7 +19,7 @@ sealed class EndpointFaultException extends IOException {
   }
 
   /** Returns whether a retry at the same endpoint is likely to succeed shortly. */
-  boolean mayPass() {
+  boolean isTransient() {
     return this instanceof BlockUnknown || this instanceof Behind || this instanceof Suspect;
   }
 
@@ -96,8 +96,8 @@ sealed class EndpointFaultException extends IOException {
   /**
    * A log query or its response exceeded the endpoint's limit or this node's response size limit.
    */
-  static final class TooMuch extends EndpointFaultException {
-    TooMuch(String message) {
+  static final class LimitExceeded extends EndpointFaultException {
+    LimitExceeded(String message) {
       super(message);
     }
   }

@@ -30,12 +30,12 @@ final class EndpointState {
   private static final Duration FIRST_CHECK_DELAY = Duration.ofSeconds(5);
 
   /** How long a fault that checks cannot reproduce stays in effect, unless it recurs. */
-  private static final Duration HOLD = Duration.ofSeconds(30);
+  private static final Duration FAULT_HOLD_TIME = Duration.ofSeconds(30);
 
   /**
    * The minimum time between two logged faults, so that a flapping endpoint does not fill the log.
    */
-  private static final Duration LOG_PAUSE = Duration.ofMinutes(10);
+  private static final Duration FAULT_LOG_INTERVAL = Duration.ofMinutes(10);
 
   private static final Logger LOG = LoggerFactory.getLogger(EndpointState.class);
 
@@ -89,18 +89,18 @@ final class EndpointState {
       return reading.from(endpoint);
     } catch (EndpointFaultException.Forked
         | EndpointFaultException.Behind
-        | EndpointFaultException.Suspect surprise) {
+        | EndpointFaultException.Suspect fault) {
       requireChainId(endpoint);
-      if (surprise instanceof EndpointFaultException.Forked forked) {
+      if (fault instanceof EndpointFaultException.Forked forked) {
         onFork(forked.fork());
       }
-      throw surprise;
+      throw fault;
     }
   }
 
   private void requireChainId(RpcEndpoint rpc) throws EndpointFaultException {
     isChainIdChecked = false;
-    RpcEndpoint.requireChainId(rpc.ask(RpcCall.chainId()), chain);
+    RpcEndpoint.requireChainId(rpc.send(RpcCall.chainId()), chain);
     isChainIdChecked = true;
   }
 
@@ -189,10 +189,10 @@ final class EndpointState {
    * Marks the endpoint as inconsistent, because its response differs from that of a quorum of
    * endpoints.
    */
-  synchronized void onOutvoted(String what) {
+  synchronized void onOutvoted(String description) {
     if (!isForeign()) {
-      onFault(State.INCONSISTENT, "a quorum of endpoints contradicts it about " + what);
-      heldUntil = clock.instant().plus(HOLD);
+      onFault(State.INCONSISTENT, "a quorum of endpoints contradicts it about " + description);
+      heldUntil = clock.instant().plus(FAULT_HOLD_TIME);
     }
   }
 
@@ -200,7 +200,7 @@ final class EndpointState {
   synchronized void onRefusal(String response) {
     if (servesReads()) {
       enter(State.REFUSING, "it refused a transaction that another endpoint accepted: " + response);
-      heldUntil = clock.instant().plus(HOLD);
+      heldUntil = clock.instant().plus(FAULT_HOLD_TIME);
     }
   }
 
@@ -233,30 +233,30 @@ final class EndpointState {
     }
   }
 
-  private void onFault(State next, String why) {
-    enter(next, why);
+  private void onFault(State next, String reason) {
+    enter(next, reason);
     heldUntil = Instant.MIN;
     checkDueAt = clock.instant().plus(limits.backoff(faultsInARow++));
   }
 
-  private void enter(State next, String why) {
+  private void enter(State next, String reason) {
     Instant now = clock.instant();
     if (next.isSound() && isFaultLogged) {
       isFaultLogged = false;
       LOG.info("chain {}: {} has recovered", chain, name());
     } else if (!next.isSound() && next != state && !now.isBefore(quietUntil)) {
       isFaultLogged = true;
-      quietUntil = now.plus(LOG_PAUSE);
-      LOG.info("chain {}: {} has a fault: {}", chain, name(), why);
+      quietUntil = now.plus(FAULT_LOG_INTERVAL);
+      LOG.info("chain {}: {} has a fault: {}", chain, name(), reason);
     }
     isForkOverruled &= !next.isSound();
     state = next;
-    detail = why;
+    detail = reason;
   }
 
   // --- views ---
 
-  synchronized ChainHealth.Endpoint row(boolean isInUse) {
+  synchronized ChainHealth.Endpoint health(boolean isInUse) {
     return new ChainHealth.Endpoint(name(), isInUse, failures, lastError);
   }
 

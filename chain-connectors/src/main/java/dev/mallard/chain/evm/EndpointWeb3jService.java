@@ -21,7 +21,7 @@ abstract class EndpointWeb3jService extends Service {
   /**
    * Sends one call and returns its response. The message of a thrown exception names the endpoint.
    */
-  abstract RpcAnswer ask(RpcCall call) throws IOException;
+  abstract RpcResponse dispatch(RpcCall call) throws IOException;
 
   @Override
   protected InputStream performIO(String payload) throws IOException {
@@ -32,16 +32,16 @@ abstract class EndpointWeb3jService extends Service {
       call.path("params")
           .forEach(param -> params.add(param.isString() ? param.stringValue() : param));
       responses.add(
-          json(call.path("id"), ask(new RpcCall(call.path("method").asString(""), params))));
+          json(call.path("id"), dispatch(new RpcCall(call.path("method").asString(""), params))));
     }
     return new ByteArrayInputStream(
         objectMapper.writeValueAsBytes(request.isArray() ? responses : responses.getFirst()));
   }
 
-  private static Map<String, Object> json(JsonNode id, RpcAnswer answer) {
-    return switch (answer) {
-      case RpcAnswer.Result result -> Map.of("id", id, "result", result.value());
-      case RpcAnswer.Failure failure -> {
+  private static Map<String, Object> json(JsonNode id, RpcResponse response) {
+    return switch (response) {
+      case RpcResponse.Result result -> Map.of("id", id, "result", result.value());
+      case RpcResponse.Failure failure -> {
         int code = Math.clamp(failure.code(), Integer.MIN_VALUE, Integer.MAX_VALUE);
         yield Map.of(
             "id",

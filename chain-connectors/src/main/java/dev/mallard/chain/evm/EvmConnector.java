@@ -54,7 +54,7 @@ public final class EvmConnector implements ChainConnector {
   private final long transactionBytesMax;
   private final RpcEnvironment environment;
   private final RpcPool pool;
-  private final HeadStates states;
+  private final HeadStateCache stateCache;
   private final HeadReader heads;
 
   private final OutboxReader outboxReader;
@@ -62,8 +62,8 @@ public final class EvmConnector implements ChainConnector {
   private final ConnectionReader connections;
   private final List<UnfinalReader> unfinalReaders;
   private final BridgeAddress payer;
-  private final FlightQueue flights;
-  private final List<Runnable> hints = new CopyOnWriteArrayList<>();
+  private final NonceQueue nonceQueue;
+  private final List<Runnable> headListeners = new CopyOnWriteArrayList<>();
 
   /**
    * Creates a connector without profile overrides. It sends no JSON-RPC request over HTTP yet.
@@ -132,18 +132,19 @@ public final class EvmConnector implements ChainConnector {
     this.pool =
         new RpcPool(
             chain, endpoints, limits, clock, quorum, environment.timer(), environment::execute);
-    this.states = new HeadStates(options.outbox(), options.inbox(), clock);
+    this.stateCache = new HeadStateCache(options.outbox(), options.inbox(), clock);
     HeadFailover failover = new HeadFailover(options.headAgeMax(), environment.wallClock(), clock);
-    this.heads = new HeadReader(pool, states, finality, failover, profile);
-    OutboxWitness outboxWitness = new OutboxWitness(options.outbox());
+    this.heads = new HeadReader(pool, stateCache, finality, failover, profile);
+    OutboxStateVerifier outboxVerifier = new OutboxStateVerifier(options.outbox());
     this.outboxReader =
-        new OutboxReader(pool, options.outbox(), accumulator, states, outboxWitness);
-    InboxWitness inboxWitness = new InboxWitness(options.inbox(), options.deploymentBlock());
+        new OutboxReader(pool, options.outbox(), accumulator, stateCache, outboxVerifier);
+    InboxStateVerifier inboxVerifier =
+        new InboxStateVerifier(options.inbox(), options.deploymentBlock());
     this.inboxReader =
-        new InboxReader(pool, options.inbox(), options.tokenBridge(), states, inboxWitness);
+        new InboxReader(pool, options.inbox(), options.tokenBridge(), stateCache, inboxVerifier);
     EndpointCheck.Part inboxCheck =
         (endpoint, latest) -> inboxReader.check(endpoint, chain, latest);
-    EndpointCheck checks = new EndpointCheck(pool, heads, List.of(outboxWitness, inboxCheck));
+    EndpointCheck checks = new EndpointCheck(pool, heads, List.of(outboxVerifier, inboxCheck));
     pool.beforeEachRead(checks::startDue);
     this.connections = new ConnectionReader(pool, options.outbox(), options.inbox());
     this.unfinalReaders =
@@ -151,10 +152,10 @@ public final class EvmConnector implements ChainConnector {
             .map(url -> new UnfinalReader(chain, options.outbox(), url, environment))
             .toList();
     this.payer = signer.address();
-    this.flights =
-        new FlightQueue(
+    this.nonceQueue =
+        new NonceQueue(
             pool, new SenderAccount(chain.value(), signer), options.fees(), profile, clock);
-    options.webSocketUrl().ifPresent(url -> environment.watchHeads(url, this::onHint));
+    options.webSocketUrl().ifPresent(url -> environment.watchHeads(url, this::onNewHead));
   }
 
   @Override
@@ -232,7 +233,7 @@ public final class EvmConnector implements ChainConnector {
   public OptionalLong sentCount(StreamId outgoing, BlockRef at) {
     requireSource(outgoing);
     return outboxReader.cached(outgoing, at).stream()
-        .mapToLong(OutboxLogs.Tally::count)
+        .mapToLong(OutboxLogs.StreamState::count)
         .findFirst();
   }
 
@@ -306,15 +307,15 @@ public final class EvmConnector implements ChainConnector {
 
   @Override
   public ValidatorDuties duties() {
-    return new RegistryDuties(pool, calls(), chainClock());
+    return new RegistryDuties(pool, registryCalls(), chainClock());
   }
 
   private ChainClock chainClock() {
     return new ChainClock(environment.wallClock(), this::hasEmptyBlocks);
   }
 
-  private RegistryCalls calls() {
-    return new RegistryCalls(pool, options.registry(), payer, flights);
+  private RegistryCalls registryCalls() {
+    return new RegistryCalls(pool, options.registry(), payer, nonceQueue);
   }
 
   @Override
@@ -324,7 +325,7 @@ public final class EvmConnector implements ChainConnector {
     return new RegistryReport(
         heads,
         new AccumulatorHistory(pool, options.outbox(), stream),
-        calls(),
+        registryCalls(),
         environment.steadyClock(),
         chainClock(),
         signer,
@@ -334,12 +335,12 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public List<Mistake> mistakes(StreamId outgoing) throws ChainUnavailableException {
     requireSource(outgoing);
-    return new ContractsCheck(pool, options).mistakes(outgoing);
+    return new ContractsCheck(pool, options).findErrors(outgoing);
   }
 
   @Override
   public Optional<Funds> funds(BridgeAddress payer, int chains) throws ChainUnavailableException {
-    return Optional.of(flights.funds(payer, chains));
+    return Optional.of(nonceQueue.funds(payer, chains));
   }
 
   @Override
@@ -349,7 +350,7 @@ public final class EvmConnector implements ChainConnector {
 
   @Override
   public Optional<SendingProblem> sendingProblem() {
-    return flights.health().problem();
+    return nonceQueue.health().problem();
   }
 
   @Override
@@ -361,12 +362,12 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public DeliverySubmitter submitter(StreamId incoming) {
     requireDestination(incoming);
-    flights.connect(incoming);
+    nonceQueue.connect(incoming);
     return new EvmSubmitter(
         pool,
         options.inbox(),
         payer,
-        flights,
+        nonceQueue,
         options.fees().gasMax(),
         transactionBytesMax,
         this::hasEmptyBlocks);
@@ -374,7 +375,7 @@ public final class EvmConnector implements ChainConnector {
 
   @Override
   public void onHeadHint(Runnable hint) {
-    hints.add(hint);
+    headListeners.add(hint);
   }
 
   @Override
@@ -392,9 +393,9 @@ public final class EvmConnector implements ChainConnector {
     return pool.statuses();
   }
 
-  private void onHint(Optional<Hash32> block) {
-    block.ifPresent(states::onHint);
-    hints.forEach(Runnable::run);
+  private void onNewHead(Optional<Hash32> block) {
+    block.ifPresent(stateCache::onNewHead);
+    headListeners.forEach(Runnable::run);
   }
 
   private void requireSource(StreamId stream) {

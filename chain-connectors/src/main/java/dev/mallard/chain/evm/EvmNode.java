@@ -18,13 +18,13 @@ import org.web3j.protocol.Web3j;
  * node they query, and diagnostics of one particular node.
  */
 public final class EvmNode {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * The maximum size of a response. It is large because a command may read years of a contract's
    * events at once.
    */
-  private static final int ANSWER_BYTES_MAX = 1 << 28;
+  private static final int RESPONSE_BYTES_MAX = 1 << 28;
 
   /** How long a command's request waits for a rate limit to pass. */
   private static final Duration THROTTLED_MAX = Duration.ofMinutes(2);
@@ -41,15 +41,15 @@ public final class EvmNode {
 
   /** Creates a client for the URL with profile overrides; sends nothing yet. */
   public EvmNode(URI url, ChainProfile overrides) {
-    this(new HttpEndpoint(url, PATIENCE, ANSWER_BYTES_MAX), THROTTLED_MAX, overrides);
+    this(new HttpEndpoint(url, REQUEST_TIMEOUT, RESPONSE_BYTES_MAX), THROTTLED_MAX, overrides);
   }
 
   /**
    * Creates a client with a custom timeout and size limit for each response. The timeout also
    * bounds the wait for a rate limit to pass.
    */
-  public EvmNode(URI url, Duration patience, int answerBytesMax) {
-    this(new HttpEndpoint(url, patience, answerBytesMax), patience, ChainProfile.NONE);
+  public EvmNode(URI url, Duration timeout, int responseBytesMax) {
+    this(new HttpEndpoint(url, timeout, responseBytesMax), timeout, ChainProfile.NONE);
   }
 
   private EvmNode(HttpEndpoint http, Duration throttledMax, ChainProfile overrides) {
@@ -102,13 +102,13 @@ public final class EvmNode {
 
   /** Returns the id of the chain that the node serves. */
   public long chainId() throws IOException {
-    return RpcRetry.ask(endpoint, RpcCall.chainId()).object("the chain id").asNumber();
+    return RpcRetry.send(endpoint, RpcCall.chainId()).object("the chain id").asNumber();
   }
 
   /** Returns the number of the node's newest block. */
   public long blockNumber() throws IOException {
     return endpoint
-        .ask(new RpcCall("eth_blockNumber", List.of()))
+        .send(new RpcCall("eth_blockNumber", List.of()))
         .object("the newest block")
         .asNumber();
   }
@@ -120,7 +120,7 @@ public final class EvmNode {
    */
   public Optional<BlockHead> block(String tag) throws IOException {
     try {
-      return Optional.of(BlockReader.head(endpoint.ask(RpcCall.block(tag)), tag));
+      return Optional.of(BlockReader.head(endpoint.send(RpcCall.block(tag)), tag));
     } catch (EndpointFaultException.BlockUnknown none) {
       return Optional.empty();
     }
@@ -128,13 +128,13 @@ public final class EvmNode {
 
   /** Returns whether a contract is deployed at the address. */
   public boolean hasCode(BridgeAddress contract) throws IOException {
-    RpcAnswer code = RpcRetry.ask(endpoint, RpcCall.code(contract, "latest"));
+    RpcResponse code = RpcRetry.send(endpoint, RpcCall.code(contract, "latest"));
     return code.object("the code").asData().length > 0;
   }
 
   /** Returns the version of the deployment that an Outbox belongs to. */
   public ContractsVersion contractsVersion(BridgeAddress outbox) throws IOException {
-    return ContractsVersion.read(call -> RpcRetry.ask(endpoint, call), outbox);
+    return ContractsVersion.read(call -> RpcRetry.send(endpoint, call), outbox);
   }
 
   /**
@@ -151,7 +151,7 @@ public final class EvmNode {
    * empty string if it has no text form.
    */
   public String ask(String method, Object... params) throws IOException {
-    return endpoint.ask(new RpcCall(method, List.of(params))).value().asString("");
+    return endpoint.send(new RpcCall(method, List.of(params))).value().asString("");
   }
 
   /** Returns a web3j client for the generated contract wrappers. The caller must shut it down. */
@@ -165,6 +165,7 @@ public final class EvmNode {
    */
   public Web3j web3jForMany() {
     return Web3j.build(
-        new GatheringService(new RpcEndpoint(http, new JsonRpcWire(), throttledMax, overrides)));
+        new BatchingWeb3jService(
+            new RpcEndpoint(http, new JsonRpcWire(), throttledMax, overrides)));
   }
 }

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Submits one stream's deliveries to the Inbox, with several in flight at a time ([DLV-2]). Each
  * delivery is simulated as if its predecessors were accepted, and then handed to the account's
- * {@link FlightQueue}. A duplicate submission is harmless, because the Inbox rejects entries that
- * it already has ([DLV-3]).
+ * {@link NonceQueue}. A duplicate submission is harmless, because the Inbox rejects entries that it
+ * already has ([DLV-3]).
  */
 final class EvmSubmitter implements DeliverySubmitter {
   private static final int ATTEMPTS_MAX = 4;
@@ -27,23 +27,23 @@ final class EvmSubmitter implements DeliverySubmitter {
 
   private final RpcPool pool;
   private final BridgeAddress inbox;
-  private final FlightQueue queue;
+  private final NonceQueue queue;
   private final BooleanSupplier hasEmptyBlocks;
   private final long transactionBytesMax;
-  private final GasChoice gasChoice;
+  private final GasLimitPolicy gasLimitPolicy;
   private final RecoveryProbe probe;
 
   /** The first entry index of the last delivery that no endpoint simulated in time, or -1. */
-  private volatile long unansweredFrom = -1;
+  private volatile long failedSimulationIndex = -1;
 
   private final DeliverySimulation simulation;
-  private final AtomicBoolean isBlindnessTold = new AtomicBoolean();
+  private final AtomicBoolean isNoOverridesLogged = new AtomicBoolean();
 
   EvmSubmitter(
       RpcPool pool,
       BridgeAddress inbox,
       BridgeAddress payer,
-      FlightQueue queue,
+      NonceQueue queue,
       long gasMax,
       long transactionBytesMax,
       BooleanSupplier hasEmptyBlocks) {
@@ -53,46 +53,49 @@ final class EvmSubmitter implements DeliverySubmitter {
     this.inbox = inbox;
     this.queue = queue;
     this.hasEmptyBlocks = hasEmptyBlocks;
-    this.gasChoice = new GasChoice(gasMax);
+    this.gasLimitPolicy = new GasLimitPolicy(gasMax);
     this.probe = new RecoveryProbe(pool, queue, payer);
     this.simulation = new DeliverySimulation(payer, inbox, pool.tip());
   }
 
   @Override
   public synchronized Submission submit(Delivery delivery) throws ChainUnavailableException {
-    queue.giveUp(delivery.stream(), delivery.firstIndex());
+    queue.abandonFrom(delivery.stream(), delivery.firstIndex());
     String data = InboxCalls.deliver(delivery);
-    long allowed = DeliveryCost.gas(delivery);
+    long worstCaseGas = DeliveryCost.gas(delivery);
     long gasMax = queue.gasMax();
     // A single bundle cannot be split, so it may use a transaction's full gas limit. It then still
     // gets through if the chain has repriced its opcodes.
     boolean isOneBundle = delivery.sequence() - delivery.previousSequence() == 1;
-    long most = isOneBundle ? gasMax : Math.min(allowed, gasMax);
+    long gasCap = isOneBundle ? gasMax : Math.min(worstCaseGas, gasMax);
     String refused = "";
     boolean isMarginRefused = false;
     for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
-      DeliverySimulation.Verdict verdict = simulate(delivery, data, allowed, most);
+      DeliverySimulation.Verdict verdict = simulate(delivery, data, worstCaseGas, gasCap);
       if (verdict.refusal().isPresent()) {
         return verdict.refusal().get();
       }
       long first = delivery.firstIndex();
       long needed = verdict.gas();
-      if (needed > most && isOneBundle && allowed <= gasMax && isSimulationCapped(allowed)) {
-        needed = allowed;
+      if (needed > gasCap
+          && isOneBundle
+          && worstCaseGas <= gasMax
+          && isSimulationCapped(worstCaseGas)) {
+        needed = worstCaseGas;
       }
-      long wanted = gasChoice.limit(first, needed, allowed);
-      if (needed > most || (wanted > gasMax && !isOneBundle)) {
+      long wanted = gasLimitPolicy.limit(first, needed, worstCaseGas);
+      if (needed > gasCap || (wanted > gasMax && !isOneBundle)) {
         return new Submission.TooLarge(wanted, gasMax);
       }
       long gas = isMarginRefused ? needed : Math.min(wanted, gasMax);
-      FlightQueue.Attempt sent =
+      NonceQueue.Attempt sent =
           probe.send(
-              new Parcel(inbox, Optional.of(delivery.stream()), first, data, gas),
+              new DeliveryCall(inbox, Optional.of(delivery.stream()), first, data, gas),
               needed,
               !isOneBundle);
       if (sent.submission().isPresent()) {
         if (sent.submission().get() instanceof Submission.Sent) {
-          gasChoice.onSent(delivery.lastIndex());
+          gasLimitPolicy.onSent(delivery.lastIndex());
         }
         return sent.submission().get();
       }
@@ -132,29 +135,30 @@ final class EvmSubmitter implements DeliverySubmitter {
   }
 
   private DeliverySimulation.Verdict simulate(
-      Delivery delivery, String data, long allowed, long most) throws ChainUnavailableException {
-    OptionalLong behind = queue.last(delivery.stream());
-    long guess = Math.min(gasChoice.guess(delivery, allowed), most);
+      Delivery delivery, String data, long worstCaseGas, long gasCap)
+      throws ChainUnavailableException {
+    OptionalLong precedingNonce = queue.lastNonce(delivery.stream());
+    long guess = Math.min(gasLimitPolicy.guess(delivery, worstCaseGas), gasCap);
     DeliverySimulation.Verdict verdict;
     try {
       RpcPool.Reading<DeliverySimulation.Verdict> reading =
-          endpoint -> simulation.ask(endpoint, delivery, data, guess, most, behind);
+          endpoint -> simulation.simulate(endpoint, delivery, data, guess, gasCap, precedingNonce);
       probe.onSimulating(reading);
-      verdict = pool.tip().fresh(() -> pool.read("what the Inbox says to a delivery", reading));
+      verdict = pool.tip().readFresh(() -> pool.read("what the Inbox says to a delivery", reading));
 
-    } catch (ChainUnavailableException unanswered) {
-      if (allowed > most || unansweredFrom != delivery.firstIndex()) {
-        unansweredFrom = delivery.firstIndex();
-        throw unanswered;
+    } catch (ChainUnavailableException unavailable) {
+      if (worstCaseGas > gasCap || failedSimulationIndex != delivery.firstIndex()) {
+        failedSimulationIndex = delivery.firstIndex();
+        throw unavailable;
       }
       // The simulation has failed twice, but the worst-case gas fits. Using that value keeps a
       // recipient that is slow to simulate from blocking the delivery.
-      return new DeliverySimulation.Verdict(Optional.empty(), allowed);
+      return new DeliverySimulation.Verdict(Optional.empty(), worstCaseGas);
     }
     if (verdict.refusal().isEmpty() && verdict.gas() != guess) {
-      gasChoice.onEstimated(delivery, verdict.gas(), allowed);
+      gasLimitPolicy.onEstimated(delivery, verdict.gas(), worstCaseGas);
     }
-    if (verdict.isBlind() && !isBlindnessTold.getAndSet(true)) {
+    if (verdict.lacksStateOverrides() && !isNoOverridesLogged.getAndSet(true)) {
       LOG.info(
           "stream {}: the chain's RPC knows no state overrides, so one delivery is in flight at a"
               + " time; a node that knows them is faster",
@@ -165,10 +169,10 @@ final class EvmSubmitter implements DeliverySubmitter {
 
   @Override
   public SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
-    Optional<Parcel> parcel = queue.parcel(sent);
+    Optional<DeliveryCall> call = queue.callOf(sent);
     SubmissionStatus status = queue.check(sent);
     if (status instanceof SubmissionStatus.Mined mined && !mined.success()) {
-      parcel.ifPresent(reverted -> gasChoice.onFailed(reverted.firstIndex()));
+      call.ifPresent(reverted -> gasLimitPolicy.onFailed(reverted.firstIndex()));
     }
     return status;
   }

@@ -76,12 +76,12 @@ final class EvmTrial {
       throws EndpointFaultException {
     Map<String, String> creation =
         Map.of("data", "0x" + opcodes + RETURN_TOP, "gas", RpcCall.quantity(gas));
-    RpcAnswer answer =
-        RpcRetry.run(() -> endpoint.ask(new RpcCall("eth_call", List.of(creation, "latest"))));
-    if (answer instanceof RpcAnswer.Failure || answer.value().isNull()) {
+    RpcResponse response =
+        RpcRetry.run(() -> endpoint.send(new RpcCall("eth_call", List.of(creation, "latest"))));
+    if (response instanceof RpcResponse.Failure || response.value().isNull()) {
       return Optional.empty();
     }
-    byte[] word = answer.object("the result of a call").asData();
+    byte[] word = response.object("the result of a call").asData();
     return word.length == WORD_BYTES ? Optional.of(new BigInteger(1, word)) : Optional.empty();
   }
 }

@@ -12,7 +12,7 @@ record FeePolicy(FeeOptions options) {
    * Without a configured bound, fee bumps stop at this multiple of the currently suggested fee, or
    * at 500 gwei if that is more.
    */
-  private static final BigInteger PRICE_TIMES_MAX = BigInteger.TEN;
+  private static final BigInteger PRICE_MULTIPLE_MAX = BigInteger.TEN;
 
   /** The smallest tip increase, 0.001 gwei, in the search for a pool's undisclosed minimum tip. */
   private static final BigInteger TIP_STEP_MIN = BigInteger.TEN.pow(6);
@@ -40,7 +40,7 @@ record FeePolicy(FeeOptions options) {
    * Returns fees with headroom for only one block's base fee increase. They suit legacy
    * transactions, which pay the full offer, and endpoints that cap the total fee.
    */
-  Fees lean(BigInteger baseFee, BigInteger tipSuggested) {
+  Fees suggestMinimal(BigInteger baseFee, BigInteger tipSuggested) {
     return offer(baseFee.multiply(NINE).divide(EIGHT), tipSuggested);
   }
 
@@ -55,16 +55,16 @@ record FeePolicy(FeeOptions options) {
    * require 10 %), and at least the currently suggested fees. Returns empty if the maximum fee does
    * not allow that, or if gas is free, since GoQuorum then refuses any price other than zero.
    */
-  Optional<Fees> raise(Fees before, Fees now) {
-    BigInteger least = anEighthMore(before.feePerGas());
-    if (least.compareTo(max(now)) > 0 || before.max(now).feePerGas().signum() == 0) {
+  Optional<Fees> raise(Fees previous, Fees suggested) {
+    BigInteger least = increaseByOneEighth(previous.feePerGas());
+    if (least.compareTo(max(suggested)) > 0 || previous.max(suggested).feePerGas().signum() == 0) {
       return Optional.empty();
     }
     BigInteger tip =
-        anEighthMore(before.priorityFee())
-            .max(now.priorityFee())
-            .max(before.priorityFee().add(now.feePerGas().shiftRight(TIP_STEP_SHIFT)));
-    BigInteger bounded = least.max(now.feePerGas()).min(max(now));
+        increaseByOneEighth(previous.priorityFee())
+            .max(suggested.priorityFee())
+            .max(previous.priorityFee().add(suggested.feePerGas().shiftRight(TIP_STEP_SHIFT)));
+    BigInteger bounded = least.max(suggested.feePerGas()).min(max(suggested));
     return Optional.of(new Fees(tip.min(bounded), bounded));
   }
 
@@ -72,22 +72,26 @@ record FeePolicy(FeeOptions options) {
    * Returns fees with the tip at least doubled, up to the maximum fee, for a pool whose minimum tip
    * is above its own suggestion. Returns empty if the fees cannot rise further.
    */
-  Optional<Fees> doubleTip(Fees refused, Fees now) {
+  Optional<Fees> doubleTip(Fees refused, Fees suggested) {
     BigInteger step =
-        refused.priorityFee().max(TIP_STEP_MIN).max(now.feePerGas().shiftRight(TIP_STEP_SHIFT));
-    BigInteger feePerGas = refused.feePerGas().add(step).min(max(now)).max(refused.feePerGas());
+        refused
+            .priorityFee()
+            .max(TIP_STEP_MIN)
+            .max(suggested.feePerGas().shiftRight(TIP_STEP_SHIFT));
+    BigInteger feePerGas =
+        refused.feePerGas().add(step).min(max(suggested)).max(refused.feePerGas());
     Fees more = new Fees(refused.priorityFee().add(step).min(feePerGas), feePerGas);
     return more.equals(refused) ? Optional.empty() : Optional.of(more);
   }
 
   /** Returns the highest fee per gas that may be offered, given the currently suggested fees. */
-  private BigInteger max(Fees now) {
+  private BigInteger max(Fees suggested) {
     return options.feePerGasMax().equals(UNBOUNDED)
-        ? now.feePerGas().multiply(PRICE_TIMES_MAX).max(FeeOptions.DEFAULT.feePerGasMax())
+        ? suggested.feePerGas().multiply(PRICE_MULTIPLE_MAX).max(FeeOptions.DEFAULT.feePerGasMax())
         : options.feePerGasMax();
   }
 
-  private static BigInteger anEighthMore(BigInteger fee) {
+  private static BigInteger increaseByOneEighth(BigInteger fee) {
     return fee.multiply(NINE).add(EIGHT).divide(EIGHT);
   }
 }

@@ -21,23 +21,23 @@ final class FinalityCheck {
    * @throws EndpointFaultException if a request fails, or the next block does not link to {@code
    *     found}
    */
-  static EndpointFaultException contradiction(
+  static EndpointFaultException classifyMismatch(
       RpcEndpoint endpoint, BlockRef expected, BlockRef found) throws EndpointFaultException {
-    List<RpcAnswer> answers =
-        endpoint.askOnChain(
+    List<RpcResponse> responses =
+        endpoint.sendCheckingChainId(
             List.of(
                 RpcCall.block("finalized"),
                 RpcCall.block(expected.number()),
                 RpcCall.block(expected.number() + 1),
                 RpcCall.block(found.hash())));
-    BlockHead finalized = BlockReader.head(answers.getFirst(), "finalized");
-    BlockHead again = BlockReader.head(answers.get(1), expected.number());
-    BlockHead byHash = BlockReader.head(answers.getLast(), found.toString());
-    boolean insists =
+    BlockHead finalized = BlockReader.head(responses.getFirst(), "finalized");
+    BlockHead again = BlockReader.head(responses.get(1), expected.number());
+    BlockHead byHash = BlockReader.head(responses.getLast(), found.toString());
+    boolean isConfirmed =
         finalized.ref().number() >= expected.number()
             && again.ref().equals(found)
             && byHash.equals(again);
-    if (!insists) {
+    if (!isConfirmed) {
       return new EndpointFaultException.Suspect(
           "disagrees with itself about block "
               + expected.number()
@@ -47,7 +47,7 @@ final class FinalityCheck {
               + again.ref());
     }
     if (finalized.ref().number() > expected.number()) {
-      BlockReader.checkLink(found, BlockReader.head(answers.get(2), expected.number() + 1));
+      BlockReader.checkLink(found, BlockReader.head(responses.get(2), expected.number() + 1));
     }
     return new EndpointFaultException.Forked(expected, found);
   }

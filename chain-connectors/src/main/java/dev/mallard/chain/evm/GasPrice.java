@@ -19,25 +19,25 @@ record GasPrice(
   }
 
   static GasPrice read(RpcEndpoint endpoint) throws EndpointFaultException {
-    return read(endpoint, endpoint.ask(calls()));
+    return read(endpoint, endpoint.send(calls()));
   }
 
   /**
    * Parses the responses to {@link #calls}. If they give no usable tip, it is derived from {@code
    * eth_gasPrice}.
    */
-  static GasPrice read(RpcEndpoint endpoint, List<RpcAnswer> answers)
+  static GasPrice read(RpcEndpoint endpoint, List<RpcResponse> responses)
       throws EndpointFaultException {
-    return read(answers, () -> endpoint.ask(new RpcCall("eth_gasPrice", List.of())));
+    return read(responses, () -> endpoint.send(new RpcCall("eth_gasPrice", List.of())));
   }
 
-  static GasPrice read(List<RpcAnswer> answers, RpcRetry.Requests<RpcAnswer> legacyPrice)
+  static GasPrice read(List<RpcResponse> responses, RpcRetry.Requests<RpcResponse> legacyPrice)
       throws EndpointFaultException {
-    RpcObject latest = answers.getFirst().object("block latest");
+    RpcObject latest = responses.getFirst().object("block latest");
     boolean hasBaseFee = latest.has("baseFeePerGas");
     BigInteger baseFee = hasBaseFee ? latest.field("baseFeePerGas").asQuantity() : BigInteger.ZERO;
     Optional<BigInteger> tip =
-        quantity(answers.get(1)).filter(wei -> hasBaseFee && wei.add(baseFee).signum() > 0);
+        quantity(responses.get(1)).filter(wei -> hasBaseFee && wei.add(baseFee).signum() > 0);
     if (tip.isEmpty()) {
       tip = quantity(legacyPrice.run()).map(price -> price.subtract(baseFee).max(BigInteger.ZERO));
     }
@@ -49,9 +49,9 @@ record GasPrice(
         gasLimit(latest));
   }
 
-  private static Optional<BigInteger> quantity(RpcAnswer answer) throws EndpointFaultException {
-    return answer instanceof RpcAnswer.Result result && !result.value().isNull()
-        ? Optional.of(answer.object("the gas price").asQuantity())
+  private static Optional<BigInteger> quantity(RpcResponse response) throws EndpointFaultException {
+    return response instanceof RpcResponse.Result result && !result.value().isNull()
+        ? Optional.of(response.object("the gas price").asQuantity())
         : Optional.empty();
   }
 

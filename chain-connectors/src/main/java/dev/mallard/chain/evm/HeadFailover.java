@@ -23,7 +23,7 @@ final class HeadFailover {
   private final Duration ageMax;
   private final InstantSource wallClock;
   private final InstantSource steadyClock;
-  private final Map<EndpointState, Pace> paces = new HashMap<>();
+  private final Map<EndpointState, HeadProgress> progressByEndpoint = new HashMap<>();
 
   /**
    * The observed progress of one endpoint's heads.
@@ -32,7 +32,7 @@ final class HeadFailover {
    * @param usualLagSeconds the smallest observed difference between the timestamps of its newest
    *     and its finalized block
    */
-  private record Pace(BlockRef latest, Instant movedAt, long usualLagSeconds) {}
+  private record HeadProgress(BlockRef latest, Instant movedAt, long usualLagSeconds) {}
 
   /**
    * An endpoint's heads, with flags for whether its newest and its finalized block appear stalled.
@@ -82,9 +82,11 @@ final class HeadFailover {
     BlockHead latest = view.heads().latest();
     long lag = lagSeconds(view);
     Instant now = steadyClock.instant();
-    Pace before = paces.getOrDefault(endpoint, new Pace(latest.ref(), now, lag));
+    HeadProgress before =
+        progressByEndpoint.getOrDefault(endpoint, new HeadProgress(latest.ref(), now, lag));
     Instant movedAt = before.latest().equals(latest.ref()) ? before.movedAt() : now;
-    paces.put(endpoint, new Pace(latest.ref(), movedAt, Math.min(lag, before.usualLagSeconds())));
+    progressByEndpoint.put(
+        endpoint, new HeadProgress(latest.ref(), movedAt, Math.min(lag, before.usualLagSeconds())));
     long age = wallClock.instant().getEpochSecond() - latest.timestampSeconds();
     boolean isHeadOld = age > ageMax.toSeconds() || movedAt.plus(ageMax).isBefore(now);
     // On chains that finalize an epoch at a time, the lag varies by less than a factor of two.

@@ -92,7 +92,7 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
       return own.equals(head);
     }
     try {
-      return BlockReader.head(view.endpoint().ask(RpcCall.block(number)), number).equals(head);
+      return BlockReader.head(view.endpoint().send(RpcCall.block(number)), number).equals(head);
     } catch (EndpointFaultException unconfirmed) {
       return false;
     }

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 final class HeadReader {
 
   private final RpcPool pool;
-  private final HeadStates states;
+  private final HeadStateCache stateCache;
   private final FinalityProof finality;
   private final HeadFailover failover;
   private final ChainProfile profile;
@@ -28,12 +28,12 @@ final class HeadReader {
 
   HeadReader(
       RpcPool pool,
-      HeadStates states,
+      HeadStateCache stateCache,
       FinalityProof finality,
       HeadFailover failover,
       ChainProfile profile) {
     this.pool = pool;
-    this.states = states;
+    this.stateCache = stateCache;
     this.finality = finality;
     this.failover = failover;
     this.profile = profile;
@@ -47,7 +47,7 @@ final class HeadReader {
     HeadView.Known known = known();
     try {
       Set<RpcEndpoint> confirming = new HashSet<>();
-      HeadView view = pool.tip().fresh(() -> select(known, confirming::add));
+      HeadView view = pool.tip().readFresh(() -> select(known, confirming::add));
       anchor.onConfirmed(known.anchor(), view.anchor());
       if (known
           .anchor()
@@ -64,8 +64,8 @@ final class HeadReader {
           && anchor.onShorterChain())) {
         throw e;
       }
-      HeadView.Known nothing = new HeadView.Known(Optional.empty(), latest(), false);
-      return pool.tip().fresh(() -> select(nothing, _ -> {})).heads();
+      HeadView.Known withoutAnchor = new HeadView.Known(Optional.empty(), latest(), false);
+      return pool.tip().readFresh(() -> select(withoutAnchor, _ -> {})).heads();
     }
   }
 
@@ -99,8 +99,9 @@ final class HeadReader {
   private HeadView select(HeadView.Known known, Consumer<RpcEndpoint> onPassed)
       throws ChainUnavailableException {
     boolean isSingle = pool.quorum() == 1;
-    Optional<HeadStates.Question> expected = isSingle ? states.expected() : Optional.empty();
-    List<RpcCall> extras = expected.map(HeadStates.Question::calls).orElse(List.of());
+    Optional<HeadStateCache.Query> expected =
+        isSingle ? stateCache.prefetchQuery() : Optional.empty();
+    List<RpcCall> extras = expected.map(HeadStateCache.Query::calls).orElse(List.of());
     HeadView view =
         pool.collectAnywhere(
             "the newest blocks",
@@ -108,13 +109,13 @@ final class HeadReader {
               HeadView own = view(endpoint, known, extras);
               onPassed.accept(endpoint);
               if (isSingle) {
-                pool.tip().require(own.latestNumber());
+                pool.tip().requireNotBehind(own.latestNumber());
               }
               return own;
             },
             isSingle ? failover.collector() : new HeadQuorum(pool.quorum(), latestHead));
     BlockRef newest = view.heads().latest().ref();
-    expected.ifPresent(question -> states.keep(question, newest, view.extras()));
+    expected.ifPresent(query -> stateCache.put(query, newest, view.extras()));
     isAvalanche = view.isAvalanche();
     latestHead = Optional.of(view.heads().latest());
     return view;

@@ -23,7 +23,7 @@ record HeadView(
     ChainHeads heads,
     Block anchor,
     boolean isAvalanche,
-    List<RpcAnswer> extras) {
+    List<RpcResponse> extras) {
 
   /** An anchor this far behind the finalized head may have been pruned. */
   private static final int PRUNABLE_DEPTH = 1_024;
@@ -49,10 +49,10 @@ record HeadView(
     calls.add(RpcCall.block("latest"));
     named.ifPresent(block -> calls.add(RpcCall.block(block.ref().number())));
     calls.addAll(extras);
-    List<RpcAnswer> answers = endpoint.ask(calls);
-    BlockHead latest = BlockReader.head(answers.get(1), "latest");
+    List<RpcResponse> responses = endpoint.send(calls);
+    BlockHead latest = BlockReader.head(responses.get(1), "latest");
     BlockHead finalized =
-        BlockReader.head(answers.getFirst(), "finalized (does the chain finalize yet?)");
+        BlockReader.head(responses.getFirst(), "finalized (does the chain finalize yet?)");
     requireOrder(finalized.ref(), latest.ref(), known.anchor());
     requireProven(finalized, proof);
 
@@ -63,14 +63,14 @@ record HeadView(
     } else if (!before.equals(Optional.of(finalized.ref()))) {
       next = new Block(finalized.ref(), Proof.NAMED, before);
     } else if (named.isPresent()) {
-      requireSame(finalized, answers.get(2));
+      requireSame(finalized, responses.get(2));
     }
     return new HeadView(
         endpoint,
         new ChainHeads(latest, finalized),
         next,
-        BlockReader.isAvalanche(answers.get(1).object("block latest")),
-        answers.subList(calls.size() - extras.size(), calls.size()));
+        BlockReader.isAvalanche(responses.get(1).object("block latest")),
+        responses.subList(calls.size() - extras.size(), calls.size()));
   }
 
   private static void requireOrder(BlockRef finalized, BlockRef latest, Optional<Block> anchor)
@@ -121,8 +121,8 @@ record HeadView(
             .map(BlockRef::number)
             .distinct()
             .toList();
-    List<RpcAnswer> headers =
-        endpoint.askOnChain(numbers.stream().map(n -> RpcCall.block(n)).toList());
+    List<RpcResponse> headers =
+        endpoint.sendCheckingChainId(numbers.stream().map(n -> RpcCall.block(n)).toList());
 
     requireSame(finalized, headers.getFirst());
     requireSame(latest, headers.get(numbers.indexOf(latest.ref().number())));
@@ -130,7 +130,7 @@ record HeadView(
       return;
     }
     BlockRef expected = anchor.get().ref();
-    RpcAnswer header = headers.get(numbers.indexOf(expected.number()));
+    RpcResponse header = headers.get(numbers.indexOf(expected.number()));
     boolean mayBePruned =
         anchor.get().proof() == Proof.STORED
             || finalized.ref().number() - expected.number() > PRUNABLE_DEPTH;
@@ -141,12 +141,12 @@ record HeadView(
     BlockRef parent = new BlockRef(Math.max(0, expected.number() - 1), found.parentHash());
     if (!found.ref().equals(expected) && !anchor.get().parent().equals(Optional.of(parent))) {
       throw anchor.get().parent().isPresent()
-          ? FinalityCheck.contradiction(endpoint, anchor.get().parent().get(), parent)
-          : FinalityCheck.contradiction(endpoint, expected, found.ref());
+          ? FinalityCheck.classifyMismatch(endpoint, anchor.get().parent().get(), parent)
+          : FinalityCheck.classifyMismatch(endpoint, expected, found.ref());
     }
   }
 
-  private static void requireSame(BlockHead byTag, RpcAnswer byNumber)
+  private static void requireSame(BlockHead byTag, RpcResponse byNumber)
       throws EndpointFaultException {
     BlockRef again = BlockReader.head(byNumber, byTag.ref().number()).ref();
     if (!again.equals(byTag.ref())) {

@@ -45,7 +45,7 @@ final class HttpEnvironment implements RpcEnvironment {
           new ThreadPoolExecutor.CallerRunsPolicy());
 
   private final HttpClient http;
-  private final List<HeadHints> subscriptions = new CopyOnWriteArrayList<>();
+  private final List<NewHeadSubscription> subscriptions = new CopyOnWriteArrayList<>();
 
   /**
    * Creates an environment. A clock other than the system clock also serves as the steady clock, so
@@ -102,14 +102,14 @@ final class HttpEnvironment implements RpcEnvironment {
 
   @Override
   public void watchHeads(URI url, Consumer<Optional<Hash32>> listener) {
-    HeadHints hints = new HeadHints(url, http, limits, listener);
-    subscriptions.add(hints);
-    hints.start();
+    NewHeadSubscription subscription = new NewHeadSubscription(url, http, limits, listener);
+    subscriptions.add(subscription);
+    subscription.start();
   }
 
   @Override
   public void close() {
-    subscriptions.forEach(HeadHints::close);
+    subscriptions.forEach(NewHeadSubscription::close);
     http.shutdownNow();
     executor.shutdownNow();
   }

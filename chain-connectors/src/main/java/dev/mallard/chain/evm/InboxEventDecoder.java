@@ -37,11 +37,11 @@ final class InboxEventDecoder {
     Hash32 event = log.topics().getFirst();
     try {
       return Optional.of(decode(event, log, head));
-    } catch (EndpointFaultException senseless) {
+    } catch (EndpointFaultException malformed) {
       if (event.equals(BridgeAbi.RECEIPT_RECEIVED) || event.equals(BridgeAbi.ANSWER_RECEIVED)) {
         return Optional.empty();
       }
-      throw senseless;
+      throw malformed;
     }
   }
 

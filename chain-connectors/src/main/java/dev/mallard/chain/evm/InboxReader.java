@@ -38,8 +38,8 @@ final class InboxReader {
 
   private final RpcPool pool;
   private final BridgeAddress inbox;
-  private final HeadStates states;
-  private final InboxWitness witness;
+  private final HeadStateCache stateCache;
+  private final InboxStateVerifier verifier;
   private final Optional<PayoutEvents> payouts;
 
   /**
@@ -51,12 +51,12 @@ final class InboxReader {
       RpcPool pool,
       BridgeAddress inbox,
       Optional<BridgeAddress> bridge,
-      HeadStates states,
-      InboxWitness witness) {
-    this.witness = witness;
+      HeadStateCache stateCache,
+      InboxStateVerifier verifier) {
+    this.verifier = verifier;
     this.pool = pool;
     this.inbox = inbox;
-    this.states = states;
+    this.stateCache = stateCache;
     this.payouts = bridge.map(PayoutEvents::new);
   }
 
@@ -65,28 +65,28 @@ final class InboxReader {
    * ([GC-3]).
    */
   InboxState state(StreamId stream, BlockRef at) throws ChainUnavailableException {
-    HeadStates.Question question = states.about(stream.source(), at);
-    Optional<RpcAnswer> told = states.inbox(stream.source(), at);
-    if (told.isPresent()) {
+    HeadStateCache.Query query = stateCache.watch(stream.source(), at);
+    Optional<RpcResponse> cached = stateCache.inbox(stream.source(), at);
+    if (cached.isPresent()) {
       try {
-        return state(stream, at, told.get());
+        return state(stream, at, cached.get());
       } catch (EndpointFaultException unusable) {
         LOG.debug("asking for the Inbox at block {} again: {}", at, unusable.getMessage());
       }
     }
     Response response =
-        pool.confirmedExactly(
+        pool.confirmedByHash(
             "the Inbox at block " + at,
             endpoint -> {
-              List<RpcAnswer> answers = endpoint.ask(question.calls());
-              return new Response(state(stream, at, answers.getFirst()), answers);
+              List<RpcResponse> responses = endpoint.send(query.calls());
+              return new Response(state(stream, at, responses.getFirst()), responses);
             },
             (one, other) -> Optional.of(one).filter(it -> it.state().equals(other.state())));
-    states.keep(question, at, response.answers());
+    stateCache.put(query, at, response.responses());
     return response.state();
   }
 
-  private record Response(InboxState state, List<RpcAnswer> answers) {}
+  private record Response(InboxState state, List<RpcResponse> responses) {}
 
   /**
    * Checks a finalized Inbox state against the log of its last delivery, before the node prunes
@@ -95,11 +95,11 @@ final class InboxReader {
   InboxState confirm(StreamId stream, InboxState claimed) throws ChainUnavailableException {
     RpcCall call = RpcCall.view(inbox, BridgeAbi.stream(stream.source()), claimed.at());
     // A single endpoint must not override a state that a quorum has confirmed.
-    RpcPool.Reading<InboxState> own =
-        endpoint -> pool.quorum() > 1 ? claimed : state(stream, claimed.at(), endpoint.ask(call));
-    InboxState confirmed = witness.confirm(pool, stream.source(), claimed, own);
+    RpcPool.Reading<InboxState> readState =
+        endpoint -> pool.quorum() > 1 ? claimed : state(stream, claimed.at(), endpoint.send(call));
+    InboxState confirmed = verifier.confirm(pool, stream.source(), claimed, readState);
     if (!confirmed.equals(claimed)) {
-      states.forget(claimed.at());
+      stateCache.evict(claimed.at());
       pool.endpoints().forEach(EndpointState::checkSoon);
     }
     return confirmed;
@@ -110,17 +110,18 @@ final class InboxReader {
    * EndpointCheck}.
    */
   void check(RpcEndpoint endpoint, RsmId chain, BlockRef latest) throws EndpointFaultException {
-    for (RsmId source : states.watched()) {
-      RpcAnswer answer = endpoint.ask(RpcCall.view(inbox, BridgeAbi.stream(source), latest));
-      if (words(answer).number(2) > 0) { // Epoch 0 means that the source is not connected yet.
-        witness.checkNewest(endpoint, source, state(new StreamId(source, chain), latest, answer));
+    for (RsmId source : stateCache.watched()) {
+      RpcResponse response = endpoint.send(RpcCall.view(inbox, BridgeAbi.stream(source), latest));
+      if (words(response).number(2) > 0) { // Epoch 0 means that the source is not connected yet.
+        verifier.checkNewest(
+            endpoint, source, state(new StreamId(source, chain), latest, response));
       }
     }
   }
 
-  private InboxState state(StreamId stream, BlockRef at, RpcAnswer answer)
+  private InboxState state(StreamId stream, BlockRef at, RpcResponse response)
       throws EndpointFaultException {
-    AbiReader words = words(answer);
+    AbiReader words = words(response);
     long epoch = words.number(2);
     if (epoch == 0) {
       throw new EndpointFaultException(
@@ -142,15 +143,15 @@ final class InboxReader {
         RpcCall.view(inbox, INBOX.stakeTable(id(source), unsigned(epoch.number())), "finalized");
     return pool.confirmed(
         "the validator set of chain " + source + ", epoch " + epoch,
-        endpoint -> stakeTable(source, epoch, endpoint.ask(call)));
+        endpoint -> stakeTable(source, epoch, endpoint.send(call)));
   }
 
-  private StakeTable stakeTable(RsmId source, Epoch epoch, RpcAnswer answer)
+  private StakeTable stakeTable(RsmId source, Epoch epoch, RpcResponse response)
       throws EndpointFaultException {
-    if (answer instanceof RpcAnswer.Failure failure && !failure.data().isEmpty()) {
+    if (response instanceof RpcResponse.Failure failure && !failure.data().isEmpty()) {
       throw noTable(source, epoch, failure.errorName());
     }
-    AbiReader words = words(answer);
+    AbiReader words = words(response);
     List<AbiReader> keys = words.array(0);
     List<AbiReader> stakes = words.array(1);
     if (keys.isEmpty() || keys.size() != stakes.size()) {
@@ -170,7 +171,7 @@ final class InboxReader {
     }
   }
 
-  private EndpointFaultException noTable(RsmId source, Epoch epoch, String why) {
+  private EndpointFaultException noTable(RsmId source, Epoch epoch, String reason) {
     return new EndpointFaultException(
         "the Inbox "
             + inbox
@@ -179,7 +180,7 @@ final class InboxReader {
             + " for epoch "
             + epoch
             + " at its finalized block ("
-            + why
+            + reason
             + "): check its address, or wait for finality");
   }
 
@@ -195,7 +196,7 @@ final class InboxReader {
           LogReader.Query<LogRecord> query = (first, last) -> logs(endpoint, other, first, last);
           List<InboxEvent> events =
               events(endpoint, endpoint.logs().all(from, to, query), from, to);
-          witness.requireLastDelivery(incoming.source(), events, from, to);
+          verifier.requireLastDelivery(incoming.source(), events, from, to);
           return events;
         });
   }
@@ -206,11 +207,12 @@ final class InboxReader {
         List.of(InboxEventDecoder.EVENTS.stream().map(Hash32::toHex).toList(), other.toHex());
     List<RpcCall> calls = new ArrayList<>(List.of(RpcCall.logs(inbox, topics, from, to)));
     payouts.ifPresent(events -> calls.add(events.call(from, to)));
-    List<RpcAnswer> answers = endpoint.ask(calls);
+    List<RpcResponse> responses = endpoint.send(calls);
     List<LogRecord> logs =
-        new ArrayList<>(LogRecord.read(answers.getFirst(), inbox, InboxEventDecoder.EVENTS, other));
+        new ArrayList<>(
+            LogRecord.read(responses.getFirst(), inbox, InboxEventDecoder.EVENTS, other));
     if (payouts.isPresent()) {
-      logs.addAll(payouts.get().read(answers.getLast(), other));
+      logs.addAll(payouts.get().read(responses.getLast(), other));
       logs.sort(LogRecord.ORDER);
     }
     return logs;
@@ -231,7 +233,7 @@ final class InboxReader {
     for (int i = 0; i < logs.size(); i++) {
       LogRecord log = logs.get(i);
       BlockHead head = Objects.requireNonNull(heads.get(log.block()));
-      if (PayoutEvents.isOne(log)) {
+      if (PayoutEvents.isPayoutEvent(log)) {
         events.add(PayoutEvents.decode(log, head, logs.subList(i + 1, logs.size())));
       } else {
         InboxEventDecoder.decode(log, head).ifPresent(events::add);
@@ -240,8 +242,8 @@ final class InboxReader {
     return events;
   }
 
-  private AbiReader words(RpcAnswer answer) throws EndpointFaultException {
-    return answer.abi(
+  private AbiReader words(RpcResponse response) throws EndpointFaultException {
+    return response.abi(
         "the Inbox' state", inbox + ": check the Inbox' address, or wait for its deployment");
   }
 }

@@ -20,7 +20,7 @@ import org.web3j.crypto.Hash;
  */
 record InboxSlots(BigInteger at, BigInteger head) {
   /** The storage slot of the Inbox's mapping {@code sources}. */
-  private static final long MAPPING = 3;
+  private static final long SOURCES_SLOT = 3;
 
   private static final int COUNT_SHIFT = 160;
   private static final int COUNT_BITS = 48;
@@ -32,44 +32,44 @@ record InboxSlots(BigInteger at, BigInteger head) {
   }
 
   /** Parses the response to {@link #call}. */
-  static InboxSlots read(RsmId source, RpcAnswer answer) throws EndpointFaultException {
-    Hash32 head = answer.object("a slot of the Inbox").asHash();
+  static InboxSlots read(RsmId source, RpcResponse response) throws EndpointFaultException {
+    Hash32 head = response.object("a slot of the Inbox").asHash();
     return new InboxSlots(slot(source), new BigInteger(1, head.toBytes()));
   }
 
   /** Returns the number of entries that the Inbox has accepted. */
   long count() {
-    return part(COUNT_SHIFT, COUNT_BITS).longValueExact();
+    return bitField(COUNT_SHIFT, COUNT_BITS).longValueExact();
   }
 
   /** Returns the number of the last bundle that the Inbox has accepted. */
   long sequence() {
-    return part(SEQUENCE_SHIFT, SEQUENCE_BITS).longValueExact();
+    return bitField(SEQUENCE_SHIFT, SEQUENCE_BITS).longValueExact();
   }
 
   /**
    * Returns the state overrides, by slot, under which the Inbox has accepted everything before the
    * given delivery.
    */
-  Map<String, String> asBefore(Delivery delivery) {
-    BigInteger same =
-        head.subtract(part(COUNT_SHIFT, COUNT_BITS).shiftLeft(COUNT_SHIFT))
-            .subtract(part(SEQUENCE_SHIFT, SEQUENCE_BITS).shiftLeft(SEQUENCE_SHIFT));
+  Map<String, String> overridesBefore(Delivery delivery) {
+    BigInteger otherBits =
+        head.subtract(bitField(COUNT_SHIFT, COUNT_BITS).shiftLeft(COUNT_SHIFT))
+            .subtract(bitField(SEQUENCE_SHIFT, SEQUENCE_BITS).shiftLeft(SEQUENCE_SHIFT));
     BigInteger count = BigInteger.valueOf(delivery.firstIndex() - 1);
     BigInteger sequence = BigInteger.valueOf(delivery.previousSequence());
     return Map.of(
         word(at),
-        word(same.add(count.shiftLeft(COUNT_SHIFT)).add(sequence.shiftLeft(SEQUENCE_SHIFT))),
+        word(otherBits.add(count.shiftLeft(COUNT_SHIFT)).add(sequence.shiftLeft(SEQUENCE_SHIFT))),
         word(at.add(BigInteger.ONE)),
         delivery.previousAcc().toHex());
   }
 
-  private BigInteger part(int shift, int bits) {
+  private BigInteger bitField(int shift, int bits) {
     return head.shiftRight(shift).mod(BigInteger.TWO.pow(bits));
   }
 
   private static BigInteger slot(RsmId source) {
-    String key = BridgeAbi.word(source.value()) + BridgeAbi.word(MAPPING).substring(2);
+    String key = BridgeAbi.word(source.value()) + BridgeAbi.word(SOURCES_SLOT).substring(2);
     return new BigInteger(Hash.sha3(key).substring(2), 16);
   }
 

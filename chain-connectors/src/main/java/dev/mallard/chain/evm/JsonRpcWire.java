@@ -41,24 +41,24 @@ final class JsonRpcWire {
    * Fields that grow with a block's size and that a node never uses. The parser skips them, so they
    * take no memory.
    */
-  private static final Set<String> PASSED_OVER =
+  private static final Set<String> SKIPPED_FIELDS =
       Set.of("transactions", "withdrawals", "uncles", "logs", "logsBloom");
 
   private static final Pattern REVERT_DATA = Pattern.compile("(?i)(?:reverted:? *)?(0x[0-9a-f]*)");
 
   private final JsonMapper json;
-  private final Set<String> passedOver;
+  private final Set<String> skippedFields;
 
   /**
    * Creates a codec for a bridge node, which bounds the number of tokens and skips the contents of
    * blocks and receipts.
    */
   JsonRpcWire() {
-    this(TOKENS_MAX, PASSED_OVER);
+    this(TOKENS_MAX, SKIPPED_FIELDS);
   }
 
-  private JsonRpcWire(long tokensMax, Set<String> passedOver) {
-    this.passedOver = passedOver;
+  private JsonRpcWire(long tokensMax, Set<String> skippedFields) {
+    this.skippedFields = skippedFields;
     StreamReadConstraints bounds = StreamReadConstraints.builder().maxTokenCount(tokensMax).build();
     this.json = new JsonMapper(JsonFactory.builder().streamReadConstraints(bounds).build());
   }
@@ -75,7 +75,7 @@ final class JsonRpcWire {
    * Returns the JSON-RPC error in the body of a response with an HTTP error status, or empty if the
    * body has none.
    */
-  Optional<RpcAnswer.Failure> error(String body) {
+  Optional<RpcResponse.Failure> error(String body) {
     try {
       return Optional.ofNullable(parse(body.getBytes(StandardCharsets.UTF_8)).get("error"))
           .map(JsonRpcWire::failure);
@@ -95,14 +95,14 @@ final class JsonRpcWire {
   }
 
   /** Decodes an HTTP response body into one response per call, in the order of the calls. */
-  List<RpcAnswer> decode(byte[] body, int calls) throws EndpointFaultException {
+  List<RpcResponse> decode(byte[] body, int calls) throws EndpointFaultException {
     JsonNode root = parse(body);
     if (calls == 1 && root.isObject()) {
-      return List.of(answer(root));
+      return List.of(toResponse(root));
     }
     if (!root.isArray()) {
       if (root.isObject() && root.has("error")) {
-        RpcAnswer.Failure failure = failure(root.get("error"));
+        RpcResponse.Failure failure = failure(root.get("error"));
         if (failure.isRateLimit()) {
           return Collections.nCopies(calls, failure);
         }
@@ -110,13 +110,13 @@ final class JsonRpcWire {
       }
       throw new EndpointFaultException("malformed answer: no JSON-RPC batch");
     }
-    Map<Integer, RpcAnswer> byId = new TreeMap<>();
+    Map<Integer, RpcResponse> byId = new TreeMap<>();
     for (JsonNode element : root) {
       JsonNode id = element.get("id");
       if (id == null || !id.isInt() || id.intValue() < 0 || id.intValue() >= calls) {
         throw new EndpointFaultException("malformed answer: an id that was not asked");
       }
-      byId.put(id.intValue(), answer(element));
+      byId.put(id.intValue(), toResponse(element));
     }
     if (byId.size() < calls) {
       throw new EndpointFaultException("answered only a part of " + calls + " calls");
@@ -126,11 +126,11 @@ final class JsonRpcWire {
 
   private JsonNode parse(byte[] body) throws EndpointFaultException {
     try (JsonParser all = json.createParser(body);
-        JsonParser needed =
+        JsonParser filtered =
             new FilteringParserDelegate(
-                all, new Needed(), TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH, true)) {
-      @Nullable JsonNode root = json.readTree(needed);
-      if (root == null || needed.nextToken() != null) {
+                all, new FieldFilter(), TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH, true)) {
+      @Nullable JsonNode root = json.readTree(filtered);
+      if (root == null || filtered.nextToken() != null) {
         throw malformed(body);
       }
       return root;
@@ -151,7 +151,7 @@ final class JsonRpcWire {
             + "'");
   }
 
-  private static RpcAnswer answer(JsonNode element) throws EndpointFaultException {
+  private static RpcResponse toResponse(JsonNode element) throws EndpointFaultException {
     JsonNode error = element.get("error");
     if (error != null && !error.isNull()) {
       return failure(error);
@@ -160,10 +160,10 @@ final class JsonRpcWire {
     if (result == null) {
       throw new EndpointFaultException("malformed answer: neither result nor error");
     }
-    return new RpcAnswer.Result(result);
+    return new RpcResponse.Result(result);
   }
 
-  private static RpcAnswer.Failure failure(JsonNode error) {
+  private static RpcResponse.Failure failure(JsonNode error) {
     JsonNode code = error.get("code");
     String message = (error.isString() ? error : error.path("message")).stringValue("");
     // Nodes put revert data into "data" itself or one level deeper.
@@ -173,9 +173,9 @@ final class JsonRpcWire {
     // words.
     Matcher hex = REVERT_DATA.matcher(data);
     boolean isHex = hex.matches();
-    return new RpcAnswer.Failure(
+    return new RpcResponse.Failure(
         code != null && code.canConvertToLong() ? code.longValue() : 0,
-        quotable(isHex || data.isEmpty() ? message : message + ": " + data),
+        sanitize(isHex || data.isEmpty() ? message : message + ": " + data),
         isHex ? hex.group(1) : "");
   }
 
@@ -183,15 +183,15 @@ final class JsonRpcWire {
    * Truncates text from an endpoint and replaces its control characters, so that it is safe for
    * logs and terminals.
    */
-  static String quotable(String text) {
+  static String sanitize(String text) {
     return Printable.cut(text, ERROR_CHARS_MAX).replaceAll("[\\p{Cc}\\p{Cf}]", " ").strip();
   }
 
   /** A token filter that drops the skipped fields and keeps everything else. */
-  private final class Needed extends TokenFilter {
+  private final class FieldFilter extends TokenFilter {
     @Override
     public @Nullable TokenFilter includeProperty(String name) {
-      return passedOver.contains(name) ? null : this;
+      return skippedFields.contains(name) ? null : this;
     }
 
     @Override

@@ -15,7 +15,7 @@ final class LogReader {
    */
   static final int EMPTY_ATTEMPTS = 3;
 
-  private final AdaptiveLimit blocks;
+  private final AdaptiveLimit rangeBlocks;
 
   private final boolean confirmsRefusals;
 
@@ -26,7 +26,7 @@ final class LogReader {
    *     wide, since an outage may have ended between that request and the one for a single block
    */
   LogReader(int rangeBlocksMax, boolean confirmsRefusals) {
-    this.blocks = new AdaptiveLimit(rangeBlocksMax);
+    this.rangeBlocks = new AdaptiveLimit(rangeBlocksMax);
     this.confirmsRefusals = confirmsRefusals;
   }
 
@@ -69,17 +69,17 @@ final class LogReader {
   }
 
   @FunctionalInterface
-  private interface Sized<T> {
+  private interface PageRequest<T> {
     Page<T> of(long size) throws EndpointFaultException;
   }
 
-  private <T> Page<T> page(long wanted, Sized<T> request) throws EndpointFaultException {
-    long size = Math.min(wanted, blocks.value());
+  private <T> Page<T> page(long wanted, PageRequest<T> request) throws EndpointFaultException {
+    long size = Math.min(wanted, rangeBlocks.value());
     boolean isServing = false;
     while (true) {
       try {
         Page<T> page = request.of(size);
-        blocks.onServed(size);
+        rangeBlocks.onServed(size);
         return page;
       } catch (EndpointFaultException refusal) {
         if (size == 1 || refusal instanceof EndpointFaultException.Suspect) {
@@ -94,8 +94,8 @@ final class LogReader {
         }
         // Missing blocks say nothing about the width of ranges.
 
-        if (!(refusal instanceof EndpointFaultException.Pruned) && !refusal.mayPass()) {
-          blocks.onRefused(size);
+        if (!(refusal instanceof EndpointFaultException.Pruned) && !refusal.isTransient()) {
+          rangeBlocks.onRefused(size);
         }
         size = (size + 1) / 2;
       }

@@ -27,12 +27,12 @@ record LogRecord(
    * @param other the requested second topic
    */
   static List<LogRecord> read(
-      RpcAnswer answer, BridgeAddress contract, List<Hash32> events, Hash32 other)
+      RpcResponse response, BridgeAddress contract, List<Hash32> events, Hash32 other)
       throws EndpointFaultException {
-    List<LogRecord> logs = read(answer, contract, events);
+    List<LogRecord> logs = read(response, contract, events);
     for (LogRecord log : logs) {
       if (!log.topics.get(1).equals(other)) {
-        throw notAskedFor();
+        throw unrequestedLogs();
       }
     }
     return logs;
@@ -42,16 +42,16 @@ record LogRecord(
    * Parses an {@code eth_getLogs} response and returns its logs in chain order. Each log must be
    * one of the given events, and have a second topic of any value.
    */
-  static List<LogRecord> read(RpcAnswer answer, BridgeAddress contract, List<Hash32> events)
+  static List<LogRecord> read(RpcResponse response, BridgeAddress contract, List<Hash32> events)
       throws EndpointFaultException {
-    if (answer instanceof RpcAnswer.Failure failure && failure.isUnexplained()) {
-      throw new EndpointFaultException.TooMuch(String.valueOf(failure.fault().getMessage()));
+    if (response instanceof RpcResponse.Failure failure && failure.isUnexplained()) {
+      throw new EndpointFaultException.LimitExceeded(String.valueOf(failure.fault().getMessage()));
     }
     List<LogRecord> logs = new ArrayList<>();
-    for (RpcObject element : answer.object("the answer to eth_getLogs").elements()) {
+    for (RpcObject element : response.object("the answer to eth_getLogs").elements()) {
       LogRecord log = read(element, contract);
       if (log.topics.size() < 2 || !events.contains(log.topics.getFirst())) {
-        throw notAskedFor();
+        throw unrequestedLogs();
       }
       logs.add(log);
     }
@@ -62,11 +62,11 @@ record LogRecord(
   /**
    * Returns a reader whose word 0 is the indexed argument at the given position, counted from 1.
    */
-  AbiReader topic(int place) throws EndpointFaultException {
-    if (place >= topics.size()) {
+  AbiReader topic(int position) throws EndpointFaultException {
+    if (position >= topics.size()) {
       throw new EndpointFaultException("malformed answer: an event without its topics");
     }
-    return new AbiReader(topics.get(place).toBytes());
+    return new AbiReader(topics.get(position).toBytes());
   }
 
   /**
@@ -77,7 +77,7 @@ record LogRecord(
     return topic(2).number(0);
   }
 
-  private static EndpointFaultException notAskedFor() {
+  private static EndpointFaultException unrequestedLogs() {
     return new EndpointFaultException.Suspect("told of logs that were not asked for");
   }
 

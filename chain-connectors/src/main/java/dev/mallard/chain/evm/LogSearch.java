@@ -14,11 +14,11 @@ import tools.jackson.databind.JsonNode;
 /** A command's query for logs, split by the endpoint's {@link LogReader}. */
 public final class LogSearch {
   private final RpcEndpoint endpoint;
-  private final BiFunction<Long, Long, RpcCall> ofBlocks;
+  private final BiFunction<Long, Long, RpcCall> callForRange;
 
-  LogSearch(RpcEndpoint endpoint, BiFunction<Long, Long, RpcCall> ofBlocks) {
+  LogSearch(RpcEndpoint endpoint, BiFunction<Long, Long, RpcCall> callForRange) {
     this.endpoint = endpoint;
-    this.ofBlocks = ofBlocks;
+    this.callForRange = callForRange;
   }
 
   /** Returns all matching logs of blocks {@code from..to}, in order. */
@@ -32,7 +32,7 @@ public final class LogSearch {
    *
    * @throws IOException if a request fails or the wait times out
    */
-  public Optional<Log> newest(long from, long to, Predicate<Log> fits, TimedWait wait)
+  public Optional<Log> newest(long from, long to, Predicate<Log> filter, TimedWait wait)
       throws IOException {
     long next = to;
     while (next >= from) {
@@ -45,7 +45,7 @@ public final class LogSearch {
                 + "; use an RPC that serves wider ranges, and raise log-range-blocks-max");
       }
       LogReader.Page<Log> page = RpcRetry.run(() -> endpoint.logs().newest(from, end, this::query));
-      Optional<Log> found = page.logs().reversed().stream().filter(fits).findFirst();
+      Optional<Log> found = page.logs().reversed().stream().filter(filter).findFirst();
       if (found.isPresent()) {
         return found;
       }
@@ -55,7 +55,7 @@ public final class LogSearch {
   }
 
   private List<Log> query(long from, long to) throws EndpointFaultException {
-    JsonNode logs = endpoint.ask(ofBlocks.apply(from, to)).value();
+    JsonNode logs = endpoint.send(callForRange.apply(from, to)).value();
     try {
       return logs.isNull()
           ? List.of()

@@ -12,7 +12,7 @@ public final class NoEpochException extends IOException {
   /** The advice to the operator that ends the exception's message. */
   public static final String REMEDY = "wait until the administrators have run `mallard connect`";
 
-  NoEpochException(String what) {
-    super(what + ": " + REMEDY);
+  NoEpochException(String description) {
+    super(description + ": " + REMEDY);
   }
 }

@@ -50,7 +50,7 @@ final class NonceCheck {
 
   private Optional<Hash32> search(RpcEndpoint endpoint) throws EndpointFaultException {
     long newest =
-        endpoint.ask(RpcCall.block("finalized")).object("block finalized").number("number");
+        endpoint.send(RpcCall.block("finalized")).object("block finalized").number("number");
     if (newest <= searchedUpTo || !mayBeUsed(endpoint, newest)) {
       return Optional.empty();
     }
@@ -69,9 +69,9 @@ final class NonceCheck {
    * find nothing. If that block's state is pruned, the newest state is used instead.
    */
   private boolean mayBeUsed(RpcEndpoint endpoint, long block) throws EndpointFaultException {
-    RpcAnswer count = endpoint.ask(RpcCall.nonce(account, RpcCall.quantity(block)));
-    if (count instanceof RpcAnswer.Failure) {
-      count = endpoint.ask(RpcCall.nonce(account, "latest"));
+    RpcResponse count = endpoint.send(RpcCall.nonce(account, RpcCall.quantity(block)));
+    if (count instanceof RpcResponse.Failure) {
+      count = endpoint.send(RpcCall.nonce(account, "latest"));
     }
     return count.object("the nonce").asNumber() > nonce;
   }
@@ -80,7 +80,7 @@ final class NonceCheck {
     RpcCall withTransactions =
         new RpcCall("eth_getBlockByNumber", List.of(RpcCall.quantity(block), true));
     for (RpcObject transaction :
-        endpoint.ask(withTransactions).object("block " + block).field("transactions").elements()) {
+        endpoint.send(withTransactions).object("block " + block).field("transactions").elements()) {
       if (transaction.field("from").asAddress().equals(account)
           && transaction.number("nonce") == nonce) {
         return Optional.of(transaction.hash("hash"));

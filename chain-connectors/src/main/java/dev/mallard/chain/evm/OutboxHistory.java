@@ -12,15 +12,15 @@ import java.util.Optional;
  */
 record OutboxHistory(OutboxLogs logs) {
   /** Like {@link OutboxLogs#locate}, but {@code from} may be older than the retained logs. */
-  List<OutboxLogs.Located> locate(long from, long to, OutboxLogs.Wanted wanted, int blocksMax)
+  List<OutboxLogs.EntryBlock> locate(long from, long to, OutboxLogs.IndexRange range, int blocksMax)
       throws EndpointFaultException {
     try {
-      return logs.locate(from, to, wanted, blocksMax);
+      return logs.locate(from, to, range, blocksMax);
     } catch (EndpointFaultException fault) {
       if (!isRefusal(fault)) {
         throw fault;
       }
-      return logs.locate(blockOf(wanted.first(), from, to), to, wanted, blocksMax);
+      return logs.locate(blockOf(range.first(), from, to), to, range, blocksMax);
     }
   }
 
@@ -28,9 +28,10 @@ record OutboxHistory(OutboxLogs logs) {
    * Returns a cursor from which reading resumes after a checkpoint's position, which is in block
    * {@code from} or later. Fails if the finalized Outbox contradicts the position.
    */
-  OutboxCursor cursorAfter(OutboxLogs.Tally position, long from, BlockRef finalized)
+  OutboxCursor cursorAfter(OutboxLogs.StreamState position, long from, BlockRef finalized)
       throws EndpointFaultException {
-    OutboxLogs.Tally target = logs.tally(logs.endpoint().ask(logs.tallyCall(finalized)));
+    OutboxLogs.StreamState target =
+        logs.parseState(logs.endpoint().send(logs.stateCall(finalized)));
     if (target.equals(position)) {
       return new OutboxCursor(finalized, position.count(), position.acc());
     }
@@ -47,14 +48,14 @@ record OutboxHistory(OutboxLogs logs) {
               + " and "
               + position.acc());
     }
-    return cursorAt(position, blockOf(position.count() + 1, from, finalized.number()));
+    return cursorBefore(position, blockOf(position.count() + 1, from, finalized.number()));
   }
 
   /**
    * Searches the cursor's block and up to {@code blocksMax} earlier ones for the next entry's log.
    * Returns a cursor just before the block that holds it, or empty if it is not found.
    */
-  Optional<OutboxCursor> cursorBehind(OutboxCursor cursor, int blocksMax)
+  Optional<OutboxCursor> rewindToNextEntry(OutboxCursor cursor, int blocksMax)
       throws EndpointFaultException {
     long to = cursor.block().number();
     long number;
@@ -63,13 +64,14 @@ record OutboxHistory(OutboxLogs logs) {
     } catch (EndpointFaultException notFound) {
       return Optional.empty();
     }
-    return Optional.of(cursorAt(new OutboxLogs.Tally(cursor.count(), cursor.acc()), number));
+    return Optional.of(
+        cursorBefore(new OutboxLogs.StreamState(cursor.count(), cursor.acc()), number));
   }
 
   /** Returns a cursor with the given position at the parent of block {@code number}. */
-  private OutboxCursor cursorAt(OutboxLogs.Tally position, long number)
+  private OutboxCursor cursorBefore(OutboxLogs.StreamState position, long number)
       throws EndpointFaultException {
-    BlockHead head = BlockReader.head(logs.endpoint().ask(RpcCall.block(number)), number);
+    BlockHead head = BlockReader.head(logs.endpoint().send(RpcCall.block(number)), number);
     return new OutboxCursor(
         new BlockRef(number - 1, head.parentHash()), position.count(), position.acc());
   }
@@ -80,14 +82,14 @@ record OutboxHistory(OutboxLogs logs) {
    * the first refusal, and halves with each refusal.
    */
   private long blockOf(long index, long from, long to) throws EndpointFaultException {
-    OutboxLogs.Wanted wanted = new OutboxLogs.Wanted(index, index);
+    OutboxLogs.IndexRange range = new OutboxLogs.IndexRange(index, index);
     String refusal = "";
     long span = OutboxScan.LINKED_BLOCKS_MAX;
     long end = to;
     while (end >= from && span > 0) {
       long start = Math.max(from, end - span + 1);
       try {
-        List<OutboxLogs.Located> found = logs.locate(start, end, wanted, 1);
+        List<OutboxLogs.EntryBlock> found = logs.locate(start, end, range, 1);
         if (!found.isEmpty()) {
           return found.getFirst().block();
         }
@@ -107,20 +109,21 @@ record OutboxHistory(OutboxLogs logs) {
 
   /**
    * Returns whether a fault may mean that the requested logs are pruned. Clients word that error
-   * freely, and an unrecognized refusal of logs arrives as {@link EndpointFaultException.TooMuch}.
+   * freely, and an unrecognized refusal of logs arrives as {@link
+   * EndpointFaultException.LimitExceeded}.
    */
   static boolean isRefusal(EndpointFaultException fault) {
     return fault instanceof EndpointFaultException.Pruned
         || fault instanceof EndpointFaultException.BlockUnknown
         || fault instanceof EndpointFaultException.Refused
-        || fault instanceof EndpointFaultException.TooMuch;
+        || fault instanceof EndpointFaultException.LimitExceeded;
   }
 
   /**
    * Returns whether the endpoint served a header. For a pruned header, clients return null or an
    * error.
    */
-  static boolean isRetained(RpcAnswer header) {
-    return header instanceof RpcAnswer.Result result && !result.value().isNull();
+  static boolean isRetained(RpcResponse header) {
+    return header instanceof RpcResponse.Result result && !result.value().isNull();
   }
 }

@@ -20,53 +20,57 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
   private static final int RANGES_BACK_MAX = 256;
 
   /** A stream's entry count and accumulator in the Outbox at one block. */
-  record Tally(long count, Hash32 acc) {}
+  record StreamState(long count, Hash32 acc) {}
 
-  RpcCall tallyCall(BlockRef at) {
+  RpcCall stateCall(BlockRef at) {
     return RpcCall.view(outbox, BridgeAbi.stream(stream.destination()), at);
   }
 
-  Tally tally(RpcAnswer answer) throws EndpointFaultException {
-    return tally(answer, outbox);
+  StreamState parseState(RpcResponse response) throws EndpointFaultException {
+    return parseState(response, outbox);
   }
 
   /**
    * Parses the response to a call of {@code Outbox.stream}. The address is used only in error
    * messages.
    */
-  static Tally tally(RpcAnswer answer, BridgeAddress outbox) throws EndpointFaultException {
+  static StreamState parseState(RpcResponse response, BridgeAddress outbox)
+      throws EndpointFaultException {
     AbiReader words =
-        answer.abi(
+        response.abi(
             "the Outbox' state",
             outbox + ": check the Outbox' address, or wait for its deployment");
-    return new Tally(words.number(0), words.hash(1));
+    return new StreamState(words.number(0), words.hash(1));
   }
 
   /**
    * Returns the stream's state at each block, or empty for a block whose state the endpoint no
    * longer has. Pruned nodes keep the state of only a few blocks.
    */
-  List<Optional<Tally>> talliesWhereKept(List<BlockRef> blocks) throws EndpointFaultException {
-    List<Optional<Tally>> tallies = new ArrayList<>(blocks.size());
-    for (RpcAnswer answer : endpoint.ask(blocks.stream().map(this::tallyCall).toList())) {
-      tallies.add(
-          answer instanceof RpcAnswer.Result ? Optional.of(tally(answer)) : Optional.empty());
+  List<Optional<StreamState>> retainedStates(List<BlockRef> blocks) throws EndpointFaultException {
+    List<Optional<StreamState>> states = new ArrayList<>(blocks.size());
+    for (RpcResponse response : endpoint.send(blocks.stream().map(this::stateCall).toList())) {
+      states.add(
+          response instanceof RpcResponse.Result
+              ? Optional.of(parseState(response))
+              : Optional.empty());
     }
-    return tallies;
+    return states;
   }
 
   /**
    * Returns the entries of the index range that the given blocks hold, as one list per block. The
    * logs are requested by block hash.
    */
-  List<List<SentLog>> sentIn(List<BlockRef> blocks, Wanted wanted) throws EndpointFaultException {
-    List<Object> topics = topics(wanted);
-    List<RpcAnswer> answers =
-        endpoint.ask(blocks.stream().map(b -> RpcCall.logs(outbox, topics, b)).toList());
+  List<List<SentLog>> sentIn(List<BlockRef> blocks, IndexRange range)
+      throws EndpointFaultException {
+    List<Object> topics = topics(range);
+    List<RpcResponse> responses =
+        endpoint.send(blocks.stream().map(b -> RpcCall.logs(outbox, topics, b)).toList());
     List<List<SentLog>> sent = new ArrayList<>(blocks.size());
     for (int i = 0; i < blocks.size(); i++) {
       List<SentLog> inBlock = new ArrayList<>();
-      for (LogRecord log : read(answers.get(i))) {
+      for (LogRecord log : read(responses.get(i))) {
         if (!log.block().equals(blocks.get(i))) {
           throw new EndpointFaultException.Suspect(
               "asked for logs of block " + blocks.get(i) + ", got some of " + log.block());
@@ -82,7 +86,7 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
    * An inclusive range of entry indexes to request. The index is a log topic, so the caller
    * controls the size of a response, however many entries the blocks hold.
    */
-  record Wanted(long first, long last) {}
+  record IndexRange(long first, long last) {}
 
   /**
    * Returns the blocks in {@code from..to} that hold entries of the index range. The result is
@@ -91,12 +95,12 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
    *
    * @param blocksMax the maximum number of blocks to return
    */
-  List<Located> locate(long from, long to, Wanted wanted, int blocksMax)
+  List<EntryBlock> locate(long from, long to, IndexRange range, int blocksMax)
       throws EndpointFaultException {
-    List<Located> found = new ArrayList<>();
+    List<EntryBlock> found = new ArrayList<>();
     long next = from;
-    while (next <= to && found.size() < blocksMax && !isComplete(found, wanted)) {
-      LogReader.Page<LogRecord> page = endpoint.logs().oldest(next, to, query(wanted));
+    while (next <= to && found.size() < blocksMax && !isComplete(found, range)) {
+      LogReader.Page<LogRecord> page = endpoint.logs().oldest(next, to, query(range));
       locateInto(found, page);
       next = page.to() + 1;
     }
@@ -108,22 +112,22 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
    * many of them are searched as one query covers.
    */
   boolean isInNewest(long index, long to, int blocks) throws EndpointFaultException {
-    LogReader.Query<LogRecord> query = query(new Wanted(index, index));
+    LogReader.Query<LogRecord> query = query(new IndexRange(index, index));
     return !endpoint.logs().newest(Math.max(0, to - blocks + 1), to, query).logs().isEmpty();
   }
 
-  private static boolean isComplete(List<Located> found, Wanted wanted) {
-    return !found.isEmpty() && found.getLast().lastIndex() >= wanted.last();
+  private static boolean isComplete(List<EntryBlock> found, IndexRange range) {
+    return !found.isEmpty() && found.getLast().lastIndex() >= range.last();
   }
 
   /** A block that holds requested entries, and the index of the last such entry in it. */
-  record Located(long block, long lastIndex) {}
+  record EntryBlock(long block, long lastIndex) {}
 
-  private LogReader.Query<LogRecord> query(Wanted wanted) {
-    return (from, to) -> read(endpoint.ask(RpcCall.logs(outbox, topics(wanted), from, to)));
+  private LogReader.Query<LogRecord> query(IndexRange range) {
+    return (from, to) -> read(endpoint.send(RpcCall.logs(outbox, topics(range), from, to)));
   }
 
-  private static void locateInto(List<Located> found, LogReader.Page<LogRecord> page)
+  private static void locateInto(List<EntryBlock> found, LogReader.Page<LogRecord> page)
       throws EndpointFaultException {
     for (LogRecord log : page.logs()) {
       long block = log.block().number();
@@ -139,7 +143,7 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
       if (!found.isEmpty() && found.getLast().block() == block) {
         found.removeLast();
       }
-      found.add(new Located(block, log.entryIndex()));
+      found.add(new EntryBlock(block, log.entryIndex()));
     }
   }
 
@@ -147,11 +151,11 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
    * Returns all entries of the index range, searching backwards from a block. Returns an empty list
    * if {@link #RANGES_BACK_MAX} queries do not reach the first of them.
    */
-  List<SentLog> sentBefore(long block, Wanted wanted) throws EndpointFaultException {
+  List<SentLog> sentBefore(long block, IndexRange range) throws EndpointFaultException {
     Deque<SentLog> sent = new ArrayDeque<>();
     long to = block;
-    long last = wanted.last();
-    for (int ranges = 0; last >= wanted.first(); ranges++) {
+    long last = range.last();
+    for (int ranges = 0; last >= range.first(); ranges++) {
       if (ranges == RANGES_BACK_MAX) {
         return List.of();
       }
@@ -160,18 +164,18 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
             "logs are missing: entry " + last + " of stream " + stream + " is in no block");
       }
       LogReader.Page<LogRecord> page =
-          endpoint.logs().newest(0, to, query(new Wanted(wanted.first(), last)));
+          endpoint.logs().newest(0, to, query(new IndexRange(range.first(), last)));
       for (LogRecord log : page.logs().reversed()) {
-        SentLog one = SentLog.read(log);
-        if (one.entry().index() != last) {
+        SentLog sentLog = SentLog.read(log);
+        if (sentLog.entry().index() != last) {
           throw new EndpointFaultException.Suspect(
               "logs are missing: found entry "
-                  + one.entry().index()
+                  + sentLog.entry().index()
                   + " where "
                   + last
                   + " must be");
         }
-        sent.addFirst(one);
+        sent.addFirst(sentLog);
         last--;
       }
       to = page.from() - 1;
@@ -179,15 +183,15 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
     return List.copyOf(sent);
   }
 
-  private List<LogRecord> read(RpcAnswer answer) throws EndpointFaultException {
+  private List<LogRecord> read(RpcResponse response) throws EndpointFaultException {
     return LogRecord.read(
-        answer, outbox, List.of(BridgeAbi.SENT), BridgeAbi.topic(stream.destination()));
+        response, outbox, List.of(BridgeAbi.SENT), BridgeAbi.topic(stream.destination()));
   }
 
-  private List<Object> topics(Wanted wanted) {
+  private List<Object> topics(IndexRange range) {
     return List.of(
         BridgeAbi.SENT.toHex(),
         BridgeAbi.topic(stream.destination()).toHex(),
-        LongStream.rangeClosed(wanted.first(), wanted.last()).mapToObj(BridgeAbi::word).toList());
+        LongStream.rangeClosed(range.first(), range.last()).mapToObj(BridgeAbi::word).toList());
   }
 }

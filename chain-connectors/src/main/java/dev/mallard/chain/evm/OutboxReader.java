@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Reads the Outbox's streams ([OUT-2]). An inconsistent read is repeated at another endpoint, and
  * is reported to the caller only if too few endpoints give a consistent result. An idle stream
- * costs no request while {@link HeadStates} has the contract's state. Thread-safe.
+ * costs no request while {@link HeadStateCache} has the contract's state. Thread-safe.
  */
 final class OutboxReader {
 
@@ -25,37 +25,37 @@ final class OutboxReader {
    * How many blocks an idle stream's cursor may lag behind the finalized head. Beyond that it
    * advances even if nothing was sent, so that the next entry is found in one request.
    */
-  private static final int STILL_BLOCKS_MAX = 8;
+  private static final int IDLE_LAG_BLOCKS_MAX = 8;
 
   /**
    * How many blocks before the cursor are searched for an entry that was missed because of a stale
    * state.
    */
-  private static final int HIDDEN_BLOCKS_MAX = 16_384;
+  private static final int REWIND_BLOCKS_MAX = 16_384;
 
   private final RpcPool pool;
   private final BridgeAddress outbox;
   private final Accumulator accumulator;
-  private final HeadStates states;
-  private final OutboxWitness witness;
+  private final HeadStateCache stateCache;
+  private final OutboxStateVerifier verifier;
 
   /**
    * The cursor of each stream whose last read succeeded and ended at a finalized head of this
    * chain.
    */
-  private final Map<StreamId, OutboxCursor> readTo = new ConcurrentHashMap<>();
+  private final Map<StreamId, OutboxCursor> verifiedCursors = new ConcurrentHashMap<>();
 
   OutboxReader(
       RpcPool pool,
       BridgeAddress outbox,
       Accumulator accumulator,
-      HeadStates states,
-      OutboxWitness witness) {
+      HeadStateCache stateCache,
+      OutboxStateVerifier verifier) {
     this.pool = pool;
     this.outbox = outbox;
     this.accumulator = accumulator;
-    this.states = states;
-    this.witness = witness;
+    this.stateCache = stateCache;
+    this.verifier = verifier;
   }
 
   /**
@@ -68,18 +68,18 @@ final class OutboxReader {
       return new OutboxRead.Suspect(
           "the finalized head " + finalized.ref() + " is behind the cursor " + cursor.block());
     }
-    witness.onRead(stream, cursor, List.of());
-    if (cursor.equals(readTo.remove(stream)) && isStill(stream, cursor, finalized.ref())) {
-      readTo.put(stream, cursor);
+    verifier.onRead(stream, cursor, List.of());
+    if (cursor.equals(verifiedCursors.remove(stream)) && isIdle(stream, cursor, finalized.ref())) {
+      verifiedCursors.put(stream, cursor);
       return new OutboxRead.Progress(List.of(), cursor);
     }
-    Optional<OutboxLogs.Tally> cached =
+    Optional<OutboxLogs.StreamState> cached =
         pool.quorum() == 1 && isNext(cursor, finalized)
             ? cached(stream, finalized.ref())
             : Optional.empty();
     try {
       OutboxRead.Progress progress =
-          pool.confirmedExactly(
+          pool.confirmedByHash(
               "the Outbox of stream " + stream,
               endpoint ->
                   scan(
@@ -90,9 +90,9 @@ final class OutboxReader {
                       cached),
               CommonProgress::of);
       if (progress.next().block().equals(finalized.ref())) {
-        readTo.put(stream, progress.next());
+        verifiedCursors.put(stream, progress.next());
       }
-      witness.onRead(stream, progress.next(), progress.blocks());
+      verifier.onRead(stream, progress.next(), progress.blocks());
       return progress;
     } catch (ChainUnavailableException e) {
       if (e.getCause() instanceof EndpointFaultException.Forked forked) {
@@ -110,7 +110,7 @@ final class OutboxReader {
       OutboxCursor cursor,
       BlockHead finalized,
       int blocksMax,
-      Optional<OutboxLogs.Tally> cached)
+      Optional<OutboxLogs.StreamState> cached)
       throws EndpointFaultException {
     try {
       return new OutboxScan(logs, accumulator, cursor, finalized, blocksMax, cached).run();
@@ -121,7 +121,7 @@ final class OutboxReader {
       // A stale state may have let the cursor pass the next entry's block, also in an earlier run.
       OutboxCursor earlier =
           new OutboxHistory(logs)
-              .cursorBehind(cursor, HIDDEN_BLOCKS_MAX)
+              .rewindToNextEntry(cursor, REWIND_BLOCKS_MAX)
               .orElseThrow(() -> suspect);
       return new OutboxScan(logs, accumulator, earlier, finalized, blocksMax, cached).run();
     }
@@ -136,13 +136,13 @@ final class OutboxReader {
     return pool.confirmed(
         "stream " + stream + " after entry " + count,
         endpoint -> {
-          RpcAnswer header = endpoint.ask(RpcCall.block(block.number()));
+          RpcResponse header = endpoint.send(RpcCall.block(block.number()));
           if (OutboxHistory.isRetained(header)
               && !BlockReader.head(header, block.number()).ref().equals(block)) {
             throw new EndpointFaultException.Suspect("block " + block + " is not on its chain");
           }
           return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
-              .cursorAfter(new OutboxLogs.Tally(count, acc), block.number(), finalized.ref());
+              .cursorAfter(new OutboxLogs.StreamState(count, acc), block.number(), finalized.ref());
         });
   }
 
@@ -152,7 +152,7 @@ final class OutboxReader {
    * is rejected as stale.
    */
   boolean isAllReported(StreamId stream) throws ChainUnavailableException {
-    long count = witness.count(stream);
+    long count = verifier.count(stream);
     List<RpcCall> calls =
         List.of(
             RpcCall.view(outbox, BridgeAbi.stream(stream.destination()), "latest"),
@@ -161,17 +161,17 @@ final class OutboxReader {
     return pool.read(
         "the fees of messages that wait",
         endpoint -> {
-          List<RpcAnswer> answers = endpoint.ask(calls);
-          if (OutboxLogs.tally(answers.getFirst(), outbox).count() < count) {
+          List<RpcResponse> responses = endpoint.send(calls);
+          if (OutboxLogs.parseState(responses.getFirst(), outbox).count() < count) {
             throw new EndpointFaultException.Behind("stale: its Outbox lacks entry " + count);
           }
-          return answers.getLast().abi("the fees").unsigned(0, 256).signum() == 0;
+          return responses.getLast().abi("the fees").unsigned(0, 256).signum() == 0;
         });
   }
 
   /** Makes the next read of each stream check its cursor against the chain. */
   void forgetCursors() {
-    readTo.clear();
+    verifiedCursors.clear();
   }
 
   private static boolean isNext(OutboxCursor cursor, BlockHead finalized) {
@@ -184,22 +184,22 @@ final class OutboxReader {
    * then stays in place, so a stale state cannot make it skip an entry. The cursor's block needs no
    * check: it was a finalized head, and each newer head was checked to follow its predecessor.
    */
-  private boolean isStill(StreamId stream, OutboxCursor cursor, BlockRef finalized) {
-    return finalized.number() - cursor.block().number() <= STILL_BLOCKS_MAX
+  private boolean isIdle(StreamId stream, OutboxCursor cursor, BlockRef finalized) {
+    return finalized.number() - cursor.block().number() <= IDLE_LAG_BLOCKS_MAX
         && cached(stream, finalized)
-            .equals(Optional.of(new OutboxLogs.Tally(cursor.count(), cursor.acc())));
+            .equals(Optional.of(new OutboxLogs.StreamState(cursor.count(), cursor.acc())));
   }
 
   /**
    * Returns a stream's cached state at a block that was recently the newest, or empty if none is
    * cached.
    */
-  Optional<OutboxLogs.Tally> cached(StreamId stream, BlockRef at) {
+  Optional<OutboxLogs.StreamState> cached(StreamId stream, BlockRef at) {
     try {
-      Optional<RpcAnswer> answer = states.outbox(stream.destination(), at);
-      return answer.isEmpty()
+      Optional<RpcResponse> response = stateCache.outbox(stream.destination(), at);
+      return response.isEmpty()
           ? Optional.empty()
-          : Optional.of(OutboxLogs.tally(answer.get(), outbox));
+          : Optional.of(OutboxLogs.parseState(response.get(), outbox));
     } catch (EndpointFaultException unusable) {
       return Optional.empty();
     }

@@ -43,14 +43,14 @@ final class OutboxScan {
    */
   static final int ENTRIES_MAX = 128;
 
-  private static final int FEWER = 4;
+  private static final int ENTRIES_DIVISOR = 4;
 
   private final OutboxLogs logs;
   private final Accumulator accumulator;
   private final OutboxCursor cursor;
   private final BlockHead finalized;
   private final int blocksMax;
-  private final Optional<OutboxLogs.Tally> told;
+  private final Optional<OutboxLogs.StreamState> cachedState;
 
   /**
    * Whether the endpoint has pruned the header of the cursor's block. Only the accumulator then
@@ -61,8 +61,8 @@ final class OutboxScan {
   /**
    * Creates a scan.
    *
-   * @param told the cached state at the finalized head, given only if the cursor is at that head's
-   *     parent. Both ends of the scan are then known, and neither has to be requested
+   * @param cachedState the cached state at the finalized head, given only if the cursor is at that
+   *     head's parent. Both ends of the scan are then known, and neither has to be requested
    */
   OutboxScan(
       OutboxLogs logs,
@@ -70,12 +70,12 @@ final class OutboxScan {
       OutboxCursor cursor,
       BlockHead finalized,
       int blocksMax,
-      Optional<OutboxLogs.Tally> told) {
+      Optional<OutboxLogs.StreamState> cachedState) {
     this.logs = logs;
     this.accumulator = accumulator;
     this.cursor = cursor;
     this.finalized = finalized;
-    this.told = told;
+    this.cachedState = cachedState;
     this.blocksMax = Math.clamp(blocksMax, 1, LINKED_BLOCKS_MAX);
   }
 
@@ -87,7 +87,8 @@ final class OutboxScan {
   private record Candidates(List<BlockHead> heads, long last) {}
 
   OutboxRead.Progress run() throws EndpointFaultException {
-    OutboxLogs.Tally target = told.isPresent() ? told.get() : anchor();
+    OutboxLogs.StreamState target =
+        cachedState.isPresent() ? cachedState.get() : checkEndsAndReadState();
     if (target.count() < cursor.count()) {
       throw new EndpointFaultException.Suspect(
           "the Outbox counts " + target.count() + " entries, " + cursor.count() + " were read");
@@ -100,25 +101,27 @@ final class OutboxScan {
     while (true) {
       try {
         return read(target, entriesMax);
-      } catch (EndpointFaultException.TooMuch e) {
+      } catch (EndpointFaultException.LimitExceeded e) {
         if (entriesMax == 1) {
           throw e;
         }
-        entriesMax = Math.max(1, entriesMax / FEWER);
+        entriesMax = Math.max(1, entriesMax / ENTRIES_DIVISOR);
       }
     }
   }
 
-  private OutboxRead.Progress read(OutboxLogs.Tally target, int entriesMax)
+  private OutboxRead.Progress read(OutboxLogs.StreamState target, int entriesMax)
       throws EndpointFaultException {
     long last = Math.min(target.count(), cursor.count() + entriesMax);
-    OutboxLogs.Wanted wanted = new OutboxLogs.Wanted(cursor.count() + 1, last);
+    OutboxLogs.IndexRange range = new OutboxLogs.IndexRange(cursor.count() + 1, last);
     List<BlockEntries> read;
     try {
-      read = verified(candidates(wanted), wanted);
+      read = readVerified(candidates(range), range);
     } catch (EndpointFaultException.Pruned e) {
       read =
-          verified(located(cursor.block().number() + 1, finalized.ref().number(), wanted), wanted);
+          readVerified(
+              locateCandidates(cursor.block().number() + 1, finalized.ref().number(), range),
+              range);
     }
     requireContractAgrees(read, target);
     return progress(read, target);
@@ -128,24 +131,24 @@ final class OutboxScan {
    * Checks that the cursor's block and the finalized head are on the endpoint's chain, and returns
    * the stream's state at the head.
    */
-  private OutboxLogs.Tally anchor() throws EndpointFaultException {
-    List<RpcAnswer> answers =
+  private OutboxLogs.StreamState checkEndsAndReadState() throws EndpointFaultException {
+    List<RpcResponse> responses =
         logs.endpoint()
-            .ask(
+            .send(
                 List.of(
                     RpcCall.block(cursor.block().number()),
                     RpcCall.block(finalized.ref().number()),
-                    logs.tallyCall(finalized.ref())));
-    isCursorPruned = !OutboxHistory.isRetained(answers.getFirst()) && isPruned(cursor.block());
+                    logs.stateCall(finalized.ref())));
+    isCursorPruned = !OutboxHistory.isRetained(responses.getFirst()) && isPruned(cursor.block());
     if (!isCursorPruned) {
-      requireOnChain(cursor.block(), answers.getFirst());
+      requireOnChain(cursor.block(), responses.getFirst());
     }
-    BlockRef head = BlockReader.head(answers.get(1), finalized.ref().number()).ref();
+    BlockRef head = BlockReader.head(responses.get(1), finalized.ref().number()).ref();
     if (!head.equals(finalized.ref())) {
       // The next poll of the heads finds out whether this is a fork.
       throw new EndpointFaultException.Suspect("it has block " + head + ", not " + finalized.ref());
     }
-    return logs.tally(answers.get(2));
+    return logs.parseState(responses.get(2));
   }
 
   /**
@@ -153,24 +156,25 @@ final class OutboxScan {
    * may be transient, and must not waive the check for a reorg.
    */
   private boolean isPruned(BlockRef block) throws EndpointFaultException {
-    return !OutboxHistory.isRetained(logs.endpoint().ask(RpcCall.block(block.number())));
+    return !OutboxHistory.isRetained(logs.endpoint().send(RpcCall.block(block.number())));
   }
 
-  private void requireOnChain(BlockRef expected, RpcAnswer answer) throws EndpointFaultException {
-    BlockRef found = BlockReader.head(answer, expected.number()).ref();
+  private void requireOnChain(BlockRef expected, RpcResponse response)
+      throws EndpointFaultException {
+    BlockRef found = BlockReader.head(response, expected.number()).ref();
     if (!found.equals(expected)) {
-      throw FinalityCheck.contradiction(logs.endpoint(), expected, found);
+      throw FinalityCheck.classifyMismatch(logs.endpoint(), expected, found);
     }
   }
 
-  private Candidates candidates(OutboxLogs.Wanted wanted) throws EndpointFaultException {
+  private Candidates candidates(OutboxLogs.IndexRange range) throws EndpointFaultException {
     long from = cursor.block().number() + 1;
     long to = finalized.ref().number();
     if (from > to) {
-      throw missing(cursor.count(), wanted.last());
+      throw missingLogs(cursor.count(), range.last());
     }
     if (isCursorPruned || to - from >= LINKED_BLOCKS_MAX) {
-      return located(from, to, wanted);
+      return locateCandidates(from, to, range);
     }
     List<BlockHead> heads =
         from == to ? List.of(finalized) : BlockReader.linked(logs.endpoint(), from, to);
@@ -179,22 +183,22 @@ final class OutboxScan {
       throw new EndpointFaultException.Suspect(
           "block " + to + " is " + heads.getLast().ref() + ", then " + finalized.ref());
     }
-    return new Candidates(heads, wanted.last());
+    return new Candidates(heads, range.last());
   }
 
   /**
    * Returns only the blocks that a log query locates, each checked against its parent. This is used
    * when the cursor is far behind or old blocks are pruned.
    */
-  private Candidates located(long from, long to, OutboxLogs.Wanted wanted)
+  private Candidates locateCandidates(long from, long to, OutboxLogs.IndexRange range)
       throws EndpointFaultException {
-    List<OutboxLogs.Located> index = new OutboxHistory(logs).locate(from, to, wanted, blocksMax);
+    List<OutboxLogs.EntryBlock> index = new OutboxHistory(logs).locate(from, to, range, blocksMax);
     if (index.isEmpty()) {
-      throw missing(cursor.count(), wanted.last());
+      throw missingLogs(cursor.count(), range.last());
     }
-    List<RpcAnswer> headers =
+    List<RpcResponse> headers =
         logs.endpoint()
-            .ask(
+            .send(
                 index.stream()
                     .flatMap(
                         it -> Stream.of(RpcCall.block(it.block() - 1), RpcCall.block(it.block())))
@@ -211,13 +215,14 @@ final class OutboxScan {
    * Parses a block's header and checks its link to its parent. The check is skipped if the parent
    * is pruned, unless the parent is the cursor's block.
    */
-  private BlockHead linkedHead(long number, List<RpcAnswer> answers) throws EndpointFaultException {
+  private BlockHead linkedHead(long number, List<RpcResponse> responses)
+      throws EndpointFaultException {
 
-    BlockHead head = BlockReader.head(answers.getLast(), number);
+    BlockHead head = BlockReader.head(responses.getLast(), number);
     if (number - 1 == cursor.block().number()) {
       BlockReader.checkLink(cursor.block(), head);
-    } else if (!isCursorPruned || OutboxHistory.isRetained(answers.getFirst())) {
-      BlockReader.checkLink(BlockReader.head(answers.getFirst(), number - 1).ref(), head);
+    } else if (!isCursorPruned || OutboxHistory.isRetained(responses.getFirst())) {
+      BlockReader.checkLink(BlockReader.head(responses.getFirst(), number - 1).ref(), head);
     }
     return head;
   }
@@ -226,9 +231,9 @@ final class OutboxScan {
    * Returns the candidate blocks' entries, as far as they extend the cursor without a gap. Blocks
    * before a gap are kept, so that one missing log does not void the whole scan.
    */
-  private List<BlockEntries> verified(Candidates candidates, OutboxLogs.Wanted wanted)
+  private List<BlockEntries> readVerified(Candidates candidates, OutboxLogs.IndexRange range)
       throws EndpointFaultException {
-    List<List<SentLog>> sent = sentIn(candidates, wanted);
+    List<List<SentLog>> sent = sentIn(candidates, range);
     List<BlockEntries> blocks = new ArrayList<>();
     long count = cursor.count();
     Hash32 acc = cursor.acc();
@@ -239,7 +244,7 @@ final class OutboxScan {
           break;
         }
         BlockHead head = candidates.heads().get(i);
-        List<Hash32> accs = extended(acc, head, inBlock, count);
+        List<Hash32> accs = extendAccumulator(acc, head, inBlock, count);
         acc = accs.getLast();
         count += inBlock.size();
         blocks.add(
@@ -251,7 +256,7 @@ final class OutboxScan {
       }
     }
     if (blocks.isEmpty() || count > candidates.last()) {
-      throw missing(count, candidates.last());
+      throw missingLogs(count, candidates.last());
     }
     return blocks;
   }
@@ -260,7 +265,7 @@ final class OutboxScan {
    * Returns the logs of each candidate block. While entries are missing, blocks that came back
    * without logs are requested again, a limited number of times.
    */
-  private List<List<SentLog>> sentIn(Candidates candidates, OutboxLogs.Wanted wanted)
+  private List<List<SentLog>> sentIn(Candidates candidates, OutboxLogs.IndexRange range)
       throws EndpointFaultException {
     List<BlockRef> blocks = candidates.heads().stream().map(BlockHead::ref).toList();
     List<List<SentLog>> sent = new ArrayList<>(Collections.nCopies(blocks.size(), List.of()));
@@ -268,7 +273,7 @@ final class OutboxScan {
     for (int attempt = 0; attempt < LogReader.EMPTY_ATTEMPTS && missing > 0; attempt++) {
       List<Integer> empty =
           IntStream.range(0, blocks.size()).filter(i -> sent.get(i).isEmpty()).boxed().toList();
-      List<List<SentLog>> served = logs.sentIn(empty.stream().map(blocks::get).toList(), wanted);
+      List<List<SentLog>> served = logs.sentIn(empty.stream().map(blocks::get).toList(), range);
       for (int i = 0; i < empty.size(); i++) {
         sent.set(empty.get(i), served.get(i));
         missing -= served.get(i).size();
@@ -281,7 +286,8 @@ final class OutboxScan {
    * Computes {@link BlockEntries#accs} for one block. Fails unless the entries are consecutive and
    * each yields the accumulator in its event.
    */
-  private List<Hash32> extended(Hash32 before, BlockHead head, List<SentLog> sent, long countBefore)
+  private List<Hash32> extendAccumulator(
+      Hash32 before, BlockHead head, List<SentLog> sent, long countBefore)
       throws EndpointFaultException {
     List<Hash32> accs = new ArrayList<>(List.of(before));
     long index = countBefore;
@@ -308,24 +314,24 @@ final class OutboxScan {
    * block, if the endpoint retains it. The last block of a partial scan may have more entries than
    * were read.
    */
-  private void requireContractAgrees(List<BlockEntries> read, OutboxLogs.Tally target)
+  private void requireContractAgrees(List<BlockEntries> read, OutboxLogs.StreamState target)
       throws EndpointFaultException {
     List<BlockRef> refs =
         read.stream()
             .map(block -> block.block().ref())
             .filter(ref -> !ref.equals(finalized.ref()))
             .toList();
-    List<Optional<OutboxLogs.Tally>> tallies = logs.talliesWhereKept(refs);
+    List<Optional<OutboxLogs.StreamState>> states = logs.retainedStates(refs);
     for (int i = 0; i < refs.size(); i++) {
       long count = lastIndex(read.get(i));
       boolean isOpen = i == read.size() - 1 && count < target.count();
-      if (tallies.get(i).isPresent()) {
-        OutboxLogs.Tally tally = tallies.get(i).get();
-        if (tally.count() < count || (tally.count() > count && !isOpen)) {
-          throw missing(count, tally.count());
+      if (states.get(i).isPresent()) {
+        OutboxLogs.StreamState state = states.get(i).get();
+        if (state.count() < count || (state.count() > count && !isOpen)) {
+          throw missingLogs(count, state.count());
         }
-        if (tally.count() == count) {
-          requireAcc(read.get(i).accs().getLast(), tally.acc(), refs.get(i));
+        if (state.count() == count) {
+          requireAcc(read.get(i).accs().getLast(), state.acc(), refs.get(i));
         }
       }
     }
@@ -335,7 +341,7 @@ final class OutboxScan {
    * Builds the result of the scan. After a partial scan the cursor points before the last block, so
    * that the next scan begins in that block and skips none of its entries.
    */
-  private OutboxRead.Progress progress(List<BlockEntries> read, OutboxLogs.Tally target)
+  private OutboxRead.Progress progress(List<BlockEntries> read, OutboxLogs.StreamState target)
       throws EndpointFaultException {
     List<BlockEntries> blocks = read.subList(0, Math.min(blocksMax, read.size()));
     long count = lastIndex(blocks.getLast());
@@ -353,20 +359,20 @@ final class OutboxScan {
     return block.entries().getLast().index();
   }
 
-  private OutboxCursor atHead(OutboxLogs.Tally tally) {
-    return new OutboxCursor(finalized.ref(), tally.count(), tally.acc());
+  private OutboxCursor atHead(OutboxLogs.StreamState state) {
+    return new OutboxCursor(finalized.ref(), state.count(), state.acc());
   }
 
-  private static void requireAcc(Hash32 computed, Hash32 told, BlockRef at)
+  private static void requireAcc(Hash32 computed, Hash32 reported, BlockRef at)
       throws EndpointFaultException {
-    if (!computed.equals(told)) {
+    if (!computed.equals(reported)) {
       throw new EndpointFaultException.Suspect(
           "the entries up to block " + at + " do not give the Outbox' accumulator");
     }
   }
 
-  private static EndpointFaultException missing(long read, long told) {
+  private static EndpointFaultException missingLogs(long read, long reported) {
     return new EndpointFaultException.Suspect(
-        "logs are missing: entries end at " + read + ", the Outbox tells of " + told);
+        "logs are missing: entries end at " + read + ", the Outbox tells of " + reported);
   }
 }

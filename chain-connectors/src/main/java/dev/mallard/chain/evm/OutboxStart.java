@@ -16,9 +16,9 @@ import dev.mallard.stake.StreamId;
  */
 record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
   OutboxCursor find(StreamId stream, HeadReader heads) throws ChainUnavailableException {
-    String what = "the Outbox's deployment block";
+    String description = "the Outbox's deployment block";
     try {
-      return pool.confirmed(what, endpoint -> find(endpoint, stream));
+      return pool.confirmed(description, endpoint -> find(endpoint, stream));
     } catch (ChainUnavailableException unconfirmed) {
       if (pool.quorum() == 1) {
         throw unconfirmed;
@@ -26,9 +26,9 @@ record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
       // Pruned and unpruned endpoints start at different blocks, but agree on the block of the
       // first entry.
       BlockRef finalized = heads.read().finalized().ref();
-      OutboxLogs.Tally none = new OutboxLogs.Tally(0, Hash32.ZERO);
+      OutboxLogs.StreamState none = new OutboxLogs.StreamState(0, Hash32.ZERO);
       return pool.confirmed(
-          what,
+          description,
           endpoint ->
               new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
                   .cursorAfter(none, Math.max(1, deploymentBlock), finalized));
@@ -43,12 +43,12 @@ record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
           "block " + deployed + ", where the Outbox is deployed, is not finalized yet: wait");
     }
     long number = Math.max(0, deployed - 1);
-    RpcAnswer header = endpoint.ask(RpcCall.block(number));
+    RpcResponse header = endpoint.send(RpcCall.block(number));
     if (deployed > 0 && OutboxHistory.isRetained(header)) {
       return new OutboxCursor(BlockReader.head(header, number).ref(), 0, Hash32.ZERO);
     }
     return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
-        .cursorAfter(new OutboxLogs.Tally(0, Hash32.ZERO), number + 1, finalized);
+        .cursorAfter(new OutboxLogs.StreamState(0, Hash32.ZERO), number + 1, finalized);
   }
 
   /**
@@ -68,8 +68,8 @@ record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
     long with = finalized;
     while (with - without > 1) {
       long middle = without + (with - without) / 2;
-      RpcAnswer code = code(endpoint, middle);
-      if (code instanceof RpcAnswer.Failure) {
+      RpcResponse code = code(endpoint, middle);
+      if (code instanceof RpcResponse.Failure) {
         return 0;
       }
       if (hasCode(code)) {
@@ -81,11 +81,11 @@ record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
     return with;
   }
 
-  private RpcAnswer code(RpcEndpoint endpoint, long block) throws EndpointFaultException {
-    return endpoint.ask(RpcCall.code(outbox, RpcCall.quantity(block)));
+  private RpcResponse code(RpcEndpoint endpoint, long block) throws EndpointFaultException {
+    return endpoint.send(RpcCall.code(outbox, RpcCall.quantity(block)));
   }
 
-  private static boolean hasCode(RpcAnswer answer) throws EndpointFaultException {
-    return answer.object("the Outbox' code").asData().length > 0;
+  private static boolean hasCode(RpcResponse response) throws EndpointFaultException {
+    return response.object("the Outbox' code").asData().length > 0;
   }
 }

@@ -34,13 +34,13 @@ record PayoutEvents(BridgeAddress bridge) {
    *
    * @param other the remote chain's id as a topic
    */
-  List<LogRecord> read(RpcAnswer answer, Hash32 other) throws EndpointFaultException {
-    return LogRecord.read(answer, bridge, EVENTS).stream()
+  List<LogRecord> read(RpcResponse response, Hash32 other) throws EndpointFaultException {
+    return LogRecord.read(response, bridge, EVENTS).stream()
         .filter(log -> !isDelay(log) || log.topics().get(1).equals(other))
         .toList();
   }
 
-  static boolean isOne(LogRecord log) {
+  static boolean isPayoutEvent(LogRecord log) {
     return EVENTS.contains(log.topics().getFirst());
   }
 

@@ -73,23 +73,23 @@ final class PendingTransaction {
    * Broadcasts the transaction and waits until it is mined, resending it with fee bumps as needed.
    * See {@link TransactionClient#transact} for the exceptions.
    */
-  SubmissionStatus.Mined await(TransactionLookup check, NonceCheck nonces, TimedWait wait)
+  SubmissionStatus.Mined await(TransactionLookup lookup, NonceCheck nonces, TimedWait wait)
       throws IOException {
     Duration sentAt = Duration.ZERO;
     do {
-      Duration interval = state == State.ACCEPTED ? FlightQueue.BLOCKS_TIMEOUT : RETRY_INTERVAL;
+      Duration interval = state == State.ACCEPTED ? NonceQueue.BLOCKS_TIMEOUT : RETRY_INTERVAL;
       Optional<IOException> rejection = Optional.empty();
       if (state == State.UNSENT || wait.elapsed().minus(sentAt).compareTo(interval) >= 0) {
         rejection = broadcast();
         sentAt = wait.elapsed();
       }
       try {
-        TransactionLookup.Sight sight = check.look(List.copyOf(hashes));
-        if (sight.mined().isPresent()) {
-          return sight.mined().get();
+        TransactionLookup.Status lookupResult = lookup.find(List.copyOf(hashes));
+        if (lookupResult.mined().isPresent()) {
+          return lookupResult.mined().get();
         }
-        state = sight.isPooled() ? State.ACCEPTED : state;
-        if (rejection.isPresent() && !sight.isPooled()) {
+        state = lookupResult.isPooled() ? State.ACCEPTED : state;
+        if (rejection.isPresent() && !lookupResult.isPooled()) {
           throw rejection.get();
         }
         if (nonceRefusal != null && nonces.isTakenByAnother(hashes)) {

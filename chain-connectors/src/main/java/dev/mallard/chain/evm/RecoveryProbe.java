@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 final class RecoveryProbe {
   private final RpcPool pool;
-  private final FlightQueue queue;
+  private final NonceQueue queue;
   private final BridgeAddress payer;
   private Optional<RpcPool.Reading<?>> simulation = Optional.empty();
   private Optional<Refused> refused = Optional.empty();
@@ -23,13 +23,13 @@ final class RecoveryProbe {
    * @param gasMin the gas limit without its margin
    * @param isSplittable whether a delivery of fewer bundles can take its place
    */
-  private record Refused(Parcel parcel, long nonce, long gasMin, boolean isSplittable) {
+  private record Refused(DeliveryCall call, long nonce, long gasMin, boolean isSplittable) {
     Refused withoutMargin() {
-      return new Refused(parcel.withGasAtMost(gasMin), nonce, gasMin, isSplittable);
+      return new Refused(call.withGasAtMost(gasMin), nonce, gasMin, isSplittable);
     }
   }
 
-  RecoveryProbe(RpcPool pool, FlightQueue queue, BridgeAddress payer) {
+  RecoveryProbe(RpcPool pool, NonceQueue queue, BridgeAddress payer) {
     this.pool = pool;
     this.queue = queue;
     this.payer = payer;
@@ -41,12 +41,11 @@ final class RecoveryProbe {
   }
 
   /** Sends a delivery, and remembers it if it is offered to the endpoints but not accepted. */
-  FlightQueue.Attempt send(Parcel parcel, long gasMin, boolean isSplittable)
+  NonceQueue.Attempt send(DeliveryCall call, long gasMin, boolean isSplittable)
       throws ChainUnavailableException {
-    FlightQueue.Attempt attempt =
+    NonceQueue.Attempt attempt =
         queue.send(
-            parcel,
-            nonce -> refused = Optional.of(new Refused(parcel, nonce, gasMin, isSplittable)));
+            call, nonce -> refused = Optional.of(new Refused(call, nonce, gasMin, isSplittable)));
     if (attempt.submission().filter(Submission.Sent.class::isInstance).isPresent()) {
       refused = Optional.empty();
     }
@@ -63,7 +62,8 @@ final class RecoveryProbe {
   void run() throws ChainUnavailableException {
     if (simulation.isPresent()) {
       RpcPool.Reading<?> reading = simulation.get();
-      Object _ = pool.tip().fresh(() -> pool.read("what the Inbox says to a delivery", reading));
+      Object _ =
+          pool.tip().readFresh(() -> pool.read("what the Inbox says to a delivery", reading));
     }
     if (refused.isEmpty()) {
       AccountState _ = AccountState.read(pool, payer);
@@ -72,8 +72,8 @@ final class RecoveryProbe {
     Refused last = refused.get();
     Optional<TransactionSender.Broadcast> refusal =
         queue
-            .offerAgain(last.parcel().withGasAtMost(queue.gasMax()), last.nonce())
-            .filter(sent -> isObstacle(sent.verdict(), last));
+            .offerAgain(last.call().withGasAtMost(queue.gasMax()), last.nonce())
+            .filter(sent -> blocksNextDelivery(sent.verdict(), last));
     if (refusal.isPresent()) {
       queue.health().onBroadcast(refusal.get());
       if (refusal.get().verdict().isTooLarge()) {
@@ -90,7 +90,7 @@ final class RecoveryProbe {
    * Returns whether the verdict means that the next delivery would fail too, even with fewer
    * bundles.
    */
-  private static boolean isObstacle(SendVerdict verdict, Refused delivery) {
+  private static boolean blocksNextDelivery(SendVerdict verdict, Refused delivery) {
     return switch (verdict) {
       case ACCEPTED -> false;
       case TOO_LARGE, OVER_FEE_CAP, CANNOT_PAY -> !delivery.isSplittable();

@@ -14,18 +14,18 @@ import org.slf4j.LoggerFactory;
 
 /** Calls the StakeRegistry from the account of the bridge key, one call at a time. */
 final class RegistryCalls {
-  private static final int MARGIN_PART = 8;
+  private static final int MARGIN_DIVISOR = 8;
   private static final Logger LOG = LoggerFactory.getLogger(RegistryCalls.class);
 
   private final RpcPool pool;
   private final BridgeAddress registry;
   private final BridgeAddress key;
-  private final FlightQueue queue;
+  private final NonceQueue queue;
 
-  private Optional<Submission.Sent> underWay = Optional.empty();
+  private Optional<Submission.Sent> pendingCall = Optional.empty();
   private Optional<SubmissionStatus.Mined> mined = Optional.empty();
 
-  RegistryCalls(RpcPool pool, BridgeAddress registry, BridgeAddress key, FlightQueue queue) {
+  RegistryCalls(RpcPool pool, BridgeAddress registry, BridgeAddress key, NonceQueue queue) {
     this.pool = pool;
     this.registry = registry;
     this.key = key;
@@ -41,16 +41,16 @@ final class RegistryCalls {
     return key;
   }
 
-  boolean isUnderWay() throws ChainUnavailableException {
-    if (underWay.isPresent()) {
-      SubmissionStatus status = queue.check(underWay.get());
+  boolean hasPendingCall() throws ChainUnavailableException {
+    if (pendingCall.isPresent()) {
+      SubmissionStatus status = queue.check(pendingCall.get());
       mined = status instanceof SubmissionStatus.Mined done ? Optional.of(done) : Optional.empty();
-      underWay =
+      pendingCall =
           status instanceof SubmissionStatus.Pending pending
               ? Optional.of(pending.current())
               : Optional.empty();
     }
-    return underWay.isPresent();
+    return pendingCall.isPresent();
   }
 
   /**
@@ -65,15 +65,15 @@ final class RegistryCalls {
    * Returns the estimated gas of a call, or empty if the estimate fails, as it does when the
    * contract rejects the call.
    */
-  OptionalLong gas(String data) throws ChainUnavailableException {
+  OptionalLong estimateGas(String data) throws ChainUnavailableException {
     RpcCall estimate = new RpcCall("eth_estimateGas", List.of(transaction(data), "latest"));
     return pool.read(
         "what the StakeRegistry says to a call",
         endpoint -> {
-          RpcAnswer said = endpoint.ask(estimate);
-          return said instanceof RpcAnswer.Failure
+          RpcResponse response = endpoint.send(estimate);
+          return response instanceof RpcResponse.Failure
               ? OptionalLong.empty()
-              : OptionalLong.of(said.object("the gas").asNumber());
+              : OptionalLong.of(response.object("the gas").asNumber());
         });
   }
 
@@ -83,12 +83,12 @@ final class RegistryCalls {
    *
    * @param block a block tag, or an EIP-1898 block parameter
    */
-  Optional<String> refusal(String data, Object block) throws ChainUnavailableException {
+  Optional<String> revertReason(String data, Object block) throws ChainUnavailableException {
     RpcCall call = new RpcCall("eth_call", List.of(transaction(data), block));
     return pool.read(
         "what the StakeRegistry says to a call",
         endpoint -> {
-          if (!(endpoint.ask(call) instanceof RpcAnswer.Failure failure)) {
+          if (!(endpoint.send(call) instanceof RpcResponse.Failure failure)) {
             return Optional.empty();
           }
           boolean isReverted =
@@ -110,10 +110,10 @@ final class RegistryCalls {
    *
    * @throws ChainUnavailableException if no endpoint responds, or the account's balance is too low
    */
-  boolean send(String data, String what) throws ChainUnavailableException {
-    OptionalLong needed = gas(data);
+  boolean send(String data, String description) throws ChainUnavailableException {
+    OptionalLong needed = estimateGas(data);
     if (needed.isEmpty()) {
-      LOG.debug("the StakeRegistry does not hear {} now", what);
+      LOG.debug("the StakeRegistry does not hear {} now", description);
       return false;
     }
     // The limit never falls below the estimate: with less gas the call would revert, still cost its
@@ -121,17 +121,19 @@ final class RegistryCalls {
     long gas =
         Math.max(
             needed.getAsLong(),
-            Math.min(queue.gasMax(), needed.getAsLong() + needed.getAsLong() / MARGIN_PART));
-    FlightQueue.Attempt sent = queue.send(new Parcel(registry, Optional.empty(), 0, data, gas));
-    if (sent.submission().orElse(null) instanceof Submission.CannotPay poor) {
-      throw new ChainUnavailableException(poor.reason());
+            Math.min(queue.gasMax(), needed.getAsLong() + needed.getAsLong() / MARGIN_DIVISOR));
+    NonceQueue.Attempt sent =
+        queue.send(new DeliveryCall(registry, Optional.empty(), 0, data, gas));
+    if (sent.submission().orElse(null) instanceof Submission.CannotPay cannotPay) {
+      throw new ChainUnavailableException(cannotPay.reason());
     }
     if (sent.submission().orElse(null) instanceof Submission.Sent transaction) {
-      underWay = Optional.of(transaction);
-      LOG.info("the StakeRegistry is told {}: transaction {}", what, transaction.transaction());
+      pendingCall = Optional.of(transaction);
+      LOG.info(
+          "the StakeRegistry is told {}: transaction {}", description, transaction.transaction());
     } else {
-      LOG.debug("the StakeRegistry is told {} later: {}", what, sent);
+      LOG.debug("the StakeRegistry is told {} later: {}", description, sent);
     }
-    return underWay.isPresent();
+    return pendingCall.isPresent();
   }
 }

@@ -26,7 +26,7 @@ final class RegistryDuties implements ValidatorDuties {
   /**
    * The interval between heartbeats. The registry counts a node as running for a day after each.
    */
-  private static final long AWAKE_SECONDS = TimeUnit.HOURS.toSeconds(6);
+  private static final long HEARTBEAT_INTERVAL_SECONDS = TimeUnit.HOURS.toSeconds(6);
 
   /**
    * The length of each validator's turn to end the epoch. It is long enough for the next validator
@@ -39,20 +39,20 @@ final class RegistryDuties implements ValidatorDuties {
    * The delay doubles with each failure, because a validator that resigns and rejoins can make
    * calls fail for less than they cost.
    */
-  private static final long PAUSE_SECONDS_MIN = 60;
+  private static final long BACKOFF_SECONDS_MIN = 60;
 
-  private static final long PAUSE_SECONDS_MAX = TimeUnit.HOURS.toSeconds(1);
+  private static final long BACKOFF_SECONDS_MAX = TimeUnit.HOURS.toSeconds(1);
 
   /**
    * The number of validators that the registry checks in one call ({@code QUESTIONS_MAX}), out of
    * at most 700.
    */
-  private static final int PART = 16;
+  private static final int SLICE_SIZE = 16;
 
-  private static final int PARTS = 44;
-  private static final long PART_SECONDS = 60;
+  private static final int SLICE_COUNT = 44;
+  private static final long SLICE_SECONDS = 60;
 
-  static final String AWAKE = REGISTRY.awake().encodeFunctionCall();
+  static final String HEARTBEAT = REGISTRY.awake().encodeFunctionCall();
   private static final String END_EPOCH = REGISTRY.endEpoch().encodeFunctionCall();
 
   private static final Logger LOG = LoggerFactory.getLogger(RegistryDuties.class);
@@ -66,8 +66,8 @@ final class RegistryDuties implements ValidatorDuties {
    */
   private long endableSince;
 
-  private Optional<SubmissionStatus.Mined> judged = Optional.empty();
-  private long pauseSeconds;
+  private Optional<SubmissionStatus.Mined> lastHandledReceipt = Optional.empty();
+  private long backoffSeconds;
 
   RegistryDuties(RpcPool pool, RegistryCalls calls, ChainClock clock) {
     this.pool = pool;
@@ -75,55 +75,55 @@ final class RegistryDuties implements ValidatorDuties {
     this.clock = clock;
   }
 
-  private boolean isLossTold;
-  private long lastPart;
+  private boolean isSlashingLogged;
+  private long lastCheckedMinute;
 
   /**
    * This validator's status in the registry at the newest block.
    *
    * @param seconds the block's timestamp
-   * @param awakeAt the time of the node's last heartbeat
+   * @param heartbeatAt the time of the node's last heartbeat
    * @param bondedAt the time at which the validator's stake last increased
    * @param isListed whether the validator is a candidate for future epochs
    * @param isSlashed whether the validator has been slashed
    */
-  private record Look(
-      long seconds, long awakeAt, long bondedAt, boolean isListed, boolean isSlashed) {}
+  private record ValidatorStatus(
+      long seconds, long heartbeatAt, long bondedAt, boolean isListed, boolean isSlashed) {}
 
   @Override
-  public synchronized void perform(int before) throws ChainUnavailableException {
-    if (calls.isUnderWay()) {
+  public synchronized void perform(int turnsAhead) throws ChainUnavailableException {
+    if (calls.hasPendingCall()) {
       return;
     }
-    judge();
-    Look look = pool.read("when this node was last awake", this::look);
-    if (look.isSlashed()) {
-      if (!isLossTold) {
+    updateBackoff();
+    ValidatorStatus status = pool.read("when this node was last awake", this::readStatus);
+    if (status.isSlashed()) {
+      if (!isSlashingLogged) {
         LOG.error(
             "the bond of this node's key {} was slashed: it signed what the chain never sent. A third party may have the key;"
                 + " make a new one, on another machine, with `mallard init`, and join with that",
             calls.key());
       }
-      isLossTold = true;
+      isSlashingLogged = true;
       return;
     }
-    long now = clock.seconds(look.seconds());
-    if (look.isListed() && now >= look.awakeAt() + AWAKE_SECONDS) {
-      boolean _ = calls.send(AWAKE, "that it is awake");
+    long now = clock.seconds(status.seconds());
+    if (status.isListed() && now >= status.heartbeatAt() + HEARTBEAT_INTERVAL_SECONDS) {
+      boolean _ = calls.send(HEARTBEAT, "that it is awake");
       return;
     }
-    if (noteLosses(now / PART_SECONDS, before)) {
+    if (noteLosses(now / SLICE_SECONDS, turnsAhead)) {
       return;
     }
-    if (calls.gas(END_EPOCH).isEmpty()) {
+    if (calls.estimateGas(END_EPOCH).isEmpty()) {
       endableSince = 0;
-      if (isBlockDue(look, now - before * TURN_SECONDS)) {
-        boolean _ = calls.send(AWAKE, "the time, with a heartbeat");
+      if (isBlockDue(status, now - turnsAhead * TURN_SECONDS)) {
+        boolean _ = calls.send(HEARTBEAT, "the time, with a heartbeat");
       }
       return;
     }
     endableSince = endableSince == 0 ? now : Math.min(endableSince, now);
-    if (now >= endableSince + before * TURN_SECONDS + pauseSeconds) {
+    if (now >= endableSince + turnsAhead * TURN_SECONDS + backoffSeconds) {
       boolean _ = calls.send(END_EPOCH, "that the epoch ends");
     }
   }
@@ -133,40 +133,41 @@ final class RegistryDuties implements ValidatorDuties {
    * deadlines are the epoch's minimum and maximum age, and the time from which this node's new
    * stake counts. Any new block settles the matter for all nodes.
    */
-  private boolean isBlockDue(Look look, long until) throws ChainUnavailableException {
-    if (until <= look.seconds()) {
+  private boolean isBlockDue(ValidatorStatus status, long until) throws ChainUnavailableException {
+    if (until <= status.seconds()) {
       return false;
     }
-    return pool.read("the epoch's deadlines", endpoint -> deadlines(endpoint, look)).stream()
-        .anyMatch(deadline -> look.seconds() < deadline && deadline <= until);
+    return pool.read("the epoch's deadlines", endpoint -> deadlines(endpoint, status)).stream()
+        .anyMatch(deadline -> status.seconds() < deadline && deadline <= until);
   }
 
-  private List<Long> deadlines(RpcEndpoint endpoint, Look look) throws EndpointFaultException {
-    List<RpcAnswer> answers =
-        endpoint.ask(
+  private List<Long> deadlines(RpcEndpoint endpoint, ValidatorStatus status)
+      throws EndpointFaultException {
+    List<RpcResponse> responses =
+        endpoint.send(
             Stream.of(REGISTRY.epoch(), REGISTRY.epochSecondsMin(), REGISTRY.epochSecondsMax())
                 .map(getter -> RpcCall.view(calls.registry(), getter, "latest"))
                 .toList());
-    long epoch = words(answers.getFirst()).number(0);
+    long epoch = words(responses.getFirst()).number(0);
     if (epoch == 0) {
       return List.of();
     }
-    long min = words(answers.get(1)).number(0);
-    long max = words(answers.get(2)).number(0);
+    long min = words(responses.get(1)).number(0);
+    long max = words(responses.get(2)).number(0);
     RpcCall start = RpcCall.view(calls.registry(), REGISTRY.epochs(unsigned(epoch)), "latest");
-    long startedAt = words(endpoint.ask(start)).number(1);
-    return List.of(startedAt + min, startedAt + max, look.bondedAt() + min);
+    long startedAt = words(endpoint.send(start)).number(1);
+    return List.of(startedAt + min, startedAt + max, status.bondedAt() + min);
   }
 
   /** Updates the back-off from the outcome of the last mined call, once for each call. */
-  private void judge() {
+  private void updateBackoff() {
     Optional<SubmissionStatus.Mined> last = calls.mined();
-    if (last.isPresent() && !last.equals(judged)) {
-      judged = last;
+    if (last.isPresent() && !last.equals(lastHandledReceipt)) {
+      lastHandledReceipt = last;
       boolean isDone = last.get().success();
       endableSince = isDone ? endableSince : 0;
-      pauseSeconds =
-          isDone ? 0 : Math.clamp(2 * pauseSeconds, PAUSE_SECONDS_MIN, PAUSE_SECONDS_MAX);
+      backoffSeconds =
+          isDone ? 0 : Math.clamp(2 * backoffSeconds, BACKOFF_SECONDS_MIN, BACKOFF_SECONDS_MAX);
     }
   }
 
@@ -176,35 +177,35 @@ final class RegistryDuties implements ValidatorDuties {
    * different slice of the list, and covers all of it within an hour. The registry rejects the call
    * if no stake was lost, and on chains where validators bond in the registry.
    */
-  private boolean noteLosses(long minute, int before) throws ChainUnavailableException {
-    if (minute == lastPart) {
+  private boolean noteLosses(long minute, int turnsAhead) throws ChainUnavailableException {
+    if (minute == lastCheckedMinute) {
       return false;
     }
-    lastPart = minute;
-    long place = (minute + before) % PARTS * PART;
+    lastCheckedMinute = minute;
+    long offset = (minute + turnsAhead) % SLICE_COUNT * SLICE_SIZE;
     return calls.send(
-        REGISTRY.noteLosses(unsigned(place)).encodeFunctionCall(),
+        REGISTRY.noteLosses(unsigned(offset)).encodeFunctionCall(),
         "that some validators have lost stake");
   }
 
-  private Look look(RpcEndpoint endpoint) throws EndpointFaultException {
+  private ValidatorStatus readStatus(RpcEndpoint endpoint) throws EndpointFaultException {
     String key = calls.key().toHex();
-    List<RpcAnswer> answers =
-        endpoint.ask(
+    List<RpcResponse> responses =
+        endpoint.send(
             List.of(
                 RpcCall.block("latest"),
                 RpcCall.view(calls.registry(), REGISTRY.nodes(key), "latest"),
                 RpcCall.view(calls.registry(), REGISTRY.links(key), "latest"),
                 RpcCall.view(calls.registry(), REGISTRY.ownerOf(key), "latest")));
-    return new Look(
-        answers.getFirst().object("block latest").number("timestamp"),
-        words(answers.get(1)).number(0),
-        words(answers.get(1)).number(1),
-        !words(answers.get(2)).address(0).equals(BridgeAddress.ZERO),
-        words(answers.getLast()).address(0).equals(RegistryReader.NOBODY));
+    return new ValidatorStatus(
+        responses.getFirst().object("block latest").number("timestamp"),
+        words(responses.get(1)).number(0),
+        words(responses.get(1)).number(1),
+        !words(responses.get(2)).address(0).equals(BridgeAddress.ZERO),
+        words(responses.getLast()).address(0).equals(RegistryReader.NOBODY));
   }
 
-  private static AbiReader words(RpcAnswer answer) throws EndpointFaultException {
-    return answer.abi("the StakeRegistry's answer");
+  private static AbiReader words(RpcResponse response) throws EndpointFaultException {
+    return response.abi("the StakeRegistry's answer");
   }
 }

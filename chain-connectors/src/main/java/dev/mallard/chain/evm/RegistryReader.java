@@ -35,7 +35,7 @@ public final class RegistryReader implements ValidatorList {
   private static final int STAKE_BITS = 96;
 
   /** The offset of the expiry time in a validator set update, after its kind and epoch. */
-  private static final int END_AT = 1 + Long.BYTES;
+  private static final int EXPIRY_OFFSET = 1 + Long.BYTES;
 
   private final RpcPool pool;
   private final BridgeAddress contract;
@@ -82,8 +82,8 @@ public final class RegistryReader implements ValidatorList {
     AtomicBoolean isEmpty = new AtomicBoolean();
     try {
       return pool.confirmed("the validators", endpoint -> read(endpoint, isEmpty));
-    } catch (ChainUnavailableException nowhere) {
-      throw isEmpty.get() ? new NoEpochException(noEpoch()) : nowhere;
+    } catch (ChainUnavailableException unavailable) {
+      throw isEmpty.get() ? new NoEpochException(noEpoch()) : unavailable;
     }
   }
 
@@ -103,7 +103,9 @@ public final class RegistryReader implements ValidatorList {
         endpoint -> {
           byte[] payload = call(endpoint, update, BlockReader.finalized(endpoint)).dynamicBytes(0);
           long end =
-              payload.length < END_AT + Long.BYTES ? -1 : ByteBuffer.wrap(payload).getLong(END_AT);
+              payload.length < EXPIRY_OFFSET + Long.BYTES
+                  ? -1
+                  : ByteBuffer.wrap(payload).getLong(EXPIRY_OFFSET);
           if (end < 0 || end > Instant.MAX.getEpochSecond()) {
             throw new EndpointFaultException("malformed answer: a validator set without an expiry");
           }
@@ -121,7 +123,7 @@ public final class RegistryReader implements ValidatorList {
     return pool.confirmed(
         "the bond of " + key,
         endpoint -> {
-          AbiReader link = answer(endpoint, call, "the newest block");
+          AbiReader link = sendCall(endpoint, call, "the newest block");
           return !link.address(0).equals(BridgeAddress.ZERO)
               || link.unsigned(1, STAKE_BITS).signum() > 0;
         });
@@ -148,7 +150,7 @@ public final class RegistryReader implements ValidatorList {
   private Registry registry(RpcEndpoint endpoint, BlockRef finalized, long epoch)
       throws EndpointFaultException {
     var table = REGISTRY.table(unsigned(epoch));
-    RegistryAnswer answer = RegistryAnswer.decode(call(endpoint, table, finalized));
+    RegistryTableResponse answer = RegistryTableResponse.decode(call(endpoint, table, finalized));
     try {
       return Registry.of(chain, new Epoch(epoch), answer.entries(), answer.faultModel());
     } catch (IllegalArgumentException unsound) {
@@ -158,15 +160,15 @@ public final class RegistryReader implements ValidatorList {
 
   private AbiReader call(RpcEndpoint endpoint, RemoteFunctionCall<?> function, BlockRef at)
       throws EndpointFaultException {
-    return answer(
+    return sendCall(
         endpoint, RpcCall.view(contract, function, at), "the finalized block " + at.number());
   }
 
-  private AbiReader answer(RpcEndpoint endpoint, RpcCall call, String block)
+  private AbiReader sendCall(RpcEndpoint endpoint, RpcCall call, String block)
       throws EndpointFaultException {
     String remedy = "check the StakeRegistry's address, or wait until its deployment is finalized";
     return endpoint
-        .ask(call)
+        .send(call)
         .abi("the StakeRegistry's answer", contract + " in " + block + ": " + remedy);
   }
 }

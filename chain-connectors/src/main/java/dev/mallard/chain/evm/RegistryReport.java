@@ -52,12 +52,12 @@ final class RegistryReport implements LieReport {
   /** The assumed upper bound on the clock skew between chains and nodes. */
   private static final long SKEW_SECONDS = 60;
 
-  private static final String ANSWER = "the contract's answer";
+  private static final String RESPONSE_DESCRIPTION = "the contract's answer";
 
   private final HeadReader heads;
-  private final AccumulatorHistory past;
+  private final AccumulatorHistory history;
   private final RegistryCalls calls;
-  private final AccumulatorNotes notes;
+  private final AccumulatorRecorder notes;
   private final InstantSource clock;
   private final ChainClock chainClock;
   private final BridgeAddress signer;
@@ -74,7 +74,7 @@ final class RegistryReport implements LieReport {
   /** The time in seconds at which the misbehaviour was first established, or 0 until then. */
   private long certainSince;
 
-  private int told;
+  private int callsSent;
 
   /**
    * Creates a report.
@@ -83,16 +83,16 @@ final class RegistryReport implements LieReport {
    */
   RegistryReport(
       HeadReader heads,
-      AccumulatorHistory past,
+      AccumulatorHistory history,
       RegistryCalls calls,
       InstantSource clock,
       ChainClock chainClock,
       BridgeAddress signer,
       List<SignedStatement> signed) {
     this.heads = heads;
-    this.past = past;
+    this.history = history;
     this.calls = calls;
-    this.notes = new AccumulatorNotes(past, calls.registry(), STEP_ENTRIES);
+    this.notes = new AccumulatorRecorder(history, calls.registry(), STEP_ENTRIES);
     this.clock = clock;
     this.chainClock = chainClock;
     this.signer = signer;
@@ -110,12 +110,12 @@ final class RegistryReport implements LieReport {
    * @param owner the owner of the signer's bond
    * @param bondFreeAt the end of the signer's unbonding period, in seconds
    */
-  private record Sight(
+  private record ChainState(
       long sent, BridgeAddress inbox, BridgeAddress owner, BigInteger bondFreeAt) {}
 
   @Override
-  public Stage proceed(int before) throws ChainUnavailableException {
-    if (calls.isUnderWay()) {
+  public Stage proceed(int turnsAhead) throws ChainUnavailableException {
+    if (calls.hasPendingCall()) {
       return Stage.OPEN;
     }
     ChainHeads now = heads.read();
@@ -124,30 +124,32 @@ final class RegistryReport implements LieReport {
       return Stage.OPEN;
     }
     BlockHead finalized = now.finalized();
-    Sight sight =
-        past.pool().read("the bond of " + signer, endpoint -> look(endpoint, finalized.ref()));
-    if (sight.owner().equals(RegistryReader.NOBODY)) {
+    ChainState state =
+        history
+            .pool()
+            .read("the bond of " + signer, endpoint -> readState(endpoint, finalized.ref()));
+    if (state.owner().equals(RegistryReader.NOBODY)) {
       return Stage.BOND_LOST;
     }
-    if (sight.bondFreeAt().compareTo(BigInteger.valueOf(finalized.timestampSeconds())) <= 0) {
+    if (state.bondFreeAt().compareTo(BigInteger.valueOf(finalized.timestampSeconds())) <= 0) {
       return Stage.NO_BOND;
     }
-    if (sight.inbox().equals(BridgeAddress.ZERO)) {
+    if (state.inbox().equals(BridgeAddress.ZERO)) {
       return Stage.OPEN;
     }
     Stage stage = Stage.NO_LIE;
-    for (SignedStatement said : signed) {
-      switch (judge(said, sight.sent(), finalized)) {
+    for (SignedStatement statement : signed) {
+      switch (evaluate(statement, state.sent(), finalized)) {
         case LIE -> {
-          return isTurn(before) ? show(said, now) : Stage.OPEN;
+          return isTurn(turnsAhead) ? submitEvidence(statement, now) : Stage.OPEN;
         }
         case TOO_EARLY -> stage = Stage.OPEN;
         case TOO_LATE -> stage = stage == Stage.OPEN ? stage : Stage.TOO_LATE;
         case TRUE -> {}
       }
     }
-    if (stage == Stage.OPEN && isBlockDue(now.latest(), before)) {
-      boolean _ = calls.send(RegistryDuties.AWAKE, "the time, with a heartbeat");
+    if (stage == Stage.OPEN && isBlockDue(now.latest(), turnsAhead)) {
+      boolean _ = calls.send(RegistryDuties.HEARTBEAT, "the time, with a heartbeat");
     }
     return stage;
   }
@@ -156,72 +158,74 @@ final class RegistryReport implements LieReport {
    * Returns whether this node should produce a block with a heartbeat. Only a later block proves
    * that a count was not reached, and an idle chain produces none.
    */
-  private boolean isBlockDue(BlockHead latest, int before) {
+  private boolean isBlockDue(BlockHead latest, int turnsAhead) {
     long deadline = seenAt + SKEW_SECONDS;
     return latest.timestampSeconds() <= deadline
         && chainClock.seconds(latest.timestampSeconds())
-            > deadline + before * RegistryDuties.TURN_SECONDS;
+            > deadline + turnsAhead * RegistryDuties.TURN_SECONDS;
   }
 
-  private Sight look(RpcEndpoint endpoint, BlockRef at) throws EndpointFaultException {
-    BridgeAddress outbox = past.outbox();
+  private ChainState readState(RpcEndpoint endpoint, BlockRef at) throws EndpointFaultException {
+    BridgeAddress outbox = history.outbox();
     BridgeAddress registry = calls.registry();
-    List<RpcAnswer> answers =
-        endpoint.ask(
+    List<RpcResponse> responses =
+        endpoint.send(
             List.of(
                 RpcCall.view(outbox, BridgeAbi.stream(destination), at),
                 RpcCall.view(outbox, OUTBOX.inboxAt(id(destination)), at),
                 RpcCall.view(registry, REGISTRY.ownerOf(signer.toHex()), at),
                 RpcCall.view(registry, REGISTRY.bondFreeAt(signer.toHex()), at)));
-    return new Sight(
-        OutboxLogs.tally(answers.getFirst(), outbox).count(),
-        answers.get(1).abi(ANSWER).address(0),
-        answers.get(2).abi(ANSWER).address(0),
-        answers.get(3).abi(ANSWER).unsigned(0, 256));
+    return new ChainState(
+        OutboxLogs.parseState(responses.getFirst(), outbox).count(),
+        responses.get(1).abi(RESPONSE_DESCRIPTION).address(0),
+        responses.get(2).abi(RESPONSE_DESCRIPTION).address(0),
+        responses.get(3).abi(RESPONSE_DESCRIPTION).unsigned(0, 256));
   }
 
-  private Judgement judge(SignedStatement said, long sent, BlockHead finalized)
+  private SlashingCondition evaluate(SignedStatement statement, long sent, BlockHead finalized)
       throws ChainUnavailableException {
     boolean isOld = finalized.timestampSeconds() > seenAt + SKEW_SECONDS;
-    return Judgement.of(said, sent, isOld, count -> acc(count, sent, finalized.ref().number()));
+    return SlashingCondition.evaluate(
+        statement, sent, isOld, count -> acc(count, sent, finalized.ref().number()));
   }
 
   private Optional<Hash32> acc(long count, long sent, long block) throws ChainUnavailableException {
     if (!accs.containsKey(count)) {
       boolean isNear = sent - count <= (long) STEPS_MAX * STEP_ENTRIES;
-      accs.put(count, isNear ? past.acc(count, block) : Optional.empty());
+      accs.put(count, isNear ? history.accumulatorAt(count, block) : Optional.empty());
     }
     return accs.getOrDefault(count, Optional.empty());
   }
 
-  private boolean isTurn(int before) {
+  private boolean isTurn(int turnsAhead) {
     long now = clock.instant().getEpochSecond();
     certainSince = certainSince == 0 ? now : certainSince;
-    return now >= certainSince + before * TURN_SECONDS;
+    return now >= certainSince + turnsAhead * TURN_SECONDS;
   }
 
-  private Stage show(SignedStatement lie, ChainHeads now) throws ChainUnavailableException {
+  private Stage submitEvidence(SignedStatement evidence, ChainHeads now)
+      throws ChainUnavailableException {
     // A Byzantine validator may sign any 64 bits.
     StakeRegistry.Attestation attestation =
         new StakeRegistry.Attestation(
-            id(lie.stream().destination()),
-            unsigned(lie.epoch().number()),
-            unsigned(lie.sequence()),
-            unsigned(lie.count()),
-            lie.acc().toBytes(),
-            lie.header().toBytes());
+            id(evidence.stream().destination()),
+            unsigned(evidence.epoch().number()),
+            unsigned(evidence.sequence()),
+            unsigned(evidence.count()),
+            evidence.acc().toBytes(),
+            evidence.header().toBytes());
     String report =
-        REGISTRY.report(attestation, lie.signature().toArrayUnsafe()).encodeFunctionCall();
-    Optional<String> refusal = calls.refusal(report, "latest");
+        REGISTRY.report(attestation, evidence.signature().toArrayUnsafe()).encodeFunctionCall();
+    Optional<String> refusal = calls.revertReason(report, "latest");
     if (refusal.isEmpty()) {
-      return tell(report, "that " + signer + " has signed what was never sent");
+      return sendCall(report, "that " + signer + " has signed what was never sent");
     }
     if (refusal.get().equals(StakeRegistry.NOLIE_ERROR.getName())) {
-      return prove(lie, now.latest().ref().number());
+      return prove(evidence, now.latest().ref().number());
     }
     if (refusal.get().equals(StakeRegistry.NOTHINGTOSLASH_ERROR.getName())) {
-      Object finalized = RpcCall.exactly(now.finalized().ref().hash());
-      return refusal.equals(calls.refusal(report, finalized)) ? Stage.NO_BOND : Stage.OPEN;
+      Object finalized = RpcCall.atBlockHash(now.finalized().ref().hash());
+      return refusal.equals(calls.revertReason(report, finalized)) ? Stage.NO_BOND : Stage.OPEN;
     }
     throw new ChainUnavailableException(
         "the StakeRegistry refuses the misbehaviour report: " + refusal.get());
@@ -231,12 +235,12 @@ final class RegistryReport implements LieReport {
    * Sends the next step in proving the accumulator that contradicts the statement, because the
    * registry has not recorded it yet.
    */
-  private Stage prove(SignedStatement lie, long block) throws ChainUnavailableException {
-    if (!accs.containsKey(lie.count())) {
+  private Stage prove(SignedStatement evidence, long block) throws ChainUnavailableException {
+    if (!accs.containsKey(evidence.count())) {
       // The stream has reached the count meanwhile, in a block that is not final yet.
       return Stage.OPEN;
     }
-    Optional<String> step = notes.next(lie.count(), block, calls.mined());
+    Optional<String> step = notes.nextCall(evidence.count(), block, calls.mined());
     if (step.isEmpty()) {
       accs.clear();
       throw new ChainUnavailableException(
@@ -244,19 +248,19 @@ final class RegistryReport implements LieReport {
               + signer
               + " misbehaved, and the StakeRegistry that it did not: check the chain's node");
     }
-    return tell(step.get(), "what was sent to chain " + destination);
+    return sendCall(step.get(), "what was sent to chain " + destination);
   }
 
   /**
    * Sends one of the report's transactions, or gives up if {@link #CALLS_MAX} have been sent
    * already.
    */
-  private Stage tell(String data, String what) throws ChainUnavailableException {
-    if (told == CALLS_MAX) {
+  private Stage sendCall(String data, String description) throws ChainUnavailableException {
+    if (callsSent == CALLS_MAX) {
       return Stage.TOO_LATE;
     }
-    if (calls.send(data, what)) {
-      told++;
+    if (calls.send(data, description)) {
+      callsSent++;
     }
     return Stage.OPEN;
   }

@@ -14,11 +14,11 @@ final class RetryingWeb3jService extends EndpointWeb3jService {
   }
 
   @Override
-  RpcAnswer ask(RpcCall call) throws IOException {
+  RpcResponse dispatch(RpcCall call) throws IOException {
     try {
       return call.method().startsWith("eth_send")
-          ? endpoint.ask(call)
-          : RpcRetry.ask(endpoint, call);
+          ? endpoint.send(call)
+          : RpcRetry.send(endpoint, call);
     } catch (EndpointFaultException fault) {
       throw new IOException(endpoint.name() + ": " + fault.getMessage(), fault);
     }

@@ -53,12 +53,12 @@ record RpcCall(String method, List<Object> params) {
 
   /** Returns a view call at a block that is identified by its hash. */
   static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, BlockRef block) {
-    return call(contract, call.encodeFunctionCall(), exactly(block.hash()));
+    return call(contract, call.encodeFunctionCall(), atBlockHash(block.hash()));
   }
 
   /**
    * Returns an {@code eth_call} with the given call data. The block is a tag, a hex number, or a
-   * result of {@link #exactly}.
+   * result of {@link #atBlockHash}.
    */
   static RpcCall call(BridgeAddress contract, String data, Object block) {
     return new RpcCall("eth_call", List.of(Map.of("to", contract.toHex(), "data", data), block));
@@ -68,7 +68,7 @@ record RpcCall(String method, List<Object> params) {
    * Returns the block parameter that identifies a block by hash and requires it to be canonical
    * (EIP-1898).
    */
-  static Object exactly(Hash32 block) {
+  static Object atBlockHash(Hash32 block) {
     return Map.of("blockHash", block.toHex(), "requireCanonical", true);
   }
 

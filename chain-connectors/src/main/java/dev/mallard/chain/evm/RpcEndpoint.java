@@ -61,7 +61,7 @@ final class RpcEndpoint {
     this.batchCalls =
         new AdaptiveLimit(
             profile.number(ProfileKey.BATCH_CALLS_MAX).map(Long::intValue).orElse(BATCH_CALLS_MAX));
-    this.logs = new LogReader(profile.logRangeBlocksMax(limits), exchange.repeatsFailures());
+    this.logs = new LogReader(profile.logRangeBlocksMax(limits), exchange.retriesFailures());
   }
 
   /** Returns an endpoint for a running bridge node, which retries failed requests. */
@@ -95,37 +95,37 @@ final class RpcEndpoint {
   }
 
   /** Sends one call. */
-  RpcAnswer ask(RpcCall call) throws EndpointFaultException {
-    return ask(List.of(call)).getFirst();
+  RpcResponse send(RpcCall call) throws EndpointFaultException {
+    return send(List.of(call)).getFirst();
   }
 
   /** Sends several calls at once, and returns their responses in order. */
-  List<RpcAnswer> ask(List<RpcCall> calls) throws EndpointFaultException {
+  List<RpcResponse> send(List<RpcCall> calls) throws EndpointFaultException {
     if (!isFinalityInstant) {
-      return inBatches(calls);
+      return sendInBatches(calls);
     }
     // Duplicate calls are merged. If the newest block were requested twice, the results could
     // differ, and the finalized block could appear to be ahead of it.
     List<RpcCall> atLatest = calls.stream().map(RpcCall::finalizedAsLatest).toList();
     List<RpcCall> distinct = atLatest.stream().distinct().toList();
-    List<RpcAnswer> answers = inBatches(distinct);
-    return atLatest.stream().map(call -> answers.get(distinct.indexOf(call))).toList();
+    List<RpcResponse> responses = sendInBatches(distinct);
+    return atLatest.stream().map(call -> responses.get(distinct.indexOf(call))).toList();
   }
 
   /**
    * Sends a batch of calls, and verifies the chain id in the same request. Behind a load balancer,
    * a separate request could reach another backend.
    */
-  List<RpcAnswer> askOnChain(List<RpcCall> calls) throws EndpointFaultException {
-    List<RpcAnswer> answers =
-        ask(Stream.concat(calls.stream(), Stream.of(RpcCall.chainId())).toList());
+  List<RpcResponse> sendCheckingChainId(List<RpcCall> calls) throws EndpointFaultException {
+    List<RpcResponse> responses =
+        send(Stream.concat(calls.stream(), Stream.of(RpcCall.chainId())).toList());
     if (chain.isPresent()) {
-      requireChainId(answers.getLast(), chain.get());
+      requireChainId(responses.getLast(), chain.get());
     }
-    return answers.subList(0, calls.size());
+    return responses.subList(0, calls.size());
   }
 
-  static void requireChainId(RpcAnswer response, RsmId expected) throws EndpointFaultException {
+  static void requireChainId(RpcResponse response, RsmId expected) throws EndpointFaultException {
     BigInteger served = response.object("the chain id").asQuantity();
     if (!served.equals(BigInteger.valueOf(expected.value()))) {
       throw new EndpointFaultException.WrongChain(
@@ -133,28 +133,28 @@ final class RpcEndpoint {
     }
   }
 
-  private List<RpcAnswer> inBatches(List<RpcCall> calls) throws EndpointFaultException {
-    List<RpcAnswer> answers = new ArrayList<>(calls.size());
-    while (answers.size() < calls.size()) {
-      int to = Math.min(calls.size(), answers.size() + batchCalls.value());
-      answers.addAll(askFirst(calls.subList(answers.size(), to)));
+  private List<RpcResponse> sendInBatches(List<RpcCall> calls) throws EndpointFaultException {
+    List<RpcResponse> responses = new ArrayList<>(calls.size());
+    while (responses.size() < calls.size()) {
+      int to = Math.min(calls.size(), responses.size() + batchCalls.value());
+      responses.addAll(sendPrefix(calls.subList(responses.size(), to)));
     }
-    return answers;
+    return responses;
   }
 
   /**
    * Returns the responses to all calls, or only to the first few if the endpoint refuses them as
    * one batch.
    */
-  private List<RpcAnswer> askFirst(List<RpcCall> calls) throws EndpointFaultException {
-    Optional<List<RpcAnswer>> all = askTogether(calls);
+  private List<RpcResponse> sendPrefix(List<RpcCall> calls) throws EndpointFaultException {
+    Optional<List<RpcResponse>> all = trySendBatch(calls);
     if (all.isPresent()) {
       return all.get();
     }
-    List<RpcAnswer> first = askFirst(calls.subList(0, (calls.size() + 1) / 2));
+    List<RpcResponse> first = sendPrefix(calls.subList(0, (calls.size() + 1) / 2));
     // An outage may have ended between the two requests, which says nothing about batches.
-    if (exchange.repeatsFailures() && 2 * first.size() >= calls.size()) {
-      all = askTogether(calls);
+    if (exchange.retriesFailures() && 2 * first.size() >= calls.size()) {
+      all = trySendBatch(calls);
     }
     if (all.isEmpty()) {
       batchCalls.onRefused(calls.size());
@@ -166,14 +166,15 @@ final class RpcEndpoint {
    * Sends the calls as one batch. Returns empty if the batch has several calls and the endpoint
    * refuses or truncates it.
    */
-  private Optional<List<RpcAnswer>> askTogether(List<RpcCall> calls) throws EndpointFaultException {
+  private Optional<List<RpcResponse>> trySendBatch(List<RpcCall> calls)
+      throws EndpointFaultException {
     try {
-      List<RpcAnswer> answers = exchange.send(calls);
-      if (!isCutShort(calls, answers)) {
+      List<RpcResponse> responses = exchange.send(calls);
+      if (!isTruncated(calls, responses)) {
         batchCalls.onServed(calls.size());
-        return Optional.of(answers);
+        return Optional.of(responses);
       }
-    } catch (EndpointFaultException.TooMuch | EndpointFaultException.Refused refusal) {
+    } catch (EndpointFaultException.LimitExceeded | EndpointFaultException.Refused refusal) {
       if (calls.size() == 1) {
         throw refusal;
       }
@@ -186,10 +187,10 @@ final class RpcEndpoint {
    * limit individually, which is detected by sending the last call alone and getting a different
    * response.
    */
-  private boolean isCutShort(List<RpcCall> calls, List<RpcAnswer> answers)
+  private boolean isTruncated(List<RpcCall> calls, List<RpcResponse> responses)
       throws EndpointFaultException {
     return calls.size() > 1
-        && answers.getLast() instanceof RpcAnswer.Failure failure
+        && responses.getLast() instanceof RpcResponse.Failure failure
         && (failure.isUnexplained() || failure.message().toLowerCase(Locale.ROOT).contains("batch"))
         && !exchange.send(List.of(calls.getLast())).getFirst().equals(failure);
   }

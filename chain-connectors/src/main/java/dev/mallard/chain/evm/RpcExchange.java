@@ -73,7 +73,7 @@ final class RpcExchange {
     this.throttle = new RpcThrottle(name, timer);
   }
 
-  boolean repeatsFailures() {
+  boolean retriesFailures() {
     return attempts > 1;
   }
 
@@ -81,18 +81,18 @@ final class RpcExchange {
    * Sends the calls and returns one response for each. In a large batch, only the failed calls are
    * retried.
    */
-  List<RpcAnswer> send(List<RpcCall> calls) throws EndpointFaultException {
+  List<RpcResponse> send(List<RpcCall> calls) throws EndpointFaultException {
     long lastAttemptAt = timer.nanoTime() + throttledMax.toNanos() / 4;
-    Map<Integer, RpcAnswer> responses = new TreeMap<>();
+    Map<Integer, RpcResponse> responses = new TreeMap<>();
     List<Integer> open = IntStream.range(0, calls.size()).boxed().toList();
     for (int attempt = 1; ; attempt++) {
       @Nullable EndpointFaultException failure = null;
       try {
-        List<RpcAnswer> received = sendThrottled(open.stream().map(calls::get).toList());
+        List<RpcResponse> received = sendThrottled(open.stream().map(calls::get).toList());
         List<Integer> failed = new ArrayList<>();
         for (int i = 0; i < open.size(); i++) {
           responses.put(open.get(i), received.get(i));
-          if (isWorthRepeating(calls.get(open.get(i)), received.get(i), attempt)) {
+          if (isRetryable(calls.get(open.get(i)), received.get(i), attempt)) {
             failed.add(open.get(i));
           }
         }
@@ -114,31 +114,31 @@ final class RpcExchange {
     }
   }
 
-  private static boolean isWorthRepeating(RpcCall call, RpcAnswer response, int attempt) {
+  private static boolean isRetryable(RpcCall call, RpcResponse response, int attempt) {
     boolean isEarly = attempt < UNKNOWN_BLOCK_ATTEMPTS;
     return switch (response) {
-      case RpcAnswer.Result result ->
+      case RpcResponse.Result result ->
           isEarly && result.value().isNull() && call.method().startsWith("eth_getBlockBy");
-      case RpcAnswer.Failure failure -> {
+      case RpcResponse.Failure failure -> {
         String text = failure.message().toLowerCase(Locale.ROOT);
         boolean isBlockUnknown = text.contains("not found") || text.contains("unknown block");
         boolean isAboutTheCall =
             text.contains("gas") || SendVerdict.of(failure) != SendVerdict.UNKNOWN;
         yield failure.isUnexplained()
             ? !isAboutTheCall
-            : isEarly && isBlockUnknown && failure.code() != RpcAnswer.NO_SUCH_METHOD;
+            : isEarly && isBlockUnknown && failure.code() != RpcResponse.NO_SUCH_METHOD;
       }
     };
   }
 
-  private List<RpcAnswer> sendThrottled(List<RpcCall> calls) throws EndpointFaultException {
+  private List<RpcResponse> sendThrottled(List<RpcCall> calls) throws EndpointFaultException {
     long deadline = timer.nanoTime() + throttledMax.toNanos();
     byte[] request = wire.encode(calls);
     for (int attempt = 1; ; attempt++) {
       throttle.await(deadline);
-      Optional<List<RpcAnswer>> answers = post(request, calls.size()).filter(this::isServed);
-      if (answers.isPresent()) {
-        return answers.get();
+      Optional<List<RpcResponse>> responses = post(request, calls.size()).filter(this::isServed);
+      if (responses.isPresent()) {
+        return responses.get();
       }
       if (attempt > 1 && calls.size() > 1) { // The rate limit may count calls instead of requests.
         throttle.await(deadline);
@@ -148,9 +148,9 @@ final class RpcExchange {
     }
   }
 
-  private boolean isServed(List<RpcAnswer> answers) {
-    for (RpcAnswer answer : answers) {
-      if (answer instanceof RpcAnswer.Failure failure && failure.isRateLimit()) {
+  private boolean isServed(List<RpcResponse> responses) {
+    for (RpcResponse response : responses) {
+      if (response instanceof RpcResponse.Failure failure && failure.isRateLimit()) {
         throttle.onLimited(Duration.ZERO, failure.toString());
         return false;
       }
@@ -163,26 +163,27 @@ final class RpcExchange {
    * Posts one request and decodes its responses. Returns empty if the HTTP response signals a rate
    * limit.
    */
-  private Optional<List<RpcAnswer>> post(byte[] request, int calls) throws EndpointFaultException {
+  private Optional<List<RpcResponse>> post(byte[] request, int calls)
+      throws EndpointFaultException {
     try {
       return Optional.of(wire.decode(transport.post(request), calls));
     } catch (HttpStatusException status) {
       return onStatus(status, calls);
     } catch (HttpEndpoint.TooLongException e) {
-      throw new EndpointFaultException.TooMuch(String.valueOf(e.getMessage()));
-    } catch (EndpointFaultException noAnswer) {
-      throw new EndpointFaultException.Refused(String.valueOf(noAnswer.getMessage()));
+      throw new EndpointFaultException.LimitExceeded(String.valueOf(e.getMessage()));
+    } catch (EndpointFaultException malformed) {
+      throw new EndpointFaultException.Refused(String.valueOf(malformed.getMessage()));
     } catch (IOException e) {
       throw new EndpointFaultException.Unreachable(String.valueOf(e.getMessage()), e);
     }
   }
 
-  private Optional<List<RpcAnswer>> onStatus(HttpStatusException status, int calls)
+  private Optional<List<RpcResponse>> onStatus(HttpStatusException status, int calls)
       throws EndpointFaultException {
     String body = transport.redact(status.body());
-    Optional<RpcAnswer.Failure> error = wire.error(body);
+    Optional<RpcResponse.Failure> error = wire.error(body);
     String quoted =
-        error.map(RpcAnswer.Failure::toString).orElseGet(() -> JsonRpcWire.quotable(body));
+        error.map(RpcResponse.Failure::toString).orElseGet(() -> JsonRpcWire.sanitize(body));
     String shown = status.getMessage() + (quoted.isEmpty() ? "" : ": " + quoted);
     Optional<Duration> retryAfter = status.retryAfter(Instant.now());
     if (status.status() == RpcThrottle.TOO_MANY_REQUESTS || retryAfter.isPresent()) {

@@ -103,9 +103,9 @@ record RpcObject(JsonNode node) {
     return node.stringValue();
   }
 
-  private EndpointFaultException malformed(String wanted) {
+  private EndpointFaultException malformed(String expected) {
     String shown = node.isString() ? node.stringValue() : node.getNodeType().name();
     String cut = Printable.cut(shown, SHOWN_CHARS_MAX);
-    return new EndpointFaultException("malformed answer: wanted " + wanted + ", got " + cut);
+    return new EndpointFaultException("malformed answer: wanted " + expected + ", got " + cut);
   }
 }

@@ -130,61 +130,70 @@ final class RpcPool {
    * Returns the first endpoint's result that passes the operation's own checks. Nothing that the
    * node signs or prunes may depend on it: use {@link #confirmed} for that.
    *
-   * @param what completes the error message "could not read …"
+   * @param description completes the error message "could not read …"
    * @throws ChainUnavailableException if no endpoint gives a result; its cause is the most severe
    *     fault
    */
-  <T> T read(String what, Reading<T> reading) throws ChainUnavailableException {
-    return collect(what, reading, (Collector<T, T>) (endpoint, response) -> Optional.of(response));
+  <T> T read(String description, Reading<T> reading) throws ChainUnavailableException {
+    return collect(
+        description, reading, (Collector<T, T>) (endpoint, response) -> Optional.of(response));
   }
 
   /** Runs one view call through {@link #read} and decodes its result. */
-  <T> T view(String what, RpcCall call, Decoder<T> decoder) throws ChainUnavailableException {
-    return read(what, endpoint -> decoder.from(endpoint.ask(call).abi("the contract's answer")));
+  <T> T view(String description, RpcCall call, Decoder<T> decoder)
+      throws ChainUnavailableException {
+    return read(
+        description, endpoint -> decoder.from(endpoint.send(call).abi("the contract's answer")));
   }
 
   /**
    * Runs a read until a quorum of endpoints gives equal results ([OUT-5]). It fails as {@link
    * #read} does.
    */
-  <T> T confirmed(String what, Reading<T> reading) throws ChainUnavailableException {
-    return collect(what, reading, new Agreement<T>(quorum, Agreement::ifEqual, endpoint -> {}));
+  <T> T confirmed(String description, Reading<T> reading) throws ChainUnavailableException {
+    return collect(
+        description, reading, new Agreement<T>(quorum, Agreement::ifEqual, endpoint -> {}));
   }
 
   /** Runs one view call through {@link #confirmed} and decodes its result. */
-  <T> T confirmedView(String what, RpcCall call, Decoder<T> decoder)
+  <T> T confirmedView(String description, RpcCall call, Decoder<T> decoder)
       throws ChainUnavailableException {
     return confirmed(
-        what, endpoint -> decoder.from(endpoint.ask(call).abi("the contract's answer")));
+        description, endpoint -> decoder.from(endpoint.send(call).abi("the contract's answer")));
   }
 
   /**
    * Runs a read by block hash until a quorum of endpoints agrees. Correct endpoints cannot differ
    * on such a read, so an outvoted endpoint is marked as faulty.
    */
-  <T> T confirmedExactly(String what, Reading<T> reading, Agreement.Merge<T> merge)
+  <T> T confirmedByHash(String description, Reading<T> reading, Agreement.Merge<T> merge)
       throws ChainUnavailableException {
     return collect(
-        what, reading, new Agreement<T>(quorum, merge, endpoint -> endpoint.onOutvoted(what)));
+        description,
+        reading,
+        new Agreement<T>(quorum, merge, endpoint -> endpoint.onOutvoted(description)));
   }
 
   /** Runs a read at one endpoint after another, until the collector has a result. */
-  <T, R> R collect(String what, Reading<T> reading, Collector<T, R> collector)
+  <T, R> R collect(String description, Reading<T> reading, Collector<T, R> collector)
       throws ChainUnavailableException {
-    return collect(what, reading, collector, groups(false));
+    return collect(description, reading, collector, groups(false));
   }
 
   /**
    * Runs a read like {@link #collect}, but as a last resort also tries the endpoints that appear to
    * be on another chain.
    */
-  <T, R> R collectAnywhere(String what, Reading<T> reading, Collector<T, R> collector)
+  <T, R> R collectAnywhere(String description, Reading<T> reading, Collector<T, R> collector)
       throws ChainUnavailableException {
-    return collect(what, reading, collector, groups(true));
+    return collect(description, reading, collector, groups(true));
   }
 
   private <T, R> R collect(
-      String what, Reading<T> reading, Collector<T, R> collector, List<List<EndpointState>> groups)
+      String description,
+      Reading<T> reading,
+      Collector<T, R> collector,
+      List<List<EndpointState>> groups)
       throws ChainUnavailableException {
     beforeRead.run();
     Responses responses = new Responses();
@@ -197,17 +206,18 @@ final class RpcPool {
             inUse = collector.source().orElse(responses.served.getFirst());
             return result.get();
           }
-          open = open.stream().filter(responses::mayPass).toList();
+          open = open.stream().filter(responses::hasTransientFault).toList();
           open = !open.isEmpty() && round < ROUNDS_MAX && pause(ROUND_PAUSE) ? open : List.of();
         }
       }
       // With no alternative left, a previously sound endpoint that was unreachable is tried once
       // more.
-      List<EndpointState> silent = groups.getFirst().stream().filter(responses::wasSilent).toList();
-      return round(silent, reading, collector, responses)
-          .orElseThrow(() -> responses.unavailable(what));
+      List<EndpointState> unreachable =
+          groups.getFirst().stream().filter(responses::wasUnreachable).toList();
+      return round(unreachable, reading, collector, responses)
+          .orElseThrow(() -> responses.unavailable(description));
     } finally {
-      responses.faults.forEach((endpoint, fault) -> onFailure(endpoint, what, fault));
+      responses.faults.forEach((endpoint, fault) -> onFailure(endpoint, description, fault));
     }
   }
 
@@ -252,8 +262,8 @@ final class RpcPool {
         (endpoint.hasFailedLast() ? failedLast : faulty).add(endpoint);
       }
     }
-    boolean isShort = endpoints.size() - foreign.size() < quorum;
-    return List.of(sound, faulty, failedLast, withForeign || isShort ? foreign : List.of());
+    boolean lacksQuorum = endpoints.size() - foreign.size() < quorum;
+    return List.of(sound, faulty, failedLast, withForeign || lacksQuorum ? foreign : List.of());
   }
 
   /** Returns the endpoints in the order in which a read tries them. */
@@ -261,14 +271,18 @@ final class RpcPool {
     return groups(false).stream().flatMap(List::stream).toList();
   }
 
-  private void onFailure(EndpointState endpoint, String what, EndpointFaultException fault) {
+  private void onFailure(EndpointState endpoint, String description, EndpointFaultException fault) {
     if (fault instanceof EndpointFaultException.Suspect
         || fault instanceof EndpointFaultException.Forked) {
       suspectReads.incrementAndGet();
     }
     endpoint.onFailure(fault);
     LOG.debug(
-        "chain {}: {} failed to read {}: {}", chain, endpoint.name(), what, fault.getMessage());
+        "chain {}: {} failed to read {}: {}",
+        chain,
+        endpoint.name(),
+        description,
+        fault.getMessage());
   }
 
   /** The endpoints that responded during one read, and the faults of the others. */
@@ -276,17 +290,18 @@ final class RpcPool {
     final List<EndpointState> served = new ArrayList<>();
     final Map<EndpointState, EndpointFaultException> faults = new LinkedHashMap<>();
 
-    boolean mayPass(EndpointState endpoint) {
+    boolean hasTransientFault(EndpointState endpoint) {
       @Nullable EndpointFaultException fault = faults.get(endpoint);
-      return fault != null && fault.mayPass();
+      return fault != null && fault.isTransient();
     }
 
-    boolean wasSilent(EndpointState endpoint) {
+    boolean wasUnreachable(EndpointState endpoint) {
       return faults.get(endpoint) instanceof EndpointFaultException.Unreachable;
     }
 
-    ChainUnavailableException unavailable(String what) {
-      StringBuilder message = new StringBuilder("chain " + chain + ": could not read " + what);
+    ChainUnavailableException unavailable(String description) {
+      StringBuilder message =
+          new StringBuilder("chain " + chain + ": could not read " + description);
       if (!served.isEmpty()) {
         message.append("; fewer than rpc-quorum = ").append(quorum).append(" endpoints confirm it");
       }
@@ -300,14 +315,14 @@ final class RpcPool {
         }
       }
       message.append(". Check the chain's node, or add another RPC URL");
-      return new ChainUnavailableException(message.toString(), gravest());
+      return new ChainUnavailableException(message.toString(), mostSevereFault());
     }
 
     /**
      * Returns the most severe fault: an inconsistent response first, then a fork that a quorum
      * reports, then a stale or failing endpoint.
      */
-    private EndpointFaultException gravest() {
+    private EndpointFaultException mostSevereFault() {
       List<EndpointFaultException> all = List.copyOf(faults.values());
       List<EndpointFaultException> forks =
           all.stream().filter(EndpointFaultException.Forked.class::isInstance).toList();
@@ -385,7 +400,7 @@ final class RpcPool {
   ChainHealth health() {
     EndpointState used = inUse;
     return new ChainHealth(
-        endpoints.stream().map(e -> e.row(e == used)).toList(), suspectReads.get());
+        endpoints.stream().map(e -> e.health(e == used)).toList(), suspectReads.get());
   }
 
   List<EndpointStatus> statuses() {

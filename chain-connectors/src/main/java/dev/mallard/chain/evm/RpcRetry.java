@@ -23,8 +23,8 @@ final class RpcRetry {
   }
 
   /** Sends a call with retries and returns the last response, which may be an error. */
-  static RpcAnswer ask(RpcEndpoint endpoint, RpcCall call) throws EndpointFaultException {
-    return run(() -> endpoint.ask(call), RpcRetry::mayPass);
+  static RpcResponse send(RpcEndpoint endpoint, RpcCall call) throws EndpointFaultException {
+    return run(() -> endpoint.send(call), RpcRetry::isTransient);
   }
 
   static <T> T run(Requests<T> requests) throws EndpointFaultException {
@@ -54,8 +54,8 @@ final class RpcRetry {
    * Returns whether an error response may be transient. CometBFT nodes, for example, expose a block
    * shortly before they have indexed its transactions.
    */
-  private static boolean mayPass(RpcAnswer answer) {
-    return answer instanceof RpcAnswer.Failure failure
+  private static boolean isTransient(RpcResponse response) {
+    return response instanceof RpcResponse.Failure failure
         && (failure.isUnexplained() || failure.message().contains("from comet block"));
   }
 }

@@ -40,12 +40,14 @@ final class RpcThrottle {
 
   /** Blocks until a request may be sent. Throws immediately if that would be after the deadline. */
   void await(long deadlineNanos) throws EndpointFaultException {
-    for (long left = left(deadlineNanos); left > 0; left = left(deadlineNanos)) {
+    for (long left = remainingNanos(deadlineNanos);
+        left > 0;
+        left = remainingNanos(deadlineNanos)) {
       pause(timer, Duration.ofNanos(left));
     }
   }
 
-  private synchronized long left(long deadlineNanos) throws EndpointFaultException {
+  private synchronized long remainingNanos(long deadlineNanos) throws EndpointFaultException {
     long left = openAtNanos - timer.nanoTime();
     if (left > 0 && openAtNanos - deadlineNanos > 0) {
       throw new EndpointFaultException.Unreachable(

@@ -56,8 +56,8 @@ enum SendVerdict {
     this.phrases = Pattern.compile(phrases.replace(" ", ""));
   }
 
-  static SendVerdict of(RpcAnswer answer) {
-    if (!(answer instanceof RpcAnswer.Failure failure)) {
+  static SendVerdict of(RpcResponse response) {
+    if (!(response instanceof RpcResponse.Failure failure)) {
       return ACCEPTED;
     }
     String text = letters(failure);
@@ -73,13 +73,13 @@ enum SendVerdict {
    * to the pool again every minute. The message decides, because forks and gateways hide the
    * client's version.
    */
-  static boolean isFinalRejection(RpcAnswer answer) {
-    return answer instanceof RpcAnswer.Failure failure
+  static boolean isFinalRejection(RpcResponse response) {
+    return response instanceof RpcResponse.Failure failure
         && of(failure).isRejection()
         && !TEMPORARY_IN_GETH.matcher(letters(failure)).find();
   }
 
-  private static String letters(RpcAnswer.Failure failure) {
+  private static String letters(RpcResponse.Failure failure) {
     return failure.message().toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
   }
 

@@ -13,7 +13,7 @@ import org.web3j.utils.Numeric;
 
 /** The account that signs and pays for transactions. All streams into one chain share it. */
 record SenderAccount(long chainId, TransactionSigner signer) {
-  private static final int HALF = 32;
+  private static final int SCALAR_BYTES = 32;
   private static final int V_EVEN = 27;
 
   /**
@@ -62,9 +62,9 @@ record SenderAccount(long chainId, TransactionSigner signer) {
 
   private Sign.SignatureData signature(byte[] transaction) throws ChainUnavailableException {
     Bytes compact = signer.sign(transaction);
-    byte[] s = compact.slice(HALF, HALF).toArray();
+    byte[] s = compact.slice(SCALAR_BYTES, SCALAR_BYTES).toArray();
     byte v = (byte) (V_EVEN + ((s[0] & 0x80) >>> 7));
     s[0] &= 0x7f;
-    return new Sign.SignatureData(v, compact.slice(0, HALF).toArray(), s);
+    return new Sign.SignatureData(v, compact.slice(0, SCALAR_BYTES).toArray(), s);
   }
 }

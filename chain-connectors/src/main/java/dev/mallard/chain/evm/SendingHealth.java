@@ -21,12 +21,12 @@ final class SendingHealth {
    * How long a problem is reported. It must expire, because once another validator has delivered,
    * this node sends no transaction that could clear it.
    */
-  private static final Duration SHOWN_FOR = Duration.ofMinutes(5);
+  private static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(5);
 
   private final InstantSource clock;
-  private Optional<SendingProblem> bound = Optional.empty();
-  private Optional<SendingProblem> last = Optional.empty();
-  private Instant lastUntil = Instant.MIN;
+  private Optional<SendingProblem> feeBoundProblem = Optional.empty();
+  private Optional<SendingProblem> lastProblem = Optional.empty();
+  private Instant lastProblemExpiry = Instant.MIN;
   private int refusals;
 
   SendingHealth(InstantSource clock) {
@@ -34,16 +34,17 @@ final class SendingHealth {
   }
 
   synchronized Optional<SendingProblem> problem() {
-    return bound.or(() -> clock.instant().isBefore(lastUntil) ? last : Optional.empty());
+    return feeBoundProblem.or(
+        () -> clock.instant().isBefore(lastProblemExpiry) ? lastProblem : Optional.empty());
   }
 
   /**
    * Records whether the latest gas price exceeds the configured maximum fee.
    *
-   * @param now the resulting problem, or empty if the price is within the maximum
+   * @param boundProblem the resulting problem, or empty if the price is within the maximum
    */
-  synchronized void onPrice(Optional<SendingProblem> now) {
-    bound = now;
+  synchronized void onPrice(Optional<SendingProblem> boundProblem) {
+    feeBoundProblem = boundProblem;
   }
 
   /** Records the response to a new transaction. */
@@ -92,7 +93,7 @@ final class SendingHealth {
   synchronized void onAccepted() {
     if (refusals > 0) {
       refusals = 0;
-      last = Optional.empty();
+      lastProblem = Optional.empty();
     }
   }
 
@@ -103,12 +104,12 @@ final class SendingHealth {
   synchronized void onProgress() {
     if (refusals < REFUSALS_MIN) {
       refusals = 0;
-      last = Optional.empty();
+      lastProblem = Optional.empty();
     }
   }
 
   private synchronized void onProblem(String detail, String remedy) {
-    last = Optional.of(new SendingProblem(detail, remedy));
-    lastUntil = clock.instant().plus(SHOWN_FOR);
+    lastProblem = Optional.of(new SendingProblem(detail, remedy));
+    lastProblemExpiry = clock.instant().plus(PROBLEM_LIFETIME);
   }
 }

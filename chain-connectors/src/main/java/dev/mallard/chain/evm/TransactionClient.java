@@ -56,15 +56,15 @@ public final class TransactionClient {
    */
   public Hash32 send(TransactionSigner signer, long nonce, TransactionTemplate template)
       throws IOException {
-    GasPrice now = price();
+    GasPrice gasPrice = price();
     Set<Hash32> versions = new LinkedHashSet<>();
     TransactionSender.Broadcast sent =
         sender.send(
             account(signer),
             template,
             nonce,
-            sender.suggest(now),
-            now,
+            sender.suggest(gasPrice),
+            gasPrice,
             signed -> versions.add(signed.hash()));
     if (sent.verdict() != SendVerdict.ACCEPTED) {
       throw PendingTransaction.refusal(sent, versions);
@@ -88,13 +88,13 @@ public final class TransactionClient {
       Consumer<Hash32> beforeSending,
       TimedWait wait)
       throws IOException {
-    GasPrice now = price();
-    Optional<SendingProblem> bound = sender.boundProblem(now);
+    GasPrice gasPrice = price();
+    Optional<SendingProblem> bound = sender.boundProblem(gasPrice);
     if (bound.isPresent()) {
       throw new IOException(bound.get().detail() + ": " + bound.get().remedy());
     }
     SenderAccount account = account(signer);
-    return new PendingTransaction(sender, account, nonce, template, now, beforeSending)
+    return new PendingTransaction(sender, account, nonce, template, gasPrice, beforeSending)
         .await(new TransactionLookup(pool), new NonceCheck(pool, account.address(), nonce), wait);
   }
 

@@ -21,19 +21,20 @@ record TransactionLookup(RpcPool pool) {
    * @param isPooled whether a transaction is known but not yet mined; always false on chains that
    *     do not expose their pool
    */
-  record Sight(Optional<SubmissionStatus.Mined> mined, boolean isPooled) {}
+  record Status(Optional<SubmissionStatus.Mined> mined, boolean isPooled) {}
 
-  Sight look(List<Hash32> hashes) throws ChainUnavailableException {
+  Status find(List<Hash32> hashes) throws ChainUnavailableException {
     return pool.tip()
-        .fresh(() -> pool.read("what became of a transaction", endpoint -> look(endpoint, hashes)));
+        .readFresh(
+            () -> pool.read("what became of a transaction", endpoint -> find(endpoint, hashes)));
   }
 
   /**
    * Looks up the transactions on one endpoint. Receipts are requested only for mined transactions,
    * because some chain nodes take up to a minute to report that a receipt does not exist.
    */
-  private Sight look(RpcEndpoint endpoint, List<Hash32> hashes) throws EndpointFaultException {
-    List<RpcAnswer> known = pool.tip().ask(endpoint, calls("eth_getTransactionByHash", hashes));
+  private Status find(RpcEndpoint endpoint, List<Hash32> hashes) throws EndpointFaultException {
+    List<RpcResponse> known = pool.tip().send(endpoint, calls("eth_getTransactionByHash", hashes));
     List<Hash32> inBlocks = new ArrayList<>();
     boolean isPooled = false;
     for (int i = 0; i < hashes.size(); i++) {
@@ -45,16 +46,17 @@ record TransactionLookup(RpcPool pool) {
         }
       }
     }
-    return new Sight(receipt(endpoint, inBlocks), isPooled);
+    return new Status(receipt(endpoint, inBlocks), isPooled);
   }
 
   /**
    * Returns whether the endpoint does not know the transaction. Until geth has indexed all old
    * blocks, it reports an unknown hash as an error.
    */
-  private static boolean isUnknown(RpcAnswer answer) throws EndpointFaultException {
-    return (answer instanceof RpcAnswer.Failure failure && failure.message().contains("indexing"))
-        || answer.value().isNull();
+  private static boolean isUnknown(RpcResponse response) throws EndpointFaultException {
+    return (response instanceof RpcResponse.Failure failure
+            && failure.message().contains("indexing"))
+        || response.value().isNull();
   }
 
   private static Optional<SubmissionStatus.Mined> receipt(RpcEndpoint endpoint, List<Hash32> hashes)
@@ -62,7 +64,7 @@ record TransactionLookup(RpcPool pool) {
     if (hashes.isEmpty()) {
       return Optional.empty();
     }
-    List<RpcAnswer> receipts = endpoint.ask(calls("eth_getTransactionReceipt", hashes));
+    List<RpcResponse> receipts = endpoint.send(calls("eth_getTransactionReceipt", hashes));
     Optional<SubmissionStatus.Mined> mined = Optional.empty();
     for (int i = 0; i < hashes.size(); i++) {
       SubmissionStatus.Mined found = mined(receipts.get(i).object("a receipt"), hashes.get(i));

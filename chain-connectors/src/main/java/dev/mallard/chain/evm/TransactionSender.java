@@ -15,13 +15,13 @@ final class TransactionSender {
   /**
    * The most attempts for one transaction: enough to double the tip from its minimum to 500 gwei.
    */
-  private static final int OFFERS_MAX = 22;
+  private static final int ATTEMPTS_MAX = 22;
 
   /**
    * A transaction stays 1/128 below the block gas limit, because validators can move that limit by
    * up to 1/1024 in each block.
    */
-  private static final int GAS_LIMIT_DRIFT_PART = 128;
+  private static final int GAS_LIMIT_MARGIN_DIVISOR = 128;
 
   private final RpcPool pool;
   private final Broadcaster broadcaster;
@@ -44,7 +44,7 @@ final class TransactionSender {
    *     endpoint's rejection
    */
   record Broadcast(
-      SenderAccount.Signed signed, SendVerdict verdict, RpcAnswer response, boolean isPooled) {
+      SenderAccount.Signed signed, SendVerdict verdict, RpcResponse response, boolean isPooled) {
     /** Returns an error message that quotes the endpoint's response and gives the remedy. */
     String refusal() {
       return "the chain node says " + response + "; " + remedy();
@@ -78,13 +78,13 @@ final class TransactionSender {
   long gasMax(GasPrice price) {
     return Math.min(
         policy.options().gasMax(),
-        price.blockGasMax() - price.blockGasMax() / GAS_LIMIT_DRIFT_PART);
+        price.blockGasMax() - price.blockGasMax() / GAS_LIMIT_MARGIN_DIVISOR);
   }
 
   /** Returns the fees for a new transaction. */
   Fees suggest(GasPrice price) {
     return isLegacy(price)
-        ? policy.lean(price.baseFee(), price.tip())
+        ? policy.suggestMinimal(price.baseFee(), price.tip())
         : policy.suggest(price.baseFee(), price.tip());
   }
 
@@ -158,7 +158,7 @@ final class TransactionSender {
       boolean isStrict)
       throws ChainUnavailableException {
     Fees fees = first;
-    for (int offers = 1; ; offers++) {
+    for (int attempts = 1; ; attempts++) {
       boolean isLegacy = isLegacy(price);
       SenderAccount.Signed signed = account.sign(template, nonce, fees, isLegacy);
       beforeSending.accept(signed);
@@ -169,11 +169,11 @@ final class TransactionSender {
       Optional<Fees> next =
           switch (verdict) {
             case UNDERPRICED -> policy.doubleTip(fees, suggest(price));
-            case OVER_FEE_CAP -> offers == 1 ? leaner(fees, price) : Optional.empty();
+            case OVER_FEE_CAP -> attempts == 1 ? reducedFees(fees, price) : Optional.empty();
             case WRONG_TYPE -> isLegacy ? Optional.empty() : asLegacy(price);
             default -> Optional.empty();
           };
-      if (next.isEmpty() || offers == OFFERS_MAX) {
+      if (next.isEmpty() || attempts == ATTEMPTS_MAX) {
         return new Broadcast(signed, verdict, outcome.response(), outcome.isPooled());
       }
       fees = next.get();
@@ -188,8 +188,8 @@ final class TransactionSender {
     return broadcaster.offerToRemaining(signed);
   }
 
-  private Optional<Fees> leaner(Fees refused, GasPrice price) {
-    return Optional.of(policy.lean(price.baseFee(), price.tip()))
+  private Optional<Fees> reducedFees(Fees refused, GasPrice price) {
+    return Optional.of(policy.suggestMinimal(price.baseFee(), price.tip()))
         .filter(lean -> lean.feePerGas().compareTo(refused.feePerGas()) < 0);
   }
 

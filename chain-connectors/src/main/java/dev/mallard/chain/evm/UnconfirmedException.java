@@ -11,14 +11,14 @@ public final class UnconfirmedException extends IOException {
    * Creates the exception.
    *
    * @param transaction the transaction's hash, or the hashes of all its versions
-   * @param why the reason why no receipt is known
+   * @param reason the reason why no receipt is known
    */
-  public UnconfirmedException(String transaction, String why) {
+  public UnconfirmedException(String transaction, String reason) {
     super(
         "transaction "
             + transaction
             + " is unconfirmed ("
-            + why
+            + reason
             + "). It may still be mined: look it up before you repeat this command");
   }
 }

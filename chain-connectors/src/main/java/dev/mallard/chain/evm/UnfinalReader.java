@@ -33,7 +33,7 @@ final class UnfinalReader {
    * The factor by which the block range shrinks when a response is too large. The newest blocks are
    * kept.
    */
-  private static final int FEWER = 8;
+  private static final int RANGE_SHRINK_FACTOR = 8;
 
   private final RsmId chain;
   private final BridgeAddress outbox;
@@ -63,11 +63,11 @@ final class UnfinalReader {
           from == newest.number()
               ? RpcCall.logs(outbox, topics, newest)
               : RpcCall.logs(outbox, topics, from, newest.number());
-      return entries(LogRecord.read(endpoint.ask(call), outbox, List.of(BridgeAbi.SENT)), latest);
+      return entries(LogRecord.read(endpoint.send(call), outbox, List.of(BridgeAbi.SENT)), latest);
     } catch (EndpointFaultException fault) {
       long before = latest.ref().number() - from;
-      if (fault instanceof EndpointFaultException.TooMuch && before > 0) {
-        return read(latest.ref().number() - before / FEWER, latest);
+      if (fault instanceof EndpointFaultException.LimitExceeded && before > 0) {
+        return read(latest.ref().number() - before / RANGE_SHRINK_FACTOR, latest);
       }
       throw new ChainUnavailableException(
           "chain " + chain + ": the newest blocks are not shown: " + fault.getMessage(), fault);
@@ -76,19 +76,20 @@ final class UnfinalReader {
 
   private List<UnfinalEntries> entries(List<LogRecord> logs, BlockHead latest)
       throws EndpointFaultException {
-    Map<Place, List<SentLog>> sent = new LinkedHashMap<>();
-    LinkedHashSet<BlockRef> others = new LinkedHashSet<>();
+    Map<BlockAndStream, List<SentLog>> sent = new LinkedHashMap<>();
+    LinkedHashSet<BlockRef> earlierBlocks = new LinkedHashSet<>();
     for (LogRecord log : logs) {
-      long other = log.topic(1).number(0);
-      if (other == 0 || other == chain.value()) {
-        throw new EndpointFaultException("malformed answer: a message to chain " + other);
+      long destination = log.topic(1).number(0);
+      if (destination == 0 || destination == chain.value()) {
+        throw new EndpointFaultException("malformed answer: a message to chain " + destination);
       }
-      Place place = new Place(log.block(), new StreamId(chain, new RsmId(other)));
-      sent.computeIfAbsent(place, _ -> new ArrayList<>()).add(SentLog.read(log));
-      others.add(log.block());
+      BlockAndStream key =
+          new BlockAndStream(log.block(), new StreamId(chain, new RsmId(destination)));
+      sent.computeIfAbsent(key, _ -> new ArrayList<>()).add(SentLog.read(log));
+      earlierBlocks.add(log.block());
     }
-    others.remove(latest.ref());
-    Map<BlockRef, BlockHead> heads = BlockReader.byHash(endpoint, others);
+    earlierBlocks.remove(latest.ref());
+    Map<BlockRef, BlockHead> heads = BlockReader.byHash(endpoint, earlierBlocks);
     List<UnfinalEntries> entries = new ArrayList<>();
     sent.forEach((place, inBlock) ->
         entries.add(
@@ -103,5 +104,5 @@ final class UnfinalReader {
   }
 
   /** The key by which entries are grouped. */
-  private record Place(BlockRef block, StreamId stream) {}
+  private record BlockAndStream(BlockRef block, StreamId stream) {}
 }

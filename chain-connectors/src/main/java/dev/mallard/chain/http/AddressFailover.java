@@ -137,13 +137,13 @@ public final class AddressFailover {
   }
 
   private boolean canChooseAddress() {
-    return isName(url.getHost())
+    return isHostName(url.getHost())
         && !base.isTerminated()
         && !isProxied()
         && HostRoute.isHostHeaderAllowed();
   }
 
-  private static boolean isName(String host) {
+  private static boolean isHostName(String host) {
     try {
       InetAddress _ = InetAddress.ofLiteral(host);
       return false;

@@ -43,10 +43,11 @@ public final class ConnectionFailure {
         .map(ConnectionFailure::message)
         .or(() ->
             find(failure, CertificateException.class)
-                .map(refused -> "its TLS certificate " + verdict(refused, caSetting)));
+                .map(refused ->
+                    "its TLS certificate " + describeCertificateFailure(refused, caSetting)));
   }
 
-  private static String verdict(Throwable refused, String caSetting) {
+  private static String describeCertificateFailure(Throwable refused, String caSetting) {
     if (has(refused, CertificateExpiredException.class)) {
       return "has expired: renew it, or correct this machine's clock";
     }

@@ -51,31 +51,31 @@ public final class HttpEndpoint {
   private final String name;
   private final HttpRequest template;
   private final AddressFailover addresses;
-  private final Duration answerTimeout;
-  private final int answerBytesMax;
+  private final Duration responseTimeout;
+  private final int responseBytesMax;
 
   /**
    * Creates an endpoint without connecting to it.
    *
-   * @param answerTimeout the time allowed from sending a request to receiving the last byte of its
-   *     response
+   * @param responseTimeout the time allowed from sending a request to receiving the last byte of
+   *     its response
    */
-  public HttpEndpoint(URI url, HttpClient http, Duration answerTimeout, int answerBytesMax) {
+  public HttpEndpoint(URI url, HttpClient http, Duration responseTimeout, int responseBytesMax) {
     this.name = name(url);
-    this.addresses = new AddressFailover(url, http, answerTimeout);
-    this.answerTimeout = answerTimeout;
-    this.answerBytesMax = answerBytesMax;
+    this.addresses = new AddressFailover(url, http, responseTimeout);
+    this.responseTimeout = responseTimeout;
+    this.responseBytesMax = responseBytesMax;
     HttpRequest.Builder request =
         HttpRequest.newBuilder(
                 URI.create(url.toString().replace("//" + url.getRawUserInfo() + "@", "//")))
-            .timeout(answerTimeout);
+            .timeout(responseTimeout);
     authorization(url).ifPresent(value -> request.header(AUTHORIZATION, value));
     this.template = request.build();
   }
 
   /** Creates an endpoint that uses the process-wide shared HTTP client. */
-  public HttpEndpoint(URI url, Duration answerTimeout, int answerBytesMax) {
-    this(url, Shared.CLIENT, answerTimeout, answerBytesMax);
+  public HttpEndpoint(URI url, Duration responseTimeout, int responseBytesMax) {
+    this(url, Shared.CLIENT, responseTimeout, responseBytesMax);
   }
 
   /**
@@ -148,7 +148,7 @@ public final class HttpEndpoint {
   public byte[] post(String path, byte[] json) throws IOException {
     HttpRequest request =
         HttpRequest.newBuilder(template, (k, v) -> true)
-            .uri(at(path))
+            .uri(resolve(path))
             .header("content-type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofByteArray(json))
             .build();
@@ -171,11 +171,12 @@ public final class HttpEndpoint {
    * regardless of the status.
    */
   public byte[] get(String path) throws IOException {
-    HttpRequest request = HttpRequest.newBuilder(template, (k, v) -> true).uri(at(path)).build();
+    HttpRequest request =
+        HttpRequest.newBuilder(template, (k, v) -> true).uri(resolve(path)).build();
     return addresses.call(route -> exchange(route, request)).body();
   }
 
-  private URI at(String path) {
+  private URI resolve(String path) {
     String base = template.uri().toString();
     boolean isDouble = base.endsWith("/") && path.startsWith("/");
     return path.isEmpty()
@@ -194,23 +195,23 @@ public final class HttpEndpoint {
             .sendAsync(
                 route.request(request),
                 HttpResponse.BodyHandlers.limiting(
-                    HttpResponse.BodyHandlers.ofByteArray(), answerBytesMax));
+                    HttpResponse.BodyHandlers.ofByteArray(), responseBytesMax));
     try {
-      return exchange.get(answerTimeout.toMillis(), TimeUnit.MILLISECONDS);
+      return exchange.get(responseTimeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       exchange.cancel(true);
       throw new IOException(
-          "unreachable: no complete answer within " + answerTimeout.toMillis() + " ms", e);
+          "unreachable: no complete answer within " + responseTimeout.toMillis() + " ms", e);
     } catch (InterruptedException e) {
       exchange.cancel(true);
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
     } catch (ExecutionException e) {
-      throw failed(e.getCause() == null ? e : e.getCause());
+      throw toIoException(e.getCause() == null ? e : e.getCause());
     }
   }
 
-  private IOException failed(Throwable cause) {
+  private IOException toIoException(Throwable cause) {
     Optional<String> misconfiguration =
         ConnectionFailure.misconfiguration(cause, ConnectionFailure.RPC_CA_SETTING);
     if (misconfiguration.isPresent()) {
@@ -220,7 +221,7 @@ public final class HttpEndpoint {
     return switch (cause) {
       case ConnectException e -> new IOException(ConnectionFailure.notConnected(e), e);
       case HttpTimeoutException e -> new IOException("unreachable: " + why, e);
-      case IOException e when why.contains("exceed") -> new TooLongException(answerBytesMax);
+      case IOException e when why.contains("exceed") -> new TooLongException(responseBytesMax);
       case IOException e -> new DroppedException("unreachable: " + why, e);
       default -> new IOException("request failed: " + cause, cause);
     };

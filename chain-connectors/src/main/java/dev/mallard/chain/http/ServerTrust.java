@@ -42,7 +42,9 @@ public final class ServerTrust {
    */
   public static SSLContext only(Optional<CaFile> file) {
     try {
-      return file.isPresent() ? trusting(file.get().certificates()) : javaAnd(List.of());
+      return file.isPresent()
+          ? trusting(file.get().certificates())
+          : trustingDefaultsAnd(List.of());
     } catch (IOException unusable) {
       return refusing(unusable);
     }
@@ -55,7 +57,7 @@ public final class ServerTrust {
   private static synchronized SSLContext currentForRpcs() {
     if (rpcContext == null) {
       try {
-        rpcContext = javaAnd(RPC_CAS);
+        rpcContext = trustingDefaultsAnd(RPC_CAS);
       } catch (IOException unusable) {
         rpcContext = refusing(unusable);
       }
@@ -63,11 +65,12 @@ public final class ServerTrust {
     return rpcContext;
   }
 
-  private static SSLContext javaAnd(Collection<X509Certificate> more) throws IOException {
+  private static SSLContext trustingDefaultsAnd(Collection<X509Certificate> additional)
+      throws IOException {
     Set<X509Certificate> all = new LinkedHashSet<>(JavaStores.trusted());
-    all.addAll(more);
+    all.addAll(additional);
     try {
-      return more.isEmpty() && !JavaStores.isTrustStorePem()
+      return additional.isEmpty() && !JavaStores.isTrustStorePem()
           ? SSLContext.getDefault()
           : trusting(all);
     } catch (GeneralSecurityException unusableKeyStore) {

@@ -48,7 +48,7 @@ final class BlockCodec {
 
   private static final String DIGESTS_FROM = "digestsFrom";
 
-  private static final byte HEAD_END = '\t';
+  private static final byte HEADER_END = '\t';
 
   private final JsonMapper json = new JsonMapper();
 
@@ -66,9 +66,9 @@ final class BlockCodec {
         .sorted(Map.Entry.comparingByKey())
         .forEach(link -> write(link.getValue(), links.putObject(link.getKey().toString())));
     block.connected().ifPresent(table -> write(table, root.putObject("connected")));
-    root.put("epoch", block.present().epoch());
-    root.put("validatorsAt", block.present().namedAt());
-    root.put(trustedUntil(isFirstVersion), block.present().endSeconds());
+    root.put("epoch", block.localSet().epoch());
+    root.put("validatorsAt", block.localSet().blockNumber());
+    root.put(trustedUntilField(isFirstVersion), block.localSet().endSeconds());
     new TreeMap<>(block.digestsFrom())
         .forEach((to, from) -> root.withObjectProperty(DIGESTS_FROM).put(to.toString(), from));
     block.validators().ifPresent(registry -> write(registry, root.putObject("validators")));
@@ -76,22 +76,22 @@ final class BlockCodec {
       ObjectNode sent = root.putObject("sent");
       block
           .sent()
-          .forEach((to, departure) -> {
+          .forEach((to, sentEntries) -> {
             ObjectNode out = sent.putObject(to.toString());
-            write(departure.before(), out.putObject("before"));
-            writeEntries(departure.entries(), out.putArray("messages"), payloads);
+            write(sentEntries.before(), out.putObject("before"));
+            writeEntries(sentEntries.entries(), out.putArray("messages"), payloads);
           });
     }
     block.arrival().ifPresent(arrival -> write(arrival, root.putObject("arrived"), payloads));
-    byte[] head = json.writeValueAsBytes(root);
+    byte[] header = json.writeValueAsBytes(root);
     ByteBuffer bytes =
-        ByteBuffer.allocate(head.length + 1 + payloads.stream().mapToInt(Bytes::size).sum());
-    bytes.put(head).put(HEAD_END);
+        ByteBuffer.allocate(header.length + 1 + payloads.stream().mapToInt(Bytes::size).sum());
+    bytes.put(header).put(HEADER_END);
     payloads.forEach(payload -> bytes.put(payload.toArrayUnsafe()));
     return bytes.array();
   }
 
-  private static String trustedUntil(boolean isFirstVersion) {
+  private static String trustedUntilField(boolean isFirstVersion) {
     return isFirstVersion ? "validatorsUntil" : "trustedUntil";
   }
 
@@ -132,13 +132,14 @@ final class BlockCodec {
     registry.entries().forEach(entry -> endpoints.add(entry.endpoint()));
   }
 
-  private static void write(LedgerBlock.Arrival arrival, ObjectNode out, List<Bytes> payloads) {
+  private static void write(
+      LedgerBlock.AcceptedDelivery arrival, ObjectNode out, List<Bytes> payloads) {
     out.put("from", arrival.source().value());
     out.put("submitter", arrival.submitter().toHex());
     out.put("first", arrival.firstIndex());
     ArrayNode outcomes = out.putArray("outcomes");
     arrival.outcomes().forEach(outcome -> outcomes.add(outcome.code()));
-    writeEntries(arrival.kept(), out.putArray("messages"), payloads);
+    writeEntries(arrival.storedEntries(), out.putArray("messages"), payloads);
   }
 
   private static void writeEntries(List<OutboxEntry> entries, ArrayNode out, List<Bytes> payloads) {
@@ -164,15 +165,15 @@ final class BlockCodec {
    */
   LedgerBlock decode(long number, byte[] bytes) throws IOException {
     try {
-      int headBytes = 0;
-      while (headBytes < bytes.length && bytes[headBytes] != HEAD_END) {
-        headBytes++;
+      int headerBytes = 0;
+      while (headerBytes < bytes.length && bytes[headerBytes] != HEADER_END) {
+        headerBytes++;
       }
-      byte[] head = Arrays.copyOf(bytes, headBytes);
-      JsonNode root = json.readTree(head);
+      byte[] header = Arrays.copyOf(bytes, headerBytes);
+      JsonNode root = json.readTree(header);
       checkVersion(number, root.path("version"));
-      ByteBuffer payloads = ByteBuffer.wrap(bytes).position(headBytes + 1);
-      BlockRef ref = new BlockRef(number, KeccakAccumulator.keccak(head));
+      ByteBuffer payloads = ByteBuffer.wrap(bytes).position(headerBytes + 1);
+      BlockRef ref = new BlockRef(number, KeccakAccumulator.keccak(header));
       Map<RsmId, Long> digestsFrom = new HashMap<>();
       root.path(DIGESTS_FROM)
           .properties()
@@ -187,10 +188,10 @@ final class BlockCodec {
           optional(root, "arrived").map(arrived -> arrival(arrived, payloads)),
           optional(root, "connected").map(BlockCodec::table),
           optional(root, "validators").map(BlockCodec::registry),
-          new LedgerBlock.Present(
+          new LedgerBlock.LocalSet(
               root.required("epoch").longValue(),
               root.required("validatorsAt").longValue(),
-              root.required(trustedUntil(digestsFrom.isEmpty())).longValue()),
+              root.required(trustedUntilField(digestsFrom.isEmpty())).longValue()),
           digestsFrom);
     } catch (JacksonException | IllegalArgumentException e) {
       throw new IOException("block " + number + " can't be read: " + e.getMessage(), e);
@@ -243,25 +244,25 @@ final class BlockCodec {
         Hash32.fromHex(text(position, "acc")));
   }
 
-  private static Map<RsmId, LedgerBlock.Departure> sent(JsonNode root, ByteBuffer payloads) {
-    Map<RsmId, LedgerBlock.Departure> sent = new HashMap<>();
+  private static Map<RsmId, LedgerBlock.SentEntries> sent(JsonNode root, ByteBuffer payloads) {
+    Map<RsmId, LedgerBlock.SentEntries> sent = new HashMap<>();
     for (Map.Entry<String, JsonNode> to : root.path("sent").properties()) {
-      JsonNode departure = to.getValue();
+      JsonNode sentEntries = to.getValue();
       sent.put(
           RsmId.parse(to.getKey()),
-          new LedgerBlock.Departure(
-              position(departure.required("before")),
-              entries(departure.required("messages"), payloads)));
+          new LedgerBlock.SentEntries(
+              position(sentEntries.required("before")),
+              entries(sentEntries.required("messages"), payloads)));
     }
     return sent;
   }
 
-  private static LedgerBlock.Arrival arrival(JsonNode arrival, ByteBuffer payloads) {
+  private static LedgerBlock.AcceptedDelivery arrival(JsonNode arrival, ByteBuffer payloads) {
     List<Outcome> outcomes = new ArrayList<>();
     for (JsonNode outcome : arrival.required("outcomes")) {
       outcomes.add(Outcome.ofCode(outcome.intValue()));
     }
-    return new LedgerBlock.Arrival(
+    return new LedgerBlock.AcceptedDelivery(
         new RsmId(arrival.required("from").longValue()),
         BridgeAddress.fromHex(text(arrival, "submitter")),
         arrival.required("first").longValue(),

@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param arrival the delivery that this block accepts, if any
  * @param connected a remote validator set that is trusted from this block on, if any
  * @param validators the ledger's own new validator set, if this block starts an epoch
- * @param present a reference to the ledger's own validator set after this block
+ * @param localSet a reference to the ledger's own validator set after this block
  * @param digestsFrom by destination, the block after which entries may hold a reference instead of
  *     their payload ([OUT-4])
  */
@@ -33,11 +33,11 @@ record LedgerBlock(
     BlockHead head,
     String writer,
     Map<RsmId, LinkState> links,
-    Map<RsmId, Departure> sent,
-    Optional<Arrival> arrival,
+    Map<RsmId, SentEntries> sent,
+    Optional<AcceptedDelivery> arrival,
     Optional<StakeTable> connected,
     Optional<Registry> validators,
-    Present present,
+    LocalSet localSet,
     Map<RsmId, Long> digestsFrom) {
 
   /** Returns the empty block 0, which stands for the state before the first block. */
@@ -51,7 +51,7 @@ record LedgerBlock(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        new Present(0, 0, 0),
+        new LocalSet(0, 0, 0),
         Map.of());
   }
 
@@ -64,30 +64,30 @@ record LedgerBlock(
   /**
    * A reference to the ledger's own validator set. All fields are 0 before the first epoch.
    *
-   * @param namedAt the number of the block that contains the set
+   * @param blockNumber the number of the block that contains the set
    * @param endSeconds the last second in which other chains trust the set
    */
-  record Present(long epoch, long namedAt, long endSeconds) {}
+  record LocalSet(long epoch, long blockNumber, long endSeconds) {}
 
   /** The entries that a block sends on one stream, and that stream's position before them. */
-  record Departure(LinkState.Position before, List<OutboxEntry> entries) {}
+  record SentEntries(LinkState.Position before, List<OutboxEntry> entries) {}
 
   /**
    * A delivery from another RSM that a block accepts.
    *
    * @param submitter the bridge key of the node that wrote the block
    * @param outcomes the outcome of each entry from {@code firstIndex} on
-   * @param kept the entries stored in the block; only receipts if a {@link Recipient} has executed
-   *     the others
+   * @param storedEntries the entries stored in the block; only receipts if a {@link Recipient} has
+   *     executed the others
    */
-  record Arrival(
+  record AcceptedDelivery(
       RsmId source,
       BridgeAddress submitter,
       long firstIndex,
       List<Outcome> outcomes,
-      List<OutboxEntry> kept) {
+      List<OutboxEntry> storedEntries) {
     List<Receipts.Report> reports() {
-      return kept.stream().flatMap(entry -> Receipts.reportIn(entry).stream()).toList();
+      return storedEntries.stream().flatMap(entry -> Receipts.reportIn(entry).stream()).toList();
     }
   }
 
@@ -125,7 +125,7 @@ record LedgerBlock(
   }
 
   /** Returns the entries, possibly none, that this block sends to the given RSM. */
-  Departure sentTo(RsmId other) {
-    return sent.getOrDefault(other, new Departure(sentAfter(other), List.of()));
+  SentEntries sentTo(RsmId other) {
+    return sent.getOrDefault(other, new SentEntries(sentAfter(other), List.of()));
   }
 }

@@ -20,14 +20,14 @@ import java.util.function.Predicate;
 
 /** Reads and appends a ledger's blocks, and caches the recent ones. Thread-safe. */
 final class LedgerBlocks {
-  private static final int KEPT_MAX = 256;
-  private static final int KEPT_BYTES_MAX = 6 << 20;
+  private static final int CACHE_BLOCKS_MAX = 256;
+  private static final int CACHE_BYTES_MAX = 6 << 20;
 
   /**
    * The most attempts to append a block. An attempt fails only because another writer's block
    * succeeded, so reaching this limit points to a fault such as a broken clock.
    */
-  private static final int RACES_MAX = 1_000;
+  private static final int ATTEMPTS_MAX = 1_000;
 
   /** How long the last known head may be built on without querying the ledger again. */
   private static final long RECENT_NANOS = 250_000_000;
@@ -37,22 +37,22 @@ final class LedgerBlocks {
 
   private final InstantSource clock;
   private final BlockCodec codec = new BlockCodec();
-  private final NavigableMap<Long, Kept> kept = new TreeMap<>();
+  private final NavigableMap<Long, CachedBlock> cache = new TreeMap<>();
 
   /** Serializes appends, so that the threads of one process do not race each other. */
-  private final ReentrantLock writing = new ReentrantLock(true);
+  private final ReentrantLock appendLock = new ReentrantLock(true);
 
   /** A random id that distinguishes this object from all other writers of the ledger. */
-  private final String instance = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+  private final String instanceId = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
 
-  private long keptBytes;
-  private long marks;
-  private final AtomicLong known = new AtomicLong();
-  private long knownNanos;
+  private long cacheBytes;
+  private long writeCount;
+  private final AtomicLong headNumber = new AtomicLong();
+  private long headSeenNanos;
   private long failures;
   private String lastError = "";
 
-  private record Kept(LedgerBlock block, int bytes) {}
+  private record CachedBlock(LedgerBlock block, int bytes) {}
 
   LedgerBlocks(RsmId own, Ledger ledger, InstantSource clock) {
     this.own = own;
@@ -63,8 +63,8 @@ final class LedgerBlocks {
 
   /** Returns the newest block, or {@link LedgerBlock#none} if the ledger is empty. */
   LedgerBlock newest() throws ChainUnavailableException {
-    long before = known.get();
-    long newest = asked(ledger::newest);
+    long before = headNumber.get();
+    long newest = execute(ledger::newest);
     if (newest < before) {
       throw unavailable(
           "it has " + newest + " blocks, and had " + before + ": was it restored from a backup?");
@@ -74,8 +74,8 @@ final class LedgerBlocks {
   }
 
   private synchronized void onNewest(long number) {
-    known.accumulateAndGet(number, Math::max);
-    knownNanos = System.nanoTime();
+    headNumber.accumulateAndGet(number, Math::max);
+    headSeenNanos = System.nanoTime();
   }
 
   /**
@@ -85,8 +85,8 @@ final class LedgerBlocks {
    */
   LedgerBlock recent() throws ChainUnavailableException {
     synchronized (this) {
-      Kept last = kept.get(known.get());
-      if (last != null && System.nanoTime() - knownNanos < RECENT_NANOS) {
+      CachedBlock last = cache.get(headNumber.get());
+      if (last != null && System.nanoTime() - headSeenNanos < RECENT_NANOS) {
         return last.block();
       }
     }
@@ -110,11 +110,11 @@ final class LedgerBlocks {
    * later ones are returned in their place.
    */
   List<LedgerBlock> blocks(long from, long to) throws ChainUnavailableException {
-    List<LedgerBlock> blocks = remembered(from, to);
+    List<LedgerBlock> blocks = cachedRun(from, to);
     if (blocks.isEmpty()) {
-      int count = missing(from, to);
-      for (Map.Entry<Long, byte[]> read : asked(() -> ledger.read(from, count)).entrySet()) {
-        blocks.add(keep(read.getKey(), read.getValue()));
+      int count = uncachedCount(from, to);
+      for (Map.Entry<Long, byte[]> read : execute(() -> ledger.read(from, count)).entrySet()) {
+        blocks.add(decodeAndCache(read.getKey(), read.getValue()));
       }
     }
     if (blocks.isEmpty()) {
@@ -123,9 +123,9 @@ final class LedgerBlocks {
     return blocks;
   }
 
-  private synchronized List<LedgerBlock> remembered(long from, long to) {
+  private synchronized List<LedgerBlock> cachedRun(long from, long to) {
     List<LedgerBlock> run = new ArrayList<>();
-    for (Kept next : kept.subMap(from, true, to, true).values()) {
+    for (CachedBlock next : cache.subMap(from, true, to, true).values()) {
       if (next.block().number() == from + run.size()) {
         run.add(next.block());
       }
@@ -133,13 +133,13 @@ final class LedgerBlocks {
     return run;
   }
 
-  private synchronized int missing(long from, long to) {
-    Long next = kept.higherKey(from);
+  private synchronized int uncachedCount(long from, long to) {
+    Long next = cache.higherKey(from);
     return (int) ((next == null ? to + 1 : Math.min(next, to + 1)) - from);
   }
 
-  private LedgerBlock keep(long number, byte[] bytes) throws ChainUnavailableException {
-    LedgerBlock block = asked(() -> codec.decode(number, bytes));
+  private LedgerBlock decodeAndCache(long number, byte[] bytes) throws ChainUnavailableException {
+    LedgerBlock block = execute(() -> codec.decode(number, bytes));
     if (!block.chain().equals(own)) {
       throw unavailable(
           "that is the ledger of chain "
@@ -147,11 +147,11 @@ final class LedgerBlocks {
               + ": correct the id, or the ledger's address");
     }
     synchronized (this) {
-      if (kept.putIfAbsent(number, new Kept(block, bytes.length)) == null) {
-        keptBytes += bytes.length;
+      if (cache.putIfAbsent(number, new CachedBlock(block, bytes.length)) == null) {
+        cacheBytes += bytes.length;
       }
-      while (kept.size() > KEPT_MAX || keptBytes > KEPT_BYTES_MAX) {
-        keptBytes -= Objects.requireNonNull(kept.pollFirstEntry()).getValue().bytes();
+      while (cache.size() > CACHE_BLOCKS_MAX || cacheBytes > CACHE_BYTES_MAX) {
+        cacheBytes -= Objects.requireNonNull(cache.pollFirstEntry()).getValue().bytes();
       }
     }
     return block;
@@ -176,43 +176,43 @@ final class LedgerBlocks {
    * Appends a block, building on the {@link #recent} block first to save a read. If {@code content}
    * declines that attempt, it is asked again with the newest block.
    */
-  Optional<LedgerBlock> appendQuickly(Predicate<NextBlock> content)
+  Optional<LedgerBlock> appendOptimistically(Predicate<NextBlock> content)
       throws ChainUnavailableException {
     return append(content, /* isRecentTried= */ true);
   }
 
   private Optional<LedgerBlock> append(Predicate<NextBlock> content, boolean isRecentTried)
       throws ChainUnavailableException {
-    writing.lock();
+    appendLock.lock();
     try {
-      for (int races = 0; races < RACES_MAX; races++) {
-        boolean isGuess = isRecentTried && races == 0;
-        NextBlock next = after(isGuess ? recent() : newest());
+      for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+        boolean isOptimistic = isRecentTried && attempt == 0;
+        NextBlock next = after(isOptimistic ? recent() : newest());
         if (!content.test(next)) {
-          if (isGuess) {
+          if (isOptimistic) {
             continue;
           }
           return Optional.empty();
         }
-        String mark = mark();
-        byte[] bytes = codec.encode(next.block(mark));
-        boolean isWritten = asked(() -> ledger.append(next.number(), bytes));
-        if (isWritten || block(next.number()).writer().equals(mark)) {
+        String writerId = nextWriterId();
+        byte[] bytes = codec.encode(next.block(writerId));
+        boolean isWritten = execute(() -> ledger.append(next.number(), bytes));
+        if (isWritten || block(next.number()).writer().equals(writerId)) {
           // The response to a successful append may be lost.
-          LedgerBlock written = keep(next.number(), bytes);
+          LedgerBlock written = decodeAndCache(next.number(), bytes);
           onNewest(next.number());
           return Optional.of(written);
         }
       }
     } finally {
-      writing.unlock();
+      appendLock.unlock();
     }
-    throw unavailable("others were faster " + RACES_MAX + " times");
+    throw unavailable("others were faster " + ATTEMPTS_MAX + " times");
   }
 
-  private synchronized String mark() {
-    marks++;
-    return instance + "-" + marks;
+  private synchronized String nextWriterId() {
+    writeCount++;
+    return instanceId + "-" + writeCount;
   }
 
   synchronized ChainHealth health() {
@@ -220,25 +220,25 @@ final class LedgerBlocks {
         List.of(new ChainHealth.Endpoint(ledger.name(), true, failures, lastError)), 0);
   }
 
-  private interface Question<T> {
-    T ask() throws IOException;
+  private interface LedgerCall<T> {
+    T call() throws IOException;
   }
 
-  private <T> T asked(Question<T> question) throws ChainUnavailableException {
+  private <T> T execute(LedgerCall<T> operation) throws ChainUnavailableException {
     try {
-      T answer = question.ask();
+      T result = operation.call();
       synchronized (this) {
         lastError = "";
       }
-      return answer;
+      return result;
     } catch (IOException | RuntimeException e) {
       throw unavailable(String.valueOf(e.getMessage()));
     }
   }
 
   private synchronized ChainUnavailableException unavailable(String reason) {
-    kept.clear(); // The ledger may return from a backup, with different blocks.
-    keptBytes = 0;
+    cache.clear(); // The ledger may return from a backup, with different blocks.
+    cacheBytes = 0;
     failures++;
     lastError = reason;
     return new ChainUnavailableException("chain " + own + " at " + ledger.name() + ": " + reason);

@@ -43,21 +43,21 @@ public final class LedgerConnector implements ChainConnector {
    * The most consecutive empty blocks written at the short heartbeat interval; enough for several
    * delivery turns to pass.
    */
-  private static final int BEATS_MAX = 64;
+  private static final int FAST_HEARTBEATS_MAX = 64;
 
   private final RsmId own;
   private final LedgerDesk desk;
   private final Optional<Recipient> recipient;
   private final BridgeAddress key;
-  private final Duration beat;
-  private final Duration idleBeat;
+  private final Duration heartbeatInterval;
+  private final Duration idleHeartbeatInterval;
   private final InstantSource clock;
   private final LedgerBlocks blocks;
   private final PayloadResolver payloads;
-  private BlockRef seen;
-  private long seenMillis;
-  private int emptyInRow;
-  private volatile boolean isWaitedFor;
+  private BlockRef lastHead;
+  private long lastHeadMillis;
+  private int consecutiveEmptyBlocks;
+  private volatile boolean isDeliveryDue;
 
   /**
    * Creates a connector without contacting the ledger.
@@ -65,28 +65,28 @@ public final class LedgerConnector implements ChainConnector {
    * @param recipient executes incoming messages; if absent, they stay in the blocks for any reader
    *     of the ledger
    * @param key this node's bridge key, which is recorded as the submitter of its deliveries
-   * @param beat the time without a new block after which this node appends an empty one while
-   *     deliveries are due, because turns are counted in blocks
-   * @param idleBeat the corresponding time while no deliveries are due; those blocks show that the
-   *     ledger is live
+   * @param heartbeatInterval the time without a new block after which this node appends an empty
+   *     one while deliveries are due, because turns are counted in blocks
+   * @param idleHeartbeatInterval the corresponding time while no deliveries are due; those blocks
+   *     show that the ledger is live
    */
   public LedgerConnector(
       LedgerDesk desk,
       Optional<Recipient> recipient,
       BridgeAddress key,
-      Duration beat,
-      Duration idleBeat) {
+      Duration heartbeatInterval,
+      Duration idleHeartbeatInterval) {
     this.own = desk.rsm();
     this.desk = desk;
     this.recipient = recipient;
     this.key = key;
-    this.beat = beat;
-    this.idleBeat = idleBeat;
+    this.heartbeatInterval = heartbeatInterval;
+    this.idleHeartbeatInterval = idleHeartbeatInterval;
     this.clock = desk.clock();
     this.blocks = desk.blocks();
     this.payloads = new PayloadResolver(desk);
-    this.seen = LedgerBlock.none(own).ref();
-    this.seenMillis = clock.millis();
+    this.lastHead = LedgerBlock.none(own).ref();
+    this.lastHeadMillis = clock.millis();
   }
 
   /** Returns the ledger client that this connector uses. */
@@ -103,33 +103,34 @@ public final class LedgerConnector implements ChainConnector {
   public ChainHeads heads() throws ChainUnavailableException {
     LedgerBlock newest = blocks.newest();
     payloads.release(newest);
-    if (isStill(newest)) {
-      newest = beaten(newest);
+    if (isHeartbeatDue(newest)) {
+      newest = appendHeartbeat(newest);
     }
     return new ChainHeads(newest.head(), newest.head());
   }
 
-  private synchronized boolean isStill(LedgerBlock newest) {
+  private synchronized boolean isHeartbeatDue(LedgerBlock newest) {
     long now = clock.millis();
-    if (!newest.ref().equals(seen)) {
-      seen = newest.ref();
-      seenMillis = now;
-      emptyInRow = newest.isEmpty() ? emptyInRow + 1 : 0;
+    if (!newest.ref().equals(lastHead)) {
+      lastHead = newest.ref();
+      lastHeadMillis = now;
+      consecutiveEmptyBlocks = newest.isEmpty() ? consecutiveEmptyBlocks + 1 : 0;
     }
-    boolean isUrgent = isWaitedFor && emptyInRow < BEATS_MAX;
-    return now - seenMillis >= (isUrgent ? beat : idleBeat).toMillis();
+    boolean isUrgent = isDeliveryDue && consecutiveEmptyBlocks < FAST_HEARTBEATS_MAX;
+    return now - lastHeadMillis
+        >= (isUrgent ? heartbeatInterval : idleHeartbeatInterval).toMillis();
   }
 
   /**
    * Appends an empty block after the given one, and returns it. Returns the given block if the
    * append fails, so that reading continues even if the ledger is full.
    */
-  private LedgerBlock beaten(LedgerBlock still) {
-    isWaitedFor = false;
+  private LedgerBlock appendHeartbeat(LedgerBlock head) {
+    isDeliveryDue = false;
     try {
-      return blocks.append(next -> next.number() == still.number() + 1).orElse(still);
-    } catch (ChainUnavailableException told) { // The health check reports the failure.
-      return still;
+      return blocks.append(next -> next.number() == head.number() + 1).orElse(head);
+    } catch (ChainUnavailableException reported) { // The health check reports the failure.
+      return head;
     }
   }
 
@@ -155,14 +156,14 @@ public final class LedgerConnector implements ChainConnector {
         break;
       }
       BlockRef parent = new BlockRef(block.number() - 1, block.head().parentHash());
-      LedgerBlock.Departure sent = block.sentTo(stream.destination());
+      LedgerBlock.SentEntries sent = block.sentTo(stream.destination());
       boolean isNext = parent.number() == at.block().number();
       if (isNext && !parent.equals(at.block())) {
         return new OutboxRead.FinalityBroken(at.block(), parent);
       }
       if (!isNext && sent.before().count() > at.count()) {
         return read.isEmpty()
-            ? passOver(stream, parent, sent.before())
+            ? skipPruned(stream, parent, sent.before())
             : new OutboxRead.Progress(read, at);
       }
       List<Hash32> accs = NextBlock.ACCUMULATOR.chain(stream, at.acc(), sent.entries());
@@ -188,13 +189,13 @@ public final class LedgerConnector implements ChainConnector {
    * Moves the cursor past pruned entries. This is valid only if receipts show that the destination
    * has executed them.
    */
-  private OutboxRead passOver(StreamId stream, BlockRef last, LinkState.Position behind)
+  private OutboxRead skipPruned(StreamId stream, BlockRef last, LinkState.Position position)
       throws ChainUnavailableException {
-    if (behind.count() > desk.link(stream.destination()).confirmed()) {
+    if (position.count() > desk.link(stream.destination()).confirmed()) {
       throw tampered(last);
     }
     return new OutboxRead.Progress(
-        List.of(), new OutboxCursor(last, behind.count(), behind.acc()), behind.bundles());
+        List.of(), new OutboxCursor(last, position.count(), position.acc()), position.bundles());
   }
 
   private ChainUnavailableException tampered(BlockRef upTo) {
@@ -241,7 +242,7 @@ public final class LedgerConnector implements ChainConnector {
     return events;
   }
 
-  private static List<InboxEvent> events(LedgerBlock block, LedgerBlock.Arrival arrival) {
+  private static List<InboxEvent> events(LedgerBlock block, LedgerBlock.AcceptedDelivery arrival) {
     List<InboxEvent> events = new ArrayList<>();
     long sequence = block.link(arrival.source()).orElseThrow().accepted().bundles();
     events.add(
@@ -279,17 +280,17 @@ public final class LedgerConnector implements ChainConnector {
    */
   @Override
   public StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
-    LinkState.Belief believed = desk.link(source).believed();
-    if (!believed.epoch().equals(epoch)) {
+    LinkState.Belief trusted = desk.link(source).believed();
+    if (!trusted.epoch().equals(epoch)) {
       throw new ChainUnavailableException(
           "chain " + own + " does not know who validates chain " + source + " in epoch " + epoch);
     }
-    return blocks.block(believed.namedAt()).connected().orElseThrow();
+    return blocks.block(trusted.namedAt()).connected().orElseThrow();
   }
 
   @Override
   public DeliverySubmitter submitter(StreamId incoming) {
-    return new LedgerSubmitter(desk, recipient, key, () -> isWaitedFor = true);
+    return new LedgerSubmitter(desk, recipient, key, () -> isDeliveryDue = true);
   }
 
   @Override

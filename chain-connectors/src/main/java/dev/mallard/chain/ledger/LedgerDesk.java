@@ -37,9 +37,9 @@ public final class LedgerDesk implements AutoCloseable {
    * The trusting period: how long other chains trust a ledger's validator set, unless a newer one
    * replaces it ([EPOCH-5]).
    */
-  private static final Duration BELIEVED = Duration.ofDays(366);
+  private static final Duration TRUSTING_PERIOD = Duration.ofDays(366);
 
-  private static final int RACES_MAX = 100;
+  private static final int ATTEMPTS_MAX = 100;
 
   private final RsmId own;
   private final Ledger ledger;
@@ -137,24 +137,27 @@ public final class LedgerDesk implements AutoCloseable {
     List<RegistryEntry> entries = new ArrayList<>();
     members.forEach((key, endpoint) ->
         entries.add(new RegistryEntry(new Validator(0, key, new Stake(BigInteger.ONE)), endpoint)));
-    LedgerBlock.Present present = blocks.newest().present();
-    Registry named =
+    LedgerBlock.LocalSet localSet = blocks.newest().localSet();
+    Registry registry =
         Registry.of(
             own,
-            new Epoch(present.epoch() + 1),
+            new Epoch(localSet.epoch() + 1),
             entries,
             FaultModel.cft(new Stake(BigInteger.valueOf(entries.size()))));
     Instant now = clock.instant();
-    boolean isYoung = now.plus(BELIEVED.dividedBy(2)).getEpochSecond() < present.endSeconds();
-    if (isYoung && validators().read().entries().equals(named.entries())) {
+    boolean isFresh =
+        now.plus(TRUSTING_PERIOD.dividedBy(2)).getEpochSecond() < localSet.endSeconds();
+    if (isFresh && validators().read().entries().equals(registry.entries())) {
       return false;
     }
-    return blocks.append(next -> next.name(named, now.plus(BELIEVED).getEpochSecond())).isPresent();
+    return blocks
+        .append(next -> next.startEpoch(registry, now.plus(TRUSTING_PERIOD).getEpochSecond()))
+        .isPresent();
   }
 
   /** Returns whether the ledger has a validator set yet. */
   public boolean hasEpoch() throws ChainUnavailableException {
-    return blocks.newest().present().epoch() > 0;
+    return blocks.newest().localSet().epoch() > 0;
   }
 
   /** Returns a view of this ledger's validator sets, as recorded by {@link #name}. */
@@ -167,7 +170,7 @@ public final class LedgerDesk implements AutoCloseable {
    * to this ledger.
    */
   public NamedTable table() throws IOException {
-    return new NamedTable(validators().read().table(), blocks.newest().present().endSeconds());
+    return new NamedTable(validators().read().table(), blocks.newest().localSet().endSeconds());
   }
 
   /** Returns the current state of the streams with each connected chain. */
@@ -255,13 +258,13 @@ public final class LedgerDesk implements AutoCloseable {
   public boolean sendDigest(RsmId destination, Bytes from, Bytes to, LedgerMessage message)
       throws IOException {
     message.entry(false); // This call validates the message's size and gas limit.
-    for (int races = 0; races < RACES_MAX; races++) {
-      LedgerBlock newest = races == 0 ? blocks.recent() : blocks.newest();
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      LedgerBlock newest = attempt == 0 ? blocks.recent() : blocks.newest();
       if (payloads.isEmpty() || !newest.digestsFrom().containsKey(destination)) {
         throw new IllegalArgumentException("chain " + destination + " expects payloads in blocks");
       }
       LinkState link = newest.requireLink(destination);
-      if (races > 0 && !link.bookmark().equals(from)) {
+      if (attempt > 0 && !link.bookmark().equals(from)) {
         return false;
       }
       PayloadId id =
@@ -286,30 +289,30 @@ public final class LedgerDesk implements AutoCloseable {
             }
             return isNext;
           };
-      if (blocks.appendQuickly(content).isPresent()) {
+      if (blocks.appendOptimistically(content).isPresent()) {
         return true;
       }
     }
-    throw new IOException("other messages were faster " + RACES_MAX + " times");
+    throw new IOException("other messages were faster " + ATTEMPTS_MAX + " times");
   }
 
   /** Returns the bridge keys of the ledger's validators as of the given block. */
-  Set<BridgeAddress> nodes(LedgerBlock behind) throws IOException {
-    Nodes known = nodes;
-    if (known.namedAt() != behind.present().namedAt()) {
-      known =
+  Set<BridgeAddress> nodes(LedgerBlock asOf) throws IOException {
+    Nodes cached = nodes;
+    if (cached.blockNumber() != asOf.localSet().blockNumber()) {
+      cached =
           new Nodes(
-              behind.present().namedAt(),
+              asOf.localSet().blockNumber(),
               new LedgerValidators(blocks)
-                  .named(behind).table().validators().stream()
+                  .registryAt(asOf).table().validators().stream()
                       .map(Validator::key)
                       .collect(Collectors.toUnmodifiableSet()));
-      nodes = known;
+      nodes = cached;
     }
-    return known.keys();
+    return cached.keys();
   }
 
-  private record Nodes(long namedAt, Set<BridgeAddress> keys) {}
+  private record Nodes(long blockNumber, Set<BridgeAddress> keys) {}
 
   /**
    * Allows {@link #sendDigest} from the next block on, permanently. Call it only once all nodes of
@@ -339,7 +342,7 @@ public final class LedgerDesk implements AutoCloseable {
     for (long from = 1; position.count() < end.count() && from <= newest.number(); ) {
       for (LedgerBlock block : blocks.blocks(from, newest.number())) {
         if (block.sentAfter(destination).count() > position.count()) {
-          LedgerBlock.Departure sent = block.sentTo(destination);
+          LedgerBlock.SentEntries sent = block.sentTo(destination);
           long within = position.count() - sent.before().count();
           return within < 0
               || NextBlock.extend(

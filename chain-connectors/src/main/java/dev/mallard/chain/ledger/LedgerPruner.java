@@ -17,22 +17,22 @@ import java.util.TreeMap;
  * still be reading. Not thread-safe, but several nodes may prune one ledger concurrently.
  */
 public final class LedgerPruner {
-  private static final Duration KEPT = Duration.ofSeconds(5);
+  private static final Duration RETENTION = Duration.ofSeconds(5);
   private static final int READ_BLOCKS_MAX = 256;
-  private static final int READINGS_MAX = 16;
+  private static final int READS_MAX = 16;
 
-  private final LedgerDesk desk;
-  private final NavigableMap<Long, Seen> seen = new TreeMap<>();
+  private final LedgerDesk client;
+  private final NavigableMap<Long, BlockSummary> summaries = new TreeMap<>();
 
   /**
    * The facts about a block that decide whether it is kept.
    *
    * @param sent the index of the last entry that the block sends, by destination
    */
-  private record Seen(Instant at, Map<RsmId, Long> sent, boolean namesValidators) {}
+  private record BlockSummary(Instant readAt, Map<RsmId, Long> sent, boolean hasValidators) {}
 
   public LedgerPruner(LedgerDesk desk) {
-    this.desk = desk;
+    this.client = desk;
   }
 
   /**
@@ -40,33 +40,37 @@ public final class LedgerPruner {
    * about once a second.
    */
   public void prune() throws IOException {
-    LedgerBlock newest = desk.blocks().newest();
-    for (int i = 0; i < READINGS_MAX && readTo() < newest.number(); i++) {
-      desk.blocks()
-          .blocks(readTo() + 1, Math.min(newest.number(), readTo() + READ_BLOCKS_MAX))
-          .forEach(this::note);
+    LedgerBlock newest = client.blocks().newest();
+    for (int i = 0; i < READS_MAX && lastRead() < newest.number(); i++) {
+      client
+          .blocks()
+          .blocks(lastRead() + 1, Math.min(newest.number(), lastRead() + READ_BLOCKS_MAX))
+          .forEach(this::summarize);
     }
     long first = 0;
-    for (long number : List.copyOf(seen.keySet())) {
+    for (long number : List.copyOf(summaries.keySet())) {
       if (!isNeeded(number, newest)) {
         first = first == 0 ? number : first;
       } else if (first != 0) {
-        desk.ledger().release(first, number - 1);
-        seen.subMap(first, number).clear();
+        client.ledger().release(first, number - 1);
+        summaries.subMap(first, number).clear();
         first = 0;
       }
     }
   }
 
-  private long readTo() {
-    return seen.isEmpty() ? 0 : seen.lastKey();
+  private long lastRead() {
+    return summaries.isEmpty() ? 0 : summaries.lastKey();
   }
 
-  private void note(LedgerBlock block) {
+  private void summarize(LedgerBlock block) {
     Map<RsmId, Long> sent = new HashMap<>();
-    block.sent().forEach((to, departure) -> sent.put(to, departure.entries().getLast().index()));
-    seen.put(
-        block.number(), new Seen(desk.clock().instant(), sent, block.validators().isPresent()));
+    block
+        .sent()
+        .forEach((to, sentEntries) -> sent.put(to, sentEntries.entries().getLast().index()));
+    summaries.put(
+        block.number(),
+        new BlockSummary(client.clock().instant(), sent, block.validators().isPresent()));
   }
 
   /**
@@ -75,12 +79,12 @@ public final class LedgerPruner {
    * previous set.
    */
   private boolean isNeeded(long number, LedgerBlock newest) {
-    Seen block = Objects.requireNonNull(seen.get(number));
-    Map.Entry<Long, Seen> next = seen.higherEntry(number);
+    BlockSummary block = Objects.requireNonNull(summaries.get(number));
+    Map.Entry<Long, BlockSummary> next = summaries.higherEntry(number);
     return next == null
-        || next.getValue().at().plus(KEPT).isAfter(desk.clock().instant())
-        || next.getValue().namesValidators()
-        || block.namesValidators()
+        || next.getValue().readAt().plus(RETENTION).isAfter(client.clock().instant())
+        || next.getValue().hasValidators()
+        || block.hasValidators()
         || newest.links().entrySet().stream()
             .anyMatch(link ->
                 link.getValue().believed().namedAt() == number

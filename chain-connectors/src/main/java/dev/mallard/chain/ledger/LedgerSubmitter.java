@@ -20,14 +20,14 @@ import java.util.Optional;
 final class LedgerSubmitter implements DeliverySubmitter {
   private static final long ENTRIES_BYTES_MAX = 1_200_000;
 
-  private final LedgerDesk desk;
+  private final LedgerDesk client;
   private final Optional<Recipient> recipient;
   private final BridgeAddress key;
   private final Runnable onWaiting;
 
   LedgerSubmitter(
-      LedgerDesk desk, Optional<Recipient> recipient, BridgeAddress key, Runnable onWaiting) {
-    this.desk = desk;
+      LedgerDesk client, Optional<Recipient> recipient, BridgeAddress key, Runnable onWaiting) {
+    this.client = client;
     this.recipient = recipient;
     this.key = key;
     this.onWaiting = onWaiting;
@@ -45,26 +45,28 @@ final class LedgerSubmitter implements DeliverySubmitter {
 
   @Override
   public Submission submit(Delivery delivery) throws ChainUnavailableException {
-    NextBlock present = desk.blocks().after(desk.blocks().recent());
-    if (present.objection(delivery).isPresent()) {
-      present = desk.blocks().after(desk.blocks().newest());
+    NextBlock candidate = client.blocks().after(client.blocks().recent());
+    if (candidate.rejection(delivery).isPresent()) {
+      candidate = client.blocks().after(client.blocks().newest());
     }
-    Optional<Submission> objection = present.objection(delivery);
-    if (objection.isPresent()) {
-      return objection.get();
+    Optional<Submission> rejection = candidate.rejection(delivery);
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
-    List<OutboxEntry> kept = kept(delivery.entries(), present.link(delivery.stream().source()));
-    LedgerBlock.Arrival arrival =
-        new LedgerBlock.Arrival(
-            delivery.stream().source(), key, delivery.firstIndex(), execute(delivery), kept);
+    List<OutboxEntry> stored =
+        entriesToStore(delivery.entries(), candidate.link(delivery.stream().source()));
+    LedgerBlock.AcceptedDelivery arrival =
+        new LedgerBlock.AcceptedDelivery(
+            delivery.stream().source(), key, delivery.firstIndex(), execute(delivery), stored);
     Hash32 acc = NextBlock.extend(delivery.stream(), delivery.previousAcc(), delivery.entries());
-    return desk.blocks()
-        .appendQuickly(next -> {
-          boolean isTaken = next.objection(delivery).isEmpty();
-          if (isTaken) {
+    return client
+        .blocks()
+        .appendOptimistically(next -> {
+          boolean isAccepted = next.rejection(delivery).isEmpty();
+          if (isAccepted) {
             next.accept(delivery, acc, arrival);
           }
-          return isTaken;
+          return isAccepted;
         })
         .<Submission>map(block -> new Submission.Sent(block.ref().hash(), block.number()))
         .orElseGet(Submission.AlreadyDelivered::new);
@@ -75,8 +77,8 @@ final class LedgerSubmitter implements DeliverySubmitter {
    * entries, because a Byzantine source could otherwise fill the ledger with them. Other entries
    * are stored only if there is no recipient.
    */
-  private List<OutboxEntry> kept(List<OutboxEntry> entries, LinkState link) {
-    List<OutboxEntry> kept = new ArrayList<>();
+  private List<OutboxEntry> entriesToStore(List<OutboxEntry> entries, LinkState link) {
+    List<OutboxEntry> stored = new ArrayList<>();
     long confirmed = link.confirmed();
     for (OutboxEntry entry : entries) {
       Optional<Receipts.Report> report = Receipts.reportIn(entry);
@@ -84,17 +86,17 @@ final class LedgerSubmitter implements DeliverySubmitter {
           && report.get().firstIndex() > confirmed
           && report.get().lastIndex() <= link.sent().count()) {
         confirmed = report.get().lastIndex();
-        kept.add(entry);
+        stored.add(entry);
       } else if (report.isEmpty() && recipient.isEmpty()) {
-        kept.add(entry);
+        stored.add(entry);
       }
     }
-    return kept;
+    return stored;
   }
 
   private List<Outcome> execute(Delivery delivery) throws ChainUnavailableException {
     if (recipient.isEmpty()) {
-      Instant now = desk.clock().instant();
+      Instant now = client.clock().instant();
       return delivery.entries().stream()
           .map(entry -> Recipient.refusal(entry, now).orElse(Outcome.EXECUTED))
           .toList();

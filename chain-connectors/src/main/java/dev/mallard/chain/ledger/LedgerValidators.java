@@ -18,11 +18,11 @@ final class LedgerValidators implements ValidatorList {
 
   @Override
   public Registry read() throws IOException {
-    return named(blocks.newest());
+    return registryAt(blocks.newest());
   }
 
-  Registry named(LedgerBlock behind) throws IOException {
-    long at = behind.present().namedAt();
+  Registry registryAt(LedgerBlock asOf) throws IOException {
+    long at = asOf.localSet().blockNumber();
     if (at == 0) {
       throw new ChainUnavailableException(
           "its ledger names no validators yet: beside etcd start the node of every member, for a file run `mallard ledger members`");
@@ -37,10 +37,10 @@ final class LedgerValidators implements ValidatorList {
   @Override
   public StakeTable table(Epoch epoch) throws IOException {
     LedgerBlock block = blocks.newest();
-    while (block.present().epoch() > epoch.number()) {
-      block = blocks.block(block.present().namedAt() - 1);
+    while (block.localSet().epoch() > epoch.number()) {
+      block = blocks.block(block.localSet().blockNumber() - 1);
     }
-    StakeTable found = named(block).table();
+    StakeTable found = registryAt(block).table();
     if (!found.epoch().equals(epoch)) {
       throw new ChainUnavailableException("its ledger knows no epoch " + epoch);
     }

@@ -62,7 +62,7 @@ public record LinkState(
     return new LinkState(hasContracts, firstEpoch, sent, confirmedNow, bookmark, next, believed);
   }
 
-  LinkState withBelief(Belief next) {
+  LinkState withTrustedSet(Belief next) {
     return new LinkState(hasContracts, firstEpoch, sent, confirmed, bookmark, accepted, next);
   }
 }

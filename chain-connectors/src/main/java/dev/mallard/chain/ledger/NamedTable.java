@@ -16,14 +16,14 @@ import org.apache.tuweni.bytes.Bytes;
 public record NamedTable(StakeTable table, long endSeconds) {
   /** Decodes the payload of a {@link TableUpdate}, or returns empty if it is invalid. */
   public static Optional<NamedTable> read(RsmId chain, Bytes update) {
-    return in(chain, NextBlock.systemEntry(chain, update));
+    return fromEntry(chain, NextBlock.systemEntry(chain, update));
   }
 
   /**
    * Returns the validator set that the entry announces, or empty if it is not a valid validator set
    * update.
    */
-  static Optional<NamedTable> in(RsmId chain, OutboxEntry entry) {
+  static Optional<NamedTable> fromEntry(RsmId chain, OutboxEntry entry) {
     return TableUpdate.read(chain, entry)
         .map(table ->
             new NamedTable(table, Math.clamp(TableUpdate.end(entry), 0, Long.MAX_VALUE / 1_000)));

@@ -34,7 +34,7 @@ final class NextBlock {
    * Every entry whose index is a multiple of this requests a receipt, so that earlier entries can
    * be pruned.
    */
-  private static final int RECEIPT_ENTRIES = 16;
+  private static final int RECEIPT_INTERVAL = 16;
 
   /** The most entries that may lack a receipt; further messages are rejected ([G-4]). */
   private static final int UNCONFIRMED_MAX = 4_096;
@@ -51,11 +51,11 @@ final class NextBlock {
   private final LedgerBlock last;
   private final long timeSeconds;
   private final Map<RsmId, LinkState> links;
-  private final Map<RsmId, LedgerBlock.Departure> sent = new HashMap<>();
-  private Optional<LedgerBlock.Arrival> arrival = Optional.empty();
+  private final Map<RsmId, LedgerBlock.SentEntries> sent = new HashMap<>();
+  private Optional<LedgerBlock.AcceptedDelivery> arrival = Optional.empty();
   private Optional<StakeTable> connected = Optional.empty();
   private Optional<Registry> validators = Optional.empty();
-  private LedgerBlock.Present present;
+  private LedgerBlock.LocalSet localSet;
   private final Map<RsmId, Long> digestsFrom;
 
   /**
@@ -69,7 +69,7 @@ final class NextBlock {
     this.last = last;
     this.timeSeconds = nowSeconds;
     this.links = new HashMap<>(last.links());
-    this.present = last.present();
+    this.localSet = last.localSet();
     this.digestsFrom = new HashMap<>(last.digestsFrom());
   }
 
@@ -86,7 +86,7 @@ final class NextBlock {
     BlockHead head =
         new BlockHead(new BlockRef(number(), Hash32.ZERO), last.ref().hash(), timeSeconds);
     return new LedgerBlock(
-        own, head, writer, links, sent, arrival, connected, validators, present, digestsFrom);
+        own, head, writer, links, sent, arrival, connected, validators, localSet, digestsFrom);
   }
 
   /** Returns a stream's accumulator after the given entries ([OUT-1]). */
@@ -100,15 +100,15 @@ final class NextBlock {
    *
    * @return false if nothing changes
    */
-  boolean connect(NamedTable others, boolean hasContracts) {
-    RsmId other = others.table().rsm();
+  boolean connect(NamedTable remoteSet, boolean hasContracts) {
+    RsmId other = remoteSet.table().rsm();
     if (links.containsKey(other)) {
-      boolean isNewer = takeUp(others);
+      boolean isNewer = adoptIfNewer(remoteSet);
       append(
           other, confirmation(other).stream().map(payload -> systemEntry(own, payload)).toList());
       return isNewer;
     }
-    Epoch first = new Epoch(Math.max(1, present.epoch()));
+    Epoch first = new Epoch(Math.max(1, localSet.epoch()));
     links.put(
         other,
         new LinkState(
@@ -118,22 +118,22 @@ final class NextBlock {
             0,
             Bytes.EMPTY,
             LinkState.Position.START,
-            believe(others)));
+            trust(remoteSet)));
     return true;
   }
 
-  private boolean takeUp(NamedTable others) {
-    LinkState link = link(others.table().rsm());
-    boolean isNewer = others.table().epoch().compareTo(link.believed().epoch()) > 0;
+  private boolean adoptIfNewer(NamedTable remoteSet) {
+    LinkState link = link(remoteSet.table().rsm());
+    boolean isNewer = remoteSet.table().epoch().compareTo(link.believed().epoch()) > 0;
     if (isNewer) {
-      links.put(others.table().rsm(), link.withBelief(believe(others)));
+      links.put(remoteSet.table().rsm(), link.withTrustedSet(trust(remoteSet)));
     }
     return isNewer;
   }
 
-  private LinkState.Belief believe(NamedTable others) {
-    connected = Optional.of(others.table());
-    return new LinkState.Belief(others.table().epoch(), number(), others.endSeconds());
+  private LinkState.Belief trust(NamedTable remoteSet) {
+    connected = Optional.of(remoteSet.table());
+    return new LinkState.Belief(remoteSet.table().epoch(), number(), remoteSet.endSeconds());
   }
 
   /**
@@ -150,16 +150,16 @@ final class NextBlock {
    * Starts the ledger's next epoch, and announces its validator set to all connected chains
    * ([EPOCH-1]).
    *
-   * @param end the last second of the set's trusting period ([EPOCH-5])
+   * @param endSeconds the last second of the set's trusting period ([EPOCH-5])
    * @return false if the set is not for the next epoch
    */
-  boolean name(Registry next, long end) {
-    if (next.table().epoch().number() != present.epoch() + 1) {
+  boolean startEpoch(Registry next, long endSeconds) {
+    if (next.table().epoch().number() != localSet.epoch() + 1) {
       return false;
     }
     validators = Optional.of(next);
-    present = new LedgerBlock.Present(present.epoch() + 1, number(), end);
-    OutboxEntry update = systemEntry(own, TableUpdate.write(next.table(), end));
+    localSet = new LedgerBlock.LocalSet(localSet.epoch() + 1, number(), endSeconds);
+    OutboxEntry update = systemEntry(own, TableUpdate.write(next.table(), endSeconds));
     List.copyOf(links.keySet()).forEach(other -> append(other, List.of(update)));
     return true;
   }
@@ -241,7 +241,7 @@ final class NextBlock {
     List<OutboxEntry> entries = new ArrayList<>();
     for (OutboxEntry entry : unnumbered) {
       long index = before.count() + entries.size() + 1;
-      entries.add(entry.at(index, index % RECEIPT_ENTRIES == 0 ? OutboxEntry.RECEIPT : 0));
+      entries.add(entry.at(index, index % RECEIPT_INTERVAL == 0 ? OutboxEntry.RECEIPT : 0));
     }
     long bundles = before.bundles();
     for (int at = 0; at < entries.size(); at = BundleLimits.V1.cut(entries, at)) {
@@ -252,11 +252,11 @@ final class NextBlock {
         destination,
         link(destination)
             .withSent(new LinkState.Position(entries.getLast().index(), bundles, acc)));
-    sent.put(destination, new LedgerBlock.Departure(before, entries));
+    sent.put(destination, new LedgerBlock.SentEntries(before, entries));
   }
 
   /** Returns why a delivery cannot be accepted ([DLV-1], [DLV-3]), or empty if it can. */
-  Optional<Submission> objection(Delivery delivery) {
+  Optional<Submission> rejection(Delivery delivery) {
     RsmId source = delivery.stream().source();
     LinkState link = links.get(source);
     if (link == null) {
@@ -287,12 +287,12 @@ final class NextBlock {
   }
 
   /**
-   * Accepts a delivery that has passed {@link #objection}, and sends back the receipts and answers
+   * Accepts a delivery that has passed {@link #rejection}, and sends back the receipts and answers
    * that its entries request ([DLV-4]).
    *
    * @param acc the accumulator after the delivery's entries
    */
-  void accept(Delivery delivery, Hash32 acc, LedgerBlock.Arrival arrived) {
+  void accept(Delivery delivery, Hash32 acc, LedgerBlock.AcceptedDelivery arrived) {
     RsmId source = arrived.source();
     LinkState link = link(source);
     long reported =
@@ -303,24 +303,25 @@ final class NextBlock {
             new LinkState.Position(delivery.lastIndex(), delivery.sequence(), acc),
             Math.clamp(reported, link.confirmed(), link.sent().count())));
     arrival = Optional.of(arrived);
-    NamedTable.in(source, delivery.entries().getLast()).ifPresent(this::takeUp);
+    NamedTable.fromEntry(source, delivery.entries().getLast()).ifPresent(this::adoptIfNewer);
     append(source, receipts(source, delivery.entries(), arrived.outcomes()));
   }
 
   private List<OutboxEntry> receipts(
       RsmId source, List<OutboxEntry> entries, List<Outcome> outcomes) {
     LinkState link = link(source);
-    List<Bytes> back = new ArrayList<>();
+    List<Bytes> replies = new ArrayList<>();
     for (int i = 0; link.hasContracts() && i < entries.size(); i++) {
-      Receipts.answer(entries.get(i), outcomes.get(i)).ifPresent(back::add);
+      Receipts.answer(entries.get(i), outcomes.get(i)).ifPresent(replies::add);
     }
-    confirmation(source).ifPresent(back::add);
-    boolean isAsked =
+    confirmation(source).ifPresent(replies::add);
+    boolean isReceiptRequested =
         entries.stream()
             .anyMatch(entry -> entry.has(OutboxEntry.RECEIPT) || entry.fee().signum() > 0);
-    if (isAsked && (link.hasContracts() || link.unconfirmed() < UNCONFIRMED_RECEIPTS_MAX)) {
-      back.add(Receipts.report(entries, outcomes));
+    if (isReceiptRequested
+        && (link.hasContracts() || link.unconfirmed() < UNCONFIRMED_RECEIPTS_MAX)) {
+      replies.add(Receipts.report(entries, outcomes));
     }
-    return back.stream().map(payload -> systemEntry(own, payload)).toList();
+    return replies.stream().map(payload -> systemEntry(own, payload)).toList();
   }
 }

@@ -53,7 +53,7 @@ final class PayloadFolder {
       for (Path file : all) {
         Optional<PayloadId> id = PayloadId.parse(String.valueOf(file.getFileName()));
         if (id.isPresent()) {
-          note(id.get(), Files.size(file));
+          track(id.get(), Files.size(file));
         }
       }
     }
@@ -63,12 +63,12 @@ final class PayloadFolder {
   /** Writes a payload, and returns once it is durable. An intact existing file is not rewritten. */
   synchronized void write(PayloadId id, Bytes payload) throws IOException {
     open();
-    boolean isThere = candidates(id).containsKey(id) && read(id).isPresent();
-    note(id, payload.size());
+    boolean isIntact = candidates(id).containsKey(id) && read(id).isPresent();
+    track(id, payload.size());
     try (FileChannel file =
         FileChannel.open(path(id), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       byte[] all = payload.toArrayUnsafe();
-      for (int at = 0; !isThere && at < all.length; ) {
+      for (int at = 0; !isIntact && at < all.length; ) {
         at += file.write(ByteBuffer.wrap(all, at, Math.min(WRITE_BYTES, all.length - at)));
       }
       file.truncate(all.length).force(true);
@@ -107,7 +107,7 @@ final class PayloadFolder {
     return bytes.getOrDefault(destination, 0L);
   }
 
-  private void note(PayloadId id, long size) {
+  private void track(PayloadId id, long size) {
     Long before = candidates(id).put(id, size);
     bytes.merge(id.destination(), size - (before == null ? 0 : before), Long::sum);
   }

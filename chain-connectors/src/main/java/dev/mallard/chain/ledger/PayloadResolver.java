@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Replaces the payload references in a ledger's entries with the payloads, and deletes payloads
  * that are no longer needed ([OUT-4]).
  */
-record PayloadResolver(LedgerDesk desk) {
+record PayloadResolver(LedgerDesk client) {
   private static final Logger LOG = LoggerFactory.getLogger(PayloadResolver.class);
 
   /**
@@ -39,12 +39,12 @@ record PayloadResolver(LedgerDesk desk) {
 
   private Optional<Bytes> find(PayloadId id) throws IOException {
     PayloadStore store =
-        desk.payloads().orElseThrow(() -> new IOException("this reader has no payload store"));
+        client.payloads().orElseThrow(() -> new IOException("this reader has no payload store"));
     Optional<Bytes> payload = store.read(id);
     if (payload.isPresent() || isConfirmed(id)) {
       return payload;
     }
-    payload = store.fetch(id, desk.nodes(desk.blocks().newest()));
+    payload = store.fetch(id, client.nodes(client.blocks().newest()));
     if (payload.isEmpty() && !isConfirmed(id)) {
       LOG.warn(
           "the payload of message {} to chain {} is on no node's disk; the destination is told",
@@ -55,17 +55,17 @@ record PayloadResolver(LedgerDesk desk) {
   }
 
   private boolean isConfirmed(PayloadId id) throws ChainUnavailableException {
-    return id.index() <= desk.link(id.destination()).confirmed();
+    return id.index() <= client.link(id.destination()).confirmed();
   }
 
   /** Deletes the payloads of all entries that receipts have confirmed as of the given block. */
   void release(LedgerBlock newest) throws ChainUnavailableException {
-    if (desk.payloads().isEmpty() || newest.digestsFrom().isEmpty()) {
+    if (client.payloads().isEmpty() || newest.digestsFrom().isEmpty()) {
       return;
     }
     try {
       for (Map.Entry<RsmId, LinkState> link : newest.links().entrySet()) {
-        desk.payloads().get().release(link.getKey(), link.getValue().confirmed());
+        client.payloads().get().release(link.getKey(), link.getValue().confirmed());
       }
     } catch (IOException e) {
       throw unavailable(e);
@@ -76,6 +76,6 @@ record PayloadResolver(LedgerDesk desk) {
     return cause instanceof ChainUnavailableException known
         ? known
         : new ChainUnavailableException(
-            "chain " + desk.rsm() + ", payloads: " + cause.getMessage(), cause);
+            "chain " + client.rsm() + ", payloads: " + cause.getMessage(), cause);
   }
 }

@@ -35,7 +35,7 @@ public final class PayloadStore implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(PayloadStore.class);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
-  private static final int WAITING_MAX = 256;
+  private static final int QUEUE_SIZE_MAX = 256;
 
   private final PayloadFolder folder;
   private final BridgeAddress self;
@@ -47,7 +47,7 @@ public final class PayloadStore implements AutoCloseable {
           1,
           0,
           TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(WAITING_MAX),
+          new ArrayBlockingQueue<>(QUEUE_SIZE_MAX),
           Thread.ofPlatform().name("payloads").daemon().factory());
   private volatile PeerChannel peers = (peer, message) -> false;
 
@@ -83,8 +83,8 @@ public final class PayloadStore implements AutoCloseable {
       notifyAll();
     }
 
-    synchronized boolean isMajority(Set<BridgeAddress> some) {
-      return 2 * some.size() > validators.size();
+    synchronized boolean isMajority(Set<BridgeAddress> responders) {
+      return 2 * responders.size() > validators.size();
     }
 
     synchronized boolean await(BooleanSupplier condition) throws InterruptedIOException {

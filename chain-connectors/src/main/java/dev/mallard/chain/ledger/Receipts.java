@@ -47,7 +47,8 @@ public final class Receipts {
 
   /** Returns the receipt in an entry, or empty if the entry is not a well-formed receipt. */
   static Optional<Report> reportIn(OutboxEntry entry) {
-    if (!is(OUTCOMES, OUTCOMES_AT, entry) || entry.payload().size() > OUTCOMES_AT + OUTCOMES_MAX) {
+    if (!isKind(OUTCOMES, OUTCOMES_AT, entry)
+        || entry.payload().size() > OUTCOMES_AT + OUTCOMES_MAX) {
       return Optional.empty();
     }
     try {
@@ -67,9 +68,9 @@ public final class Receipts {
    * message requests none for this outcome. A ledger's answers have no return data.
    */
   static Optional<Bytes> answer(OutboxEntry entry, Outcome outcome) {
-    int asking =
+    int requestFlags =
         outcome == Outcome.EXECUTED ? OutboxEntry.ANSWER : OutboxEntry.RECEIPT | OutboxEntry.REFUND;
-    if (!entry.has(asking) || entry.has(OutboxEntry.SYSTEM)) {
+    if (!entry.has(requestFlags) || entry.has(OutboxEntry.SYSTEM)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -88,7 +89,8 @@ public final class Receipts {
    */
   public static Optional<Bytes> returnedIn(OutboxEntry entry) {
     Bytes payload = entry.payload();
-    if (!is(ANSWER, ANSWER_AT, entry) || payload.get(1 + Long.BYTES) == Outcome.EXECUTED.code()) {
+    if (!isKind(ANSWER, ANSWER_AT, entry)
+        || payload.get(1 + Long.BYTES) == Outcome.EXECUTED.code()) {
       return Optional.empty();
     }
     int sentAt = ANSWER_AT + payload.slice(ANSWER_AT - Short.BYTES, Short.BYTES).toInt();
@@ -103,7 +105,7 @@ public final class Receipts {
     return Bytes.concatenate(Bytes.of(CONFIRMATION), Bytes.ofUnsignedLong(epoch.number()));
   }
 
-  private static boolean is(byte kind, int headBytes, OutboxEntry entry) {
+  private static boolean isKind(byte kind, int headBytes, OutboxEntry entry) {
     return entry.has(OutboxEntry.SYSTEM)
         && entry.payload().size() > headBytes
         && entry.payload().get(0) == kind;

@@ -51,7 +51,7 @@ public final class LogLedger implements Ledger {
     return path.toString();
   }
 
-  private FileChannel reading() throws IOException {
+  private FileChannel openForReading() throws IOException {
     try {
       return FileChannel.open(path, StandardOpenOption.READ);
     } catch (NoSuchFileException e) {
@@ -61,14 +61,14 @@ public final class LogLedger implements Ledger {
 
   @Override
   public long newest() throws IOException {
-    try (FileChannel file = reading()) {
+    try (FileChannel file = openForReading()) {
       return newest(file, end(file));
     }
   }
 
   @Override
   public NavigableMap<Long, byte[]> read(long from, int blocksMax) throws IOException {
-    try (FileChannel file = reading()) {
+    try (FileChannel file = openForReading()) {
       long end = end(file);
       long left = Math.min(blocksMax, newest(file, end) - from + 1);
       file.position(find(file, from, end));
@@ -113,10 +113,10 @@ public final class LogLedger implements Ledger {
    */
   private static synchronized boolean append(Path path, long number, byte[] block)
       throws IOException {
-    try (FileChannel door =
+    try (FileChannel lockFile =
             FileChannel.open(
                 Path.of(path + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock _ = door.lock();
+        FileLock _ = lockFile.lock();
         FileChannel file =
             FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       long end = end(file);

@@ -43,9 +43,9 @@ public final class ProtoMessage {
 
   /** Returns the element of {@code constants} whose index is the value of a varint field. */
   public <T> T oneOf(int field, List<T> constants) {
-    long place = number(field);
-    require(place >= 0 && place < constants.size());
-    return constants.get((int) place);
+    long index = number(field);
+    require(index >= 0 && index < constants.size());
+    return constants.get((int) index);
   }
 
   /** Returns a copy of a bytes field, which does not keep the rest of the message in memory. */
@@ -83,8 +83,8 @@ public final class ProtoMessage {
     return bytes.toStringUtf8();
   }
 
-  private static void require(boolean isSound) {
-    if (!isSound) {
+  private static void require(boolean isValid) {
+    if (!isValid) {
       throw new IllegalArgumentException(MALFORMED);
     }
   }

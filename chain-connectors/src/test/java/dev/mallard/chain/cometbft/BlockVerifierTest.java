@@ -30,7 +30,7 @@ final class BlockVerifierTest {
 
   private final BlockVerifier verifier = new BlockVerifier(PERIOD);
   private final VerifiedBlock trusted =
-      verified(verifier.verifyNamed(header(10, ALL).head().ref(), signed(10, ALL)));
+      verified(verifier.verifyInitial(header(10, ALL).head().ref(), signed(10, ALL)));
 
   private static VerifiedBlock verified(Verdict verdict) {
     return assertInstanceOf(Verdict.Verified.class, verdict).block();
@@ -50,10 +50,10 @@ final class BlockVerifierTest {
   }
 
   @Test
-  void twoThirdsAloneAreTooLittle() {
+  void twoThirdsOfThePowerOrLessIsRejected() {
     List<Member> thirds = List.of(new Member(1, 1), new Member(2, 1), new Member(3, 1));
     VerifiedBlock start =
-        verified(verifier.verifyNamed(header(1, thirds).head().ref(), signed(1, thirds)));
+        verified(verifier.verifyInitial(header(1, thirds).head().ref(), signed(1, thirds)));
     UntrustedBlock block = signed(header(2, thirds), thirds, thirds.subList(0, 2));
     assertEquals(new Verdict.Refused(Flaw.TOO_LITTLE_POWER), verifier.verify(start, block, NOW));
     assertRefused(Flaw.TOO_LITTLE_POWER, signed(header(11, ALL), ALL, List.of(B, C, D)));
@@ -61,7 +61,7 @@ final class BlockVerifierTest {
   }
 
   @Test
-  void aForgedSignatureDoesNotCountAndSpoilsNoOthers() {
+  void forgedSignatureIsIgnoredWhileOthersCount() {
     UntrustedBlock good = signed(11, ALL);
     assertRefused(Flaw.TOO_LITTLE_POWER, withVote(good, 0, v -> signedBy(v, new byte[64])));
     verified(verifier.verify(trusted, withVote(good, 3, v -> signedBy(v, new byte[64])), NOW));
@@ -69,27 +69,27 @@ final class BlockVerifierTest {
   }
 
   @Test
-  void oneSignatureCountsOnceHoweverOftenItStandsThere() {
+  void repeatedSignatureCountsOnce() {
     UntrustedBlock good = signed(11, ALL);
     List<Commit.Vote> copies = Collections.nCopies(4, good.commit().votes().getFirst());
     assertRefused(Flaw.TOO_LITTLE_POWER, withVotes(good, copies));
   }
 
   @Test
-  void aValidatorThatIsListedTwiceMakesTheSetUnsound() {
+  void duplicateValidatorInvalidatesTheSet() {
     List<Member> twice = List.of(A, A, B, C, D);
     assertRefused(Flaw.UNSOUND_VALIDATORS, signed(12, twice));
   }
 
   @Test
-  void powerThatOverflowsOrIsNotPositiveMakesTheSetUnsound() {
+  void overflowingOrNonPositivePowerInvalidatesTheSet() {
     for (long power : List.of(Long.MAX_VALUE, ValidatorSet.POWER_MAX, 0L, -5L, Long.MIN_VALUE)) {
       assertRefused(Flaw.UNSOUND_VALIDATORS, signed(12, List.of(A, new Member(9, power))));
     }
   }
 
   @Test
-  void votesForNothingAndAbsentOnesDoNotCount() {
+  void nilAndAbsentVotesDoNotCount() {
     UntrustedBlock good = signed(11, ALL);
     for (Commit.Choice choice : List.of(Commit.Choice.NIL, Commit.Choice.ABSENT)) {
       assertRefused(
@@ -108,11 +108,11 @@ final class BlockVerifierTest {
     assertRefused(
         Flaw.TOO_LITTLE_POWER,
         with(good, new Commit(11, commit.round() + 1, commit.block(), commit.votes())));
-    UntrustedBlock elsewhere = signed(header("test-2", 11, ALL, ALL), ALL, ALL);
-    assertRefused(Flaw.OTHER_CHAIN, elsewhere);
+    UntrustedBlock otherChainBlock = signed(header("test-2", 11, ALL, ALL), ALL, ALL);
+    assertRefused(Flaw.OTHER_CHAIN, otherChainBlock);
     assertRefused(
         Flaw.TOO_LITTLE_POWER,
-        with(good, new Commit(11, 1, commit.block(), elsewhere.commit().votes())));
+        with(good, new Commit(11, 1, commit.block(), otherChainBlock.commit().votes())));
   }
 
   @Test
@@ -124,7 +124,7 @@ final class BlockVerifierTest {
   }
 
   @Test
-  void everyFieldOfTheHeaderIsBound() {
+  void modifiedHeaderDoesNotMatchTheCommit() {
     UntrustedBlock good = signed(11, ALL);
     Header h = good.header();
     Bytes other = SignedBlocks.hash("another");
@@ -165,31 +165,31 @@ final class BlockVerifierTest {
   }
 
   @Test
-  void validatorsMustBeThoseOfTheHeader() {
+  void validatorsMustMatchTheHeaderHash() {
     UntrustedBlock good = signed(11, ALL);
-    List<Member> strangers = List.of(new Member(7, 100), B, C, D);
+    List<Member> untrustedMembers = List.of(new Member(7, 100), B, C, D);
     UntrustedBlock swapped =
         new UntrustedBlock(
             good.header(),
-            signed(good.header(), strangers, strangers).commit(),
-            SignedBlocks.validators(strangers));
+            signed(good.header(), untrustedMembers, untrustedMembers).commit(),
+            SignedBlocks.validators(untrustedMembers));
     assertRefused(Flaw.OTHER_VALIDATORS, swapped);
-    List<Member> richer = List.of(A, B, C, new Member(4, 1_000));
+    List<Member> inflatedPower = List.of(A, B, C, new Member(4, 1_000));
     assertRefused(
         Flaw.OTHER_VALIDATORS,
-        new UntrustedBlock(good.header(), good.commit(), SignedBlocks.validators(richer)));
+        new UntrustedBlock(good.header(), good.commit(), SignedBlocks.validators(inflatedPower)));
   }
 
   @Test
-  void theNextBlockIsSignedByWhomTheLastOneNamed() {
-    List<Member> former = List.of(A, B, C, D, new Member(5, 500));
-    assertRefused(Flaw.UNEXPECTED_VALIDATORS, signed(11, former));
+  void adjacentBlockMustUseTheAnnouncedValidatorSet() {
+    List<Member> unannounced = List.of(A, B, C, D, new Member(5, 500));
+    assertRefused(Flaw.UNEXPECTED_VALIDATORS, signed(11, unannounced));
   }
 
   @Test
   void aLaterBlockNeedsMoreThanAThirdOfTrustedPower() {
-    List<Member> strangers = List.of(new Member(7, 50), new Member(8, 50));
-    assertEquals(new Verdict.TooFar(), verifier.verify(trusted, signed(12, strangers), NOW));
+    List<Member> untrustedMembers = List.of(new Member(7, 50), new Member(8, 50));
+    assertEquals(new Verdict.TooFar(), verifier.verify(trusted, signed(12, untrustedMembers), NOW));
     List<Member> mixed = List.of(new Member(7, 500), B, D);
     UntrustedBlock block = signed(header(12, mixed), mixed, mixed);
     verified(verifier.verify(trusted, block, NOW));
@@ -198,7 +198,7 @@ final class BlockVerifierTest {
   }
 
   @Test
-  void trustEndsWithItsPeriod() {
+  void trustExpiresAfterTheTrustingPeriod() {
     Instant end = trusted.header().time().plus(PERIOD);
     UntrustedBlock block = signed(11, ALL);
     assertEquals(new Verdict.Refused(Flaw.TRUST_EXPIRED), verifier.verify(trusted, block, end));
@@ -206,7 +206,7 @@ final class BlockVerifierTest {
   }
 
   @Test
-  void oldBlocksAndSuchOfTheFutureAreRefused() {
+  void oldAndFutureBlocksAreRejected() {
     assertRefused(Flaw.NOT_NEWER, signed(10, ALL));
     assertRefused(Flaw.NOT_NEWER, signed(9, ALL));
     assertRefused(Flaw.FROM_THE_FUTURE, signed(111, ALL));
@@ -214,14 +214,14 @@ final class BlockVerifierTest {
   }
 
   @Test
-  void theFirstBlockIsTheOneThatWasNamedAndIsSignedToo() {
+  void initialBlockMustMatchTheTrustedHashAndBeSigned() {
     UntrustedBlock other = signed(header("test-2", 10, ALL, ALL), ALL, ALL);
     assertEquals(
         new Verdict.Refused(Flaw.OTHER_HASH),
-        verifier.verifyNamed(trusted.header().head().ref(), other));
+        verifier.verifyInitial(trusted.header().head().ref(), other));
     assertEquals(
         new Verdict.Refused(Flaw.TOO_LITTLE_POWER),
-        verifier.verifyNamed(
+        verifier.verifyInitial(
             trusted.header().head().ref(), signed(header(10, ALL), ALL, List.of(A))));
   }
 
@@ -230,9 +230,9 @@ final class BlockVerifierTest {
   }
 
   private static UntrustedBlock withVote(
-      UntrustedBlock block, int place, Function<Commit.Vote, Commit.Vote> change) {
+      UntrustedBlock block, int index, Function<Commit.Vote, Commit.Vote> change) {
     List<Commit.Vote> votes = new ArrayList<>(block.commit().votes());
-    votes.set(place, change.apply(votes.get(place)));
+    votes.set(index, change.apply(votes.get(index)));
     return withVotes(block, votes);
   }
 

@@ -16,20 +16,20 @@ import java.util.stream.LongStream;
 class FakeSource implements BlockSource {
   private final LongFunction<List<Member>> members;
   private final Map<Long, SignedHeader> signed = new HashMap<>();
-  private int headersAsked;
-  private int setsAsked;
+  private int headerRequests;
+  private int validatorSetRequests;
 
   FakeSource(LongFunction<List<Member>> members) {
     this.members = members;
   }
 
   /**
-   * Returns a source with four equal validators, one of which is replaced every {@code every}
+   * Returns a source with four equal validators, one of which is replaced every {@code interval}
    * blocks.
    */
-  static FakeSource changing(long every) {
+  static FakeSource changing(long interval) {
     return new FakeSource(height ->
-        LongStream.range(height / every, height / every + 4)
+        LongStream.range(height / interval, height / interval + 4)
             .mapToObj(key -> new Member(1 + (int) key, 25))
             .toList());
   }
@@ -38,12 +38,12 @@ class FakeSource implements BlockSource {
     return header(height).head();
   }
 
-  int headersAsked() {
-    return headersAsked;
+  int headerRequests() {
+    return headerRequests;
   }
 
-  int setsAsked() {
-    return setsAsked;
+  int validatorSetRequests() {
+    return validatorSetRequests;
   }
 
   private Header header(long height) {
@@ -53,7 +53,7 @@ class FakeSource implements BlockSource {
 
   @Override
   public SignedHeader signedHeader(long height) throws IOException {
-    headersAsked++;
+    headerRequests++;
     return signed.computeIfAbsent(
         height,
         h -> {
@@ -65,7 +65,7 @@ class FakeSource implements BlockSource {
 
   @Override
   public List<CometValidator> validators(long height) {
-    setsAsked++;
+    validatorSetRequests++;
     return SignedBlocks.validators(members.apply(height));
   }
 }

@@ -15,12 +15,12 @@ import net.jqwik.api.constraints.IntRange;
 final class LightClientPropertyTest {
   @Property(tries = 20)
   void anyBlockIsReachedHoweverFastValidatorsChange(
-      @ForAll @IntRange(min = 1, max = 50) int every,
+      @ForAll @IntRange(min = 1, max = 50) int interval,
       @ForAll @IntRange(min = 2, max = 150) int height)
       throws Exception {
-    FakeSource source = FakeSource.changing(every);
-    Path none = Files.createTempDirectory(Path.of("target"), "light-client");
-    LightClient client = LightClientTest.client(none, 300, 1, source, source);
+    FakeSource source = FakeSource.changing(interval);
+    Path emptyFolder = Files.createTempDirectory(Path.of("target"), "light-client");
+    LightClient client = LightClientTest.client(emptyFolder, 300, 1, source, source);
     int rounds = 0;
     while (true) {
       try {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class LightClientTest {
-  private static final List<Member> SAME =
+  private static final List<Member> FIXED_MEMBERS =
       List.of(new Member(1, 40), new Member(2, 30), new Member(3, 30));
   private static final Duration PERIOD = Duration.ofSeconds(5_000);
 
@@ -33,16 +33,16 @@ final class LightClientTest {
    * block {@code trusted}.
    */
   static LightClient client(
-      Path folder, long now, long trusted, FakeSource truth, BlockSource... sources) {
-    return client(folder, () -> now, trusted, truth, sources);
+      Path folder, long now, long trusted, FakeSource honest, BlockSource... sources) {
+    return client(folder, () -> now, trusted, honest, sources);
   }
 
   private static LightClient client(
-      Path folder, LongSupplier now, long trusted, FakeSource truth, BlockSource... sources) {
+      Path folder, LongSupplier now, long trusted, FakeSource honest, BlockSource... sources) {
     LightClientOptions options =
         new LightClientOptions(
             List.of(URI.create("http://unused")),
-            new TrustedBlock(truth.head(trusted).ref()),
+            new TrustedBlock(honest.head(trusted).ref()),
             PERIOD);
     return new LightClient(
         List.of(sources),
@@ -53,23 +53,23 @@ final class LightClientTest {
 
   @Test
   @Tag("OUT-2")
-  void aBlockFarAwayIsProvenInOneStepWhileTheValidatorsStay() throws Exception {
-    FakeSource source = new FakeSource(height -> SAME);
+  void distantBlockIsProvenInOneStepIfValidatorsAreUnchanged() throws Exception {
+    FakeSource source = new FakeSource(height -> FIXED_MEMBERS);
     LightClient client = client(folder, 4_000, 1, source, source);
     assertEquals(Optional.empty(), client.objection(source.head(4_000)));
-    assertEquals(2, source.headersAsked(), "the trusted one and this one");
-    assertEquals(1, source.setsAsked());
+    assertEquals(2, source.headerRequests(), "the trusted one and this one");
+    assertEquals(1, source.validatorSetRequests());
     assertEquals(Optional.empty(), client.objection(source.head(4_000)));
-    assertEquals(2, source.headersAsked(), "it is remembered");
+    assertEquals(2, source.headerRequests(), "it is remembered");
   }
 
   @Test
-  void anotherHashParentOrTimeIsObjectedTo() throws Exception {
-    FakeSource source = new FakeSource(height -> SAME);
+  void wrongHashParentOrTimeIsRejected() throws Exception {
+    FakeSource source = new FakeSource(height -> FIXED_MEMBERS);
     LightClient client = client(folder, 100, 1, source, source);
     BlockHead head = source.head(50);
     BlockHead other = source.head(51);
-    for (BlockHead lie :
+    for (BlockHead forged :
         List.of(
             new BlockHead(
                 new dev.mallard.chain.BlockRef(50, other.ref().hash()),
@@ -77,64 +77,66 @@ final class LightClientTest {
                 head.timestampSeconds()),
             new BlockHead(head.ref(), other.parentHash(), head.timestampSeconds()),
             new BlockHead(head.ref(), head.parentHash(), head.timestampSeconds() + 1))) {
-      String objection = client.objection(lie).orElseThrow();
+      String objection = client.objection(forged).orElseThrow();
       assertTrue(objection.contains(head.ref().toString()), objection);
     }
   }
 
   @Test
-  void aSourceThatLiesOrIsAwayHandsOverToTheNext() throws Exception {
-    FakeSource truth = FakeSource.changing(10);
-    BlockSource liar =
+  void failsOverFromAByzantineOrUnreachableSource() throws Exception {
+    FakeSource honest = FakeSource.changing(10);
+    BlockSource byzantine =
         new FakeSource(height -> List.of(new Member(2_000, 100))) {
           @Override
           public SignedHeader signedHeader(long height) throws IOException {
-            return height == 1 ? truth.signedHeader(1) : super.signedHeader(height);
+            return height == 1 ? honest.signedHeader(1) : super.signedHeader(height);
           }
 
           @Override
           public List<CometValidator> validators(long height) {
-            return height == 1 ? truth.validators(1) : super.validators(height);
+            return height == 1 ? honest.validators(1) : super.validators(height);
           }
         };
-    BlockSource away =
-        new FakeSource(height -> SAME) {
+    BlockSource unreachable =
+        new FakeSource(height -> FIXED_MEMBERS) {
           @Override
           public SignedHeader signedHeader(long height) throws IOException {
             throw new IOException("unreachable");
           }
         };
-    LightClient client = client(folder, 200, 1, truth, away, liar, truth);
-    assertEquals(Optional.empty(), client.objection(truth.head(100)));
-    int asked = truth.headersAsked();
-    client.objection(truth.head(101));
-    assertEquals(asked + 1, truth.headersAsked(), "the one that proved it is asked first");
+    LightClient client = client(folder, 200, 1, honest, unreachable, byzantine, honest);
+    assertEquals(Optional.empty(), client.objection(honest.head(100)));
+    int requestsBefore = honest.headerRequests();
+    client.objection(honest.head(101));
+    assertEquals(
+        requestsBefore + 1, honest.headerRequests(), "the one that proved it is asked first");
     ChainUnavailableException e =
         assertThrows(
             ChainUnavailableException.class,
             () ->
-                client(folder.resolve("b"), 200, 1, truth, away, liar).objection(truth.head(100)));
+                client(folder.resolve("b"), 200, 1, honest, unreachable, byzantine)
+                    .objection(honest.head(100)));
     assertTrue(e.getMessage().contains("unreachable"), e.getMessage());
     assertTrue(e.getMessage().contains("is not good"), e.getMessage());
   }
 
   @Test
-  void aProvenBlockOfAnotherHeightIsNoAnswer() throws Exception {
-    FakeSource truth = new FakeSource(height -> SAME);
-    BlockSource hasty =
-        new FakeSource(height -> SAME) {
+  void validBlockOfAnotherHeightIsRejected() throws Exception {
+    FakeSource honest = new FakeSource(height -> FIXED_MEMBERS);
+    BlockSource wrongHeight =
+        new FakeSource(height -> FIXED_MEMBERS) {
           @Override
           public SignedHeader signedHeader(long height) throws IOException {
             return super.signedHeader(height == 1 ? 1 : height + 5);
           }
         };
-    LightClient client = client(folder, 100, 1, truth, hasty, truth);
-    assertEquals(Optional.empty(), client.objection(truth.head(50)));
+    LightClient client = client(folder, 100, 1, honest, wrongHeight, honest);
+    assertEquals(Optional.empty(), client.objection(honest.head(50)));
   }
 
   @Test
-  void aRestartGoesOnFromAProvenBlockWhenTheConfiguredOneIsTooOld() throws Exception {
-    FakeSource source = new FakeSource(height -> SAME);
+  void restartUsesTheSavedBlockWhenTheConfiguredBlockHasExpired() throws Exception {
+    FakeSource source = new FakeSource(height -> FIXED_MEMBERS);
     AtomicLong now = new AtomicLong(100);
     LightClient client = client(folder, now::get, 1, source, source);
     client.objection(source.head(100));
@@ -144,16 +146,16 @@ final class LightClientTest {
     LightClient restarted = client(folder, 9_000, 1, source, source);
     assertEquals(Optional.empty(), restarted.objection(source.head(9_000)));
     Files.writeString(folder.resolve("proven-block"), "nonsense");
-    LightClient forgetful = client(folder, 9_000, 1, source, source);
+    LightClient withoutSavedBlock = client(folder, 9_000, 1, source, source);
     ChainUnavailableException e =
         assertThrows(
-            ChainUnavailableException.class, () -> forgetful.objection(source.head(9_000)));
+            ChainUnavailableException.class, () -> withoutSavedBlock.objection(source.head(9_000)));
     assertTrue(e.getMessage().contains("chain.trusted-block"), e.getMessage());
   }
 
   @Test
-  void aNotedBlockOfAnotherChainIsPassedOver() throws Exception {
-    FakeSource source = new FakeSource(height -> SAME);
+  void savedBlockOfAnotherChainIsIgnored() throws Exception {
+    FakeSource source = new FakeSource(height -> FIXED_MEMBERS);
     Files.writeString(
         folder.resolve("proven-block"),
         new TrustedBlock(FakeSource.changing(3).head(50).ref()).toString());
@@ -163,7 +165,7 @@ final class LightClientTest {
 
   @Test
   void aBlockBeforeTheTrustedOneCannotBeProven() {
-    FakeSource source = new FakeSource(height -> SAME);
+    FakeSource source = new FakeSource(height -> FIXED_MEMBERS);
     LightClient client = client(folder, 100, 50, source, source);
     ChainUnavailableException e =
         assertThrows(ChainUnavailableException.class, () -> client.objection(source.head(49)));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * (CometBFT 0.39 with four validators).
  */
 final class RecordedBlocksTest {
-  static final CometAnswers ANSWERS = new CometAnswers();
+  static final CometResponseParser PARSER = new CometResponseParser();
   private static final BlockVerifier VERIFIER = new BlockVerifier(Duration.ofDays(14));
   static final byte[] LATER = recorded("commit-later");
   private static final VerifiedBlock FIRST = first();
@@ -35,15 +35,15 @@ final class RecordedBlocksTest {
   }
 
   private static UntrustedBlock block(byte[] commit) throws IOException {
-    SignedHeader signed = ANSWERS.signedHeader(commit);
+    SignedHeader signed = PARSER.signedHeader(commit);
     return new UntrustedBlock(
-        signed.header(), signed.commit(), ANSWERS.validators(recorded("validators")).validators());
+        signed.header(), signed.commit(), PARSER.validators(recorded("validators")).validators());
   }
 
   private static VerifiedBlock first() {
     try {
       UntrustedBlock block = block(recorded("commit"));
-      Verdict verdict = VERIFIER.verifyNamed(block.header().head().ref(), block);
+      Verdict verdict = VERIFIER.verifyInitial(block.header().head().ref(), block);
       return assertInstanceOf(Verdict.Verified.class, verdict).block();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -64,7 +64,7 @@ final class RecordedBlocksTest {
   }
 
   @Test
-  void aRealSignatureStandsForItsOwnValidatorOnly() throws Exception {
+  void realSignatureIsValidOnlyForItsValidator() throws Exception {
     UntrustedBlock block = block(LATER);
     Commit.Vote vote = block.commit().votes().getFirst();
     Bytes message = block.commit().signedBytes(block.header().chainId(), vote.time());
@@ -73,11 +73,11 @@ final class RecordedBlocksTest {
   }
 
   @Test
-  void anErrorOfTheNodeIsToldAsItSaysIt() {
+  void rpcErrorIsReportedVerbatim() {
     byte[] error =
         "{\"jsonrpc\":\"2.0\",\"id\":-1,\"error\":{\"code\":-32603,\"message\":\"Internal error\",\"data\":\"height 9 must be less\"}}"
             .getBytes(StandardCharsets.UTF_8);
-    IOException e = assertThrows(IOException.class, () -> ANSWERS.signedHeader(error));
+    IOException e = assertThrows(IOException.class, () -> PARSER.signedHeader(error));
     assertTrue(e.getMessage().contains("height 9 must be less"), e.getMessage());
   }
 }

@@ -36,7 +36,7 @@ final class SignedBlocks {
     }
   }
 
-  static Header header(String chain, long height, List<Member> now, List<Member> next) {
+  static Header header(String chain, long height, List<Member> current, List<Member> next) {
     return new Header(
         11,
         1,
@@ -46,7 +46,7 @@ final class SignedBlocks {
         new BlockId(hash("parent of " + height), 1, hash("parts")),
         hash("last commit"),
         hash("data"),
-        ValidatorSet.hash(validators(now)),
+        ValidatorSet.hash(validators(current)),
         ValidatorSet.hash(validators(next)),
         hash("consensus"),
         hash("state before " + height),

@@ -33,7 +33,7 @@ final class EtcdAccessTest {
   @TempDir private Path folder;
 
   @Test
-  void bothEndsShowTheirCertificates() throws Exception {
+  void clientAndServerAuthenticateEachOther() throws Exception {
     Path files = issue("RSA");
     try (EtcdMember member = EtcdMember.start(folder, "https", query(files), options(files))) {
       URI url = member.url();
@@ -72,14 +72,15 @@ final class EtcdAccessTest {
   @Test
   @SuppressWarnings("try") // Closing the client makes the next call reconnect.
   void whileFilesAreHalfReplacedThePreviousOnesStayInUse() throws Exception {
-    Path own = issue("EC");
-    Path members = Files.createDirectory(folder.resolve("members"));
+    Path clientFiles = issue("EC");
+    Path serverFiles = Files.createDirectory(folder.resolve("members"));
     for (String name : List.of("cert", "key")) {
-      Files.copy(own.resolve(name), members.resolve(name));
+      Files.copy(clientFiles.resolve(name), serverFiles.resolve(name));
     }
-    String cert = Files.readString(own.resolve("cert"));
-    String key = Files.readString(own.resolve("key"));
-    try (EtcdMember member = EtcdMember.start(folder, "https", query(own), options(members));
+    String cert = Files.readString(clientFiles.resolve("cert"));
+    String key = Files.readString(clientFiles.resolve("key"));
+    try (EtcdMember member =
+            EtcdMember.start(folder, "https", query(clientFiles), options(serverFiles));
         EtcdClient etcd = new EtcdClient(member.url())) {
       for (List<String> half :
           List.of(
@@ -89,8 +90,8 @@ final class EtcdAccessTest {
               List.of(cert, key.substring(0, key.length() / 2)),
               List.of(cert, Files.readString(issue("EC").resolve("key"))),
               List.of(Files.readString(issue("RSA").resolve("cert")), key))) {
-        Files.writeString(own.resolve("cert"), half.getFirst());
-        Files.writeString(own.resolve("key"), half.getLast());
+        Files.writeString(clientFiles.resolve("cert"), half.getFirst());
+        Files.writeString(clientFiles.resolve("key"), half.getLast());
         etcd.close();
         assertEquals(1, etcd.read().revision());
         assertThrows(IOException.class, () -> new EtcdClient(member.url()));

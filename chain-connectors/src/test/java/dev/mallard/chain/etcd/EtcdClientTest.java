@@ -46,16 +46,16 @@ final class EtcdClientTest {
         .orElseThrow();
   }
 
-  private static void assertFails(String words, Executable call) {
+  private static void assertFails(String expectedText, Executable call) {
     String message = assertThrows(IOException.class, call).getMessage();
-    assertTrue(message.contains(words), message);
+    assertTrue(message.contains(expectedText), message);
   }
 
   @Test
-  void readsAndWatchesTellWhenAKeyWasMade() throws IOException {
-    long made = put(etcd, "made", 1);
+  void readsAndWatchesReportTheCreateRevision() throws IOException {
+    long created = put(etcd, "made", 1);
     long changed = put(etcd, "made", 2);
-    KeyValue expected = new KeyValue(Key.of("made"), Bytes.of(0, 0), changed, 2, 0, made);
+    KeyValue expected = new KeyValue(Key.of("made"), Bytes.of(0, 0), changed, 2, 0, created);
     assertEquals(expected, etcd.get(Key.of("made")).orElseThrow());
     try (EtcdWatch watch = etcd.watch(KeyRange.of(Key.of("made")), changed)) {
       assertEquals(expected, watch.take());
@@ -65,14 +65,14 @@ final class EtcdClientTest {
 
   @Test
   @SuppressWarnings("deprecation")
-  void messagesWrittenByHandStillWork() throws IOException {
+  void deprecatedUntypedCallStillWorks() throws IOException {
     long revision = put(etcd, "by-hand", 1);
     ProtoWriter range = new ProtoWriter().text(1, "by-hand");
     assertEquals(revision, etcd.call("KV/Range", range).message(2).number(3));
   }
 
   @Test
-  void noAnswerAndNoChangeIsLongerThanSixMiB() throws IOException {
+  void responsesAndChangesOverSixMiBAreRejected() throws IOException {
     long first = put(etcd, "long/a", 4 * MIB);
     put(etcd, "long/b", 7 * MIB);
     KeyRange both = KeyRange.below(Key.of("long/"));

@@ -25,7 +25,7 @@ final class EtcdKitTest extends LedgerKit {
 
   @Override
   protected Callable<Ledger> create(Path folder) {
-    URI place = member.url().resolve("/test-" + ledgers++ + "/");
-    return () -> new EtcdLedger(place);
+    URI url = member.url().resolve("/test-" + ledgers++ + "/");
+    return () -> new EtcdLedger(url);
   }
 }

@@ -20,7 +20,7 @@ import java.util.List;
  * else the test networks' build.
  */
 public final class EtcdMember implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
   private final URI url;
   private final ProcessBuilder command;
@@ -68,11 +68,12 @@ public final class EtcdMember implements AutoCloseable {
   /**
    * Starts the given executable and waits until it responds.
    *
-   * @param place the template of the member's {@link #url}, with {@code PORT} in place of the port
+   * @param urlTemplate the template of the member's {@link #url}, with {@code PORT} in place of the
+   *     port
    */
-  public static EtcdMember start(String program, Path folder, String place, List<String> options)
-      throws Exception {
-    URI url = URI.create(place.replaceFirst("PORT", Integer.toString(TestPorts.free())));
+  public static EtcdMember start(
+      String program, Path folder, String urlTemplate, List<String> options) throws Exception {
+    URI url = URI.create(urlTemplate.replaceFirst("PORT", Integer.toString(TestPorts.free())));
     String client = url.getScheme() + "://127.0.0.1:" + url.getPort();
     List<String> command =
         new ArrayList<>(
@@ -100,7 +101,7 @@ public final class EtcdMember implements AutoCloseable {
     process = command.start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     try {
-      Eventually.is("an answer of etcd", PATIENCE, this::isUp);
+      Eventually.is("an answer of etcd", START_TIMEOUT, this::isUp);
     } catch (Exception | AssertionError e) {
       close();
       throw e;

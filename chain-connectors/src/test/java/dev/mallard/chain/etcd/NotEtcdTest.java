@@ -21,12 +21,12 @@ final class NotEtcdTest {
   }
 
   @Test
-  void nobody() throws IOException {
+  void closedPortIsReported() throws IOException {
     assertEquals("nothing listens there", failureAt(TestPorts.free()));
   }
 
   @Test
-  void aWebServer() throws IOException {
+  void plainWebServerIsReported() throws IOException {
     HttpServer web =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     web.start();

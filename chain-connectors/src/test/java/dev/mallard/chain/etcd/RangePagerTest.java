@@ -46,7 +46,8 @@ final class RangePagerTest {
     SplittableRandom random = new SplittableRandom(1);
     List<Key> keys =
         IntStream.range(0, KEYS).mapToObj(i -> key(layout, i, random)).distinct().sorted().toList();
-    RangePager pager = new RangePager((range, keysMax, revision) -> answer(keys, range, keysMax));
+    RangePager pager =
+        new RangePager((range, keysMax, revision) -> fakeRange(keys, range, keysMax));
     List<Key> read = new ArrayList<>();
     EtcdClient.Reading page;
     do {
@@ -63,8 +64,8 @@ final class RangePagerTest {
     assertTrue(requests < 20 * KEYS / PAGE_KEYS, "requests: " + requests);
   }
 
-  private EtcdClient.Reading answer(List<Key> keys, KeyRange range, int keysMax) {
-    List<Key> within = keys.subList(place(keys, range.from()), place(keys, range.to()));
+  private EtcdClient.Reading fakeRange(List<Key> keys, KeyRange range, int keysMax) {
+    List<Key> within = keys.subList(indexOf(keys, range.from()), indexOf(keys, range.to()));
     NavigableMap<Key, KeyValue> found = new TreeMap<>();
     within.stream()
         .limit(keysMax)
@@ -74,8 +75,8 @@ final class RangePagerTest {
     return new EtcdClient.Reading(1, found, within.size());
   }
 
-  private static int place(List<Key> keys, Key key) {
-    int place = Collections.binarySearch(keys, key);
-    return place < 0 ? -place - 1 : place;
+  private static int indexOf(List<Key> keys, Key key) {
+    int index = Collections.binarySearch(keys, key);
+    return index < 0 ? -index - 1 : index;
   }
 }

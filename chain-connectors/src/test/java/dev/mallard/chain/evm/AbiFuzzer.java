@@ -22,19 +22,19 @@ public final class AbiFuzzer {
   private static final Hash32 DELAYED = BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT);
   private static final ContractErrors ERRORS = new ContractErrors();
 
-  private interface Reading {
+  private interface Decoder {
     Object of(byte[] data) throws EndpointFaultException;
   }
 
-  private static final List<Reading> READINGS = readings();
+  private static final List<Decoder> DECODERS = decoders();
 
   private AbiFuzzer() {}
 
-  private static List<Reading> readings() {
-    List<Reading> all = new ArrayList<>();
+  private static List<Decoder> decoders() {
+    List<Decoder> all = new ArrayList<>();
     all.add(data -> SentLog.read(log(BridgeAbi.SENT, data)));
     all.add(data -> PayoutEvents.decode(log(DELAYED, data), HEAD, List.of()));
-    all.add(data -> RegistryAnswer.decode(new AbiReader(data)));
+    all.add(data -> RegistryTableResponse.decode(new AbiReader(data)));
     all.add(data -> readArray(new AbiReader(data), 0, word -> word.address(0)));
     all.add(data -> readArray(new AbiReader(data), 1, word -> word.unsigned(0, 96)));
     for (Hash32 event : InboxEventDecoder.EVENTS) {
@@ -59,9 +59,9 @@ public final class AbiFuzzer {
 
   /** Decodes the input as each kind of event, as a validator set and as a revert reason. */
   public static void fuzzerTestOneInput(byte[] input) {
-    for (Reading reading : READINGS) {
+    for (Decoder decoder : DECODERS) {
       try {
-        var _ = reading.of(input);
+        var _ = decoder.of(input);
       } catch (EndpointFaultException refused) {
         // This is the only exception that a decoder may throw.
       }

@@ -21,14 +21,14 @@ import tools.jackson.databind.JsonNode;
  * blocks are final at a depth of two.
  */
 final class Anvil implements TestNode, AutoCloseable {
-  private static final Duration START_PATIENCE = Duration.ofSeconds(30);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
   private final Path folder;
   private final long chainId;
   private final int port;
   private final RawRpc rpc;
   private Process process;
-  private final Thread endOfAll = new Thread(() -> process.destroyForcibly());
+  private final Thread shutdownHook = new Thread(() -> process.destroyForcibly());
   private boolean mining = true;
 
   private Anvil(Path folder, long chainId, int port) throws IOException {
@@ -37,7 +37,7 @@ final class Anvil implements TestNode, AutoCloseable {
     this.port = port;
     this.rpc = new RawRpc(url());
     this.process = launch();
-    Runtime.getRuntime().addShutdownHook(endOfAll);
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
   static Anvil start(Path folder, long chainId) throws Exception {
@@ -74,13 +74,13 @@ final class Anvil implements TestNode, AutoCloseable {
   }
 
   /** Restarts the process on the same port with the saved state. */
-  void startAgain() throws Exception {
+  void restart() throws Exception {
     process = launch();
     awaitUp();
   }
 
   JsonNode rpc(String method, Object... params) {
-    return rpc.ask(method, params);
+    return rpc.call(method, params);
   }
 
   @Override
@@ -118,7 +118,7 @@ final class Anvil implements TestNode, AutoCloseable {
   public JsonNode transact(Map<String, String> transaction) {
     String hash = rpc("eth_sendTransaction", transaction).stringValue();
     JsonNode receipt = rpc("eth_getTransactionReceipt", hash);
-    long deadline = System.nanoTime() + START_PATIENCE.toNanos();
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     while (mining && receipt.isNull()) {
       if (System.nanoTime() > deadline) {
         throw new IllegalStateException("transaction " + hash + " is not mined");
@@ -141,7 +141,7 @@ final class Anvil implements TestNode, AutoCloseable {
       process.destroyForcibly();
     }
     rpc.close();
-    Runtime.getRuntime().removeShutdownHook(endOfAll);
+    Runtime.getRuntime().removeShutdownHook(shutdownHook);
   }
 
   private Process launch() throws IOException {
@@ -160,7 +160,7 @@ final class Anvil implements TestNode, AutoCloseable {
   }
 
   private void awaitUp() throws Exception {
-    Eventually.is("anvil on port " + port, START_PATIENCE, this::isUp);
+    Eventually.is("anvil on port " + port, START_TIMEOUT, this::isUp);
   }
 
   private boolean isUp() {

@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 final class BftNode implements TestNode, AutoCloseable {
   private static final long CHAIN = 71001;
   private static final int PORTS = 4;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final BigInteger FEE_PER_GAS = BigInteger.valueOf(20_000_000_000L);
 
   /** The first account of every development chain, whose private key is public knowledge. */
@@ -70,7 +70,7 @@ final class BftNode implements TestNode, AutoCloseable {
                 "--dir=" + chain,
                 "--base-port=" + port)
             .start();
-    if (!init.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS) || init.exitValue() != 0) {
+    if (!init.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) || init.exitValue() != 0) {
       throw new IllegalStateException("could not write the chain's files: see " + folder);
     }
     Process process =
@@ -80,7 +80,7 @@ final class BftNode implements TestNode, AutoCloseable {
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     BftNode node = new BftNode(port, process);
     try {
-      Eventually.is("block 2 of the BFT chain", PATIENCE, () -> node.isUp());
+      Eventually.is("block 2 of the BFT chain", TIMEOUT, () -> node.isUp());
       return node;
     } catch (Exception | AssertionError e) {
       node.close();
@@ -99,7 +99,7 @@ final class BftNode implements TestNode, AutoCloseable {
       throw new IllegalStateException("the chain ended with " + process.exitValue());
     }
     try {
-      return Long.decode(rpc.ask("eth_blockNumber").stringValue()) >= 2;
+      return Long.decode(rpc.call("eth_blockNumber").stringValue()) >= 2;
     } catch (UncheckedIOException | IllegalStateException notYet) {
       return false;
     }
@@ -120,7 +120,7 @@ final class BftNode implements TestNode, AutoCloseable {
   }
 
   BlockRef newest() {
-    JsonNode block = rpc.ask("eth_getBlockByNumber", "latest", false);
+    JsonNode block = rpc.call("eth_getBlockByNumber", "latest", false);
     return new BlockRef(
         Long.decode(block.get("number").stringValue()),
         Hash32.fromHex(block.get("hash").stringValue()));
@@ -138,7 +138,7 @@ final class BftNode implements TestNode, AutoCloseable {
 
   @Override
   public JsonNode transact(Map<String, String> transaction) {
-    String nonce = rpc.ask("eth_getTransactionCount", PAYER.getAddress(), "latest").stringValue();
+    String nonce = rpc.call("eth_getTransactionCount", PAYER.getAddress(), "latest").stringValue();
     RawTransaction raw =
         RawTransaction.createTransaction(
             CHAIN,
@@ -150,12 +150,12 @@ final class BftNode implements TestNode, AutoCloseable {
             BigInteger.ONE,
             FEE_PER_GAS);
     String signed = Numeric.toHexString(TransactionEncoder.signMessage(raw, PAYER));
-    String hash = rpc.ask("eth_sendRawTransaction", signed).stringValue();
+    String hash = rpc.call("eth_sendRawTransaction", signed).stringValue();
     try {
       return Eventually.value(
           "receipt of " + hash,
           () -> {
-            JsonNode receipt = rpc.ask("eth_getTransactionReceipt", hash);
+            JsonNode receipt = rpc.call("eth_getTransactionReceipt", hash);
             return receipt.isNull() ? null : receipt;
           });
     } catch (Exception e) {
@@ -167,7 +167,7 @@ final class BftNode implements TestNode, AutoCloseable {
   public void mine(long blocks) {
     long wanted = newest().number() + blocks;
     try {
-      Eventually.is("block " + wanted, PATIENCE, () -> newest().number() >= wanted);
+      Eventually.is("block " + wanted, TIMEOUT, () -> newest().number() >= wanted);
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }

@@ -57,17 +57,17 @@ final class BundleLimitsTest {
   @TempDir private Path folder;
 
   @Test
-  void noFailureOfTheEndpointPassesForAVersion1Outbox() throws Exception {
+  void anEndpointFailureIsNeverMistakenForAVersion1Outbox() throws Exception {
     try (Anvil anvil = Anvil.start(folder, OUT.source().value());
-        MisbehavingRpc rpc = MisbehavingRpc.before(anvil)) {
+        MisbehavingRpc rpc = MisbehavingRpc.inFrontOf(anvil)) {
       RealContracts contracts = new RealContracts(anvil, OUT.destination());
       assertThrows(ChainUnavailableException.class, () -> read(rpc, contracts), "not final");
       anvil.mine(3);
       assertEquals(BundleLimits.V1, read(rpc, contracts));
       List<Consumer<ObjectNode>> faults =
           List.of(
-              answer -> answer.put("result", "0x"),
-              answer -> answer.putNull("result"),
+              response -> response.put("result", "0x"),
+              reply -> reply.putNull("result"),
               answer -> answer.put("result", "0x" + "00".repeat(128)),
               answer -> {
                 answer.remove("result");
@@ -75,7 +75,7 @@ final class BundleLimitsTest {
               });
       for (Consumer<ObjectNode> fault : faults) {
         for (Set<String> methods : List.of(Set.of("eth_call"), Set.of("eth_call", "eth_getCode"))) {
-          rpc.with((method, params, answer) -> {
+          rpc.inject((method, params, answer) -> {
             if (methods.contains(method)) {
               fault.accept(answer);
             }

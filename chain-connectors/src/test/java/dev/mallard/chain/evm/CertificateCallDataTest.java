@@ -15,7 +15,7 @@ final class CertificateCallDataTest {
 
   @Test
   @Tag("CERT-2")
-  void paritiesStandWithTheirValidators() {
+  void parityBitsMoveIntoTheSignerBitmap() {
     // Validators 0, 5 and 9 have signed; the second signature has an odd y parity.
     Bytes bitmap = Bytes.fromHexString("0x2102");
     Bytes compact = Bytes.fromHexString(R + s("7f") + R + s("ff") + R + s("01"));
@@ -26,7 +26,7 @@ final class CertificateCallDataTest {
   }
 
   @Test
-  void whatIsMissingOrTooMuchIsLeftToTheInbox() {
+  void missingOrExtraSignaturesAreLeftForTheInboxToReject() {
     CertificateCallData none = CertificateCallData.of(Bytes.of(1), Bytes.EMPTY);
     assertEquals(Bytes.fromHexString("0x80"), none.signers());
     assertEquals(Bytes.EMPTY, none.signatures());

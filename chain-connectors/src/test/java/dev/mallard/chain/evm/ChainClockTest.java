@@ -10,21 +10,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("EPOCH-2")
 final class ChainClockTest {
-  private long wall = 100_000;
+  private long wallClockSeconds = 100_000;
 
   private ChainClock clock(boolean hasEmptyBlocks) {
-    return new ChainClock(() -> Instant.ofEpochSecond(wall), () -> hasEmptyBlocks);
+    return new ChainClock(() -> Instant.ofEpochSecond(wallClockSeconds), () -> hasEmptyBlocks);
   }
 
   @Test
   void aRestartedNodeCountsTheTimeSinceTheNewestBlock() {
-    assertEquals(wall, clock(false).seconds(5_000));
-    assertEquals(wall - ChainClock.GRACE_SECONDS, clock(true).seconds(5_000));
+    assertEquals(wallClockSeconds, clock(false).seconds(5_000));
+    assertEquals(wallClockSeconds - ChainClock.GRACE_SECONDS, clock(true).seconds(5_000));
   }
 
   @Test
   void aShortHaltOfARegularChainDoesNotCount() {
-    assertEquals(wall - 42, clock(true).seconds(wall - 42));
+    assertEquals(wallClockSeconds - 42, clock(true).seconds(wallClockSeconds - 42));
   }
 
   @ParameterizedTest
@@ -33,7 +33,7 @@ final class ChainClockTest {
     ChainClock clock = clock(false);
     long _ = clock.seconds(timestamp - 1);
     assertEquals(timestamp, clock.seconds(timestamp));
-    wall += 500;
+    wallClockSeconds += 500;
     assertEquals(timestamp + 500, clock.seconds(timestamp));
   }
 }

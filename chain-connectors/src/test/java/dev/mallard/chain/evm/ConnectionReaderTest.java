@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ConnectionReaderTest {
   private static final StreamId OUT = new StreamId(new RsmId(7001), TestBridge.OTHER);
   private static final StreamId IN = OUT.reverse();
-  private static final BridgeAddress OUTBOX_THERE = new RsmId(0xb0c5).asAddress();
+  private static final BridgeAddress REMOTE_OUTBOX = new RsmId(0xb0c5).asAddress();
 
   @AutoClose private static Anvil anvil;
 
@@ -62,7 +62,7 @@ final class ConnectionReaderTest {
 
   @Test
   @Tag("CERT-1")
-  void theDomainIsUnknownUntilTheConnectionIsFinalAndThenIsTheInboxs() throws Exception {
+  void theSigningDomainIsUnknownUntilTheConnectionIsFinalAndThenMatchesTheInbox() throws Exception {
     RealContracts contracts = new RealContracts(anvil, OUT.destination());
     RsmId third = new RsmId(7003);
     StreamId outgoing = new StreamId(OUT.source(), third);
@@ -70,14 +70,14 @@ final class ConnectionReaderTest {
     try (ChainConnector chain = connector(contracts)) {
       assertEquals(Optional.empty(), chain.namedOutboxes(OUT), "connected without open");
       assertThrows(ChainUnavailableException.class, () -> chain.namedOutboxes(outgoing));
-      contracts.open(third, OUTBOX_THERE);
+      contracts.open(third, REMOTE_OUTBOX);
       anvil.mine(3);
       assertEquals(
-          Optional.of(new NamedOutboxes(contracts.outbox(), OUTBOX_THERE)),
+          Optional.of(new NamedOutboxes(contracts.outbox(), REMOTE_OUTBOX)),
           chain.namedOutboxes(outgoing));
     }
     byte[] text =
-        new AttestationText(OUT.source(), contracts.inbox(), Optional.of(OUTBOX_THERE))
+        new AttestationText(OUT.source(), contracts.inbox(), Optional.of(REMOTE_OUTBOX))
             .of(outgoing.reverse(), Epoch.FIRST, 2, 3, Hash32.ZERO, Hash32.ZERO);
     assertEquals(
         Hash32.of(contracts.digest(third, 2, 3, Hash32.ZERO)), KeccakAccumulator.keccak(text));

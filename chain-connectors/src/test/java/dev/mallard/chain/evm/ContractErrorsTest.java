@@ -35,7 +35,7 @@ final class ContractErrorsTest {
    * TokenBridge} makes the compiler check that its ABI includes them.
    */
   @Test
-  void whateverUsersMeetHasASentence() {
+  void everyUserFacingErrorHasAnExplanation() {
     for (CustomError error :
         List.of(
             TokenBridge.UNKNOWNPEER_ERROR,
@@ -111,7 +111,7 @@ final class ContractErrorsTest {
   }
 
   @Test
-  void argumentsAreNamedWhereTheyAreThere() {
+  void errorArgumentsAreShownIfPresent() {
     String refused = selector(TokenBridge.PAYMENTFAILED_ERROR);
     String account = "ab".repeat(20);
     assertTrue(explain(refused, "0".repeat(24), account).startsWith("0x" + account + " does not"));
@@ -127,7 +127,7 @@ final class ContractErrorsTest {
 
   /** A recipient chooses its revert reason freely, and the text ends up in terminals and logs. */
   @Test
-  void strangersTextIsShortAndPrintable() {
+  void untrustedRevertTextIsTruncatedAndPrintable() {
     String text = "08c379a0" + "0".repeat(62) + "20";
     assertEquals("it says: no?[1m", explain(text, "0".repeat(63) + "6", "6e6f1b5b316d", "ffff"));
     assertEquals(209, explain(text, "f".repeat(64), "41".repeat(5000)).length());

@@ -48,25 +48,25 @@ final class EndpointFaultsTest {
   void start(@TempDir Path folder) throws Exception {
     anvil = Anvil.start(folder, 7001);
     bridge = new TestBridge(anvil);
-    proxy = MisbehavingRpc.before(anvil);
+    proxy = MisbehavingRpc.inFrontOf(anvil);
   }
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   @Tag("G-2")
   @Tag("G-4")
-  void faultIsReportedInBoundedTimeAndForgottenWhenItEnds(MisbehavingRpc.Fault fault)
+  void faultIsReportedInBoundedTimeAndClearedWhenItEnds(MisbehavingRpc.Fault fault)
       throws Exception {
     try (ChainConnector chain = bridge.connector(proxy.url())) {
       chain.heads();
-      proxy.with(fault);
+      proxy.inject(fault);
       long began = System.nanoTime();
       ChainUnavailableException e = assertThrows(ChainUnavailableException.class, chain::heads);
       Duration took = Duration.ofNanos(System.nanoTime() - began);
       assertTrue(took.compareTo(Duration.ofSeconds(3)) < 0, fault + " took " + took);
       assertTrue(e.getMessage().contains(proxy.url().toString()), e.getMessage());
       assertEquals(1, chain.health().endpoints().getFirst().failures());
-      proxy.honest();
+      proxy.clearFaults();
       assertEquals(anvil.blockNumber(), chain.heads().latest().ref().number());
       assertEquals("", chain.health().endpoints().getFirst().lastError());
     }
@@ -80,10 +80,10 @@ final class EndpointFaultsTest {
     try (ChainConnector chain = bridge.connector(proxy.url(), anvil.url())) {
       chain.heads();
       assertEquals(proxy.url().toString(), active(chain));
-      proxy.with(fault);
+      proxy.inject(fault);
       assertEquals(anvil.blockNumber(), chain.heads().latest().ref().number());
       assertEquals(anvil.url().toString(), active(chain));
-      proxy.honest();
+      proxy.clearFaults();
       Eventually.is(
           "the return to the preferred endpoint",
           Duration.ofSeconds(60),
@@ -104,11 +104,11 @@ final class EndpointFaultsTest {
   }
 
   @Test
-  void endpointOfAnotherChainIsNamedAndNotUsed(@TempDir Path other) throws Exception {
+  void endpointOfAnotherChainIsReportedAndNotUsed(@TempDir Path other) throws Exception {
     try (Anvil wrong = Anvil.start(other, 7009);
-        ChainConnector lost = bridge.connector(wrong.url());
+        ChainConnector wrongOnly = bridge.connector(wrong.url());
         ChainConnector chain = bridge.connector(wrong.url(), anvil.url())) {
-      ChainUnavailableException e = assertThrows(ChainUnavailableException.class, lost::heads);
+      ChainUnavailableException e = assertThrows(ChainUnavailableException.class, wrongOnly::heads);
       assertTrue(e.getMessage().contains("serves chain 7009, not 7001"), e.getMessage());
       assertEquals(anvil.blockNumber(), chain.heads().latest().ref().number());
     }
@@ -116,10 +116,10 @@ final class EndpointFaultsTest {
 
   @Test
   @Tag("G-4")
-  void answersThatAreTooLongTogetherAreAskedForInHalves() throws Exception {
-    proxy.with((method, params, answer) -> {
+  void batchWithAnOversizedResponseIsSplit() throws Exception {
+    proxy.inject((method, params, response) -> {
       if (method.startsWith("eth_getBlock")) {
-        ((ObjectNode) answer.get("result")).put("extraData", "0x" + "00".repeat(50_000));
+        ((ObjectNode) response.get("result")).put("extraData", "0x" + "00".repeat(50_000));
       }
     });
     try (ChainConnector chain = bridge.connector(proxy.url())) {
@@ -133,10 +133,10 @@ final class EndpointFaultsTest {
 
   @Test
   @Tag("G-4")
-  void valuesThatNobodyAskedForTakeNoMemory() throws Exception {
-    proxy.with((method, params, answer) -> {
+  void responseWithTooManyJsonValuesIsRejected() throws Exception {
+    proxy.inject((method, params, response) -> {
       if (method.startsWith("eth_getBlock")) {
-        ArrayNode many = ((ObjectNode) answer.get("result")).putArray("junk");
+        ArrayNode many = ((ObjectNode) response.get("result")).putArray("junk");
         IntStream.range(0, 140_000).forEach(i -> many.addArray());
       }
     });
@@ -148,15 +148,15 @@ final class EndpointFaultsTest {
 
   @Test
   @Tag("G-4")
-  void eventsOfTheInboxAreAskedForInHalvesWhereTheyAreTooMany() throws Exception {
+  void inboxEventRangeIsSplitWhenThereAreTooManyResults() throws Exception {
     try (ChainConnector chain = bridge.connector(proxy.url())) {
       Submissions submissions = new Submissions(chain.submitter(bridge.incoming()));
       submissions.mined(bridge.delivery(1, 1));
       submissions.mined(bridge.delivery(2, 2));
-      proxy.with((method, params, answer) -> {
-        if (method.equals("eth_getLogs") && answer.get("result").size() > 2) {
-          answer.remove("result");
-          answer.putObject("error").put("code", -32005).put("message", "too many results");
+      proxy.inject((method, params, response) -> {
+        if (method.equals("eth_getLogs") && response.get("result").size() > 2) {
+          response.remove("result");
+          response.putObject("error").put("code", -32005).put("message", "too many results");
         }
       });
       assertEquals(4, chain.inboxEvents(bridge.incoming(), 1, anvil.blockNumber()).size());
@@ -164,7 +164,7 @@ final class EndpointFaultsTest {
   }
 
   @Test
-  void credentialsOfAnEndpointNeverShow() {
+  void endpointCredentialsAreRedacted() {
     URI secret = URI.create("http://user:topsecret@127.0.0.1:1/v3/apikey?token=hidden");
     try (ChainConnector chain = bridge.connector(secret)) {
       ChainUnavailableException e = assertThrows(ChainUnavailableException.class, chain::heads);
@@ -185,9 +185,9 @@ final class EndpointFaultsTest {
       anvil.mine(5);
       ChainHeads seen = chain.heads();
       both.heads();
-      proxy.with((method, params, answer) -> {
+      proxy.inject((method, params, response) -> {
         if (params.toString().contains("finalized")) {
-          answer.set("result", old);
+          response.set("result", old);
         }
       });
       ChainUnavailableException e = assertThrows(ChainUnavailableException.class, chain::heads);
@@ -198,17 +198,17 @@ final class EndpointFaultsTest {
   }
 
   @Test
-  void endpointWhoseHeadIsOldIsLeftForAFresherOne() throws Exception {
+  void endpointWithAStaleHeadFailsOverToAFresherOne() throws Exception {
     AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
     EvmOptions both = bridge.options(List.of(proxy.url(), anvil.url()));
     JsonNode old = anvil.rpc("eth_getBlockByNumber", "latest", false);
-    try (ChainConnector chain = aged(both, now::get)) {
+    try (ChainConnector chain = connectorWithClock(both, now::get)) {
       anvil.rpc("evm_setNextBlockTimestamp", now.get().getEpochSecond() + 7200);
       anvil.mine(1);
       now.set(now.get().plusSeconds(7200));
-      proxy.with((method, params, answer) -> {
+      proxy.inject((method, params, response) -> {
         if (params.toString().contains("latest")) {
-          answer.set("result", old);
+          response.set("result", old);
         }
       });
       assertEquals(anvil.blockNumber(), chain.heads().latest().ref().number());
@@ -221,7 +221,7 @@ final class EndpointFaultsTest {
     }
   }
 
-  private static ChainConnector aged(EvmOptions options, InstantSource clock) {
+  private static ChainConnector connectorWithClock(EvmOptions options, InstantSource clock) {
     return new EvmConnector(
         options,
         FinalityProof.NODE_IS_TRUSTED,
@@ -232,12 +232,12 @@ final class EndpointFaultsTest {
 
   @Test
   @Tag("G-2")
-  void blockThatIsNotThereYetIsAskedForAgain() throws Exception {
+  void requestForABlockThatIsNotYetKnownIsRetried() throws Exception {
     AtomicReference<Integer> refusals = new AtomicReference<>(2);
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_call") && refusals.getAndUpdate(n -> n - 1) > 0) {
-        answer.remove("result");
-        answer.putObject("error").put("code", -32000).put("message", "header not found");
+        response.remove("result");
+        response.putObject("error").put("code", -32000).put("message", "header not found");
       }
     });
     try (ChainConnector chain = bridge.connector(proxy.url())) {
@@ -248,7 +248,7 @@ final class EndpointFaultsTest {
   @Test
   @Tag("CATCH-1")
   @Tag("G-2")
-  void chainThatStopsAndComesBackIsReadOn() throws Exception {
+  void readingContinuesAfterTheChainRestarts() throws Exception {
     try (ChainConnector chain = bridge.connector(anvil.url())) {
       OutboxCursor start = chain.start(bridge.outgoing());
       bridge.send(1);
@@ -260,7 +260,7 @@ final class EndpointFaultsTest {
               .next();
       anvil.stop();
       assertThrows(ChainUnavailableException.class, chain::heads);
-      anvil.startAgain();
+      anvil.restart();
       bridge.send(2);
       anvil.mine(2);
       OutboxRead.Progress after =
@@ -272,7 +272,7 @@ final class EndpointFaultsTest {
   }
 
   @Test
-  void noContractAtTheAddressSaysWhatToDo() throws Exception {
+  void missingContractIsReportedWithARemedy() throws Exception {
     EvmOptions options = bridge.options(List.of(anvil.url()));
     EvmOptions wrong =
         new EvmOptions(

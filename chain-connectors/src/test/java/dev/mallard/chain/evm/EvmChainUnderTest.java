@@ -24,7 +24,7 @@ class EvmChainUnderTest implements ChainUnderTest {
     this.node = node;
     this.finality = finality;
     this.bridge = new TestBridge(node);
-    this.proxy = MisbehavingRpc.before(node);
+    this.proxy = MisbehavingRpc.inFrontOf(node);
   }
 
   BridgeAddress inbox() {
@@ -43,7 +43,7 @@ class EvmChainUnderTest implements ChainUnderTest {
 
   @Override
   public ChainConnector connect() {
-    return bridge.patientConnector(finality, proxy.url());
+    return bridge.connectorWithDefaultLimits(finality, proxy.url());
   }
 
   @Override
@@ -63,12 +63,12 @@ class EvmChainUnderTest implements ChainUnderTest {
 
   @Override
   public void disconnect() {
-    proxy.with(MisbehavingRpc.Fault.CLOSED_SOCKET);
+    proxy.inject(MisbehavingRpc.Fault.CLOSED_SOCKET);
   }
 
   @Override
   public void reconnect() {
-    proxy.honest();
+    proxy.clearFaults();
   }
 
   @Override

@@ -51,7 +51,7 @@ final class EvmConnectorTest {
   }
 
   @Test
-  void headsAreTwoBlocksApartAndMoveOn() throws Exception {
+  void headsAreTwoBlocksApartAndAdvance() throws Exception {
     ChainHeads before = chain.heads();
     assertEquals(anvil.blockNumber(), before.latest().ref().number());
     assertEquals(anvil.blockNumber() - 2, before.finalized().ref().number());
@@ -62,7 +62,7 @@ final class EvmConnectorTest {
 
   @Test
   @Tag("OUT-2")
-  void readingPausesAfterTheBlocksAskedForAndGoesOnThere() throws Exception {
+  void readingStopsAtTheBlockLimitAndResumesFromTheCursor() throws Exception {
     for (int i = 0; i < 5; i++) {
       bridge.send(1);
     }
@@ -80,7 +80,7 @@ final class EvmConnectorTest {
   @Test
   @Tag("OUT-2")
   @Tag("CATCH-1")
-  void longAbsenceIsBridgedByFewRequests() throws Exception {
+  void catchingUpAfterLongDowntimeTakesFewRequests() throws Exception {
     OutboxCursor start = chain.start(bridge.outgoing());
     anvil.mine(400);
     bridge.send(1);
@@ -88,7 +88,7 @@ final class EvmConnectorTest {
     bridge.send(2);
     bridge.send(1);
     anvil.mine(500);
-    try (MisbehavingRpc counted = MisbehavingRpc.before(anvil);
+    try (MisbehavingRpc counted = MisbehavingRpc.inFrontOf(anvil);
         ChainConnector other = bridge.connector(counted.url())) {
       OutboxRead.Progress some =
           assertInstanceOf(
@@ -107,10 +107,10 @@ final class EvmConnectorTest {
 
   @Test
   @Tag("CATCH-1")
-  void anIdleStretchCostsOneRequestHoweverLong() throws Exception {
+  void anIdleBlockRangeOfAnyLengthCostsOneRequest() throws Exception {
     OutboxCursor start = chain.start(bridge.outgoing());
     anvil.mine(2_000);
-    try (MisbehavingRpc counted = MisbehavingRpc.before(anvil);
+    try (MisbehavingRpc counted = MisbehavingRpc.inFrontOf(anvil);
         ChainConnector other = bridge.connector(counted.url())) {
       ChainHeads heads = other.heads();
       long before = counted.requests();
@@ -121,7 +121,7 @@ final class EvmConnectorTest {
 
   @Test
   @Tag("OUT-2")
-  void deadlineBeyondTheSignedRangeHurtsNobody() throws Exception {
+  void deadlineBeyondTheSignedRangeIsReadIntact() throws Exception {
     bridge.send(TestBridge.OTHER, 1, -1L);
     anvil.mine(2);
     OutboxRead.Progress progress = read(chain.start(bridge.outgoing()), 1);
@@ -131,7 +131,7 @@ final class EvmConnectorTest {
   @Test
   @Tag("OUT-2")
   @Tag("G-4")
-  void largeBlocksAreReadInAnswersOfBoundedSize() throws Exception {
+  void largeBlocksAreReadInResponsesOfBoundedSize() throws Exception {
     OutboxCursor near = chain.start(bridge.outgoing());
     for (int i = 0; i < 4; i++) {
       bridge.sendLarge(20, 8192);
@@ -145,7 +145,7 @@ final class EvmConnectorTest {
   @Test
   @Tag("OUT-2")
   @Tag("G-4")
-  void aBlockThatNoAnswerHoldsIsReadInParts() throws Exception {
+  void aBlockTooLargeForOneResponseIsReadInParts() throws Exception {
     OutboxCursor start = chain.start(bridge.outgoing());
     anvil.stopMining();
     for (int i = 0; i < 3; i++) {
@@ -187,7 +187,7 @@ final class EvmConnectorTest {
   }
 
   @Test
-  void whatIsNotFinalYetCanBeShown() throws Exception {
+  void unfinalizedEntriesCanBeRead() throws Exception {
     long before = anvil.blockNumber();
     bridge.send(2);
     bridge.send(new dev.mallard.stake.RsmId(9999), 1, 0);
@@ -205,7 +205,7 @@ final class EvmConnectorTest {
 
   @Test
   @Tag("G-4")
-  void ofTooMuchThatIsNotFinalTheNewestIsShown() throws Exception {
+  void onlyTheNewestUnfinalizedEntriesAreReadIfAllAreTooLarge() throws Exception {
     long before = anvil.blockNumber();
     bridge.sendLarge(40, 8192);
     bridge.sendLarge(41, 8192);
@@ -223,7 +223,7 @@ final class EvmConnectorTest {
 
   @Test
   @Tag("DLV-4")
-  void eventsOfTheInboxAreTold() throws Exception {
+  void inboxEventsAreReported() throws Exception {
     Submissions submissions = new Submissions(chain.submitter(bridge.incoming()));
     submissions.mined(bridge.delivery(1, 3));
     List<InboxEvent> events = chain.inboxEvents(bridge.incoming(), 1, anvil.blockNumber());
@@ -237,7 +237,7 @@ final class EvmConnectorTest {
   }
 
   @Test
-  void stakesOfTheOtherChainComeFromTheInbox() throws Exception {
+  void remoteValidatorSetComesFromTheInbox() throws Exception {
     StakeTable table = chain.remoteStakeTable(TestBridge.OTHER, Epoch.FIRST);
     assertEquals(LongStream.of(40, 30, 20, 10).mapToObj(Stake::of).toList(), table.stakes());
     assertThrows(
@@ -246,13 +246,13 @@ final class EvmConnectorTest {
   }
 
   @Test
-  void inboxOfAnUnknownSourceSaysWhatToDo() {
-    dev.mallard.stake.StreamId strange =
+  void unknownSourceIsReportedClearly() {
+    dev.mallard.stake.StreamId unknown =
         new dev.mallard.stake.StreamId(new dev.mallard.stake.RsmId(5), chain.rsm());
     ChainUnavailableException e =
         assertThrows(
             ChainUnavailableException.class,
-            () -> chain.inbox(strange, chain.heads().latest().ref()));
+            () -> chain.inbox(unknown, chain.heads().latest().ref()));
     assertTrue(e.getMessage().contains("knows no validator set of chain 5"), e.getMessage());
   }
 }

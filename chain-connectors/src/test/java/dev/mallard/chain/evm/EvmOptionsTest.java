@@ -42,7 +42,7 @@ final class EvmOptionsTest {
   }
 
   @Test
-  void urlsOfOtherKindsAreRefusedWithoutShowingTheirSecrets() {
+  void unsupportedUrlsAreRejectedWithoutRevealingCredentials() {
     assertFalse(refusal("ftp://user:secret@host/key").contains("secret"));
     assertTrue(refusal("ws://host").contains("http:// or https://"));
     assertTrue(refusal("http:///path").contains("host"));

@@ -22,7 +22,7 @@ final class FakeChainRpc implements AutoCloseable {
   private static final Pattern METHOD = Pattern.compile("\"method\":\"(\\w+)\"");
   private static final Pattern SELECTOR = Pattern.compile("\"data\":\"(0x[0-9a-f]{8})");
 
-  private final Map<String, String> answers = new ConcurrentHashMap<>();
+  private final Map<String, String> responses = new ConcurrentHashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final HttpServer server;
 
@@ -40,12 +40,12 @@ final class FakeChainRpc implements AutoCloseable {
    * Sets the JSON result for {@code key}, which is a method name or {@code eth_call:0xSELECTOR}.
    */
   void result(String key, String json) {
-    answers.put(key, "\"result\":" + json);
+    responses.put(key, "\"result\":" + json);
   }
 
   /** Makes requests for {@code key} fail with a JSON-RPC error that has the given message. */
   void error(String key, String message) {
-    answers.put(key, "\"error\":{\"code\":-32000,\"message\":\"" + message + "\"}");
+    responses.put(key, "\"error\":{\"code\":-32000,\"message\":\"" + message + "\"}");
   }
 
   List<String> requests() {
@@ -55,13 +55,13 @@ final class FakeChainRpc implements AutoCloseable {
   private void handle(HttpExchange exchange) throws IOException {
     String request = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     requests.add(request);
-    boolean isKnown =
+    boolean isAuthorized =
         "Basic YW5uOnNAY3JldA==".equals(exchange.getRequestHeaders().getFirst("authorization"));
     String method = group(METHOD, request);
     String key = method.equals("eth_call") ? "eth_call:" + group(SELECTOR, request) : method;
-    byte[] answer = ("{\"id\":0," + answers.get(key) + "}").getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(isKnown ? 200 : 401, answer.length);
-    exchange.getResponseBody().write(answer);
+    byte[] response = ("{\"id\":0," + responses.get(key) + "}").getBytes(StandardCharsets.UTF_8);
+    exchange.sendResponseHeaders(isAuthorized ? 200 : 401, response.length);
+    exchange.getResponseBody().write(response);
     exchange.close();
   }
 

@@ -39,7 +39,8 @@ final class FakeInboxKitTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void theCaseFails(Method kitCase, @TempDir Path folder) throws Exception {
+  void kitTestFailsOnAnInboxThatVerifiesNothing(Method kitCase, @TempDir Path folder)
+      throws Exception {
     try (Anvil anvil = Anvil.start(folder, 7001)) {
       VerifyingConnectorKit kit =
           new VerifyingConnectorKit() {

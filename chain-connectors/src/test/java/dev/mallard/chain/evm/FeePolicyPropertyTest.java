@@ -30,9 +30,9 @@ final class FeePolicyPropertyTest {
   @Property
   void replacementPaysAnEighthMoreOrIsNotMade(
       @ForAll @BigRange(min = "0", max = "600000000000") BigInteger before,
-      @ForAll @BigRange(min = "0", max = "600000000000") BigInteger today) {
+      @ForAll @BigRange(min = "0", max = "600000000000") BigInteger currentBaseFee) {
     Fees old = policy.suggest(before, BigInteger.ZERO);
-    Optional<Fees> raised = policy.raise(old, policy.suggest(today, BigInteger.ZERO));
+    Optional<Fees> raised = policy.raise(old, policy.suggest(currentBaseFee, BigInteger.ZERO));
     raised.ifPresent(fees -> {
       requireEighthMore(old.feePerGas(), fees.feePerGas());
       requireEighthMore(old.priorityFee(), fees.priorityFee());
@@ -49,14 +49,14 @@ final class FeePolicyPropertyTest {
   }
 
   @Property
-  void raisingEnds(@ForAll @BigRange(min = "0", max = "1000000000") BigInteger baseFee) {
+  void feeBumpingTerminates(@ForAll @BigRange(min = "0", max = "1000000000") BigInteger baseFee) {
     Optional<Fees> fees = Optional.of(policy.suggest(baseFee, BigInteger.ZERO));
     int steps = 0;
     while (fees.isPresent()) {
       fees = fees.flatMap(f -> policy.raise(f, f));
       steps++;
     }
-    assertTrue(steps <= Flight.TRANSACTIONS_MAX, steps + " steps");
+    assertTrue(steps <= PendingDelivery.TRANSACTIONS_MAX, steps + " steps");
     assertEquals(true, steps > 1);
   }
 }

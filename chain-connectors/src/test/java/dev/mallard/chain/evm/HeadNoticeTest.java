@@ -12,13 +12,13 @@ final class HeadNoticeTest {
   private static final String HASH = "0x" + "ab".repeat(32);
 
   @Test
-  void noticeNamesItsBlock() {
+  void notificationYieldsItsBlockHash() {
     String message =
         "{\"jsonrpc\":\"2.0\",\"method\":\"eth_subscription\",\"params\":{\"subscription\":\"0x1\","
             + "\"result\":{\"number\":\"0x7\",\"hash\":\""
             + HASH
             + "\"}}}";
-    assertEquals(Optional.of(Hash32.fromHex(HASH)), HeadHints.blockIn(message));
+    assertEquals(Optional.of(Hash32.fromHex(HASH)), NewHeadSubscription.parseBlockHash(message));
   }
 
   @ParameterizedTest
@@ -32,7 +32,7 @@ final class HeadNoticeTest {
         "{\"params\":{\"result\":{\"hash\":7}}}",
         "{\"params\":{\"result\":{\"hash\":\"0x77\"}}}"
       })
-  void whateverElseComesNamesNone(String message) {
-    assertEquals(Optional.empty(), HeadHints.blockIn(message));
+  void otherMessagesYieldNoBlockHash(String message) {
+    assertEquals(Optional.empty(), NewHeadSubscription.parseBlockHash(message));
   }
 }

@@ -97,9 +97,9 @@ final class HostedRpcTest {
     List<RpcCall> calls = LongStream.range(0, 20).mapToObj(RpcCall::block).toList();
     for (int round = 0; round < 2; round++) {
       requests.set(0);
-      List<RpcAnswer> answers = endpoint.ask(calls);
+      List<RpcResponse> responses = endpoint.send(calls);
       for (int i = 0; i < calls.size(); i++) {
-        assertEquals(i, answers.get(i).object("it").asNumber());
+        assertEquals(i, responses.get(i).object("it").asNumber());
       }
     }
     assertEquals(2, requests.get());
@@ -158,20 +158,21 @@ final class HostedRpcTest {
   void nothingIsSentBeforeRetryAfter(String retryAfter) {
     responder = request -> new Response(429, "slow down, /v3/secretkey", retryAfter);
     for (int i = 0; i < 3; i++) {
-      String told =
-          assertThrows(IOException.class, () -> endpoint.ask(RpcCall.chainId())).getMessage();
-      assertTrue(told.endsWith("HTTP status 429: slow down, /v3/…"), told);
+      String message =
+          assertThrows(IOException.class, () -> endpoint.send(RpcCall.chainId())).getMessage();
+      assertTrue(message.endsWith("HTTP status 429: slow down, /v3/…"), message);
     }
     assertEquals(1, requests.get());
   }
 
   @Test
-  void aContractsReasonIsNoRateLimit() throws IOException {
+  void aRevertReasonIsNotMistakenForARateLimit() throws IOException {
     responder =
         request ->
             new Response(
                 200, "{\"error\":{\"message\":\"rate limit\",\"data\":\"Reverted 0x1234\"}}", "");
-    assertEquals(new RpcAnswer.Failure(0, "rate limit", "0x1234"), endpoint.ask(RpcCall.chainId()));
+    assertEquals(
+        new RpcResponse.Failure(0, "rate limit", "0x1234"), endpoint.send(RpcCall.chainId()));
     assertEquals(1, requests.get());
   }
 }

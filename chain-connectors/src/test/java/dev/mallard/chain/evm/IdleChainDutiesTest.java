@@ -35,7 +35,7 @@ final class IdleChainDutiesTest {
   /** Extra seconds that cover the chain clock's grace period. */
   private static final long MARGIN = 300;
 
-  private final AtomicLong later = new AtomicLong();
+  private final AtomicLong clockOffsetSeconds = new AtomicLong();
   @AutoClose private Anvil anvil;
   @AutoClose private ChainConnector chain;
   private RealContracts contracts;
@@ -63,7 +63,7 @@ final class IdleChainDutiesTest {
             FinalityProof.NODE_IS_TRUSTED,
             new KeccakAccumulator(),
             new CredentialsSigner(TestBridge.KEY),
-            () -> Instant.now().plusSeconds(later.get()));
+            () -> Instant.now().plusSeconds(clockOffsetSeconds.get()));
     duties = chain.duties();
   }
 
@@ -86,15 +86,15 @@ final class IdleChainDutiesTest {
    * Advances time by the given seconds, runs the duties, and returns how many transactions the node
    * sent.
    *
-   * @param before the number of validators whose turn precedes this node's
+   * @param validatorsAhead the number of validators whose turn precedes this node's
    */
-  private long sentAfter(long seconds, int before) throws Exception {
+  private long sentAfter(long seconds, int validatorsAhead) throws Exception {
     anvil.stopMining();
     long first = nonce("latest");
     anvil.rpc("evm_increaseTime", seconds);
-    later.addAndGet(seconds);
+    clockOffsetSeconds.addAndGet(seconds);
     for (int poll = 0; poll < 5; poll++) {
-      duties.perform(before);
+      duties.perform(validatorsAhead);
       if (nonce("pending") > nonce("latest")) {
         anvil.mine(1);
       }
@@ -122,16 +122,16 @@ final class IdleChainDutiesTest {
     Credentials first = Credentials.create(ECKeyPair.create(BigInteger.valueOf(4712)));
     contracts.activate(first);
     anvil.rpc("evm_increaseTime", 2 * HOUR);
-    later.addAndGet(2 * HOUR);
-    contracts.awake(first);
+    clockOffsetSeconds.addAndGet(2 * HOUR);
+    contracts.heartbeat(first);
     contracts.register(TestBridge.KEY);
-    int before = 40;
-    long turn = before * RegistryDuties.TURN_SECONDS;
-    assertEquals(1, sentAfter(0, before), "the first heartbeat");
-    assertEquals(0, sentAfter(HOUR + MARGIN, before));
-    assertEquals(1, sentAfter(turn, before), "a block");
+    int validatorsAhead = 40;
+    long turn = validatorsAhead * RegistryDuties.TURN_SECONDS;
+    assertEquals(1, sentAfter(0, validatorsAhead), "the first heartbeat");
+    assertEquals(0, sentAfter(HOUR + MARGIN, validatorsAhead));
+    assertEquals(1, sentAfter(turn, validatorsAhead), "a block");
     assertEquals(1, epoch());
-    assertEquals(1, sentAfter(turn + MARGIN, before), "endEpoch");
+    assertEquals(1, sentAfter(turn + MARGIN, validatorsAhead), "endEpoch");
     assertEquals(2, epoch());
   }
 }

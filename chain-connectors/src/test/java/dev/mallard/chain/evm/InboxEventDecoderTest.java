@@ -43,7 +43,7 @@ final class InboxEventDecoderTest {
   }
 
   @Test
-  void whatALyingChainReportsIsPassedOverIfItMakesNoSense() throws Exception {
+  void anInvalidReceiptFromAByzantineChainIsSkipped() throws Exception {
     assertInstanceOf(InboxEvent.ReceiptReceived.class, receipt("7", 2).orElseThrow());
     assertEquals(Optional.empty(), receipt("7", 9));
     assertEquals(Optional.empty(), receipt("ffffffffffffffff", 2));
@@ -52,7 +52,7 @@ final class InboxEventDecoderTest {
   /** The Inbox emits the receipt that a Byzantine chain wrote, regardless of its length. */
   @Test
   @Tag("G-4")
-  void aReceiptOfMoreEntriesThanATransactionDeliversIsPassedOver() throws Exception {
+  void aReceiptForMoreEntriesThanATransactionCanDeliverIsSkipped() throws Exception {
     int outcomes = InboxEventDecoder.OUTCOMES_MAX + 32;
     Bytes data =
         Bytes.concatenate(
@@ -66,7 +66,7 @@ final class InboxEventDecoderTest {
   }
 
   @Test
-  void whatTheInboxItselfSaysHasToMakeSense() {
+  void aMalformedDeliveredEventIsAnEndpointFault() {
     assertThrows(
         EndpointFaultException.class,
         () -> InboxEventDecoder.decode(log(BridgeAbi.DELIVERED, word("1")), BLOCK));

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class LaggingBackendTest {
 
   @Test
-  void aMinedDeliveryIsNotCalledDroppedBecauseOneBackendLacksItsBlock(@TempDir Path folder)
+  void aMinedDeliveryIsNotReportedDroppedWhenOneBackendLacksItsBlock(@TempDir Path folder)
       throws Exception {
     try (Anvil anvil = Anvil.start(folder, 7001);
-        MisbehavingRpc balancer = MisbehavingRpc.before(anvil)) {
+        MisbehavingRpc balancer = MisbehavingRpc.inFrontOf(anvil)) {
       TestBridge bridge = new TestBridge(anvil);
       try (ChainConnector chain = bridge.connector(balancer.url())) {
         DeliverySubmitter submitter = chain.submitter(bridge.incoming());
@@ -27,11 +27,11 @@ final class LaggingBackendTest {
             assertInstanceOf(Submission.Sent.class, submitter.submit(bridge.delivery(1, 1)));
         anvil.mine(1);
         AtomicBoolean isLagging = new AtomicBoolean(true);
-        balancer.with((method, params, answer) -> {
+        balancer.inject((method, params, response) -> {
           if (method.equals("eth_blockNumber") && isLagging.get()) {
-            answer.put("result", before);
+            response.put("result", before);
           } else if (method.equals("eth_getTransactionByHash") && isLagging.getAndSet(false)) {
-            answer.putNull("result");
+            response.putNull("result");
           }
         });
         assertInstanceOf(SubmissionStatus.Mined.class, submitter.check(sent));

@@ -32,14 +32,15 @@ final class MisbehavingRpc implements AutoCloseable {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-  private final AtomicReference<@Nullable RuntimeException> failedLie = new AtomicReference<>();
+  private final AtomicReference<@Nullable RuntimeException> rewriterFailure =
+      new AtomicReference<>();
   private final AtomicLong requests = new AtomicLong();
   private final HttpServer server;
   private final URI target;
   private volatile Fault fault = Fault.NONE;
   private volatile Predicate<RawTransaction> isRefused = transaction -> false;
   private volatile String refusal = "";
-  private volatile Lie lie = (method, params, answer) -> {};
+  private volatile Rewriter rewriter = (method, params, response) -> {};
 
   /** A fault that affects a whole HTTP request. */
   enum Fault {
@@ -62,23 +63,23 @@ final class MisbehavingRpc implements AutoCloseable {
 
   /** Rewrites individual JSON-RPC responses. */
   @FunctionalInterface
-  interface Lie {
+  interface Rewriter {
     /**
      * Returns a rewriter that changes the first log of each non-empty {@code eth_getLogs} response.
      */
-    static Lie aboutFirstLog(java.util.function.Consumer<ObjectNode> change) {
-      return (method, params, answer) -> {
-        if (method.equals("eth_getLogs") && !answer.get("result").isEmpty()) {
-          change.accept((ObjectNode) answer.get("result").get(0));
+    static Rewriter ofFirstLog(java.util.function.Consumer<ObjectNode> change) {
+      return (method, params, response) -> {
+        if (method.equals("eth_getLogs") && !response.get("result").isEmpty()) {
+          change.accept((ObjectNode) response.get("result").get(0));
         }
       };
     }
 
     /**
-     * Modifies {@code answer} in place. It is the whole JSON-RPC response object, including {@code
-     * result}.
+     * Modifies {@code response} in place. It is the whole JSON-RPC response object, including
+     * {@code result}.
      */
-    void tell(String method, JsonNode params, ObjectNode answer);
+    void rewrite(String method, JsonNode params, ObjectNode response);
   }
 
   private MisbehavingRpc(URI target) throws IOException {
@@ -89,7 +90,7 @@ final class MisbehavingRpc implements AutoCloseable {
     server.start();
   }
 
-  static MisbehavingRpc before(TestNode node) throws IOException {
+  static MisbehavingRpc inFrontOf(TestNode node) throws IOException {
     return new MisbehavingRpc(node.url());
   }
 
@@ -97,27 +98,27 @@ final class MisbehavingRpc implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  void with(Fault now) {
-    fault = now;
+  void inject(Fault injected) {
+    fault = injected;
   }
 
-  void with(Lie now) {
-    lie = now;
+  void inject(Rewriter injected) {
+    rewriter = injected;
   }
 
   /**
    * Rejects matching transactions with the given error message, without forwarding them to the
    * chain.
    */
-  void refuse(Predicate<RawTransaction> which, String message) {
+  void refuse(Predicate<RawTransaction> filter, String message) {
     refusal = message;
-    isRefused = which;
+    isRefused = filter;
   }
 
-  void honest() {
+  void clearFaults() {
     isRefused = transaction -> false;
     fault = Fault.NONE;
-    lie = (method, params, answer) -> {};
+    rewriter = (method, params, response) -> {};
   }
 
   long requests() {
@@ -133,7 +134,7 @@ final class MisbehavingRpc implements AutoCloseable {
     server.stop(0);
     executor.shutdownNow();
     http.shutdownNow();
-    RuntimeException bug = failedLie.get();
+    RuntimeException bug = rewriterFailure.get();
     if (bug != null) {
       throw new AssertionError("a lie failed", bug);
     }
@@ -156,21 +157,22 @@ final class MisbehavingRpc implements AutoCloseable {
         case NO_JSON -> reply(exchange, bytes("<html>Bad Gateway</html>"));
         case OTHER_JSON -> reply(exchange, bytes("{\"result\":[[[[{\"id\":-1}]]]],\"id\":77}"));
         case CUT -> {
-          byte[] answer = relay(request);
-          exchange.sendResponseHeaders(200, answer.length);
-          exchange.getResponseBody().write(answer, 0, answer.length / 2);
+          byte[] response = relay(request);
+          exchange.sendResponseHeaders(200, response.length);
+          exchange.getResponseBody().write(response, 0, response.length / 2);
           exchange.getResponseBody().flush();
         }
         case CLOSED_SOCKET -> {}
         case ANSWER_LOST -> relay(request);
         case SILENCE -> LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(3));
-        case TRICKLE -> pour(exchange, 1, TimeUnit.MILLISECONDS.toNanos(50));
-        case ENDLESS -> pour(exchange, 1 << 16, 0);
+        case TRICKLE -> streamSpaces(exchange, 1, TimeUnit.MILLISECONDS.toNanos(50));
+        case ENDLESS -> streamSpaces(exchange, 1 << 16, 0);
       }
     }
   }
 
-  private static void pour(HttpExchange exchange, int bytes, long pauseNanos) throws IOException {
+  private static void streamSpaces(HttpExchange exchange, int bytes, long pauseNanos)
+      throws IOException {
     exchange.sendResponseHeaders(200, 0);
     OutputStream out = exchange.getResponseBody();
     byte[] spaces = " ".repeat(bytes).getBytes(StandardCharsets.UTF_8);
@@ -189,34 +191,35 @@ final class MisbehavingRpc implements AutoCloseable {
           && isRefused.test(TransactionDecoder.decode(call.at("/params/0").stringValue()))) {
         return json.writeValueAsBytes(Map.of("error", Map.of("code", -32000, "message", refusal)));
       }
-      HttpRequest onwards =
+      HttpRequest forwarded =
           HttpRequest.newBuilder(target)
               .header("content-type", "application/json")
               .POST(HttpRequest.BodyPublishers.ofByteArray(request))
               .build();
-      byte[] answer = http.send(onwards, HttpResponse.BodyHandlers.ofByteArray()).body();
-      return json.writeValueAsBytes(lied(json.readTree(request), json.readTree(answer)));
+      byte[] response = http.send(forwarded, HttpResponse.BodyHandlers.ofByteArray()).body();
+      return json.writeValueAsBytes(applyRewriter(json.readTree(request), json.readTree(response)));
     } catch (RuntimeException e) {
-      failedLie.set(e);
+      rewriterFailure.set(e);
       throw e;
     } catch (InterruptedException e) {
       throw new IOException(e);
     }
   }
 
-  private JsonNode lied(JsonNode request, JsonNode answer) {
+  private JsonNode applyRewriter(JsonNode request, JsonNode response) {
     if (!request.isArray()) {
-      lie.tell(request.get("method").stringValue(), request.get("params"), (ObjectNode) answer);
-      return answer;
+      rewriter.rewrite(
+          request.get("method").stringValue(), request.get("params"), (ObjectNode) response);
+      return response;
     }
-    if (!answer.isArray()) {
-      return answer; // The chain has rejected the whole batch.
+    if (!response.isArray()) {
+      return response; // The chain has rejected the whole batch.
     }
-    for (JsonNode one : answer) {
-      JsonNode call = request.get(one.get("id").intValue());
-      lie.tell(call.get("method").stringValue(), call.get("params"), (ObjectNode) one);
+    for (JsonNode element : response) {
+      JsonNode call = request.get(element.get("id").intValue());
+      rewriter.rewrite(call.get("method").stringValue(), call.get("params"), (ObjectNode) element);
     }
-    return answer;
+    return response;
   }
 
   private static void reply(HttpExchange exchange, byte[] body) throws IOException {

@@ -40,7 +40,7 @@ final class OutboxFaultsTest {
   void start(@TempDir Path folder) throws Exception {
     anvil = Anvil.start(folder, 7001);
     bridge = new TestBridge(anvil);
-    proxy = MisbehavingRpc.before(anvil);
+    proxy = MisbehavingRpc.inFrontOf(anvil);
     chain = bridge.connector(proxy.url());
     start = chain.start(bridge.outgoing());
   }
@@ -53,8 +53,8 @@ final class OutboxFaultsTest {
    * Asserts that a read is suspect while the proxy falsifies responses, and that it succeeds
    * through a second endpoint or once the proxy is honest again.
    */
-  private void requireSuspectUntilHonest(MisbehavingRpc.Lie lie) throws Exception {
-    proxy.with(lie);
+  private void requireSuspectUntilHonest(MisbehavingRpc.Rewriter rewriter) throws Exception {
+    proxy.inject(rewriter);
     OutboxRead.Suspect suspect = assertInstanceOf(OutboxRead.Suspect.class, read(chain, start));
     assertFalse(suspect.reason().isEmpty());
     assertTrue(chain.health().suspectReads() > 0);
@@ -62,7 +62,7 @@ final class OutboxFaultsTest {
       assertInstanceOf(OutboxRead.Progress.class, read(both, start));
       assertEquals(1, both.health().suspectReads());
     }
-    proxy.honest();
+    proxy.clearFaults();
     assertInstanceOf(OutboxRead.Progress.class, read(chain, start));
   }
 
@@ -76,18 +76,18 @@ final class OutboxFaultsTest {
    */
   @Test
   @Tag("G-1")
-  void whatAStaleCountHidBehindTheCursorIsReadOnceTheCountIsRight() throws Exception {
+  void entriesHiddenByAStaleCountAreReadOnceTheCountIsCorrect() throws Exception {
     bridge.send(3);
     anvil.mine(2);
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_call")) {
-        answer.put("result", "0x" + "00".repeat(64));
+        response.put("result", "0x" + "00".repeat(64));
       }
     });
     OutboxRead.Progress nothing = assertInstanceOf(OutboxRead.Progress.class, read(chain, start));
     assertEquals(0, nothing.next().count());
     assertTrue(nothing.next().block().number() > start.block().number());
-    proxy.honest();
+    proxy.clearFaults();
     anvil.mine(2);
     OutboxRead.Progress found =
         assertInstanceOf(OutboxRead.Progress.class, read(chain, nothing.next()));
@@ -96,36 +96,36 @@ final class OutboxFaultsTest {
 
   @Test
   @Tag("G-1")
-  void allLogsDroppedAreMissed() throws Exception {
+  void droppingAllLogsIsDetected() throws Exception {
     bridge.send(3);
     anvil.mine(2);
-    requireSuspectUntilHonest((method, params, answer) -> {
+    requireSuspectUntilHonest((method, params, response) -> {
       if (isLogs(method)) {
-        answer.putArray("result");
+        response.putArray("result");
       }
     });
   }
 
   @Test
   @Tag("G-1")
-  void oneLogDroppedIsMissedWhereverItWas() throws Exception {
+  void aDroppedLogIsDetectedAtAnyPosition() throws Exception {
     bridge.send(3);
     bridge.send(3);
     anvil.mine(2);
     for (int dropped = 0; dropped < 2; dropped++) {
       int at = dropped;
-      requireSuspectUntilHonest((method, params, answer) -> {
-        if (isLogs(method) && answer.get("result").size() == 3) {
-          ((ArrayNode) answer.get("result")).remove(at);
+      requireSuspectUntilHonest((method, params, response) -> {
+        if (isLogs(method) && response.get("result").size() == 3) {
+          ((ArrayNode) response.get("result")).remove(at);
         }
       });
     }
     requireReadUpTo(
         2,
         6,
-        (method, params, answer) -> {
-          if (isLogs(method) && answer.get("result").size() == 3) {
-            ((ArrayNode) answer.get("result")).remove(2);
+        (method, params, reply) -> {
+          if (isLogs(method) && reply.get("result").size() == 3) {
+            ((ArrayNode) reply.get("result")).remove(2);
           }
         });
   }
@@ -134,12 +134,13 @@ final class OutboxFaultsTest {
    * Asserts that a read keeps only the entries before a dropped log and leaves their block open,
    * and that an honest read then returns the rest.
    */
-  private void requireReadUpTo(long kept, long all, MisbehavingRpc.Lie lie) throws Exception {
-    proxy.with(lie);
+  private void requireReadUpTo(long kept, long all, MisbehavingRpc.Rewriter rewriter)
+      throws Exception {
+    proxy.inject(rewriter);
     OutboxRead.Progress part = assertInstanceOf(OutboxRead.Progress.class, read(chain, start));
     assertEquals(kept, part.next().count());
     assertTrue(part.isLastOpen());
-    proxy.honest();
+    proxy.clearFaults();
     OutboxRead.Progress rest =
         assertInstanceOf(OutboxRead.Progress.class, read(chain, part.next()));
     assertEquals(kept + 1, rest.blocks().getFirst().entries().getFirst().index());
@@ -149,7 +150,7 @@ final class OutboxFaultsTest {
   @Test
   @Tag("G-1")
   @Tag("CATCH-1")
-  void logsDroppedAfterALongAbsenceAreMissed() throws Exception {
+  void droppedLogsAreDetectedDuringCatchUp() throws Exception {
     anvil.mine(60);
     bridge.send(2);
     bridge.send(2);
@@ -157,20 +158,20 @@ final class OutboxFaultsTest {
     requireReadUpTo(
         1,
         4,
-        (method, params, answer) -> {
-          if (isLogs(method) && answer.get("result").size() > 1) {
-            ((ArrayNode) answer.get("result")).remove(1);
+        (method, params, response) -> {
+          if (isLogs(method) && response.get("result").size() > 1) {
+            ((ArrayNode) response.get("result")).remove(1);
           }
         });
   }
 
   @Test
   @Tag("G-1")
-  void changedEntryDoesNotGiveTheAccumulator() throws Exception {
+  void changedEntryFailsTheAccumulatorCheck() throws Exception {
     bridge.send(1);
     anvil.mine(2);
     requireSuspectUntilHonest(
-        MisbehavingRpc.Lie.aboutFirstLog(
+        MisbehavingRpc.Rewriter.ofFirstLog(
             log -> log.put("data", log.get("data").stringValue().replaceFirst("c350", "c351"))));
   }
 
@@ -179,17 +180,17 @@ final class OutboxFaultsTest {
     bridge.send(1);
     anvil.mine(2);
     requireSuspectUntilHonest(
-        MisbehavingRpc.Lie.aboutFirstLog(log -> log.put("blockHash", SOME_HASH)));
+        MisbehavingRpc.Rewriter.ofFirstLog(log -> log.put("blockHash", SOME_HASH)));
   }
 
   @Test
   void contractStateThatDisagreesWithItsLogsIsRefused() throws Exception {
     bridge.send(1);
     anvil.mine(2);
-    requireSuspectUntilHonest((method, params, answer) -> {
+    requireSuspectUntilHonest((method, params, response) -> {
       if (method.equals("eth_call")) {
-        String state = answer.get("result").stringValue();
-        answer.put("result", state.substring(0, 66) + "cd".repeat(32));
+        String state = response.get("result").stringValue();
+        response.put("result", state.substring(0, 66) + "cd".repeat(32));
       }
     });
   }
@@ -198,15 +199,15 @@ final class OutboxFaultsTest {
   void blocksThatDoNotLinkAreRefused() throws Exception {
     bridge.send(1);
     anvil.mine(6);
-    requireSuspectUntilHonest((method, params, answer) -> {
+    requireSuspectUntilHonest((method, params, response) -> {
       if (method.equals("eth_getBlockByNumber") && params.toString().contains("\"0x6\"")) {
-        ((ObjectNode) answer.get("result")).put("parentHash", SOME_HASH);
+        ((ObjectNode) response.get("result")).put("parentHash", SOME_HASH);
       }
     });
   }
 
   @Test
-  void endpointThatDisagreesWithItselfBreaksNoFinality() throws Exception {
+  void inconsistentEndpointIsNotTakenForAFinalityViolation() throws Exception {
     bridge.send(1);
     anvil.mine(4);
     OutboxCursor cursor = ((OutboxRead.Progress) read(chain, start)).next();
@@ -214,10 +215,10 @@ final class OutboxFaultsTest {
     anvil.mine(4);
     String height = "\"0x" + Long.toHexString(cursor.block().number()) + "\"";
     AtomicInteger times = new AtomicInteger();
-    proxy.with((method, params, answer) -> {
-      boolean lie = params.toString().contains(height) && times.getAndIncrement() % 2 == 0;
-      if (method.equals("eth_getBlockByNumber") && lie) {
-        ((ObjectNode) answer.get("result")).put("hash", SOME_HASH);
+    proxy.inject((method, params, response) -> {
+      boolean isFalsified = params.toString().contains(height) && times.getAndIncrement() % 2 == 0;
+      if (method.equals("eth_getBlockByNumber") && isFalsified) {
+        ((ObjectNode) response.get("result")).put("hash", SOME_HASH);
       }
     });
     try (ChainConnector fresh = bridge.connector(proxy.url())) {
@@ -230,20 +231,20 @@ final class OutboxFaultsTest {
         }
       }
       assertFalse(halted);
-      proxy.honest();
+      proxy.clearFaults();
       assertEquals(
           2, assertInstanceOf(OutboxRead.Progress.class, read(fresh, cursor)).next().count());
     }
   }
 
   @Test
-  void anUnfinalLogToNoOtherChainIsNoCrash() throws Exception {
+  void unfinalizedLogWithAnInvalidDestinationIsRejected() throws Exception {
     bridge.send(1);
     BlockHead latest = chain.heads().latest();
     assertEquals(1, chain.unfinal(latest.ref().number(), latest).size());
     for (long destination : new long[] {0, chain.rsm().value()}) {
-      proxy.with(
-          MisbehavingRpc.Lie.aboutFirstLog(
+      proxy.inject(
+          MisbehavingRpc.Rewriter.ofFirstLog(
               log -> ((ArrayNode) log.get("topics")).set(1, BridgeAbi.word(destination))));
       assertThrows(
           ChainUnavailableException.class, () -> chain.unfinal(latest.ref().number(), latest));
@@ -251,16 +252,16 @@ final class OutboxFaultsTest {
   }
 
   @Test
-  void malformedLogsAreNoCrash() throws Exception {
+  void malformedLogsAreRejected() throws Exception {
     bridge.send(1);
     anvil.mine(2);
     for (String data : new String[] {"0x", "0xzz", "zz", "0x" + "ff".repeat(32 * 7), "0x00"}) {
-      proxy.with(MisbehavingRpc.Lie.aboutFirstLog(log -> log.put("data", data)));
+      proxy.inject(MisbehavingRpc.Rewriter.ofFirstLog(log -> log.put("data", data)));
       assertThrows(ChainUnavailableException.class, () -> read(chain, start));
     }
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (isLogs(method)) {
-        answer.put("result", 17);
+        response.put("result", 17);
       }
     });
     assertThrows(ChainUnavailableException.class, () -> read(chain, start));
@@ -268,12 +269,12 @@ final class OutboxFaultsTest {
 
   @Test
   @Tag("CATCH-1")
-  void aLogWithoutItsIndexIsNoCrashAfterALongAbsence() throws Exception {
+  void logWithoutItsIndexIsRejectedDuringCatchUp() throws Exception {
     anvil.mine(60);
     bridge.send(1);
     anvil.mine(2);
-    proxy.with(
-        MisbehavingRpc.Lie.aboutFirstLog(log -> {
+    proxy.inject(
+        MisbehavingRpc.Rewriter.ofFirstLog(log -> {
           JsonNode topics = log.get("topics");
           log.putArray("topics").add(topics.get(0)).add(topics.get(1));
         }));
@@ -286,14 +287,14 @@ final class OutboxFaultsTest {
     anvil.mine(100);
     bridge.send(1);
     anvil.mine(30);
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       JsonNode filter = params.isEmpty() ? params : params.get(0);
       if (isLogs(method) && filter.has("fromBlock")) {
         long from = Long.decode(filter.get("fromBlock").stringValue());
         long to = Long.decode(filter.get("toBlock").stringValue());
         if (to - from >= 10) {
-          answer.remove("result");
-          answer.putObject("error").put("code", -32005).put("message", "range too large");
+          response.remove("result");
+          response.putObject("error").put("code", -32005).put("message", "range too large");
         }
       }
     });
@@ -302,16 +303,16 @@ final class OutboxFaultsTest {
 
   @Test
   @Tag("CATCH-1")
-  void prunedStateStopsNobody() throws Exception {
+  void prunedStateDoesNotPreventReading() throws Exception {
     anvil.mine(40);
     bridge.send(2);
     bridge.send(1);
     anvil.mine(40);
     String finalized = chain.heads().finalized().ref().hash().toHex();
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_call") && !params.toString().contains(finalized)) {
-        answer.remove("result");
-        answer.putObject("error").put("code", -32000).put("message", "missing trie node");
+        response.remove("result");
+        response.putObject("error").put("code", -32000).put("message", "missing trie node");
       }
     });
     assertEquals(3, assertInstanceOf(OutboxRead.Progress.class, read(chain, start)).next().count());
@@ -334,9 +335,9 @@ final class OutboxFaultsTest {
     anvil.mine(2);
     OutboxRead.Progress after = assertInstanceOf(OutboxRead.Progress.class, read(chain, before));
     assertEquals(0, chain.health().suspectReads());
-    String told = anvil.rpc("eth_call", stateCall(), "finalized").stringValue();
-    assertEquals(Long.decode("0x" + told.substring(50, 66)), after.next().count());
-    assertEquals(Hash32.fromHex("0x" + told.substring(66)), after.next().acc());
+    String outboxState = anvil.rpc("eth_call", stateCall(), "finalized").stringValue();
+    assertEquals(Long.decode("0x" + outboxState.substring(50, 66)), after.next().count());
+    assertEquals(Hash32.fromHex("0x" + outboxState.substring(66)), after.next().acc());
   }
 
   private Object stateCall() {

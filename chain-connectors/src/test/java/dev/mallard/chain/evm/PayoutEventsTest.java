@@ -45,7 +45,7 @@ final class PayoutEventsTest {
   }
 
   @Test
-  void tokensWaitForALimitUntilItsTimeAndForAPauseWithoutOne() throws Exception {
+  void aRateLimitDelayHasAReleaseTimeAndAPauseDelayHasNone() throws Exception {
     assertEquals(
         new InboxEvent.TransferDelayed(
             BLOCK,
@@ -65,7 +65,7 @@ final class PayoutEventsTest {
    * refers to.
    */
   @Test
-  void aRefundIsToldFromAnArrivalByWhatTheInboxSaysNext() throws Exception {
+  void theNextInboxEventDistinguishesARefundFromATransfer() throws Exception {
     LogRecord delayed = log(4, DELAYED, 2, 7, 3, 0);
     Hash32 notified = BridgeAbi.ANSWER_RECEIVED;
     assertEquals(true, isRefund(delayed, log(5, notified, 2, 7, 2, 1)));
@@ -79,7 +79,7 @@ final class PayoutEventsTest {
   }
 
   @Test
-  void anEndNamesWhatWaited() throws Exception {
+  void releaseAndCancellationIdentifyTheDelayedPayout() throws Exception {
     assertEquals(
         new InboxEvent.DelayEnded(BLOCK, Hash32.ZERO, 3, TransferDelay.State.RELEASED),
         decode(log(4, topic(TokenBridge.DELAYEDRELEASED_EVENT), 3, 99, 1, 1)));

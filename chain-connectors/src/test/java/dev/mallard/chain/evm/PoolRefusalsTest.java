@@ -59,7 +59,7 @@ final class PoolRefusalsTest {
   void start(@TempDir Path folder) throws Exception {
     anvil = Anvil.start(folder, 7001);
     bridge = new TestBridge(anvil);
-    proxy = MisbehavingRpc.before(anvil);
+    proxy = MisbehavingRpc.inFrontOf(anvil);
     connect(ChainProfile.NONE);
   }
 
@@ -142,7 +142,7 @@ final class PoolRefusalsTest {
       Delivery growing = bridge.delivery(1, last);
       assertThrows(ChainUnavailableException.class, () -> submitter.submit(growing));
     }
-    proxy.honest();
+    proxy.clearFaults();
     assertTrue(field(deliver(1), "maxFeePerGas") <= 6 * GWEI);
   }
 
@@ -155,7 +155,7 @@ final class PoolRefusalsTest {
     assertThrows(ChainUnavailableException.class, submitter::hasRecovered);
     assertTrue(chain.sendingProblem().orElseThrow().detail().contains("calls are not allowed"));
 
-    proxy.honest();
+    proxy.clearFaults();
     assertTrue(submitter.hasRecovered());
     assertEquals(Optional.empty(), chain.sendingProblem());
   }
@@ -163,9 +163,9 @@ final class PoolRefusalsTest {
   @Test
   void probesPayForNoDuplicateOfADeliveryThatWasMinedDespiteAnError() throws Exception {
     anvil.stopMining();
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_sendRawTransaction")) {
-        answer.putObject("error").put("message", "upstream timed out");
+        response.putObject("error").put("message", "upstream timed out");
       }
     });
     assertTrue(problem().contains("upstream timed out"));
@@ -206,7 +206,7 @@ final class PoolRefusalsTest {
   }
 
   @Test
-  void theFeeCapOfAnRpcTakesTheHeadroomAndThenSplitsTheDelivery() throws Exception {
+  void anRpcFeeCapReducesTheFeeHeadroomAndThenSplitsTheDelivery() throws Exception {
     String capped = "tx fee (4.80 ether) exceeds the configured cap (1.00 ether)";
     proxy.refuse(any -> true, capped);
     assertInstanceOf(Submission.TooLarge.class, submitter.submit(bridge.delivery(1, 2)));
@@ -219,11 +219,11 @@ final class PoolRefusalsTest {
 
   @Test
   void aBundleThatTheRpcCannotSimulateGetsTheGasOfTheModel() throws Exception {
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_estimateGas")) {
-        answer.putObject("error").put("message", "gas required exceeds allowance (100000)");
+        response.putObject("error").put("message", "gas required exceeds allowance (100000)");
       } else if (method.equals("eth_call") && !params.get(0).has("to")) {
-        answer.put("result", BridgeAbi.word(46_000));
+        response.put("result", BridgeAbi.word(46_000));
       }
     });
     assertEquals(DeliveryCost.gas(bridge.delivery(1, 1)), field(deliver(1), "gas"));
@@ -236,7 +236,7 @@ final class PoolRefusalsTest {
     long first = field(sent.transaction(), "maxFeePerGas");
     for (int round = 0; round < 12; round++) {
       anvil.rpc("anvil_dropAllTransactions");
-      now = now.plus(FlightQueue.BLOCKS_TIMEOUT);
+      now = now.plus(NonceQueue.BLOCKS_TIMEOUT);
       sent = assertInstanceOf(SubmissionStatus.Pending.class, submitter.check(sent)).current();
     }
     long last = field(sent.transaction(), "maxFeePerGas");
@@ -250,10 +250,10 @@ final class PoolRefusalsTest {
   /** A gateway that retries a request returns the response to the second attempt. */
   @ParameterizedTest
   @ValueSource(strings = {"nonce too low", "insufficient funds", "upstream timed out"})
-  void aCommandFindsItsTransactionBehindAnError(String error) throws Exception {
-    proxy.with((method, params, answer) -> {
+  void aCommandFindsItsMinedTransactionDespiteAnError(String error) throws Exception {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_sendRawTransaction")) {
-        answer.putObject("error").put("message", error);
+        response.putObject("error").put("message", error);
       }
     });
     assertEquals(List.of(pay()), printed);
@@ -262,8 +262,8 @@ final class PoolRefusalsTest {
   @Test
   void aCommandLearnsThatItsAcceptedTransactionWasReplaced() {
     anvil.stopMining();
-    proxy.with((method, params, answer) -> {
-      if (method.equals("eth_sendRawTransaction") && answer.has("result")) {
+    proxy.inject((method, params, response) -> {
+      if (method.equals("eth_sendRawTransaction") && response.has("result")) {
         anvil.rpc("anvil_dropAllTransactions");
         useNonceZero();
         anvil.mine(5);
@@ -291,12 +291,12 @@ final class PoolRefusalsTest {
     useNonceZero();
     anvil.mine(40);
     long oldest = Long.decode(anvil.rpc("eth_blockNumber").stringValue()) - statesKept;
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_getTransactionCount")
           && params.get(1).stringValue().startsWith("0x")
           && Long.decode(params.get(1).stringValue()) < oldest) {
-        answer.remove("result");
-        answer.putObject("error").put("code", -32000).put("message", "missing trie node");
+        response.remove("result");
+        response.putObject("error").put("code", -32000).put("message", "missing trie node");
       }
     });
     assertThrows(NonceTakenException.class, this::pay);
@@ -313,9 +313,9 @@ final class PoolRefusalsTest {
       })
   void aRefusedTransactionMayStillBeMined(String refusal) {
     proxy.refuse(any -> true, refusal);
-    String told = assertThrows(UnconfirmedException.class, this::pay).getMessage();
-    assertTrue(told.contains(refusal), told);
-    printed.forEach(hash -> assertTrue(told.contains(hash.toHex()), told));
+    String message = assertThrows(UnconfirmedException.class, this::pay).getMessage();
+    assertTrue(message.contains(refusal), message);
+    printed.forEach(hash -> assertTrue(message.contains(hash.toHex()), message));
     TransactionClient client = new EvmNode(proxy.url()).transactions(chain.rsm());
     assertThrows(
         UnconfirmedException.class,
@@ -324,11 +324,11 @@ final class PoolRefusalsTest {
 
   @Test
   void aFinalRefusalOfTheLastVersionLeavesEarlierOnesInDoubt() {
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_getTransactionByHash")) {
-        answer.putNull("result");
+        response.putNull("result");
       } else if (method.equals("eth_sendRawTransaction")) {
-        answer
+        response
             .putObject("error")
             .put(
                 "message",
@@ -343,11 +343,11 @@ final class PoolRefusalsTest {
   @Test
   void anOutbidTransactionMayStillBeMined() {
     anvil.stopMining();
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_sendRawTransaction")) {
-        answer.putObject("error").put("message", "replacement transaction underpriced");
+        response.putObject("error").put("message", "replacement transaction underpriced");
       } else if (method.equals("eth_getTransactionByHash")) {
-        answer.putNull("result");
+        response.putNull("result");
       }
     });
     assertThrows(UnconfirmedException.class, this::pay);
@@ -356,10 +356,10 @@ final class PoolRefusalsTest {
   }
 
   @Test
-  void aMinedTransactionThatTheIndexHidesIsNotTakenForAnothers() {
-    proxy.with((method, params, answer) -> {
+  void aMinedButUnindexedTransactionIsReportedAsUnconfirmed() {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_getTransactionByHash")) {
-        answer.putNull("result");
+        response.putNull("result");
       }
     });
     assertThrows(UnconfirmedException.class, this::pay);
@@ -373,15 +373,15 @@ final class PoolRefusalsTest {
   }
 
   @Test
-  void aCommandTellsARejectionFromATimeout() {
+  void aCommandDistinguishesARejectionFromATimeout() {
     proxy.refuse(any -> true, "Upfront cost exceeds account balance");
     assertEquals(IOException.class, assertThrows(IOException.class, this::pay).getClass());
-    proxy.honest();
+    proxy.clearFaults();
     printed.clear();
     anvil.stopMining();
-    String told = assertThrows(UnconfirmedException.class, this::pay).getMessage();
+    String message = assertThrows(UnconfirmedException.class, this::pay).getMessage();
     assertEquals(2, printed.size(), "one fee bump");
-    printed.forEach(hash -> assertTrue(told.contains(hash.toHex()), told));
+    printed.forEach(hash -> assertTrue(message.contains(hash.toHex()), message));
     assertFalse(progress.isEmpty());
     anvil.mine(2);
     assertEquals("0x1", anvil.rpc("eth_getBalance", PAYMENT.to(), "latest").stringValue());

@@ -27,35 +27,35 @@ import tools.jackson.databind.node.ObjectNode;
 final class ProvenHeadsTest {
   @AutoClose private Anvil anvil;
   private TestBridge bridge;
-  @AutoClose private MisbehavingRpc liar;
+  @AutoClose private MisbehavingRpc byzantineRpc;
 
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
     anvil = Anvil.start(folder, 7001);
     bridge = new TestBridge(anvil);
-    liar = MisbehavingRpc.before(anvil);
-    liar.with((method, params, answer) -> {
+    byzantineRpc = MisbehavingRpc.inFrontOf(anvil);
+    byzantineRpc.inject((method, params, response) -> {
       if (method.equals("eth_getBlockByNumber")
           && params.get(0).stringValue().equals("finalized")) {
-        ((ObjectNode) answer.get("result")).put("hash", "0x" + "ab".repeat(32));
+        ((ObjectNode) response.get("result")).put("hash", "0x" + "ab".repeat(32));
       }
     });
   }
 
-  private static Optional<String> unlessEqual(BlockHead truth, BlockHead head) {
-    return head.equals(truth) ? Optional.empty() : Optional.of("the validators signed another");
+  private static Optional<String> unlessEqual(BlockHead genuine, BlockHead head) {
+    return head.equals(genuine) ? Optional.empty() : Optional.of("the validators signed another");
   }
 
   @Test
-  void anEndpointThatCallsAnUnsignedBlockFinalIsPassedOver() throws Exception {
-    BlockHead truth;
+  void anEndpointThatReportsAnUnsignedBlockAsFinalIsSkipped() throws Exception {
+    BlockHead genuine;
     try (ChainConnector trusting = bridge.connector(anvil.url())) {
-      truth = trusting.heads().finalized();
+      genuine = trusting.heads().finalized();
     }
-    FinalityProof proof = head -> unlessEqual(truth, head);
-    try (ChainConnector chain = bridge.connector(proof, liar.url(), anvil.url());
-        ChainConnector alone = bridge.connector(proof, liar.url())) {
-      assertEquals(truth, chain.heads().finalized());
+    FinalityProof proof = head -> unlessEqual(genuine, head);
+    try (ChainConnector chain = bridge.connector(proof, byzantineRpc.url(), anvil.url());
+        ChainConnector alone = bridge.connector(proof, byzantineRpc.url())) {
+      assertEquals(genuine, chain.heads().finalized());
       assertEquals(1, chain.health().suspectReads());
       ChainUnavailableException e = assertThrows(ChainUnavailableException.class, alone::heads);
       assertTrue(e.getMessage().contains("the validators signed another"), e.getMessage());
@@ -63,11 +63,11 @@ final class ProvenHeadsTest {
   }
 
   @Test
-  void aProofThatComesAMomentLaterIsWaitedFor() throws Exception {
-    AtomicInteger early = new AtomicInteger(2);
+  void aBrieflyUnavailableProofIsRetried() throws Exception {
+    AtomicInteger failuresLeft = new AtomicInteger(2);
     FinalityProof proof =
         head -> {
-          if (early.getAndDecrement() > 0) {
+          if (failuresLeft.getAndDecrement() > 0) {
             throw new ChainUnavailableException("not signed yet");
           }
           return Optional.empty();
@@ -75,7 +75,7 @@ final class ProvenHeadsTest {
     URI url = anvil.url();
     try (ChainConnector chain = bridge.connector(proof, url)) {
       assertEquals(anvil.blockNumber(), chain.heads().latest().ref().number());
-      early.set(1_000);
+      failuresLeft.set(1_000);
       ChainUnavailableException e = assertThrows(ChainUnavailableException.class, chain::heads);
       assertTrue(e.getMessage().contains("not signed yet"), e.getMessage());
     }

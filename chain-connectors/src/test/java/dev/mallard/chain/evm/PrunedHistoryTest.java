@@ -52,29 +52,29 @@ final class PrunedHistoryTest {
     anvil = Anvil.start(folder, 7001);
     bridge = new TestBridge(anvil);
     stream = bridge.outgoing();
-    proxy = MisbehavingRpc.before(anvil);
-    chain = bridge.patientConnector(proxy.url());
-    archive = bridge.patientConnector(anvil.url());
+    proxy = MisbehavingRpc.inFrontOf(anvil);
+    chain = bridge.connectorWithDefaultLimits(proxy.url());
+    archive = bridge.connectorWithDefaultLimits(anvil.url());
   }
 
   private void prune(long horizon, String refusal, boolean isHeaderKept) {
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_getLogs") && isBefore(params.get(0).path("fromBlock"), horizon)) {
         if (refusal.isEmpty()) {
-          ((ArrayNode) answer.get("result"))
+          ((ArrayNode) response.get("result"))
               .removeIf(log -> isBefore(log.get("blockNumber"), horizon));
         } else {
-          refuse(answer, refusal);
+          refuse(response, refusal);
         }
       } else if (method.equals("eth_getCode") && isBefore(params.get(1), horizon)) {
-        refuse(answer, "missing trie node");
+        refuse(response, "missing trie node");
       } else if (!isHeaderKept
           && method.equals("eth_getBlockByNumber")
           && isBefore(params.get(0), horizon)) {
         if (refusal.isEmpty()) {
-          answer.putNull("result");
+          response.putNull("result");
         } else {
-          refuse(answer, refusal);
+          refuse(response, refusal);
         }
       }
     });
@@ -86,16 +86,16 @@ final class PrunedHistoryTest {
         && Long.decode(block.stringValue()) < horizon;
   }
 
-  private static void refuse(ObjectNode answer, String message) {
-    answer.remove("result");
-    answer.putObject("error").put("code", -32000).put("message", message);
+  private static void refuse(ObjectNode response, String message) {
+    response.remove("result");
+    response.putObject("error").put("code", -32000).put("message", message);
   }
 
   private OutboxRead read(ChainConnector from, OutboxCursor cursor) throws Exception {
     return from.readOutbox(stream, cursor, from.heads().finalized(), 16);
   }
 
-  private OutboxRead.Progress all() throws Exception {
+  private OutboxRead.Progress readFromArchive() throws Exception {
     return (OutboxRead.Progress) read(archive, archive.start(stream));
   }
 
@@ -111,7 +111,7 @@ final class PrunedHistoryTest {
   @Test
   void aCursorOlderThanTheHistoryContinuesIfNoEntryIsPruned() throws Exception {
     sendLater(1);
-    OutboxCursor stored = all().next();
+    OutboxCursor stored = readFromArchive().next();
     long horizon = sendLater(2);
     for (String refusal : REFUSALS) {
       for (boolean isHeaderKept : List.of(true, false)) {
@@ -125,11 +125,11 @@ final class PrunedHistoryTest {
   void aStreamStartsWithoutItsDeploymentBlock() throws Exception {
     anvil.mine(10);
     prune(anvil.blockNumber() - 3, "", false);
-    assertEquals(all().next(), chain.start(stream));
+    assertEquals(readFromArchive().next(), chain.start(stream));
     long horizon = sendLater(2);
     for (String refusal : REFUSALS) {
       prune(horizon, refusal, false);
-      assertEquals(all(), read(chain, chain.start(stream)), refusal);
+      assertEquals(readFromArchive(), read(chain, chain.start(stream)), refusal);
     }
   }
 
@@ -144,18 +144,18 @@ final class PrunedHistoryTest {
       if (refusal.isEmpty()) {
         assertInstanceOf(OutboxRead.Suspect.class, read(chain, start));
       } else {
-        String said =
+        String message =
             assertThrows(ChainUnavailableException.class, () -> read(chain, start)).getMessage();
-        assertTrue(said.contains(refusal), said);
+        assertTrue(message.contains(refusal), message);
       }
       try (ChainConnector both = bridge.connector(proxy.url(), anvil.url())) {
-        assertEquals(all(), read(both, start));
+        assertEquals(readFromArchive(), read(both, start));
       }
     }
   }
 
   @Test
-  void theRegistryTellsWhenAValidatorSetExpires() throws Exception {
+  void theRegistryReportsWhenAValidatorSetExpires() throws Exception {
     RealContracts contracts = new RealContracts(anvil, TestBridge.OTHER);
     contracts.activate(TestBridge.KEY);
     anvil.mine(2);
@@ -170,7 +170,7 @@ final class PrunedHistoryTest {
   @Test
   void resumesInsideABlockAndAfterAPrunedOne() throws Exception {
     long horizon = sendLater(3);
-    OutboxRead.Progress all = all();
+    OutboxRead.Progress all = readFromArchive();
     BlockRef block = all.blocks().getFirst().block().ref();
     List<OutboxEntry> entries = all.blocks().getFirst().entries();
     Hash32 first = new KeccakAccumulator().extend(stream, Hash32.ZERO, entries.getFirst());

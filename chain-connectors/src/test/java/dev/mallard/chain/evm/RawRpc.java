@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
  * connector.
  */
 final class RawRpc implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final JsonMapper json = JsonMapper.builder().build();
   private final HttpClient http =
@@ -28,21 +28,21 @@ final class RawRpc implements AutoCloseable {
     this.url = url;
   }
 
-  JsonNode ask(String method, Object... params) {
+  JsonNode call(String method, Object... params) {
     try {
       String body =
           json.writeValueAsString(
               Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", Arrays.asList(params)));
       HttpRequest request =
           HttpRequest.newBuilder(url)
-              .timeout(PATIENCE)
+              .timeout(TIMEOUT)
               .header("content-type", "application/json")
               .POST(HttpRequest.BodyPublishers.ofString(body))
               .build();
-      String answer = http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-      JsonNode root = json.readTree(answer);
+      String response = http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+      JsonNode root = json.readTree(response);
       if (root.has("error")) {
-        throw new IllegalStateException(method + ": " + answer);
+        throw new IllegalStateException(method + ": " + response);
       }
       return root.get("result");
     } catch (IOException e) {

@@ -90,7 +90,8 @@ final class RealContracts {
     this.deployer = BridgeAddress.fromHex(anvil.rpc("eth_accounts").get(0).stringValue());
     this.outbox = deploy(Outbox.BINARY, List.of(address(deployer)));
     this.inbox = deploy(Inbox.BINARY, List.of(address(outbox), address(deployer)));
-    this.registry = deploy(StakeRegistry.BINARY, registryRules(epochSecondsMin, epochSecondsMax));
+    this.registry =
+        deploy(StakeRegistry.BINARY, registryArguments(epochSecondsMin, epochSecondsMax));
     call(outbox, "setWriters", List.of(address(inbox), address(registry)));
     connect(source, Bytes.wrap(tableUpdate().getValue()));
   }
@@ -111,7 +112,7 @@ final class RealContracts {
 
   /** Returns the constructor arguments of a StakeRegistry for at most ten validators. */
   @SuppressWarnings("rawtypes") // The web3j encoder takes raw types.
-  private List<Type> registryRules(long epochSecondsMin, long epochSecondsMax) {
+  private List<Type> registryArguments(long epochSecondsMin, long epochSecondsMax) {
     return List.of(
         address(outbox),
         address(stakeModule),
@@ -124,22 +125,22 @@ final class RealContracts {
   }
 
   /** Registers the given local validators with equal stake, and starts this chain's first epoch. */
-  void activate(Credentials... validatorsHere) {
+  void activate(Credentials... localValidators) {
     // New bonds are not capped, because each later validator bonds as much as each initial one.
     call(registry, "setRules", List.of(new Uint96(0), new Uint64(0), new Bool(false)));
-    for (Credentials each : validatorsHere) {
+    for (Credentials each : localValidators) {
       register(each);
     }
     call(
         registry,
         "activate",
-        List.of(new Uint256(validatorsHere.length), new Uint256(100L * validatorsHere.length)));
+        List.of(new Uint256(localValidators.length), new Uint256(100L * localValidators.length)));
   }
 
   void register(Credentials validator) {
     BridgeAddress key = BridgeAddress.fromHex(validator.getAddress());
-    RsmId here = new RsmId(anvil.chainId());
-    Hash32 proof = KeccakAccumulator.keccak(KeyProof.text(here, registry, deployer, key));
+    RsmId local = new RsmId(anvil.chainId());
+    Hash32 proof = KeccakAccumulator.keccak(KeyProof.text(local, registry, deployer, key));
     call(
         registry,
         "register",
@@ -151,12 +152,12 @@ final class RealContracts {
   }
 
   /** Connects another remote chain, whose attestations are bound to the given Outbox. */
-  void open(RsmId chain, BridgeAddress outboxThere) {
+  void open(RsmId chain, BridgeAddress remoteOutbox) {
     call(
         outbox,
         "open",
         List.of(
-            new Uint64(chain.value()), address(outboxThere), address(TestBridge.OTHER_ADDRESS)));
+            new Uint64(chain.value()), address(remoteOutbox), address(TestBridge.OTHER_ADDRESS)));
     call(inbox, "addSource", List.of(new Uint64(chain.value()), tableUpdate()));
   }
 
@@ -195,28 +196,28 @@ final class RealContracts {
   }
 
   /** Sends a heartbeat on behalf of the given validator. */
-  void awake(Credentials validator) {
+  void heartbeat(Credentials validator) {
     callAs(BridgeAddress.fromHex(validator.getAddress()), registry, "awake", List.of());
   }
 
   /**
-   * Tells the Outbox that the remote chain, whose Inbox is {@code inboxThere}, has adopted the
+   * Tells the Outbox that the remote chain, whose Inbox is {@code remoteInbox}, has adopted the
    * local validator set of the given epoch.
    */
-  void confirm(Epoch epoch, BridgeAddress inboxThere) {
+  void confirm(Epoch epoch, BridgeAddress remoteInbox) {
     callAs(
         inbox,
         outbox,
         "confirm",
-        List.of(new Uint64(source.value()), new Uint64(epoch.number()), address(inboxThere)));
+        List.of(new Uint64(source.value()), new Uint64(epoch.number()), address(remoteInbox)));
   }
 
   /** Opens a connection in the Outbox to another remote chain with the given Outbox and Inbox. */
-  void open(RsmId chain, BridgeAddress outboxThere, BridgeAddress inboxThere) {
+  void open(RsmId chain, BridgeAddress remoteOutbox, BridgeAddress remoteInbox) {
     call(
         outbox,
         "open",
-        List.of(new Uint64(chain.value()), address(outboxThere), address(inboxThere)));
+        List.of(new Uint64(chain.value()), address(remoteOutbox), address(remoteInbox)));
   }
 
   /**
@@ -238,7 +239,7 @@ final class RealContracts {
   }
 
   /** Returns the accumulator that the registry has recorded for a count of the outgoing stream. */
-  Hash32 noted(long count) {
+  Hash32 recordedAcc(long count) {
     String data =
         BridgeAbi.REGISTRY
             .accAt(BridgeAbi.id(source), BridgeAbi.unsigned(count))
@@ -308,8 +309,8 @@ final class RealContracts {
   /** Returns a certified delivery that continues from the given bundle number and accumulator. */
   Delivery certified(
       long previousSequence, Hash32 previousAcc, List<OutboxEntry> entries, long sequence) {
-    RsmId here = new RsmId(anvil.chainId());
-    dev.mallard.stake.StreamId stream = new dev.mallard.stake.StreamId(source, here);
+    RsmId local = new RsmId(anvil.chainId());
+    dev.mallard.stake.StreamId stream = new dev.mallard.stake.StreamId(source, local);
     Hash32 acc = previousAcc;
     for (OutboxEntry entry : entries) {
       acc = new KeccakAccumulator().extend(stream, acc, entry);
@@ -317,8 +318,8 @@ final class RealContracts {
     byte[] digest = digest(source, sequence, entries.getLast().index(), acc);
     byte[] signatures = new byte[0];
     for (Credentials validator : validators.subList(0, SIGNERS)) {
-      Bytes one = new CredentialsSigner(validator).sign(Hash32.of(digest));
-      signatures = Bytes.concatenate(Bytes.wrap(signatures), one).toArray();
+      Bytes signature = new CredentialsSigner(validator).sign(Hash32.of(digest));
+      signatures = Bytes.concatenate(Bytes.wrap(signatures), signature).toArray();
     }
     return new Delivery(
         stream,
@@ -347,9 +348,9 @@ final class RealContracts {
                 new Uint64(count),
                 new Bytes32(acc.toBytes()),
                 new Bytes32(Hash32.ZERO.toBytes())));
-    String answer =
+    String response =
         anvil.rpc("eth_call", Map.of("to", inbox.toHex(), "data", data), "latest").stringValue();
-    return Bytes.fromHexString(answer).toArray();
+    return Bytes.fromHexString(response).toArray();
   }
 
   @SuppressWarnings("rawtypes") // The web3j encoder takes raw types.

@@ -31,7 +31,7 @@ final class RealContractsKitTest extends VerifyingConnectorKit {
     Deployed(Anvil anvil) throws IOException {
       this.anvil = anvil;
       this.contracts = new RealContracts(anvil, TestBridge.OTHER);
-      this.proxy = MisbehavingRpc.before(anvil);
+      this.proxy = MisbehavingRpc.inFrontOf(anvil);
       contracts.connect(OUTGOING.destination(), remote().firstSet());
       anvil.fund(TestBridge.KEY.getAddress());
       anvil.mine(3);
@@ -78,12 +78,12 @@ final class RealContractsKitTest extends VerifyingConnectorKit {
 
     @Override
     public void disconnect() {
-      proxy.with(MisbehavingRpc.Fault.CLOSED_SOCKET);
+      proxy.inject(MisbehavingRpc.Fault.CLOSED_SOCKET);
     }
 
     @Override
     public void reconnect() {
-      proxy.honest();
+      proxy.clearFaults();
     }
 
     @Override

@@ -118,13 +118,13 @@ final class RealContractsTest {
     onA.send(B, OutboxEntry.RECEIPT, soon, "too late".getBytes(StandardCharsets.UTF_8));
     anvilB.rpc("evm_increaseTime", 200);
     onA.send(B, 0, 0, new byte[8192]);
-    Delivery there = onB.certified(read(chainA, anvilA, A_TO_B), 1);
+    Delivery delivery = onB.certified(read(chainA, anvilA, A_TO_B), 1);
     Submissions toB = new Submissions(chainB.submitter(A_TO_B));
-    SubmissionStatus.Mined mined = toB.mined(there);
+    SubmissionStatus.Mined mined = toB.mined(delivery);
     assertTrue(mined.success());
-    assertTrue(mined.gasUsed() < DeliveryCost.gas(there), "gas " + mined.gasUsed());
+    assertTrue(mined.gasUsed() < DeliveryCost.gas(delivery), "gas " + mined.gasUsed());
     assertEquals(3, chainB.inbox(A_TO_B, chainB.heads().latest().ref()).count());
-    toB.requireAlreadyDelivered(there);
+    toB.requireAlreadyDelivered(delivery);
     InboxEvent.Delivered delivered =
         (InboxEvent.Delivered) chainB.inboxEvents(A_TO_B, 1, anvilB.blockNumber()).getLast();
     assertEquals(List.of(Outcome.FAILED, Outcome.EXPIRED, Outcome.FAILED), delivered.outcomes());
@@ -154,14 +154,14 @@ final class RealContractsTest {
   /** A read-only call returns the recipient's result, or a failure if the recipient reverts. */
   @Test
   @Tag("DLV-4")
-  void answersReturn() throws Exception {
-    byte[] question = Bytes.fromHexString(Selectors.of("epoch()")).toArray();
-    onA.send(B, onB.registry(), OutboxEntry.ASK, 0, question);
+  void readOnlyCallsReturnTheirResults() throws Exception {
+    byte[] callData = Bytes.fromHexString(Selectors.of("epoch()")).toArray();
+    onA.send(B, onB.registry(), OutboxEntry.ASK, 0, callData);
     onA.send(B, onB.registry(), OutboxEntry.ASK, 0, new byte[8192]);
-    Delivery there = onB.certified(read(chainA, anvilA, A_TO_B), 1);
-    SubmissionStatus.Mined mined = new Submissions(chainB.submitter(A_TO_B)).mined(there);
+    Delivery delivery = onB.certified(read(chainA, anvilA, A_TO_B), 1);
+    SubmissionStatus.Mined mined = new Submissions(chainB.submitter(A_TO_B)).mined(delivery);
     assertTrue(mined.success());
-    assertTrue(mined.gasUsed() < DeliveryCost.gas(there), "gas " + mined.gasUsed());
+    assertTrue(mined.gasUsed() < DeliveryCost.gas(delivery), "gas " + mined.gasUsed());
     Delivery back = onA.certified(read(chainB, anvilB, A_TO_B.reverse()), 1);
     mined = new Submissions(chainA.submitter(A_TO_B.reverse())).mined(back);
     assertTrue(mined.success());
@@ -194,7 +194,7 @@ final class RealContractsTest {
    */
   @Test
   @Tag("DLV-2")
-  void deliveriesStandBehindEachOther() throws Exception {
+  void consecutiveDeliveriesCanBePendingTogether() throws Exception {
     for (int i = 1; i <= 6; i++) {
       onA.send(B, 0, 0, new byte[i]);
     }
@@ -211,8 +211,8 @@ final class RealContractsTest {
       }
     }
     anvilB.mine(1);
-    for (Submission.Sent one : sent) {
-      assertTrue(toB.mined(one).success());
+    for (Submission.Sent transaction : sent) {
+      assertTrue(toB.mined(transaction).success());
     }
     InboxState now = chainB.inbox(A_TO_B, chainB.heads().latest().ref());
     assertEquals(List.of(6L, 3L), List.of(now.count(), now.sequence()));
@@ -233,7 +233,7 @@ final class RealContractsTest {
   }
 
   @Test
-  void stakeTableIsThatOfTheSource() throws Exception {
+  void remoteValidatorSetIsThatOfTheSource() throws Exception {
     assertEquals(4, chainB.remoteStakeTable(A, Epoch.FIRST).size());
     ChainUnavailableException e =
         assertThrows(
@@ -241,7 +241,7 @@ final class RealContractsTest {
     assertTrue(e.getMessage().contains("UnknownSource"), e.getMessage());
   }
 
-  private void requireMistake(
+  private void requireConfigurationError(
       BridgeAddress outbox, BridgeAddress inbox, long deploymentBlock, String key, String remedy)
       throws Exception {
     try (ChainConnector wrong = connector(anvilA, outbox, inbox, deploymentBlock)) {
@@ -252,26 +252,27 @@ final class RealContractsTest {
   }
 
   @Test
-  void wrongAddressesAreNamedWithTheRightOnes() throws Exception {
+  void wrongContractAddressesAreReportedWithTheCorrectOnes() throws Exception {
     assertEquals(List.of(), chainA.mistakes(A_TO_B));
     BridgeAddress outbox = onA.outbox();
     BridgeAddress inbox = onA.inbox();
-    BridgeAddress nobody = TestBridge.OTHER_ADDRESS;
+    BridgeAddress noContract = TestBridge.OTHER_ADDRESS;
     RealContracts older = new RealContracts(anvilA, B);
-    requireMistake(nobody, inbox, 0, "outbox", "write " + outbox);
-    requireMistake(older.outbox(), inbox, 0, "inbox", "write both of one deployment");
-    requireMistake(outbox, nobody, 0, "inbox", "write " + inbox);
-    requireMistake(outbox, outbox, 0, "inbox", "write " + inbox);
-    requireMistake(inbox, outbox, 0, "outbox", "this is the Inbox");
-    requireMistake(nobody, nobody, 0, "outbox", "write the address of this chain's Outbox");
+    requireConfigurationError(noContract, inbox, 0, "outbox", "write " + outbox);
+    requireConfigurationError(older.outbox(), inbox, 0, "inbox", "write both of one deployment");
+    requireConfigurationError(outbox, noContract, 0, "inbox", "write " + inbox);
+    requireConfigurationError(outbox, outbox, 0, "inbox", "write " + inbox);
+    requireConfigurationError(inbox, outbox, 0, "outbox", "this is the Inbox");
+    requireConfigurationError(
+        noContract, noContract, 0, "outbox", "write the address of this chain's Outbox");
   }
 
   @Test
-  void aDeploymentBlockBehindTheFirstMessageIsNamed() throws Exception {
+  void aDeploymentBlockAfterTheFirstMessageIsReported() throws Exception {
     long before = anvilA.blockNumber();
     onA.send(B, 0, 0, new byte[] {1});
     anvilA.mine(3);
-    requireMistake(
+    requireConfigurationError(
         onA.outbox(), onA.inbox(), before + 2, "deployment-block", "1 messages were sent before");
     try (ChainConnector good = connector(anvilA, onA.outbox(), onA.inbox(), before)) {
       assertEquals(List.of(), good.mistakes(A_TO_B));
@@ -279,7 +280,7 @@ final class RealContractsTest {
   }
 
   @Test
-  void whatAnAccountHasAndWhatWaitsIsKnown() throws Exception {
+  void fundsAndOutstandingReceiptsAreReported() throws Exception {
     Funds funds = chainA.funds(BridgeAddress.fromHex(TestBridge.KEY.getAddress()), 1).orElseThrow();
     assertEquals(new BigInteger("de0b6b3a7640000000", 16), funds.balance());
     assertTrue(funds.delivery().signum() > 0);

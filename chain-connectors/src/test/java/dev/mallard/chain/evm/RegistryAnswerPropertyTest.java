@@ -11,16 +11,16 @@ import net.jqwik.api.constraints.IntRange;
 class RegistryAnswerPropertyTest {
 
   @Property(tries = 2000)
-  void neverFailsButWithAnIoExceptionOnADamagedAnswer(
-      @ForAll @IntRange(min = 0, max = 700) int place,
+  void aCorruptResponseDecodesOrCausesAnEndpointFault(
+      @ForAll @IntRange(min = 0, max = 700) int offset,
       @ForAll byte damage,
       @ForAll @IntRange(min = 0, max = 900) int length) {
     byte[] bytes = HexFormat.of().parseHex(EncodedRegistry.encoded(Registries.bft(40, 30)));
-    bytes[place % bytes.length] ^= damage;
-    byte[] cut = Arrays.copyOf(bytes, Math.min(length, bytes.length));
+    bytes[offset % bytes.length] ^= damage;
+    byte[] truncated = Arrays.copyOf(bytes, Math.min(length, bytes.length));
     try {
-      RegistryAnswer answer = RegistryAnswer.decode(new AbiReader(cut));
-      assertTrue(answer.entries().size() <= cut.length / 32);
+      RegistryTableResponse decoded = RegistryTableResponse.decode(new AbiReader(truncated));
+      assertTrue(decoded.entries().size() <= truncated.length / 32);
     } catch (EndpointFaultException refused) {
       assertTrue(refused.getMessage() != null);
     }

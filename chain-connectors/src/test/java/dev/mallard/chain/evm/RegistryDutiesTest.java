@@ -85,7 +85,7 @@ final class RegistryDutiesTest {
   }
 
   @Test
-  void anodeSaysThatItIsAwakeAndEndsEpochsThatMayEnd() throws Exception {
+  void aNodeSendsHeartbeatsAndEndsEpochsThatAreDue() throws Exception {
     assertFalse(registry.isBonded(KEY));
     contracts.activate(TestBridge.KEY);
     assertTrue(registry.isBonded(KEY));
@@ -114,15 +114,15 @@ final class RegistryDutiesTest {
    * for deliveries it would fail for every node.
    */
   @Test
-  void anEpochsEndGetsTheGasThatItNeeds() throws Exception {
+  void endingAnEpochIsNotBoundByTheDeliveryGasLimit() throws Exception {
     contracts.activate(TestBridge.KEY);
     anvil.rpc("evm_increaseTime", 10);
     anvil.mine(1);
     FeeOptions usual = TestBridge.FEES;
-    FeeOptions little =
+    FeeOptions lowGas =
         new FeeOptions(
             usual.priorityFeeMin(), usual.priorityFeeMax(), usual.feePerGasMax(), 2, 100_000);
-    try (ChainConnector other = connector(little)) {
+    try (ChainConnector other = connector(lowGas)) {
       ValidatorDuties duties = other.duties();
       Eventually.is("the second epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 1));
     }
@@ -134,7 +134,7 @@ final class RegistryDutiesTest {
    * the caller does.
    */
   @Test
-  void whoWasRefusedIsNotHastyTheNextTime() throws Exception {
+  void aNodeBacksOffAfterItsCallReverts() throws Exception {
     contracts.activate(TestBridge.KEY);
     anvil.rpc("evm_increaseTime", 10);
     anvil.mine(1);
@@ -167,7 +167,7 @@ final class RegistryDutiesTest {
 
   /** Otherwise a resigned validator would pay for useless heartbeats as long as its node runs. */
   @Test
-  void whoHasLeftIsNotAwake() throws Exception {
+  void aResignedValidatorSendsNoHeartbeat() throws Exception {
     contracts.activate(TestBridge.KEY);
     contracts.resign(KEY);
     ValidatorDuties duties = chain.duties();
@@ -185,15 +185,15 @@ final class RegistryDutiesTest {
     contracts.resign(BridgeAddress.fromHex(other(1).getAddress()));
     ValidatorDuties duties = chain.duties();
     for (int i = 0; i < 5; i++) {
-      pass(Duration.ofMinutes(2));
+      advanceTime(Duration.ofMinutes(2));
       assertFalse(endsAnEpoch(duties, 1));
     }
     assertEquals(1, transactions(), "one heartbeat");
 
-    Function back =
+    Function addStake =
         new Function("addStake", List.of(new Address(other(0).getAddress())), List.of());
-    assertTrue(contracts.callRegistry(FunctionEncoder.encode(back)).success());
-    contracts.awake(other(0));
+    assertTrue(contracts.callRegistry(FunctionEncoder.encode(addStake)).success());
+    contracts.heartbeat(other(0));
     Eventually.is("the second epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 1));
     assertEquals(2, transactions());
   }
@@ -202,15 +202,15 @@ final class RegistryDutiesTest {
   void theEpochEndsOnceAThirdHasBeenSilentForThirtyDays() throws Exception {
     contracts.activate(TestBridge.KEY, other(0), other(1));
     ValidatorDuties duties = chain.duties();
-    pass(Duration.ofDays(29));
-    contracts.awake(other(0));
+    advanceTime(Duration.ofDays(29));
+    contracts.heartbeat(other(0));
     for (int i = 0; i < 5; i++) {
       assertFalse(endsAnEpoch(duties, 1));
     }
     assertEquals(1, transactions(), "one heartbeat");
 
-    pass(Duration.ofDays(2));
-    contracts.awake(other(0));
+    advanceTime(Duration.ofDays(2));
+    contracts.heartbeat(other(0));
     Eventually.is("the second epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 1));
     assertEquals(2, registry.table(new Epoch(2)).size());
   }
@@ -219,7 +219,7 @@ final class RegistryDutiesTest {
     return Credentials.create(ECKeyPair.create(BigInteger.valueOf(4712L + number)));
   }
 
-  private void pass(Duration time) {
+  private void advanceTime(Duration time) {
     anvil.rpc("evm_increaseTime", time.toSeconds());
     anvil.mine(1);
   }
@@ -233,16 +233,16 @@ final class RegistryDutiesTest {
    * and record it in the registry.
    */
   @Test
-  void aNodeHasLostStakeNoted() throws Exception {
+  void aNodeRecordsStakeLostInTheStakingModule() throws Exception {
     BridgeAddress module = BridgeAddress.fromHex("0x" + "0".repeat(36) + "0900");
-    anvil.rpc("anvil_setCode", module.toHex(), answering("64"));
+    anvil.rpc("anvil_setCode", module.toHex(), moduleCode("64"));
     Credentials other = Credentials.create(ECKeyPair.create(BigInteger.valueOf(4712)));
-    RealContracts elsewhere = new RealContracts(anvil, TestBridge.OTHER, module);
-    elsewhere.activate(other);
-    assertEquals(100, stake(elsewhere, other));
-    anvil.rpc("anvil_setCode", module.toHex(), answering("0a"));
-    try (ChainConnector there = connector(elsewhere.registry(), TestBridge.FEES)) {
-      ValidatorDuties duties = there.duties();
+    RealContracts withModule = new RealContracts(anvil, TestBridge.OTHER, module);
+    withModule.activate(other);
+    assertEquals(100, stake(withModule, other));
+    anvil.rpc("anvil_setCode", module.toHex(), moduleCode("0a"));
+    try (ChainConnector moduleChain = connector(withModule.registry(), TestBridge.FEES)) {
+      ValidatorDuties duties = moduleChain.duties();
       Eventually.is(
           "the loss",
           Duration.ofSeconds(20),
@@ -250,7 +250,7 @@ final class RegistryDutiesTest {
             anvil.rpc("evm_increaseTime", 60);
             anvil.mine(1);
             duties.perform(1);
-            return stake(elsewhere, other) == 10;
+            return stake(withModule, other) == 10;
           });
     }
   }
@@ -259,27 +259,27 @@ final class RegistryDutiesTest {
    * Returns the bytecode of a fake staking module that reports the given stake, one byte in hex,
    * for every validator.
    */
-  private static String answering(String stake) {
+  private static String moduleCode(String stake) {
     return "0x60" + stake + "5f5260205ff3";
   }
 
-  private long stake(RealContracts at, Credentials validator) {
+  private long stake(RealContracts deployment, Credentials validator) {
     Function links = new Function("links", List.of(new Address(validator.getAddress())), List.of());
-    String answer =
+    String response =
         anvil
             .rpc(
                 "eth_call",
-                Map.of("to", at.registry().toHex(), "data", FunctionEncoder.encode(links)),
+                Map.of("to", deployment.registry().toHex(), "data", FunctionEncoder.encode(links)),
                 "latest")
             .stringValue();
-    return Long.parseLong(answer.substring(answer.length() - 8), 16);
+    return Long.parseLong(response.substring(response.length() - 8), 16);
   }
 
   /**
    * A node waits for the validators ahead of it; otherwise all of them would pay for the same call.
    */
   @Test
-  void othersHaveSomeSecondsEach() throws Exception {
+  void aNodeWaitsForItsTurnToEndAnEpoch() throws Exception {
     contracts.activate(TestBridge.KEY);
     anvil.rpc("evm_increaseTime", 10);
     ValidatorDuties duties = chain.duties();

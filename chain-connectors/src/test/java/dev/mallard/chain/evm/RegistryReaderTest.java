@@ -29,11 +29,11 @@ final class RegistryReaderTest {
   RegistryReaderTest() throws IOException {}
 
   @BeforeEach
-  void answersAsAHealthyChain() {
-    answersAsAHealthyChain(rpc);
+  void stubHealthyChain() {
+    stubHealthyChain(rpc);
   }
 
-  private static void answersAsAHealthyChain(FakeChainRpc rpc) {
+  private static void stubHealthyChain(FakeChainRpc rpc) {
     rpc.result("eth_chainId", "\"0x7a69\"");
     rpc.result(
         "eth_getBlockByNumber",
@@ -52,7 +52,7 @@ final class RegistryReaderTest {
   }
 
   @Test
-  void theOrderOfATableIsThatOfItsKeysHoweverValidatorsRegistered() {
+  void ordersValidatorsByKeyRegardlessOfRegistrationOrder() {
     Registry registry = Registries.bft(40, 30, 20, 10);
     assertEquals(
         registry,
@@ -80,9 +80,9 @@ final class RegistryReaderTest {
   }
 
   @Test
-  void keepsTheTableWhenOneValidatorRegisteredNonsenseAsItsEndpoint() throws IOException {
-    for (String nonsense : List.of("", "no port", "x".repeat(5000), "\u001b[2J:1", "héte:1")) {
-      rpc.result(TABLE, quoted(EncodedRegistry.encoded(Registries.bft(40, 30), nonsense)));
+  void keepsTheTableWhenOneValidatorHasAnInvalidEndpoint() throws IOException {
+    for (String invalid : List.of("", "no port", "x".repeat(5000), "\u001b[2J:1", "héte:1")) {
+      rpc.result(TABLE, quoted(EncodedRegistry.encoded(Registries.bft(40, 30), invalid)));
       Registry registry = reader.read();
       assertTrue(registry.entry(0).address().isEmpty());
       assertEquals("127.0.0.1:7001", registry.entry(1).endpoint());
@@ -90,7 +90,7 @@ final class RegistryReaderTest {
   }
 
   @Test
-  void namesWhatIsWrongWithTheChainOrTheContract() {
+  void explainsChainAndContractErrors() {
     rpc.error(TABLE, "execution reverted");
     assertTrue(failure().contains("execution reverted"));
     rpc.result(TABLE, "\"0x\"");
@@ -110,9 +110,9 @@ final class RegistryReaderTest {
    * one.
    */
   @Test
-  void asksTheNextNodeWhereTheFirstKnowsOfNoEpoch() throws IOException {
+  void triesTheNextEndpointIfTheFirstReportsNoEpoch() throws IOException {
     try (FakeChainRpc behind = new FakeChainRpc()) {
-      answersAsAHealthyChain(behind);
+      stubHealthyChain(behind);
       behind.result(EPOCH, quoted("0".repeat(64)));
       RegistryReader both =
           new RegistryReader(
@@ -122,7 +122,7 @@ final class RegistryReaderTest {
   }
 
   @Test
-  void refusesAFaultModelThatTheTableCannotCarry() {
+  void rejectsAFaultModelThatTheTotalStakeCannotSatisfy() {
     String table = EncodedRegistry.encoded(Registries.bft(40, 30, 20, 10));
     String u = word(33);
     rpc.result(TABLE, quoted(table.replaceFirst(u, word(34))));
@@ -132,7 +132,7 @@ final class RegistryReaderTest {
   }
 
   @Test
-  void refusesLengthsThatTheAnswerDoesNotHaveWithoutAllocatingThem() {
+  void rejectsLengthsBeyondTheResponseWithoutAllocating() {
     String table = EncodedRegistry.encoded(Registries.bft(40, 30, 20, 10));
     String count = word(4);
     for (String claimed : List.of(word(Integer.MAX_VALUE), "f".repeat(64), word(5))) {

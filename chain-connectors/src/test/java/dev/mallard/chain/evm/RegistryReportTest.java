@@ -49,13 +49,13 @@ final class RegistryReportTest {
       Credentials.create(ECKeyPair.create(BigInteger.valueOf(1234)));
   private static final BridgeAddress SIGNER_KEY = BridgeAddress.fromHex(SIGNER.getAddress());
   private static final BridgeAddress KEY = BridgeAddress.fromHex(TestBridge.KEY.getAddress());
-  private static final BridgeAddress INBOX_THERE = TestBridge.OTHER_ADDRESS;
+  private static final BridgeAddress REMOTE_INBOX = TestBridge.OTHER_ADDRESS;
   private static final Epoch SECOND = new Epoch(2);
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Hash32 NEVER_SENT = KeccakAccumulator.keccak(new byte[] {1});
   private static final int MESSAGES = 6;
 
-  private final AtomicLong later = new AtomicLong();
+  private final AtomicLong clockOffsetSeconds = new AtomicLong();
   @AutoClose private Anvil anvil;
   @AutoClose private ChainConnector chain;
   @AutoClose private ChainConnector signersChain;
@@ -89,7 +89,7 @@ final class RegistryReportTest {
     registry = new RegistryReader(chain.rsm(), contracts.registry(), List.of(anvil.url()));
     stream = new StreamId(chain.rsm(), TestBridge.OTHER);
     contracts.activate(TestBridge.KEY, SIGNER);
-    contracts.awake(SIGNER);
+    contracts.heartbeat(SIGNER);
     beginSecondEpoch();
     for (int i = 0; i < MESSAGES; i++) {
       contracts.send(TestBridge.OTHER, 0, 0, new byte[i]);
@@ -104,7 +104,7 @@ final class RegistryReportTest {
         FinalityProof.NODE_IS_TRUSTED,
         new KeccakAccumulator(),
         new CredentialsSigner(key),
-        () -> Instant.now().plusSeconds(later.get()));
+        () -> Instant.now().plusSeconds(clockOffsetSeconds.get()));
   }
 
   private void beginSecondEpoch() throws Exception {
@@ -112,7 +112,7 @@ final class RegistryReportTest {
     ValidatorDuties duties = chain.duties();
     Eventually.is(
         "the second epoch",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           duties.perform(0);
           anvil.mine(2);
@@ -134,7 +134,7 @@ final class RegistryReportTest {
 
   private SignedStatement signed(long sequence, long count, Hash32 acc) {
     byte[] text =
-        new AttestationText(TestBridge.OTHER, INBOX_THERE)
+        new AttestationText(TestBridge.OTHER, REMOTE_INBOX)
             .of(stream, SECOND, sequence, count, acc, Hash32.ZERO);
     return new SignedStatement(
         stream,
@@ -153,7 +153,7 @@ final class RegistryReportTest {
   private void await(LieReport report, LieReport.Stage stage) throws Exception {
     Eventually.is(
         stage.toString(),
-        PATIENCE,
+        TIMEOUT,
         () -> {
           LieReport.Stage now = report.proceed(0);
           anvil.mine(1);
@@ -171,11 +171,11 @@ final class RegistryReportTest {
         anvil.rpc("eth_getTransactionCount", account.toHex(), "latest").stringValue());
   }
 
-  private void requireNoCalls(LieReport report, int before, LieReport.Stage stage)
+  private void requireNoCalls(LieReport report, int validatorsAhead, LieReport.Stage stage)
       throws Exception {
     long calls = calls();
     for (int i = 0; i < 3; i++) {
-      assertEquals(stage, report.proceed(before));
+      assertEquals(stage, report.proceed(validatorsAhead));
       anvil.mine(1);
     }
     assertEquals(calls, calls());
@@ -186,8 +186,8 @@ final class RegistryReportTest {
    * through entry hashes.
    */
   @Test
-  void whoSignsTwoAccumulatorsLosesItsBond() throws Exception {
-    contracts.confirm(SECOND, INBOX_THERE);
+  void aValidatorThatSignsTwoAccumulatorsIsSlashed() throws Exception {
+    contracts.confirm(SECOND, REMOTE_INBOX);
     anvil.mine(2);
     LieReport report = report(signed(1, 3, accs.get(3)), signed(1, 3, NEVER_SENT));
     long calls = calls();
@@ -209,28 +209,28 @@ final class RegistryReportTest {
    * count.
    */
   @Test
-  void itGoesBackInAsManyStepsAsItTakes() throws Exception {
+  void anOldAccumulatorIsRecordedInSeveralSteps() throws Exception {
     ChainProfile narrow = ChainProfile.NONE.with(ProfileKey.LOG_RANGE_BLOCKS_MAX, 3);
     RpcPool pool = RpcPool.of(chain.rsm(), List.of(anvil.url()), narrow);
-    AccumulatorHistory past = new AccumulatorHistory(pool, contracts.outbox(), stream);
-    AccumulatorNotes notes = new AccumulatorNotes(past, contracts.registry(), 2);
+    AccumulatorHistory history = new AccumulatorHistory(pool, contracts.outbox(), stream);
+    AccumulatorRecorder notes = new AccumulatorRecorder(history, contracts.registry(), 2);
     Optional<SubmissionStatus.Mined> last = Optional.empty();
     int steps = 0;
-    for (Optional<String> call = notes.next(2, anvil.blockNumber(), last);
+    for (Optional<String> call = notes.nextCall(2, anvil.blockNumber(), last);
         call.isPresent();
-        call = notes.next(2, anvil.blockNumber(), last)) {
+        call = notes.nextCall(2, anvil.blockNumber(), last)) {
       last = Optional.of(contracts.callRegistry(call.get()));
       contracts.send(TestBridge.OTHER, 0, 0, new byte[0]);
       steps++;
     }
     assertEquals(1 + (accs.size() - 1 - 2) / 2, steps);
-    assertEquals(accs.get(2), contracts.noted(2));
+    assertEquals(accs.get(2), contracts.recordedAcc(2));
   }
 
   /** The two statements are evidence under [CERT-3], but both match entries that the chain sent. */
   @Test
-  void whoeverSignedOnlyWhatWasSentIsNeverReported() throws Exception {
-    contracts.confirm(SECOND, INBOX_THERE);
+  void aValidatorThatSignedOnlySentEntriesIsNeverReported() throws Exception {
+    contracts.confirm(SECOND, REMOTE_INBOX);
     anvil.mine(2);
     requireNoCalls(
         report(signed(2, 3, accs.get(3)), signed(2, 4, accs.get(4))), 0, LieReport.Stage.NO_LIE);
@@ -240,7 +240,7 @@ final class RegistryReportTest {
   /** An honest signer may see a block before the reporting node does. */
   @Test
   void aCountBeyondTheChainIsReportedOnceLaterBlocksAreFinal() throws Exception {
-    contracts.confirm(SECOND, INBOX_THERE);
+    contracts.confirm(SECOND, REMOTE_INBOX);
     anvil.mine(2);
     long beyond = accs.size() + 5L;
     LieReport report = report(signed(1, 3, accs.get(3)), signed(1, beyond, NEVER_SENT));
@@ -254,15 +254,15 @@ final class RegistryReportTest {
 
   @Test
   void onAnIdleChainTheReporterProducesTheLaterBlock() throws Exception {
-    contracts.confirm(SECOND, INBOX_THERE);
+    contracts.confirm(SECOND, REMOTE_INBOX);
     anvil.mine(2);
     LieReport report = report(signed(1, accs.size() + 5L, NEVER_SENT));
     long calls = calls();
     assertEquals(LieReport.Stage.OPEN, report.proceed(0));
     anvil.rpc("evm_increaseTime", 200);
-    later.addAndGet(200);
+    clockOffsetSeconds.addAndGet(200);
     assertEquals(LieReport.Stage.OPEN, report.proceed(0));
-    Eventually.is("a heartbeat", PATIENCE, () -> calls() == calls + 1);
+    Eventually.is("a heartbeat", TIMEOUT, () -> calls() == calls + 1);
     await(report, LieReport.Stage.BOND_LOST);
     assertEquals(calls + 2, calls());
   }
@@ -272,23 +272,23 @@ final class RegistryReportTest {
    * calls.
    */
   @Test
-  void othersHaveSomeMinutesEach() throws Exception {
-    contracts.confirm(SECOND, INBOX_THERE);
+  void aNodeWaitsForItsTurnToReport() throws Exception {
+    contracts.confirm(SECOND, REMOTE_INBOX);
     anvil.mine(2);
     LieReport report = report(signed(9, 3, accs.get(3)));
     requireNoCalls(report, 2, LieReport.Stage.OPEN);
-    later.addAndGet(2 * RegistryReport.TURN_SECONDS);
+    clockOffsetSeconds.addAndGet(2 * RegistryReport.TURN_SECONDS);
     long calls = calls();
     assertEquals(LieReport.Stage.OPEN, report.proceed(2));
-    Eventually.is("the report", PATIENCE, () -> calls() == calls + 1);
+    Eventually.is("the report", TIMEOUT, () -> calls() == calls + 1);
   }
 
   @Test
-  void aLieInTheFirstEpochOfAnOpenedConnectionCostsTheBond() throws Exception {
+  void misbehaviourInTheFirstEpochOfAnOpenedConnectionIsSlashed() throws Exception {
     StreamId opened = new StreamId(chain.rsm(), new RsmId(7003));
-    contracts.open(opened.destination(), KEY, INBOX_THERE);
+    contracts.open(opened.destination(), KEY, REMOTE_INBOX);
     byte[] text =
-        new AttestationText(opened.destination(), INBOX_THERE, Optional.of(contracts.outbox()))
+        new AttestationText(opened.destination(), REMOTE_INBOX, Optional.of(contracts.outbox()))
             .of(opened, SECOND, 1, 1, NEVER_SENT, Hash32.ZERO);
     Bytes signature = new CredentialsSigner(SIGNER).sign(KeccakAccumulator.keccak(text));
     LieReport report =

@@ -42,7 +42,7 @@ final class RpcQuorumTest {
   void start(@TempDir Path one, @TempDir Path other) throws Exception {
     honest = Anvil.start(one, 7001);
     forger = Anvil.start(other, 7001);
-    second = MisbehavingRpc.before(honest);
+    second = MisbehavingRpc.inFrontOf(honest);
     bridge = new TestBridge(honest);
     bridge.send(1);
     honest.mine(4);
@@ -101,7 +101,7 @@ final class RpcQuorumTest {
 
   @Test
   @Tag("GC-3")
-  void anInboxStateThatNoDeliveryLedToIsCorrectedOrRefused() throws Exception {
+  void anInboxStateWithoutAMatchingDeliveryIsCorrectedOrRejected() throws Exception {
     try (ChainConnector chain = connector(1, second.url())) {
       new Submissions(chain.submitter(bridge.incoming())).mined(bridge.delivery(1, 1));
       honest.mine(4);
@@ -112,9 +112,9 @@ final class RpcQuorumTest {
       String result =
           BridgeAbi.word(9)
               + (BridgeAbi.word(9) + BridgeAbi.word(1) + real.acc().toHex()).replace("0x", "");
-      second.with((method, params, answer) -> {
+      second.inject((method, params, response) -> {
         if (method.equals("eth_call")) {
-          answer.put("result", result);
+          response.put("result", result);
         }
       });
       assertThrows(
@@ -130,10 +130,10 @@ final class RpcQuorumTest {
       InboxState real = chain.inbox(bridge.incoming(), chain.heads().finalized().ref());
       InboxState invented = new InboxState(real.at(), 9, 9, real.epoch(), real.acc());
       AtomicLong count = new AtomicLong(9);
-      second.with((method, params, answer) -> {
+      second.inject((method, params, response) -> {
         if (method.equals("eth_call")) {
           String next = BridgeAbi.word(count.incrementAndGet());
-          answer.put(
+          response.put(
               "result", next + (next + BridgeAbi.word(1) + real.acc().toHex()).replace("0x", ""));
         }
       });

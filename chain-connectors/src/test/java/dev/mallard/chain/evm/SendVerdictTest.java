@@ -62,6 +62,6 @@ final class SendVerdictTest {
           UNKNOWN      | Sender account not authorized to send transactions
           """)
   void isClassified(SendVerdict verdict, String message) {
-    assertEquals(verdict, SendVerdict.of(new RpcAnswer.Failure(-32000, message, "")));
+    assertEquals(verdict, SendVerdict.of(new RpcResponse.Failure(-32000, message, "")));
   }
 }

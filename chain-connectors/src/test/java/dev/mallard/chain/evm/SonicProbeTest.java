@@ -32,18 +32,18 @@ final class SonicProbeTest {
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
     anvil = Anvil.start(folder, 7001);
-    proxy = MisbehavingRpc.before(anvil);
+    proxy = MisbehavingRpc.inFrontOf(anvil);
   }
 
   private ProbeReport probe(String rules, ChainProfile overrides) throws IOException {
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_getRules")) {
-        answer.remove("error");
-        answer.set("result", JsonMapper.shared().readTree(rules));
+        response.remove("error");
+        response.set("result", JsonMapper.shared().readTree(rules));
       } else if (method.equals("web3_clientVersion")) {
-        answer.put("result", "Sonic/v2.2.1/linux-amd64/go1.26.0");
+        response.put("result", "Sonic/v2.2.1/linux-amd64/go1.26.0");
       } else if (method.equals("eth_getBlockByNumber")
-          && answer.get("result") instanceof ObjectNode block) {
+          && response.get("result") instanceof ObjectNode block) {
         block.put("gasLimit", RpcCall.quantity(BLOCK_GAS));
       }
     });
@@ -56,7 +56,7 @@ final class SonicProbeTest {
   }
 
   @Test
-  void anOverrideOnlyLowersIt() throws IOException {
+  void anOverrideCanOnlyLowerTheLimit() throws IOException {
     ChainProfile lower = ChainProfile.NONE.with(ProfileKey.TRANSACTION_GAS_MAX, 10_000_000);
     assertEquals(10_000_000, probe(RULES, lower).profile().transactionGasMax());
     ChainProfile higher = ChainProfile.NONE.with(ProfileKey.TRANSACTION_GAS_MAX, 30_000_000);

@@ -41,8 +41,8 @@ final class SubmitterTest {
   void start(@TempDir Path folder) throws Exception {
     anvil = Anvil.start(folder, 7001);
     bridge = new TestBridge(anvil);
-    proxy = MisbehavingRpc.before(anvil);
-    chain = bridge.patientConnector(proxy.url());
+    proxy = MisbehavingRpc.inFrontOf(anvil);
+    chain = bridge.connectorWithDefaultLimits(proxy.url());
     submitter = chain.submitter(bridge.incoming());
     submissions = new Submissions(submitter);
   }
@@ -79,9 +79,9 @@ final class SubmitterTest {
     anvil.stopMining();
     Submission.Sent sent = submissions.sent(bridge.delivery(1, 1));
     BigInteger offered = Numeric.decodeQuantity(fee(sent));
-    mineWithoutRoom(2);
+    mineEmptyBlocks(2);
     anvil.rpc("anvil_setNextBlockBaseFeePerGas", Numeric.encodeQuantity(offered.shiftLeft(2)));
-    mineWithoutRoom(1);
+    mineEmptyBlocks(1);
     Submission.Sent replaced = pending(sent);
     assertNotEquals(sent.transaction(), replaced.transaction());
     assertEquals(sent.nonce(), replaced.nonce());
@@ -102,14 +102,14 @@ final class SubmitterTest {
    * Mines blocks whose gas limit is too low for any transaction, so that pending transactions stay
    * pending.
    */
-  private void mineWithoutRoom(int blocks) {
+  private void mineEmptyBlocks(int blocks) {
     anvil.rpc("evm_setBlockGasLimit", "0x5000");
     anvil.mine(blocks);
     anvil.rpc("evm_setBlockGasLimit", "0x1c9c380");
   }
 
   @Test
-  void transactionThatARisenBaseFeeDrivesOutIsSentAgainAtItsPrice() throws Exception {
+  void transactionEvictedByAHigherBaseFeeIsResentAtTheNewPrice() throws Exception {
     anvil.stopMining();
     Submission.Sent sent = submissions.sent(bridge.delivery(1, 1));
     BigInteger offered = Numeric.decodeQuantity(fee(sent));
@@ -127,11 +127,11 @@ final class SubmitterTest {
 
   /** Geth responds this way when gas runs out inside a call that the Inbox makes. */
   @Test
-  void whoRevertsWithoutAReasonIsTooLarge() throws Exception {
-    proxy.with((method, params, answer) -> {
+  void aRevertWithoutAReasonMeansTheDeliveryIsTooLarge() throws Exception {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_estimateGas")) {
-        answer.remove("result");
-        answer.putObject("error").put("code", 3).put("message", "execution reverted");
+        response.remove("result");
+        response.putObject("error").put("code", 3).put("message", "execution reverted");
       }
     });
     assertInstanceOf(Submission.TooLarge.class, submitter.submit(bridge.delivery(1, 2)));
@@ -139,17 +139,17 @@ final class SubmitterTest {
 
   /** Chains change their gas costs, so a delivery that cannot be split may exceed the gas model. */
   @Test
-  void aSingleBundleMayNeedMoreThanWeKnow() throws Exception {
-    long known = DeliveryCost.gas(bridge.delivery(1, 1));
-    proxy.with((method, params, answer) -> {
+  void aSingleBundleMayExceedTheGasModel() throws Exception {
+    long modelGas = DeliveryCost.gas(bridge.delivery(1, 1));
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_estimateGas")) {
-        answer.put("result", "0x" + Long.toHexString(2 * known));
+        response.put("result", "0x" + Long.toHexString(2 * modelGas));
       }
     });
     Submission.Sent sent =
         assertInstanceOf(Submission.Sent.class, submitter.submit(bridge.delivery(1, 1)));
     long gas = Long.decode(transaction(sent).get("gas").stringValue());
-    assertTrue(gas > 2 * known, gas + " for " + known);
+    assertTrue(gas > 2 * modelGas, gas + " for " + modelGas);
   }
 
   @Test
@@ -165,11 +165,11 @@ final class SubmitterTest {
   @Test
   void nonceTakenBetweenReadingAndSendingIsReadAgain() throws Exception {
     AtomicInteger sends = new AtomicInteger();
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_getTransactionCount")
           && params.toString().contains("pending")
           && sends.getAndIncrement() == 0) {
-        answer.put("result", "0x0");
+        response.put("result", "0x0");
       }
     });
     sendWithSameKey(0, 5_000_000_000L);
@@ -194,18 +194,18 @@ final class SubmitterTest {
   }
 
   @Test
-  void lostAnswerLeadsToNoSecondTransaction() throws Exception {
+  void lostResponseCausesNoSecondTransaction() throws Exception {
     anvil.stopMining();
     AtomicInteger sends = new AtomicInteger();
-    proxy.with((method, params, answer) -> {
+    proxy.inject((method, params, response) -> {
       if (method.equals("eth_sendRawTransaction") && sends.getAndIncrement() == 0) {
-        proxy.with(MisbehavingRpc.Fault.ANSWER_LOST);
-        answer.putObject("error").put("message", "proxy: upstream lost");
-        answer.remove("result");
+        proxy.inject(MisbehavingRpc.Fault.ANSWER_LOST);
+        response.putObject("error").put("message", "proxy: upstream lost");
+        response.remove("result");
       }
     });
     assertThrows(ChainUnavailableException.class, () -> submitter.submit(bridge.delivery(1, 1)));
-    proxy.honest();
+    proxy.clearFaults();
     Submission.Sent sent = submissions.sent(bridge.delivery(1, 1));
     assertEquals(0, sent.nonce());
     anvil.mine(1);
@@ -222,7 +222,7 @@ final class SubmitterTest {
   }
 
   @Test
-  void whatStandsBehindAnOvertakenTransactionReverts() throws Exception {
+  void theDeliveryAfterAReplacedTransactionReverts() throws Exception {
     anvil.stopMining();
     Submission.Sent one = submissions.sent(bridge.delivery(1, 1));
     Submission.Sent two = submissions.sent(bridge.delivery(2, 2));
@@ -235,7 +235,7 @@ final class SubmitterTest {
   }
 
   @Test
-  void emptyAccountIsNamedWithTheRemedy() throws Exception {
+  void emptyAccountIsReportedWithARemedy() throws Exception {
     anvil.rpc("anvil_setBalance", TestBridge.KEY.getAddress(), "0x10");
     Submission.CannotPay cannot =
         assertInstanceOf(Submission.CannotPay.class, submitter.submit(bridge.delivery(1, 1)));
@@ -255,7 +255,7 @@ final class SubmitterTest {
   }
 
   @Test
-  void gasModelLeavesRoomAboveWhatIsUsed() throws Exception {
+  void gasModelExceedsTheGasUsed() throws Exception {
     SubmissionStatus.Mined mined = submissions.mined(bridge.delivery(1, 10));
     assertTrue(mined.gasUsed() < DeliveryCost.gas(bridge.delivery(1, 10)));
   }
@@ -266,7 +266,7 @@ final class SubmitterTest {
     sendWithSameKey(0, 2_000_000_000L);
     Submission.Sent sent = submissions.sent(bridge.delivery(1, 1));
     assertEquals(1, sent.nonce());
-    mineWithoutRoom(2);
+    mineEmptyBlocks(2);
     assertEquals(0, minedCount(), "the first one is stuck and blocks ours");
     Submission.Sent moved = pending(sent);
     assertEquals(0, moved.nonce());

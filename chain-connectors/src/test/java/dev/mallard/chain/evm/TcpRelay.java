@@ -38,16 +38,16 @@ final class TcpRelay implements AutoCloseable {
   }
 
   /** Sets whether new connections are closed immediately. */
-  void refuse(boolean now) {
-    refusing = now;
+  void refuse(boolean isRefusing) {
+    refusing = isRefusing;
   }
 
   /** Sets whether data is discarded while the connections stay open. */
-  void mute(boolean now) {
-    muted = now;
+  void mute(boolean isMuted) {
+    muted = isMuted;
   }
 
-  void cutAll() {
+  void closeConnections() {
     for (Socket socket : sockets) {
       quietlyClose(socket);
     }
@@ -57,24 +57,24 @@ final class TcpRelay implements AutoCloseable {
   @Override
   public void close() throws IOException {
     server.close();
-    cutAll();
+    closeConnections();
     executor.shutdownNow();
   }
 
   private void accept() {
     while (!server.isClosed()) {
       try {
-        Socket here = server.accept();
+        Socket client = server.accept();
         connections.incrementAndGet();
         if (refusing) {
-          quietlyClose(here);
+          quietlyClose(client);
           continue;
         }
-        Socket there = new Socket(InetAddress.getLoopbackAddress(), target);
-        sockets.add(here);
-        sockets.add(there);
-        executor.execute(() -> pump(here, there));
-        executor.execute(() -> pump(there, here));
+        Socket upstream = new Socket(InetAddress.getLoopbackAddress(), target);
+        sockets.add(client);
+        sockets.add(upstream);
+        executor.execute(() -> pump(client, upstream));
+        executor.execute(() -> pump(upstream, client));
       } catch (IOException e) {
         // The server is closed, which ends the loop, or the target is unreachable for now.
       }

@@ -115,11 +115,11 @@ final class TestBridge {
    * Returns a connector with the production timeouts, because simulations are slow on a busy
    * machine.
    */
-  ChainConnector patientConnector(URI url) {
-    return patientConnector(FinalityProof.NODE_IS_TRUSTED, url);
+  ChainConnector connectorWithDefaultLimits(URI url) {
+    return connectorWithDefaultLimits(FinalityProof.NODE_IS_TRUSTED, url);
   }
 
-  ChainConnector patientConnector(FinalityProof finality, URI url) {
+  ChainConnector connectorWithDefaultLimits(FinalityProof finality, URI url) {
     return connector(options(List.of(url), RpcLimits.DEFAULT), finality);
   }
 
@@ -211,7 +211,7 @@ final class TestBridge {
    * Submits a delivery from an account other than the connector's. If mining is stopped, it stays
    * pending until the next block.
    */
-  void deliverByAnother(Delivery delivery) {
+  void deliverFromOtherAccount(Delivery delivery) {
     node.transact(
         Map.of(
             "from",

@@ -79,7 +79,7 @@ public abstract class ConnectorKit {
 
   @Test
   @Tag("OUT-2")
-  final void finalHeadsMoveOnAndNeverLeadTheNewestBlock() throws Exception {
+  final void finalizedHeadAdvancesAndNeverPassesTheLatestBlock() throws Exception {
     ChainHeads before = connector.heads();
     chain.send(1);
     chain.makeFinal();
@@ -99,7 +99,7 @@ public abstract class ConnectorKit {
     chain.send(2);
     chain.send(3);
     chain.makeFinal();
-    Reading all = read(connector, start, MANY_BLOCKS);
+    ReadResult all = read(connector, start, MANY_BLOCKS);
     Hash32 acc = Hash32.ZERO;
     for (OutboxEntry entry : all.entries()) {
       acc = chain.accumulator().extend(chain.outgoing(), acc, entry);
@@ -114,28 +114,28 @@ public abstract class ConnectorKit {
   /** Validators sign the entries they read, so all of them must read identical bytes. */
   @Test
   @Tag("OUT-3")
-  final void everybodyReadsTheSameHoweverManyBlocksAtOnce() throws Exception {
+  final void allConnectorsReadTheSameEntriesRegardlessOfBatchSize() throws Exception {
     OutboxCursor start = connector.start(chain.outgoing());
     for (int i = 1; i <= 4; i++) {
       chain.send(i);
     }
     chain.makeFinal();
     try (ChainConnector other = chain.connect()) {
-      List<BlockEntries> one = read(connector, start, 1).blocks();
-      assertEquals(read(other, start, MANY_BLOCKS).blocks(), one);
-      assertEquals(10, one.stream().mapToInt(block -> block.entries().size()).sum());
+      List<BlockEntries> blockByBlock = read(connector, start, 1).blocks();
+      assertEquals(read(other, start, MANY_BLOCKS).blocks(), blockByBlock);
+      assertEquals(10, blockByBlock.stream().mapToInt(block -> block.entries().size()).sum());
     }
   }
 
   @Test
   @Tag("OUT-2")
-  final void readingGoesOnWhereItStopped() throws Exception {
+  final void readingResumesFromTheCursor() throws Exception {
     chain.send(1);
     chain.makeFinal();
-    Reading first = read(connector, connector.start(chain.outgoing()), MANY_BLOCKS);
+    ReadResult first = read(connector, connector.start(chain.outgoing()), MANY_BLOCKS);
     chain.send(2);
     chain.makeFinal();
-    Reading second = read(connector, first.end(), MANY_BLOCKS);
+    ReadResult second = read(connector, first.end(), MANY_BLOCKS);
     assertEquals(List.of(2L, 3L), second.entries().stream().map(OutboxEntry::index).toList());
   }
 
@@ -151,7 +151,7 @@ public abstract class ConnectorKit {
     assertEquals(3, state.count());
     assertEquals(3, state.sequence());
     assertEquals(0, connector.inbox(incoming(), before.latest().ref()).count());
-    InboxEvent.Delivered told =
+    InboxEvent.Delivered delivered =
         assertInstanceOf(
             InboxEvent.Delivered.class,
             connector
@@ -160,9 +160,9 @@ public abstract class ConnectorKit {
                 .filter(event -> !(event instanceof InboxEvent.EntryFailed))
                 .findFirst()
                 .orElseThrow());
-    assertEquals(1, told.firstIndex());
-    assertEquals(3, told.outcomes().size());
-    assertEquals(mined.block(), told.block().ref());
+    assertEquals(1, delivered.firstIndex());
+    assertEquals(3, delivered.outcomes().size());
+    assertEquals(mined.block(), delivered.block().ref());
   }
 
   @Test
@@ -180,8 +180,8 @@ public abstract class ConnectorKit {
   @Test
   @Tag("DLV-1")
   final void aGapIsNotDelivered() throws Exception {
-    Submission answer = connector.submitter(incoming()).submit(chain.delivery(2, 3));
-    assertFalse(answer instanceof Submission.Sent, answer::toString);
+    Submission submission = connector.submitter(incoming()).submit(chain.delivery(2, 3));
+    assertFalse(submission instanceof Submission.Sent, submission::toString);
     assertEquals(0, connector.inbox(incoming(), connector.heads().latest().ref()).count());
   }
 
@@ -198,7 +198,7 @@ public abstract class ConnectorKit {
   }
 
   @Test
-  final void theInboxNamesTheOtherChainsValidators() throws Exception {
+  final void theInboxProvidesTheRemoteValidatorSet() throws Exception {
     assertEquals(
         chain.outgoing().destination(),
         connector.remoteStakeTable(chain.outgoing().destination(), Epoch.FIRST).rsm());
@@ -209,10 +209,10 @@ public abstract class ConnectorKit {
 
   @Test
   @Tag("G-2")
-  final void nothingIsLostWhileNobodyAnswers() throws Exception {
+  final void nothingIsLostWhileTheChainIsUnreachable() throws Exception {
     chain.send(1);
     chain.makeFinal();
-    Reading before = read(connector, connector.start(chain.outgoing()), MANY_BLOCKS);
+    ReadResult before = read(connector, connector.start(chain.outgoing()), MANY_BLOCKS);
     chain.disconnect();
     assertThrows(ChainUnavailableException.class, connector::heads);
     assertThrows(
@@ -226,13 +226,14 @@ public abstract class ConnectorKit {
   }
 
   /** The blocks read up to the finalized head, and the cursor after them. */
-  private record Reading(List<BlockEntries> blocks, OutboxCursor end) {
+  private record ReadResult(List<BlockEntries> blocks, OutboxCursor end) {
     List<OutboxEntry> entries() {
       return blocks.stream().flatMap(block -> block.entries().stream()).toList();
     }
   }
 
-  private Reading read(ChainConnector reader, OutboxCursor from, int blocksMax) throws Exception {
+  private ReadResult read(ChainConnector reader, OutboxCursor from, int blocksMax)
+      throws Exception {
     ChainHeads heads = reader.heads();
     List<BlockEntries> blocks = new ArrayList<>();
     OutboxCursor cursor = from;
@@ -250,12 +251,13 @@ public abstract class ConnectorKit {
                   .chain(chain.outgoing(), block.accs().getFirst(), block.entries()),
               block.accs());
         }
-        boolean goesOn = !blocks.isEmpty() && blocks.getLast().block().equals(block.block());
-        blocks.add(goesOn ? blocks.removeLast().and(block) : block);
+        boolean continuesLastBlock =
+            !blocks.isEmpty() && blocks.getLast().block().equals(block.block());
+        blocks.add(continuesLastBlock ? blocks.removeLast().and(block) : block);
       }
       hasMoved = !progress.next().equals(cursor);
       cursor = progress.next();
     } while (hasMoved && cursor.block().number() < heads.finalized().ref().number());
-    return new Reading(blocks, cursor);
+    return new ReadResult(blocks, cursor);
   }
 }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Waits for a condition, with a deadline. */
 public final class Eventually {
-  private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
   private Eventually() {}
 
@@ -25,7 +25,7 @@ public final class Eventually {
       if (System.nanoTime() > deadline) {
         throw new AssertionError("not within " + limit + ": " + what);
       }
-      LockSupport.parkNanos(LOOK_EVERY_NANOS);
+      LockSupport.parkNanos(POLL_INTERVAL_NANOS);
     }
   }
 
@@ -34,7 +34,7 @@ public final class Eventually {
     AtomicReference<@Nullable T> found = new AtomicReference<>();
     is(
         what,
-        PATIENCE,
+        DEFAULT_TIMEOUT,
         () -> {
           found.set(source.call());
           return found.get() != null;

@@ -41,7 +41,7 @@ public abstract class LedgerKit extends ConnectorKit {
   }
 
   @Test
-  final void blocksComeBackByteForByte(@TempDir Path folder) throws Exception {
+  final void blocksAreReadBackByteForByte(@TempDir Path folder) throws Exception {
     byte[] block = new byte[LedgerMessage.PAYLOAD_BYTES_MAX];
     new SplittableRandom(1).nextBytes(block);
     try (Ledger ledger = create(folder).call()) {

@@ -35,27 +35,28 @@ import org.apache.tuweni.bytes.Bytes;
 /** Adapts any ledger to the test kit. The remote RSM that it is connected to is only simulated. */
 final class LedgerUnderTest implements ChainUnderTest {
   private static final StreamId OUTGOING = new StreamId(new RsmId(1_001), new RsmId(1_002));
-  private static final BridgeAddress SOMEBODY =
+  private static final BridgeAddress ACCOUNT =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000a1");
 
   /** A heartbeat interval so long that no empty block is written during a test. */
-  private static final Duration NO_BEAT = Duration.ofDays(1);
+  private static final Duration NO_HEARTBEAT = Duration.ofDays(1);
 
   private final Callable<Ledger> opener;
   private final LedgerDesk writer;
-  private volatile boolean isAway;
+  private volatile boolean isDisconnected;
 
   LedgerUnderTest(Callable<Ledger> opener) throws Exception {
     this.opener = opener;
     this.writer = new LedgerDesk(OUTGOING.source(), opener.call(), InstantSource.system());
     Stake stake = new Stake(BigInteger.ONE);
-    StakeTable others =
+    StakeTable remoteSet =
         new StakeTable(
             OUTGOING.destination(),
             Epoch.FIRST,
-            List.of(new Validator(0, SOMEBODY, stake)),
+            List.of(new Validator(0, ACCOUNT, stake)),
             FaultModel.cft(stake));
-    writer.connect(new NamedTable(others, Instant.now().plus(NO_BEAT).getEpochSecond()), false);
+    writer.connect(
+        new NamedTable(remoteSet, Instant.now().plus(NO_HEARTBEAT).getEpochSecond()), false);
   }
 
   @Override
@@ -71,11 +72,12 @@ final class LedgerUnderTest implements ChainUnderTest {
   @Override
   public ChainConnector connect() throws Exception {
     return new LedgerConnector(
-        new LedgerDesk(OUTGOING.source(), new Breakable(opener.call()), InstantSource.system()),
+        new LedgerDesk(
+            OUTGOING.source(), new DisconnectableLedger(opener.call()), InstantSource.system()),
         Optional.empty(),
-        SOMEBODY,
-        NO_BEAT,
-        NO_BEAT);
+        ACCOUNT,
+        NO_HEARTBEAT,
+        NO_HEARTBEAT);
   }
 
   @Override
@@ -84,7 +86,7 @@ final class LedgerUnderTest implements ChainUnderTest {
         OUTGOING.destination(),
         Collections.nCopies(
             entries,
-            new LedgerMessage(SOMEBODY, SOMEBODY, 100_000, Bytes.fromHexString("0xc0ffee"))));
+            new LedgerMessage(ACCOUNT, ACCOUNT, 100_000, Bytes.fromHexString("0xc0ffee"))));
   }
 
   /** Does nothing, because every ledger block is final immediately. */
@@ -94,7 +96,7 @@ final class LedgerUnderTest implements ChainUnderTest {
   @Override
   public Delivery delivery(long first, long last) {
     StreamId incoming = OUTGOING.reverse();
-    Bytes account = Bytes.wrap(SOMEBODY.toBytes());
+    Bytes account = Bytes.wrap(ACCOUNT.toBytes());
     Hash32 before = Hash32.ZERO;
     List<OutboxEntry> entries = new ArrayList<>();
     for (long index = 1; index <= last; index++) {
@@ -121,12 +123,12 @@ final class LedgerUnderTest implements ChainUnderTest {
 
   @Override
   public void disconnect() {
-    isAway = true;
+    isDisconnected = true;
   }
 
   @Override
   public void reconnect() {
-    isAway = false;
+    isDisconnected = false;
   }
 
   @Override
@@ -135,15 +137,15 @@ final class LedgerUnderTest implements ChainUnderTest {
   }
 
   /** A ledger wrapper that fails all reads and writes while the test simulates a network outage. */
-  private final class Breakable implements Ledger {
+  private final class DisconnectableLedger implements Ledger {
     private final Ledger ledger;
 
-    Breakable(Ledger ledger) {
+    DisconnectableLedger(Ledger ledger) {
       this.ledger = ledger;
     }
 
-    private Ledger reached() throws IOException {
-      if (isAway) {
+    private Ledger requireConnected() throws IOException {
+      if (isDisconnected) {
         throw new IOException("nothing listens there");
       }
       return ledger;
@@ -156,17 +158,17 @@ final class LedgerUnderTest implements ChainUnderTest {
 
     @Override
     public long newest() throws IOException {
-      return reached().newest();
+      return requireConnected().newest();
     }
 
     @Override
     public NavigableMap<Long, byte[]> read(long from, int blocksMax) throws IOException {
-      return reached().read(from, blocksMax);
+      return requireConnected().read(from, blocksMax);
     }
 
     @Override
     public boolean append(long number, byte[] block) throws IOException {
-      return reached().append(number, block);
+      return requireConnected().append(number, block);
     }
 
     @Override

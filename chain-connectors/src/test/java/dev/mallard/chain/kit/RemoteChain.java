@@ -96,10 +96,10 @@ public record RemoteChain(StreamId incoming, BridgeAddress inbox, Optional<Bridg
    * Returns the entry that announces an epoch's validator set, trusted until {@code endSeconds}.
    */
   OutboxEntry announcement(long index, Epoch epoch, long endSeconds) {
-    Bytes nobody = Bytes.repeat((byte) 0, 20);
+    Bytes zeroAddress = Bytes.repeat((byte) 0, 20);
     Bytes payload = TableUpdate.write(validators(epoch), endSeconds);
     return new OutboxEntry(
-        index, nobody, nobody, 0, OutboxEntry.SYSTEM, 0, BigInteger.ZERO, payload);
+        index, zeroAddress, zeroAddress, 0, OutboxEntry.SYSTEM, 0, BigInteger.ZERO, payload);
   }
 
   static Hash32 acc(StreamId stream, List<OutboxEntry> entries) {

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Test helpers that submit deliveries and track their status, as a node does. */
 public final class Submissions {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final DeliverySubmitter submitter;
 
@@ -40,7 +40,7 @@ public final class Submissions {
         new AtomicReference<>(new SubmissionStatus.Pending(sent));
     Eventually.is(
         "transaction mined",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           if (status.get() instanceof SubmissionStatus.Pending pending) {
             status.set(submitter.check(pending.current()));

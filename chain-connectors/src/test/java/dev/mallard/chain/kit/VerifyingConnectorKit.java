@@ -39,17 +39,18 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
   @Tag("CERT-2")
   final void aWrongSignerIsRejected() throws Exception {
     List<Credentials> own = keys(Epoch.FIRST);
-    reject("a key outside the set", first().withKeys(List.of(own.get(0), keys(SECOND).get(1))));
-    reject("one key in two places", first().withKeys(List.of(own.get(0), own.get(0))));
-    accept(first());
+    assertRejected(
+        "a key outside the set", first().withKeys(List.of(own.get(0), keys(SECOND).get(1))));
+    assertRejected("one key in two places", first().withKeys(List.of(own.get(0), own.get(0))));
+    assertAccepted(first());
   }
 
   @Test
   @Tag("CERT-2")
   final void tooLittleStakeIsRejected() throws Exception {
-    reject("three of four validators with 60 % of the stake", first().withSigners(1, 2, 3));
-    reject("the largest validator alone", first().withSigners(0));
-    accept(first().withSigners(0, 2, 3));
+    assertRejected("three of four validators with 60 % of the stake", first().withSigners(1, 2, 3));
+    assertRejected("the largest validator alone", first().withSigners(0));
+    assertAccepted(first().withSigners(0, 2, 3));
   }
 
   @Test
@@ -69,9 +70,9 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
             new OutboxEntry(1, from, to, gas + 1, e.flags(), end, e.fee(), e.payload()),
             new OutboxEntry(1, from, to, gas, e.flags(), 0, e.fee(), e.payload()),
             new OutboxEntry(1, from, to, gas, e.flags(), end, BigInteger.ONE, e.payload()))) {
-      reject("the altered entry " + altered, first().withFirstEntry(altered));
+      assertRejected("the altered entry " + altered, first().withFirstEntry(altered));
     }
-    accept(first());
+    assertAccepted(first());
   }
 
   @Test
@@ -80,24 +81,24 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
     RemoteChain own = remote();
     BridgeAddress otherInbox = THIRD_CHAIN.asAddress();
     StreamId otherChain = new StreamId(own.incoming().source(), THIRD_CHAIN);
-    reject(
+    assertRejected(
         "a certificate for another Inbox",
         first().withDomain(new RemoteChain(own.incoming(), otherInbox, own.outbox())));
-    reject(
+    assertRejected(
         "a certificate for the same address on another chain",
         first().withDomain(new RemoteChain(otherChain, own.inbox(), own.outbox())));
-    accept(first());
+    assertAccepted(first());
   }
 
   @Test
   @Tag("EPOCH-1")
   final void anOldEpochIsRejected() throws Exception {
     List<OutboxEntry> stream = changeValidators(Long.MAX_VALUE);
-    reject("the replaced set", remote().draft(stream, 2, Epoch.FIRST));
-    reject(
+    assertRejected("the replaced set", remote().draft(stream, 2, Epoch.FIRST));
+    assertRejected(
         "the replaced set in the new epoch's name",
         remote().draft(stream, 2, SECOND).withKeys(keys(Epoch.FIRST)));
-    accept(remote().draft(stream, 2, SECOND));
+    assertAccepted(remote().draft(stream, 2, SECOND));
   }
 
   /**
@@ -107,7 +108,7 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
   @Tag("EPOCH-5")
   final void anExpiredSetIsRejected() throws Exception {
     List<OutboxEntry> stream = changeValidators(/* endSeconds= */ 1);
-    reject("an expired set", remote().draft(stream, 2, SECOND));
+    assertRejected("an expired set", remote().draft(stream, 2, SECOND));
   }
 
   @Test
@@ -115,28 +116,29 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
   final void validatorsChangeExactlyAtTheirAnnouncement() throws Exception {
     List<OutboxEntry> stream =
         List.of(remote().announcement(1, SECOND, Long.MAX_VALUE), message(2));
-    reject("a set that announces itself", remote().draft(stream.subList(0, 1), 1, SECOND));
-    reject("the old set beyond the announcement", remote().draft(stream, 1, Epoch.FIRST));
+    assertRejected("a set that announces itself", remote().draft(stream.subList(0, 1), 1, SECOND));
+    assertRejected("the old set beyond the announcement", remote().draft(stream, 1, Epoch.FIRST));
     changeValidators(Long.MAX_VALUE);
     assertEquals(SECOND, inbox().epoch());
     chain().makeFinal();
     assertEquals(
         remote().validators(SECOND),
         connector().remoteStakeTable(remote().incoming().source(), SECOND));
-    accept(remote().draft(stream, 2, SECOND));
+    assertAccepted(remote().draft(stream, 2, SECOND));
   }
 
   @Test
   @Tag("OUT-1")
   final void aForeignAccumulatorIsRejected() throws Exception {
     StreamId own = remote().incoming();
-    accept(remote().draft(messages(1), 1, Epoch.FIRST));
+    assertAccepted(remote().draft(messages(1), 1, Epoch.FIRST));
     List<OutboxEntry> fork = List.of(message(1).withPayload(Bytes.of(8)), message(2));
     StreamId other = new StreamId(THIRD_CHAIN, own.destination());
-    reject("the accumulator of another history", second().withAcc(RemoteChain.acc(own, fork)));
-    reject(
+    assertRejected(
+        "the accumulator of another history", second().withAcc(RemoteChain.acc(own, fork)));
+    assertRejected(
         "the accumulator of another stream", second().withAcc(RemoteChain.acc(other, messages(2))));
-    accept(second());
+    assertAccepted(second());
     assertEquals(RemoteChain.acc(own, messages(2)), inbox().acc());
   }
 
@@ -158,7 +160,7 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
    */
   private List<OutboxEntry> changeValidators(long endSeconds) throws Exception {
     OutboxEntry announcement = remote().announcement(1, SECOND, endSeconds);
-    accept(remote().draft(List.of(announcement), 1, Epoch.FIRST));
+    assertAccepted(remote().draft(List.of(announcement), 1, Epoch.FIRST));
     return List.of(announcement, message(2));
   }
 
@@ -166,7 +168,7 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
     return connector().inbox(remote().incoming(), connector().heads().latest().ref());
   }
 
-  private void accept(Draft valid) throws Exception {
+  private void assertAccepted(Draft valid) throws Exception {
     Submissions submissions = new Submissions(connector().submitter(remote().incoming()));
     assertTrue(submissions.mined(valid.signed()).success(), "a valid delivery failed");
     assertEquals(valid.signed().lastIndex(), inbox().count());
@@ -176,14 +178,14 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
    * Asserts that an invalid delivery does not advance the Inbox. The chain may reject it
    * immediately, or let its transaction fail.
    */
-  private void reject(String what, Draft invalid) throws Exception {
+  private void assertRejected(String what, Draft invalid) throws Exception {
     long before = inbox().count();
     var submitter = connector().submitter(remote().incoming());
-    Submission answer = submitter.submit(invalid.signed());
-    if (answer instanceof Submission.Sent sent) {
+    Submission submission = submitter.submit(invalid.signed());
+    if (submission instanceof Submission.Sent sent) {
       new Submissions(submitter).settled(sent);
     } else {
-      assertInstanceOf(Submission.Refused.class, answer, what);
+      assertInstanceOf(Submission.Refused.class, submission, what);
     }
     assertEquals(before, inbox().count(), "the Inbox accepted " + what);
   }

@@ -52,16 +52,16 @@ final class DigestLedgerSample {
    */
   static void write(Opener ledger, Path payloads) throws IOException {
     LedgerSample.write(ledger.open());
-    try (LedgerDesk desk = desk(ledger.open(), payloads, true)) {
-      desk.switchToDigests(OTHER);
-      desk.sendDigest(OTHER, Bytes.of(7), Bytes.of(8), SIGNED);
+    try (LedgerDesk client = client(ledger.open(), payloads, true)) {
+      client.switchToDigests(OTHER);
+      client.sendDigest(OTHER, Bytes.of(7), Bytes.of(8), SIGNED);
     }
-    try (LedgerDesk desk = desk(ledger.open(), payloads, false)) {
-      desk.sendDigest(OTHER, Bytes.of(8), Bytes.of(9), UNSIGNED);
+    try (LedgerDesk ledgerClient = client(ledger.open(), payloads, false)) {
+      ledgerClient.sendDigest(OTHER, Bytes.of(8), Bytes.of(9), UNSIGNED);
     }
   }
 
-  static LedgerDesk desk(Ledger ledger, Path payloads, boolean isSigned) {
+  static LedgerDesk client(Ledger ledger, Path payloads, boolean isSigned) {
     return new LedgerDesk(
         OWN, ledger, CLOCK, Optional.of(new PayloadStore(payloads, NODE, isSigned)));
   }

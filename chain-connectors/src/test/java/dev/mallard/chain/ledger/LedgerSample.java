@@ -74,10 +74,10 @@ final class LedgerSample {
    * the ledger.
    */
   static void write(Ledger ledger) throws IOException {
-    LedgerDesk desk = new LedgerDesk(OWN, ledger, CLOCK);
-    desk.name(Map.of(NODE, "127.0.0.1:7001"));
+    LedgerDesk client = new LedgerDesk(OWN, ledger, CLOCK);
+    client.name(Map.of(NODE, "127.0.0.1:7001"));
     Stake stake = new Stake(BigInteger.TEN);
-    desk.connect(
+    client.connect(
         new NamedTable(
             new StakeTable(
                 OTHER,
@@ -86,10 +86,11 @@ final class LedgerSample {
                 FaultModel.cft(stake)),
             1_900_000_000),
         false);
-    desk.sendFrom(OTHER, Bytes.EMPTY, Bytes.of(7), List.of(MESSAGE, MESSAGE));
+    client.sendFrom(OTHER, Bytes.EMPTY, Bytes.of(7), List.of(MESSAGE, MESSAGE));
     StreamId incoming = new StreamId(OTHER, OWN);
     try (LedgerConnector connector =
-        new LedgerConnector(desk, Optional.empty(), NODE, Duration.ofDays(1), Duration.ofDays(1))) {
+        new LedgerConnector(
+            client, Optional.empty(), NODE, Duration.ofDays(1), Duration.ofDays(1))) {
       Submission _ =
           connector
               .submitter(incoming)

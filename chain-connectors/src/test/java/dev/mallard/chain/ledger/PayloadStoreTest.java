@@ -94,9 +94,9 @@ final class PayloadStoreTest {
   }
 
   private OutboxEntry resolvedBy(int node) throws IOException {
-    LedgerDesk desk = nodes.get(node);
-    return new PayloadResolver(desk)
-        .resolve(OTHER, desk.blocks().newest().sentTo(OTHER).entries())
+    LedgerDesk client = nodes.get(node);
+    return new PayloadResolver(client)
+        .resolve(OTHER, client.blocks().newest().sentTo(OTHER).entries())
         .getFirst();
   }
 
@@ -107,7 +107,7 @@ final class PayloadStoreTest {
   }
 
   @Test
-  void noBlockNamesAPayloadThatOnlyAMinorityHas() throws IOException {
+  void noBlockRefersToAPayloadThatOnlyAMinorityHas() throws IOException {
     offline.addAll(List.of(key(1), key(2)));
     assertTrue(assertThrows(IOException.class, this::sendDigest).getMessage().contains("majority"));
     assertEquals(0, nodes.getFirst().link(OTHER).sent().count());
@@ -155,7 +155,7 @@ final class PayloadStoreTest {
   }
 
   @Test
-  void aReferenceMeansNothingUnderKeccak() {
+  void aReferenceIsAnOrdinaryPayloadUnderKeccak() {
     OutboxEntry entry = MESSAGE.entry(true);
     Hash32 digest = PayloadHash.digestOf(entry);
     assertNotEquals(digest, PayloadHash.digestOf(entry.withPayload(PayloadHash.reference(digest))));
@@ -183,7 +183,7 @@ final class PayloadStoreTest {
    * validatorsUntil}.
    */
   @Test
-  void theLastReleaseCannotMistakeABlockAfterTheSwitchForItsOwn() throws IOException {
+  void olderReleasesCannotReadABlockAfterTheSwitchToDigests() throws IOException {
     LedgerBlock block = nodes.getFirst().blocks().newest();
     String head = new String(new BlockCodec().encode(block), StandardCharsets.UTF_8);
     assertEquals(Map.of(OTHER, block.number()), block.digestsFrom());

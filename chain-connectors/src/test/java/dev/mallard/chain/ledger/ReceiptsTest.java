@@ -44,13 +44,13 @@ final class ReceiptsTest {
   private static final BridgeAddress DAPP = BridgeAddress.fromHex("0x" + "aa".repeat(20));
 
   private Instant now = Instant.ofEpochSecond(1_000);
-  private LedgerDesk desk;
+  private LedgerDesk client;
 
   @BeforeEach
   void connect(@TempDir Path folder) throws IOException {
     LogLedger.create(folder.resolve("log"));
-    desk = new LedgerDesk(OWN, new LogLedger(folder.resolve("log")), () -> now);
-    desk.connect(table(1), true);
+    client = new LedgerDesk(OWN, new LogLedger(folder.resolve("log")), () -> now);
+    client.connect(table(1), true);
   }
 
   private static NamedTable table(long epoch) {
@@ -68,7 +68,7 @@ final class ReceiptsTest {
   }
 
   private Submission deliver(OutboxEntry... entries) throws IOException {
-    return new LedgerSubmitter(desk, Optional.empty(), DAPP, () -> {})
+    return new LedgerSubmitter(client, Optional.empty(), DAPP, () -> {})
         .submit(
             new Delivery(
                 new StreamId(CHAIN, OWN),
@@ -84,7 +84,7 @@ final class ReceiptsTest {
 
   @Test
   @Tag("DLV-4")
-  void refundsFeesAndConfirmationsGoBack() throws IOException {
+  void refundsFeesAndConfirmationsAreSentBack() throws IOException {
     deliver(
         message(1, OutboxEntry.REFUND, 0),
         message(2, OutboxEntry.REFUND, 999),
@@ -94,10 +94,10 @@ final class ReceiptsTest {
             "0x02" + "0000000000000002" + "03" + "aa".repeat(20) + "0000" + "cc",
             "0x04" + "0000000000000002",
             "0x01" + "0000000000000001" + "00000000000000800000000000000000" + "010301"),
-        desk.blocks().newest().sentTo(CHAIN).entries().stream()
+        client.blocks().newest().sentTo(CHAIN).entries().stream()
             .map(entry -> entry.payload().toHexString())
             .toList());
-    assertFalse(desk.connect(table(1), true), "an old file brings no former validators back");
+    assertFalse(client.connect(table(1), true), "an old file brings no former validators back");
   }
 
   @Test
@@ -111,7 +111,7 @@ final class ReceiptsTest {
         NextBlock.systemEntry(CHAIN, Bytes.concatenate(Bytes.of(6), Bytes.repeat((byte) 1, 32)))
             .at(2, 0),
         new OutboxEntry(3, dapp, dapp, 0, OutboxEntry.SYSTEM, 0, BigInteger.ZERO, report));
-    LinkState link = desk.blocks().newest().links().get(CHAIN);
+    LinkState link = client.blocks().newest().links().get(CHAIN);
     assertEquals(3, link.accepted().count());
     assertEquals(0, link.sent().count());
   }
@@ -125,47 +125,48 @@ final class ReceiptsTest {
         NextBlock.systemEntry(CHAIN, epochZero).at(2, OutboxEntry.RECEIPT));
     assertEquals(
         List.of("0x01" + "0000000000000001" + "00".repeat(16) + "0101"),
-        desk.blocks().newest().sentTo(CHAIN).entries().stream()
+        client.blocks().newest().sentTo(CHAIN).entries().stream()
             .map(entry -> entry.payload().toHexString())
             .toList());
   }
 
   @Test
   @Tag("EPOCH-5")
-  void theFirstValidatorsAreNotBelievedForEver() throws IOException {
+  void theFirstValidatorSetExpires() throws IOException {
     now = Instant.ofEpochSecond(2_001);
     assertInstanceOf(Submission.Refused.class, deliver(message(1, 0, 0)));
   }
 
   @Test
   @Tag("EPOCH-5")
-  void theSameMembersAreNamedAgainBeforeTheirTimeEnds() throws IOException {
-    assertTrue(desk.name(Map.of(DAPP, "host:1")));
-    assertFalse(desk.name(Map.of(DAPP, "host:1")));
+  void anUnchangedValidatorSetIsRenewedBeforeItExpires() throws IOException {
+    assertTrue(client.name(Map.of(DAPP, "host:1")));
+    assertFalse(client.name(Map.of(DAPP, "host:1")));
     now = now.plus(Duration.ofDays(184));
-    assertTrue(desk.name(Map.of(DAPP, "host:1")));
+    assertTrue(client.name(Map.of(DAPP, "host:1")));
   }
 
   @Test
   @Tag("G-4")
-  void receiptsThatAreRepeatedOrOfNothingAreNotKept() throws IOException {
-    desk.send(CHAIN, List.of(new LedgerMessage(DAPP, DAPP, 0, Bytes.EMPTY)));
+  void duplicateReceiptsAndReceiptsForUnsentEntriesAreNotStored() throws IOException {
+    client.send(CHAIN, List.of(new LedgerMessage(DAPP, DAPP, 0, Bytes.EMPTY)));
     deliver(receipt(1, 1), receipt(2, 1), receipt(3, 2));
-    assertEquals(1, desk.blocks().newest().arrival().orElseThrow().kept().size());
-    assertEquals(1, desk.link(CHAIN).confirmed());
+    assertEquals(1, client.blocks().newest().arrival().orElseThrow().storedEntries().size());
+    assertEquals(1, client.link(CHAIN).confirmed());
   }
 
-  private static OutboxEntry receipt(long index, long of) {
+  private static OutboxEntry receipt(long index, long confirmedIndex) {
     return NextBlock.systemEntry(
-            CHAIN, Receipts.report(List.of(message(of, 0, 0)), List.of(Outcome.EXECUTED)))
+            CHAIN,
+            Receipts.report(List.of(message(confirmedIndex, 0, 0)), List.of(Outcome.EXECUTED)))
         .at(index, 0);
   }
 
   @Test
-  void whatNoTransactionCouldCarryIsNotSent() {
+  void aMessageTooLargeForTheDestinationIsRejected() {
     LedgerMessage tooLong =
         new LedgerMessage(
             DAPP, DAPP, 0, Bytes.wrap(new byte[LedgerMessage.CONTRACT_BYTES_MAX + 1]));
-    assertThrows(IllegalArgumentException.class, () -> desk.send(CHAIN, List.of(tooLong)));
+    assertThrows(IllegalArgumentException.class, () -> client.send(CHAIN, List.of(tooLong)));
   }
 }

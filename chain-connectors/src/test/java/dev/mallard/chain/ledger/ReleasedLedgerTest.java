@@ -32,32 +32,32 @@ class ReleasedLedgerTest {
   @TempDir Path folder;
 
   @Test
-  void theReleasedFileLedgerOpensWhole() throws IOException {
-    assertWhole(fileLedger(VERSION_1));
+  void theReleasedFileLedgerOpensIntact() throws IOException {
+    assertIntact(fileLedger(VERSION_1));
   }
 
   @Test
   @Tag("system")
-  void theReleasedEtcdLedgerOpensWhole() throws Exception {
+  void theReleasedEtcdLedgerOpensIntact() throws Exception {
     try (EtcdMember member = EtcdMember.start(folder);
         EtcdLedger ledger = new EtcdLedger(member.url())) {
       load(VERSION_1, ledger);
-      assertWhole(ledger);
+      assertIntact(ledger);
     }
   }
 
   @Test
-  void theReleasedFileLedgerWithDigestsOpensWhole() throws IOException {
-    assertWholeWithDigests(fileLedger(VERSION_2));
+  void theReleasedFileLedgerWithDigestsOpensIntact() throws IOException {
+    assertIntactWithDigests(fileLedger(VERSION_2));
   }
 
   @Test
   @Tag("system")
-  void theReleasedEtcdLedgerWithDigestsOpensWhole() throws Exception {
+  void theReleasedEtcdLedgerWithDigestsOpensIntact() throws Exception {
     try (EtcdMember member = EtcdMember.start(folder);
         EtcdLedger ledger = new EtcdLedger(member.url())) {
       load(VERSION_2, ledger);
-      assertWholeWithDigests(ledger);
+      assertIntactWithDigests(ledger);
     }
   }
 
@@ -65,11 +65,11 @@ class ReleasedLedgerTest {
   void aNewerBlockIsRefusedAsNewerAndNothingIsAppended() throws IOException {
     Ledger ledger = fileLedger(VERSION_1);
     assertTrue(ledger.append(5, "{\"version\":3}".getBytes(StandardCharsets.UTF_8)));
-    LedgerDesk desk = new LedgerDesk(LedgerSample.OWN, ledger, LedgerSample.CLOCK);
+    LedgerDesk client = new LedgerDesk(LedgerSample.OWN, ledger, LedgerSample.CLOCK);
     String message =
         assertThrows(
                 IOException.class,
-                () -> desk.send(LedgerSample.OTHER, List.of(LedgerSample.MESSAGE)))
+                () -> client.send(LedgerSample.OTHER, List.of(LedgerSample.MESSAGE)))
             .getMessage();
     assertTrue(message.contains("block 5 was written by a newer version"), message);
     assertEquals(5, ledger.newest());
@@ -101,7 +101,7 @@ class ReleasedLedgerTest {
     }
   }
 
-  private void assertWhole(Ledger released) throws IOException {
+  private void assertIntact(Ledger released) throws IOException {
     LogLedger.create(folder.resolve("fresh"));
     LedgerSample.write(new LogLedger(folder.resolve("fresh")));
     assertEquals(4, released.newest());
@@ -109,14 +109,15 @@ class ReleasedLedgerTest {
         released,
         new LogLedger(folder.resolve("fresh")),
         stored -> "{\"version\":1," + stored.substring(1));
-    LedgerDesk desk = LedgerDesk.of(released, LedgerSample.CLOCK);
+    LedgerDesk client = LedgerDesk.of(released, LedgerSample.CLOCK);
     assertEquals(
-        List.of(LedgerSample.delivered()), desk.blocks().newest().arrival().orElseThrow().kept());
-    long sent = desk.link(LedgerSample.OTHER).sent().count();
-    assertEquals(sent + 1, desk.send(LedgerSample.OTHER, List.of(LedgerSample.MESSAGE)));
+        List.of(LedgerSample.delivered()),
+        client.blocks().newest().arrival().orElseThrow().storedEntries());
+    long sent = client.link(LedgerSample.OTHER).sent().count();
+    assertEquals(sent + 1, client.send(LedgerSample.OTHER, List.of(LedgerSample.MESSAGE)));
   }
 
-  private void assertWholeWithDigests(Ledger released) throws IOException {
+  private void assertIntactWithDigests(Ledger released) throws IOException {
     Path fresh = folder.resolve("fresh");
     LogLedger.create(fresh);
     DigestLedgerSample.write(() -> new LogLedger(fresh), folder.resolve("fresh-payloads"));
@@ -128,15 +129,15 @@ class ReleasedLedgerTest {
             .filter(block -> block.number() > DigestLedgerSample.SWITCH_BLOCK)
             .flatMap(block -> block.sentTo(LedgerSample.OTHER).entries().stream())
             .toList();
-    try (LedgerDesk desk = DigestLedgerSample.desk(released, copyPayloads(), true)) {
+    try (LedgerDesk client = DigestLedgerSample.client(released, copyPayloads(), true)) {
       assertEquals(
-          Optional.of(DigestLedgerSample.SWITCH_BLOCK), desk.digestsFrom(LedgerSample.OTHER));
+          Optional.of(DigestLedgerSample.SWITCH_BLOCK), client.digestsFrom(LedgerSample.OTHER));
       assertEquals(
           List.of(DigestLedgerSample.SIGNED.payload(), DigestLedgerSample.UNSIGNED.payload()),
-          new PayloadResolver(desk)
+          new PayloadResolver(client)
               .resolve(LedgerSample.OTHER, references).stream().map(OutboxEntry::payload).toList());
       assertTrue(
-          desk.sendDigest(LedgerSample.OTHER, Bytes.of(9), Bytes.of(10), LedgerSample.MESSAGE));
+          client.sendDigest(LedgerSample.OTHER, Bytes.of(9), Bytes.of(10), LedgerSample.MESSAGE));
       assertEquals(DigestLedgerSample.BLOCKS + 1, released.newest());
     }
   }

@@ -34,7 +34,7 @@ final class LogLedgerTest {
   }
 
   @Test
-  void whatAWriterLeftUnfinishedNeverCounts() throws IOException {
+  void anUnfinishedLineIsIgnoredAndOverwritten() throws IOException {
     LogLedger ledger = new LogLedger(file);
     assertTrue(ledger.append(1, bytes("one")));
     Files.writeString(file, "2 half a blo", StandardOpenOption.APPEND);
@@ -84,10 +84,10 @@ final class LogLedgerTest {
   }
 
   @Test
-  void aFileThatIsNoLedgerIsNamed() throws IOException {
+  void aFileThatIsNotALedgerIsRejectedWithAMessage() throws IOException {
     Files.writeString(file, "hello\n");
-    IOException why = assertThrows(IOException.class, () -> new LogLedger(file).newest());
-    assertFalse(String.valueOf(why.getMessage()).isEmpty());
+    IOException failure = assertThrows(IOException.class, () -> new LogLedger(file).newest());
+    assertFalse(String.valueOf(failure.getMessage()).isEmpty());
   }
 
   private static byte[] bytes(String text) {

@@ -57,7 +57,7 @@ final class ProtoMessageTest {
   }
 
   @Test
-  void refusesWhatExceedsTheCallersBounds() {
+  void rejectsValuesBeyondTheCallersBounds() {
     ProtoMessage message = new ProtoMessage(MESSAGE);
     assertThrows(IllegalArgumentException.class, () -> message.messages(6, 1));
     assertThrows(IllegalArgumentException.class, () -> message.oneOf(1, List.of("a")));

@@ -33,7 +33,7 @@ public record Registry(StakeTable table, List<RegistryEntry> entries) {
     List<RegistryEntry> ordered = new ArrayList<>(entries.size());
     entries.stream()
         .sorted(Comparator.comparing(entry -> entry.validator().key()))
-        .forEach(entry -> ordered.add(entry.at(ordered.size())));
+        .forEach(entry -> ordered.add(entry.withIndex(ordered.size())));
     return new Registry(new StakeTable(rsm, epoch, validators(ordered), faultModel), ordered);
   }
 

@@ -24,7 +24,7 @@ public record RegistryEntry(Validator validator, String endpoint) {
   }
 
   /** Returns a copy of this entry with the given validator index. */
-  RegistryEntry at(int index) {
+  RegistryEntry withIndex(int index) {
     return new RegistryEntry(new Validator(index, validator.key(), validator.stake()), endpoint);
   }
 

@@ -20,7 +20,7 @@ class EndpointTest {
         "a:1",
         "my_host:80"
       })
-  void readsWhatItWrites(String text) {
+  void roundTripsThroughText(String text) {
     assertEquals(text, Endpoint.parse(text).orElseThrow().toString());
   }
 
@@ -47,12 +47,12 @@ class EndpointTest {
         "host:1:2",
         "hôst:1"
       })
-  void refusesAnythingElse(String text) {
+  void rejectsMalformedText(String text) {
     assertEquals(Optional.empty(), Endpoint.parse(text));
   }
 
   @Test
-  void boundsItsLength() {
+  void limitsTheHostLength() {
     assertTrue(Endpoint.parse("a".repeat(253) + ":65535").isPresent());
     assertTrue(Endpoint.parse("a".repeat(254) + ":65535").isEmpty());
   }

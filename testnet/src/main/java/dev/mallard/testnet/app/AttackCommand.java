@@ -62,12 +62,12 @@ final class AttackCommand extends DevCommand {
 
   @Override
   public Integer call() throws IOException {
-    List<Attack> attacks = chosen();
+    List<Attack> attacks = selectedAttacks();
     if (list) {
       AttackText.list(attacks).forEach(out()::println);
       return ExitCode.OK;
     }
-    within("--seconds", seconds, 1, SECONDS_MAX);
+    requireInRange("--seconds", seconds, 1, SECONDS_MAX);
     checkWritable("--json", json);
     List<AttackResult> results = new ArrayList<>();
     boolean restored = run(attacks, results);
@@ -77,12 +77,12 @@ final class AttackCommand extends DevCommand {
       Files.writeString(json, AttackText.json(results));
       println("written to " + json);
     }
-    boolean held = restored && results.stream().allMatch(AttackResult::isHeld);
-    println(held ? "The nodes withstood." : "The nodes did NOT withstand.");
-    return exitCode(held);
+    boolean hasWithstood = restored && results.stream().allMatch(AttackResult::isHeld);
+    println(hasWithstood ? "The nodes withstood." : "The nodes did NOT withstand.");
+    return exitCode(hasWithstood);
   }
 
-  private List<Attack> chosen() {
+  private List<Attack> selectedAttacks() {
     List<Attack> all = Attack.all();
     for (String name : names) {
       require(
@@ -101,7 +101,7 @@ final class AttackCommand extends DevCommand {
     LocalNetwork network = LocalNetwork.adopt(folder.folder()).requireContracts();
     Duration time = Duration.ofSeconds(seconds);
     try (AttackRun run = new AttackRun(network, out()::println, RECOVERY)) {
-      run.prepare();
+      run.measureBaseline();
       if (allAtOnce) {
         results.add(run.run("all at once", attacks, time));
       } else {

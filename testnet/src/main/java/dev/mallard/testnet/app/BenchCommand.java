@@ -62,7 +62,7 @@ final class BenchCommand {
      */
     int finish(BenchReport report) throws IOException {
       write(report);
-      write(report.with(RealPath.measure(out(), err())));
+      write(report.with(EndToEndBench.measure(out(), err())));
       return ExitCode.OK;
     }
 
@@ -101,13 +101,13 @@ final class BenchCommand {
         description = "Replicas of each cluster, 1 to 30 (default: ${DEFAULT-VALUE}).")
     private int replicas;
 
-    @ArgGroup private Between between = new Between();
+    @ArgGroup private NetworkOptions networkOptions = new NetworkOptions();
 
     /**
      * The mutually exclusive options that emulate a network between the replicas. The default is
      * loopback.
      */
-    static final class Between {
+    static final class NetworkOptions {
       @Option(
           names = "--nic",
           paramLabel = "RATE",
@@ -118,22 +118,22 @@ final class BenchCommand {
           names = "--wan",
           description =
               "The clusters far from each other: 133 ms there and back, 1.7 Mbit/s a pair.")
-      private boolean isFar;
+      private boolean isWan;
 
       Network network() {
-        return isFar
-            ? Network.Ocean.SMALL
+        return isWan
+            ? Network.Wan.SMALL
             : rate != null ? new Network.Interfaces(rate) : new Network.Loopback();
       }
     }
 
     @Override
     public Integer call() throws IOException {
-      within("--replicas", replicas, 1, REPLICAS_MAX);
+      requireInRange("--replicas", replicas, 1, REPLICAS_MAX);
       for (int size : bytes) {
-        within("--bytes", size, Bench.MESSAGE_BYTES_MIN, Bench.MESSAGE_BYTES_MAX);
+        requireInRange("--bytes", size, Bench.MESSAGE_BYTES_MIN, Bench.MESSAGE_BYTES_MAX);
       }
-      return finish(bench(ROUNDS).quick(bytes, replicas, between.network()));
+      return finish(bench(ROUNDS).quick(bytes, replicas, networkOptions.network()));
     }
   }
 
@@ -181,9 +181,9 @@ final class BenchCommand {
         Files.writeString(html, BenchPage.of(report));
       }
       if (svg != null) {
-        for (Map.Entry<String, String> picture : BenchPlots.of(report).entrySet()) {
+        for (Map.Entry<String, String> chart : BenchPlots.of(report).entrySet()) {
           Files.writeString(
-              Files.createDirectories(svg).resolve(picture.getKey() + ".svg"), picture.getValue());
+              Files.createDirectories(svg).resolve(chart.getKey() + ".svg"), chart.getValue());
         }
       }
       return ExitCode.OK;

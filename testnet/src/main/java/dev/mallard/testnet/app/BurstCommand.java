@@ -52,7 +52,7 @@ final class BurstCommand extends DevCommand {
 
   @Override
   public Integer call() throws IOException {
-    within("--transfers", transfers, 1, TRANSFERS_MAX);
+    requireInRange("--transfers", transfers, 1, TRANSFERS_MAX);
 
     LocalNetwork network = folder.network().requireContracts();
     Burst.Result result = Burst.run(network, transfers, kind.shape(), json::printText);

@@ -39,7 +39,7 @@ final class CampaignCommand extends DevCommand {
   private static final int JOBS_MAX = 256;
 
   @ArgGroup(multiplicity = "1")
-  private What what = new What();
+  private Mode mode = new Mode();
 
   @Option(names = "--from", paramLabel = "S", description = "The first of --seeds; default 0.")
   private int from;
@@ -59,7 +59,7 @@ final class CampaignCommand extends DevCommand {
   record FailedSeed(long seed, String failure) {}
 
   /** The mutually exclusive modes of the command. */
-  static final class What {
+  static final class Mode {
     @Option(names = "--seeds", paramLabel = "N", description = "Runs so many seeds.")
     private int seeds;
 
@@ -78,19 +78,19 @@ final class CampaignCommand extends DevCommand {
 
   @Override
   public Integer call() throws InterruptedException, ExecutionException {
-    require(from == 0 || (what.seed == null && what.shrink == null), "--from needs --seeds");
-    if (what.seed != null) {
-      return show(ScheduleGenerator.draw(what.seed));
+    require(from == 0 || (mode.seed == null && mode.shrink == null), "--from needs --seeds");
+    if (mode.seed != null) {
+      return runAndPrint(ScheduleGenerator.draw(mode.seed));
     }
-    if (what.shrink != null) {
-      Schedule whole = ScheduleGenerator.draw(what.shrink);
+    if (mode.shrink != null) {
+      Schedule whole = ScheduleGenerator.draw(mode.shrink);
       Optional<Verdict.Failure> failure = CampaignRun.run(whole, line -> {}).failure();
-      return show(failure.map(it -> CampaignRun.shrink(whole, it.property())).orElse(whole));
+      return runAndPrint(failure.map(it -> CampaignRun.shrink(whole, it.property())).orElse(whole));
     }
-    return seeds(within("--seeds", what.seeds, 1, SEEDS_MAX));
+    return runSeeds(requireInRange("--seeds", mode.seeds, 1, SEEDS_MAX));
   }
 
-  private int show(Schedule schedule) {
+  private int runAndPrint(Schedule schedule) {
     schedule.describe().forEach(json::printText);
     CampaignRun.Result result = CampaignRun.run(schedule, json::printText);
     json.printText(
@@ -105,8 +105,8 @@ final class CampaignCommand extends DevCommand {
     return exitCode(failures.isEmpty());
   }
 
-  private int seeds(int count) throws InterruptedException, ExecutionException {
-    long begun = System.nanoTime();
+  private int runSeeds(int count) throws InterruptedException, ExecutionException {
+    long startNanos = System.nanoTime();
     RunLog log = new RunLog(json.text());
     AtomicLong next = new AtomicLong();
     Map<Long, FailedSeed> failed = new ConcurrentSkipListMap<>();
@@ -122,14 +122,14 @@ final class CampaignCommand extends DevCommand {
             requests.addAndGet(result.requests());
             if (result.failure().isPresent()) {
               failed.put(seed, new FailedSeed(seed, result.failure().get().toString()));
-              log.say("seed " + seed + ": " + result.failure().get());
+              log.print("seed " + seed + ": " + result.failure().get());
             }
             log.progress("  " + done + " of " + count + " seeds, " + failed.size() + " failed");
           }
           return done;
         };
     try (ExecutorService threads =
-        Executors.newFixedThreadPool(within("--jobs", jobs, 1, JOBS_MAX))) {
+        Executors.newFixedThreadPool(requireInRange("--jobs", jobs, 1, JOBS_MAX))) {
       for (Future<Long> job : threads.invokeAll(Collections.nCopies(jobs, worker))) {
         long _ = job.get();
       }
@@ -143,7 +143,7 @@ final class CampaignCommand extends DevCommand {
             failed.size(),
             entries.get(),
             requests.get(),
-            (System.nanoTime() - begun) / 1e9));
+            (System.nanoTime() - startNanos) / 1e9));
     json.print(
         new Report(
             failed.isEmpty(),

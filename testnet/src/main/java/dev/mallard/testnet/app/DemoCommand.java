@@ -3,8 +3,8 @@ package dev.mallard.testnet.app;
 import dev.mallard.testnet.demo.CometDemo;
 import dev.mallard.testnet.demo.DemoScript;
 import dev.mallard.testnet.demo.DemoTraffic;
-import dev.mallard.testnet.demo.Order;
 import dev.mallard.testnet.demo.TokenBridgeClient;
+import dev.mallard.testnet.demo.TransferOrder;
 import dev.mallard.testnet.etcd.ContractDemo;
 import dev.mallard.testnet.etcd.MirrorDemo;
 import dev.mallard.testnet.etcd.ReconcileDemo;
@@ -87,10 +87,10 @@ final class DemoCommand extends DevCommand {
 
   @Override
   public Integer call() throws IOException {
-    NetworkPlan plan = parsed(() -> start.plan(folder()));
+    NetworkPlan plan = parseOrUsageError(() -> start.plan(folder()));
     long clusters = plan.chains().stream().filter(ChainFamily.ETCD::equals).count();
     require(app == null || clusters == 2, "--app goes with --chains etcd,etcd");
-    NetworkRun.Scenario scenario;
+    ScenarioRunner.Scenario scenario;
     if (plan.chains().contains(ChainFamily.COMETBFT)) {
       refuseTransferOptions("cometbft");
       scenario = CometDemo::play;
@@ -108,7 +108,7 @@ final class DemoCommand extends DevCommand {
       }
     }
     checkWritable("--json", json);
-    NetworkRun run = new NetworkRun(out(), err(), json, keep);
+    ScenarioRunner run = new ScenarioRunner(out(), err(), json, keep);
     return run.finish(run.play(plan, scenario));
   }
 
@@ -127,9 +127,10 @@ final class DemoCommand extends DevCommand {
         "--members 1 leaves the demo no member to kill: write 3 or 5");
   }
 
-  private NetworkRun.Scenario transfers(NetworkPlan plan) {
-    List<Order> orders = parsed(() -> DemoTraffic.of(transfers, plan.chains().size(), seed));
-    Duration halt = Duration.ofSeconds(within("--halt", haltSeconds, 0, HALT_SECONDS_MAX));
+  private ScenarioRunner.Scenario transfers(NetworkPlan plan) {
+    List<TransferOrder> orders =
+        parseOrUsageError(() -> DemoTraffic.of(transfers, plan.chains().size(), seed));
+    Duration halt = Duration.ofSeconds(requireInRange("--halt", haltSeconds, 0, HALT_SECONDS_MAX));
     long begin = System.nanoTime();
     return (network, view) -> {
       long startMillis = Duration.ofNanos(System.nanoTime() - begin).toMillis();

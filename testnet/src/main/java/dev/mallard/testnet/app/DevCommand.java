@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 abstract class DevCommand extends BaseCommand {
 
   /** Returns an option's value, or throws a usage error if it is outside {@code min..max}. */
-  final int within(String option, int value, int min, int max) {
+  final int requireInRange(String option, int value, int min, int max) {
     require(
         value >= min && value <= max,
         option + " " + value + " is not between " + min + " and " + max);
@@ -28,11 +28,11 @@ abstract class DevCommand extends BaseCommand {
    * Runs an argument parser, and converts an {@code IllegalArgumentException} from it into a usage
    * error.
    */
-  final <T> T parsed(Supplier<T> parser) {
+  final <T> T parseOrUsageError(Supplier<T> parser) {
     try {
       return parser.get();
-    } catch (IllegalArgumentException wrong) {
-      throw usageError(String.valueOf(wrong.getMessage()));
+    } catch (IllegalArgumentException invalid) {
+      throw usageError(String.valueOf(invalid.getMessage()));
     }
   }
 
@@ -44,13 +44,13 @@ abstract class DevCommand extends BaseCommand {
     if (file == null) {
       return;
     }
-    String cannot = option + ": cannot write " + file + ": ";
+    String errorPrefix = option + ": cannot write " + file + ": ";
     Path folder = file.toAbsolutePath().resolveSibling("");
-    require(!Files.isDirectory(file), cannot + "it is a folder; name a file in it");
-    require(Files.isDirectory(folder), cannot + "its folder does not exist; make it first");
+    require(!Files.isDirectory(file), errorPrefix + "it is a folder; name a file in it");
+    require(Files.isDirectory(folder), errorPrefix + "its folder does not exist; make it first");
     require(
         Files.isWritable(Files.exists(file) ? file : folder),
-        cannot + "writing there is not allowed; choose another place");
+        errorPrefix + "writing there is not allowed; choose another place");
   }
 
   static int exitCode(boolean isOk) {

@@ -76,7 +76,7 @@ final class EtcdBenchCommand extends DevCommand {
     check("--keys", keys, KEYS_MAX, Part.THROUGHPUT);
     List<Integer> sizes = members == null ? List.of(1, 3) : List.of(members);
     checkWritable("--json", json);
-    NetworkRun run = new NetworkRun(out(), err(), json, /* isKept= */ false);
+    ScenarioRunner run = new ScenarioRunner(out(), err(), json, /* isKept= */ false);
     Scorecard report = new Scorecard();
     if (part != Part.SNAPSHOT) {
       Duration each = Duration.ofSeconds(seconds);
@@ -96,11 +96,11 @@ final class EtcdBenchCommand extends DevCommand {
   private void check(String option, List<Integer> values, int max, Part unusedBy) {
     require(part != unusedBy || !isGiven(option), option + " has no meaning for this --part");
     require(!values.isEmpty(), option + " names no number");
-    values.forEach(value -> within(option, value, 1, max));
+    values.forEach(value -> requireInRange(option, value, 1, max));
   }
 
   private NetworkPlan plan(int size) {
-    return parsed(
+    return parseOrUsageError(
             () -> NetworkPlan.ofMembers(NetworkFolder.temporary(), ChainFamily.parse("etcd"), size))
         .with(new NetworkPlan.LedgerOptions(protection, /* hasLogin= */ false));
   }

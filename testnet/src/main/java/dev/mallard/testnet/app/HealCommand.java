@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.app.cli.ExitCode;
-import dev.mallard.testnet.localnet.NodeCut;
+import dev.mallard.testnet.localnet.NodePartitioner;
 import java.io.IOException;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -20,9 +20,9 @@ final class HealCommand extends DevCommand {
 
   @Override
   public Integer call() throws IOException {
-    NodeCut cut = NodeCut.of(folder.network(), node);
-    cut.heal();
-    if (cut.awaitReady(TIMEOUT)) {
+    NodePartitioner partition = NodePartitioner.of(folder.network(), node);
+    partition.heal();
+    if (partition.awaitReady(TIMEOUT)) {
       return done(node + " is back among its peers.");
     }
     String status = "./mallard testnet status" + folder.flag();

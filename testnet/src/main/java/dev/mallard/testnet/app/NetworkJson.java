@@ -2,7 +2,7 @@ package dev.mallard.testnet.app;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.client.NodeFigures;
-import dev.mallard.testnet.demo.NodeWatch;
+import dev.mallard.testnet.demo.NodeMonitor;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.localnet.ChainNodeStatus;
 import dev.mallard.testnet.localnet.NetworkState;
@@ -82,7 +82,7 @@ record NetworkJson(
         status.block());
   }
 
-  private static Node node(NodeWatch.Watched watched, Optional<Double> cpuPercent) {
+  private static Node node(NodeMonitor.MonitoredNode watched, Optional<Double> cpuPercent) {
     NetworkState.Running process = watched.node().process();
     return new Node(
         process.name(),
@@ -90,7 +90,7 @@ record NetworkJson(
         memoryMiB(process),
         watched.chainId(),
         watched.node().restUrl(),
-        watched.answers(),
+        watched.isReachable(),
         watched.figures().map(NodeFigures::ready).orElse(false),
         cpuPercent,
         watched.figures().map(NetworkJson::progress));

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.client.NodeFigures;
-import dev.mallard.testnet.demo.NodeWatch;
+import dev.mallard.testnet.demo.NodeMonitor;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.ChainNodeStatus;
@@ -21,7 +21,7 @@ import java.util.Optional;
 record NetworkStatus(
     LocalNetwork network,
     List<ChainNodeStatus> chainNodes,
-    List<NodeWatch.Watched> nodes,
+    List<NodeMonitor.MonitoredNode> nodes,
     Map<String, Double> cpuPercent) {
 
   /**
@@ -31,20 +31,20 @@ record NetworkStatus(
    */
   static NetworkStatus of(LocalNetwork network, Duration sample) {
     Map<String, Double> cpu = sample.isZero() ? Map.of() : measure(network.state().nodes(), sample);
-    NodeWatch watch = new NodeWatch(network);
+    NodeMonitor watch = new NodeMonitor(network);
     watch.refresh();
     return new NetworkStatus(network, ChainNodeStatus.of(network.state()), watch.nodes(), cpu);
   }
 
   private static Map<String, Double> measure(List<NetworkState.Node> nodes, Duration time) {
     List<Double> before = nodes.stream().map(NetworkStatus::cpuSeconds).toList();
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     Await.until(time, () -> false);
     Map<String, Double> percent = new HashMap<>();
     for (int i = 0; i < nodes.size(); i++) {
       double used = cpuSeconds(nodes.get(i)) - before.get(i);
       if (used >= 0) {
-        percent.put(nodes.get(i).name(), 100 * used * 1e9 / (System.nanoTime() - began));
+        percent.put(nodes.get(i).name(), 100 * used * 1e9 / (System.nanoTime() - startNanos));
       }
     }
     return percent;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.client.NodeFigures;
-import dev.mallard.testnet.demo.NodeWatch;
+import dev.mallard.testnet.demo.NodeMonitor;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.localnet.ChainNodeStatus;
 import dev.mallard.testnet.localnet.NetworkState;
@@ -23,11 +23,11 @@ record NetworkTable(NetworkStatus status) {
     lines.addAll(chainNodes());
     lines.add("");
     lines.addAll(nodes());
-    for (NodeWatch.Watched watched : status.nodes()) {
-      List<String> silent =
+    for (NodeMonitor.MonitoredNode watched : status.nodes()) {
+      List<String> unreachable =
           List.of("does not answer; its log is " + watched.node().process().log());
-      for (String complaint : watched.figures().map(NodeFigures::complaints).orElse(silent)) {
-        lines.add("! " + watched.node().name() + "  " + complaint);
+      for (String problem : watched.figures().map(NodeFigures::complaints).orElse(unreachable)) {
+        lines.add("! " + watched.node().name() + "  " + problem);
       }
     }
     lines.addAll(notices());
@@ -85,7 +85,7 @@ record NetworkTable(NetworkStatus status) {
                 "cpu",
                 "memory",
                 "REST"));
-    for (NodeWatch.Watched watched : status.nodes()) {
+    for (NodeMonitor.MonitoredNode watched : status.nodes()) {
       NetworkState.Node node = watched.node();
       Optional<NodeFigures> figures = watched.figures();
       table.row(

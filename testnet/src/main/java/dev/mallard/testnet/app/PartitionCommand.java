@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.testnet.localnet.NodeCut;
+import dev.mallard.testnet.localnet.NodePartitioner;
 import java.io.IOException;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -34,14 +34,14 @@ final class PartitionCommand extends DevCommand {
 
   @Override
   public Integer call() throws IOException {
-    within("--seconds", seconds, 0, SECONDS_MAX);
-    NodeCut cut = NodeCut.of(folder.network(), node);
+    requireInRange("--seconds", seconds, 0, SECONDS_MAX);
+    NodePartitioner partition = NodePartitioner.of(folder.network(), node);
     String heal = "./mallard testnet heal " + node + folder.flag();
     if (seconds == 0) {
-      cut.begin();
+      partition.begin();
       return done(node + " is cut off from its peers.", "Heal it:  " + heal);
     }
-    cut.begin(Duration.ofSeconds(seconds));
+    partition.begin(Duration.ofSeconds(seconds));
     return done(node + " is cut off from its peers for " + seconds + " s.", "Earlier:  " + heal);
   }
 }

@@ -27,11 +27,11 @@ final class ScaleCommand extends DevCommand {
   private static final int BUNDLES_MAX = 10_000;
   private static final int BLOCK_MILLIS_MIN = 20;
   private static final int BLOCK_MILLIS_MAX = 20_000;
-  private static final int BLOCK_MILLIS_USUAL = 1_000;
+  private static final int BLOCK_MILLIS_DEFAULT = 1_000;
   private static final int BLOCK_MILLIS_PER_VALIDATOR = 40;
-  private static final int BACKLOG_MIB_OF_ALL = 256;
-  private static final int BUNDLES_USUAL = 30;
-  private static final int BUNDLES_USUAL_LARGE = 16;
+  private static final int BACKLOG_MIB_TOTAL = 256;
+  private static final int BUNDLES_DEFAULT = 30;
+  private static final int BUNDLES_DEFAULT_LARGE = 16;
   private static final int BACKLOG_MIB_MAX = 128;
 
   @Option(
@@ -77,21 +77,21 @@ final class ScaleCommand extends DevCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     checkWritable("--json", json);
-    int size = within("--validators", validators, VALIDATORS_MIN, VALIDATORS_MAX);
+    int size = requireInRange("--validators", validators, VALIDATORS_MIN, VALIDATORS_MAX);
     int millis =
         blockMillis == null
-            ? Math.max(BLOCK_MILLIS_USUAL, BLOCK_MILLIS_PER_VALIDATOR * size)
-            : within("--block-millis", blockMillis, BLOCK_MILLIS_MIN, BLOCK_MILLIS_MAX);
-    int usualBundles = millis > BLOCK_MILLIS_USUAL ? BUNDLES_USUAL_LARGE : BUNDLES_USUAL;
+            ? Math.max(BLOCK_MILLIS_DEFAULT, BLOCK_MILLIS_PER_VALIDATOR * size)
+            : requireInRange("--block-millis", blockMillis, BLOCK_MILLIS_MIN, BLOCK_MILLIS_MAX);
+    int defaultBundles = millis > BLOCK_MILLIS_DEFAULT ? BUNDLES_DEFAULT_LARGE : BUNDLES_DEFAULT;
     ScaleSettings settings =
         new ScaleSettings(
             size,
-            within("--remotes", remotes, 1, NodeConfig.REMOTES_MAX),
-            bundles == null ? usualBundles : within("--bundles", bundles, 1, BUNDLES_MAX),
+            requireInRange("--remotes", remotes, 1, NodeConfig.REMOTES_MAX),
+            bundles == null ? defaultBundles : requireInRange("--bundles", bundles, 1, BUNDLES_MAX),
             millis,
             backlogMiB == null
-                ? Math.max(1, BACKLOG_MIB_OF_ALL / (size * (remotes + 1)))
-                : within("--backlog", backlogMiB, 1, BACKLOG_MIB_MAX));
+                ? Math.max(1, BACKLOG_MIB_TOTAL / (size * (remotes + 1)))
+                : requireInRange("--backlog", backlogMiB, 1, BACKLOG_MIB_MAX));
 
     ScaleReport report = ScaleBench.run(settings, out());
     out().print(ScaleText.of(report));

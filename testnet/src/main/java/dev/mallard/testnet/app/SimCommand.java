@@ -51,12 +51,12 @@ final class SimCommand extends DevCommand {
       List.of("--seeds", "--seed", "--plan", "--shrink", "--mutants", "--scale");
 
   @ArgGroup(multiplicity = "1")
-  private What what = new What();
+  private Mode mode = new Mode();
 
   @Mixin private SimOptions options = new SimOptions();
 
   /** The mutually exclusive modes of the command. */
-  static final class What {
+  static final class Mode {
     @Option(names = "--seeds", paramLabel = "N", description = "Runs so many seeds.")
     private long seeds;
 
@@ -90,37 +90,37 @@ final class SimCommand extends DevCommand {
     checkWritable("--json", options.json);
     checkWritable("--svg", options.svg);
     checkWritable("--save", options.save);
-    if (what.seed != null) {
-      return tell(draw(what.seed));
+    if (mode.seed != null) {
+      return runPlan(generatePlan(mode.seed));
     }
-    if (what.plan != null) {
-      return tell(saved(what.plan));
+    if (mode.plan != null) {
+      return runPlan(readPlan(mode.plan));
     }
-    if (what.shrink != null) {
-      return shrink(draw(what.shrink));
+    if (mode.shrink != null) {
+      return shrink(generatePlan(mode.shrink));
     }
-    if (what.mutants) {
-      return mutants();
+    if (mode.mutants) {
+      return runMutants();
     }
-    return what.scale ? scale() : seeds();
+    return mode.scale ? runScale() : runSeeds();
   }
 
   // --- plans ---
 
-  private SimPlan draw(long seed) {
+  private SimPlan generatePlan(long seed) {
     return PlanGenerator.draw(seed, tables());
   }
 
   private Optional<List<StakeTable>> tables() {
-    return parsed(() ->
+    return parseOrUsageError(() ->
         Optional.ofNullable(options.stakes).map(stakes -> SideSpec.parse(stakes, options.models)));
   }
 
-  private SimPlan saved(Path file) {
+  private SimPlan readPlan(Path file) {
     try {
       return PlanFile.read(TextFile.read(file));
-    } catch (PlanException wrong) {
-      throw usageError("--plan " + file + ": " + wrong.getMessage());
+    } catch (PlanException invalid) {
+      throw usageError("--plan " + file + ": " + invalid.getMessage());
     } catch (NoSuchFileException absent) {
       throw usageError("--plan " + file + ": there is no such file; --save FILE writes one");
     } catch (TextFile.UnusableException unusable) {
@@ -149,8 +149,8 @@ final class SimCommand extends DevCommand {
 
   // --- runs ---
 
-  private int seeds() throws IOException, InterruptedException {
-    long count = what.seeds;
+  private int runSeeds() throws IOException, InterruptedException {
+    long count = mode.seeds;
     require(
         count >= 1 && count <= SEEDS_MAX, "--seeds is " + count + ", must be 1 to " + SEEDS_MAX);
     require(
@@ -188,21 +188,22 @@ final class SimCommand extends DevCommand {
   }
 
   private static String unexercised(SeedRuns.Report report) {
-    List<String> none =
+    List<String> uncovered =
         List.of(Clause.values()).stream()
             .filter(clause -> report.coverage().of(clause) == 0)
             .map(Clause::tag)
             .toList();
-    return none.isEmpty()
+    return uncovered.isEmpty()
         ? "all " + Clause.values().length + " clauses were exercised"
-        : "never exercised: " + String.join(", ", none);
+        : "never exercised: " + String.join(", ", uncovered);
   }
 
-  private int tell(SimPlan plan) throws IOException {
-    boolean isTraced = options.isTold() || options.svg != null;
+  private int runPlan(SimPlan plan) throws IOException {
+    boolean isTraced = options.isTracePrinted() || options.svg != null;
     Simulation.Result result = Simulation.run(plan, mutant(), isTraced);
-    TraceText.Detail detail = options.isAll() ? TraceText.Detail.ALL : TraceText.Detail.FOLDED;
-    if (options.isTold()) {
+    TraceText.Detail detail =
+        options.isFullTrace() ? TraceText.Detail.ALL : TraceText.Detail.FOLDED;
+    if (options.isTracePrinted()) {
       out().print(TraceText.of(result, detail));
       out().flush();
     } else {
@@ -241,8 +242,8 @@ final class SimCommand extends DevCommand {
     return ExitCode.FAILED;
   }
 
-  private int mutants() throws IOException, InterruptedException {
-    List<MutantRuns.Caught> caught =
+  private int runMutants() throws IOException, InterruptedException {
+    List<MutantRuns.SearchResult> caught =
         new MutantRuns(PlanGenerator::draw, new RunLog(out()))
             .run(Mutants.all(), options.runs, options.jobs);
     long found = caught.stream().filter(c -> c.violation().isPresent()).count();
@@ -257,8 +258,8 @@ final class SimCommand extends DevCommand {
     return exitCode(found == caught.size());
   }
 
-  private int scale() throws IOException {
-    ScaleReport report = ScaleRun.run(parsed(options::scale), err());
+  private int runScale() throws IOException {
+    ScaleReport report = ScaleRun.run(parseOrUsageError(options::scale), err());
     out().print(report.toText());
     out().flush();
 

@@ -160,12 +160,12 @@ final class SimOptions extends CommandSupport {
   }
 
   /** Returns whether the trace is to be printed. */
-  boolean isTold() {
+  boolean isTracePrinted() {
     return trace || traceAll;
   }
 
   /** Returns whether the trace is to include every message. */
-  boolean isAll() {
+  boolean isFullTrace() {
     return traceAll;
   }
 }

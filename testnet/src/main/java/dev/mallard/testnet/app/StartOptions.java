@@ -60,7 +60,7 @@ final class StartOptions {
     if (members != null) {
       throw new IllegalArgumentException("--members is for etcd; other chains take --stakes");
     }
-    String written = stakes == null ? StakeSpec.usual(families.size()) : stakes;
-    return new NetworkPlan(folder, StakeSpec.parse(written, families.size()), families);
+    String stakeSpec = stakes == null ? StakeSpec.defaults(families.size()) : stakes;
+    return new NetworkPlan(folder, StakeSpec.parse(stakeSpec, families.size()), families);
   }
 }

@@ -6,11 +6,11 @@ import dev.mallard.testnet.localnet.CometChain;
 import dev.mallard.testnet.localnet.EtcdChain;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
-import dev.mallard.testnet.localnet.NetworkParts;
 import dev.mallard.testnet.localnet.NetworkPlan;
+import dev.mallard.testnet.localnet.NetworkProcesses;
+import dev.mallard.testnet.localnet.NetworkShutdown;
 import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.NetworkStop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -50,8 +50,8 @@ final class TestnetCommand extends DevCommand {
       description = "Start a network and wait until every node is ready.",
       mixinStandardHelpOptions = true)
   int up(@Mixin FolderOption folder, @Mixin StartOptions start) throws IOException {
-    NetworkPlan plan = parsed(() -> start.plan(folder.folder()));
-    NetworkHook hook = new NetworkHook(err());
+    NetworkPlan plan = parseOrUsageError(() -> start.plan(folder.folder()));
+    NetworkShutdownHook hook = new NetworkShutdownHook(err());
     LocalNetwork network;
     try {
       network = NetworkStarter.start(plan, out()::println, hook::guard);
@@ -106,7 +106,8 @@ final class TestnetCommand extends DevCommand {
           int seconds,
       @Mixin JsonOption json)
       throws IOException {
-    Duration sample = Duration.ofSeconds(within("--seconds", seconds, 0, SAMPLE_SECONDS_MAX));
+    Duration sample =
+        Duration.ofSeconds(requireInRange("--seconds", seconds, 0, SAMPLE_SECONDS_MAX));
     NetworkStatus status = NetworkStatus.of(folder.network(), sample);
     new NetworkTable(status).lines().forEach(json::printText);
     json.print(NetworkJson.of(status));
@@ -124,7 +125,7 @@ final class TestnetCommand extends DevCommand {
       @Mixin FolderOption folder,
       @Parameters(arity = "1..*", paramLabel = "NODE", description = NAMES) List<String> names)
       throws IOException {
-    for (NetworkParts.Part part : parts(folder, names)) {
+    for (NetworkProcesses.Controls part : parts(folder, names)) {
       part.kill().run();
     }
     return done("killed " + String.join(", ", names));
@@ -138,7 +139,7 @@ final class TestnetCommand extends DevCommand {
       @Mixin FolderOption folder,
       @Parameters(arity = "1..*", paramLabel = "NODE", description = NAMES) List<String> names)
       throws IOException {
-    for (NetworkParts.Part part : parts(folder, names)) {
+    for (NetworkProcesses.Controls part : parts(folder, names)) {
       part.restart().run();
     }
     return done("started " + String.join(", ", names) + " again");
@@ -172,14 +173,14 @@ final class TestnetCommand extends DevCommand {
    * Resolves all names first, so that an unknown name fails the command before any process is
    * affected.
    */
-  private List<NetworkParts.Part> parts(FolderOption folder, List<String> names)
+  private List<NetworkProcesses.Controls> parts(FolderOption folder, List<String> names)
       throws IOException {
-    NetworkParts parts = new NetworkParts(folder.network());
-    return parsed(() -> names.stream().map(parts::find).toList());
+    NetworkProcesses parts = new NetworkProcesses(folder.network());
+    return parseOrUsageError(() -> names.stream().map(parts::find).toList());
   }
 
   private int side(LocalNetwork network, long chain) {
-    return network.state().sides().indexOf(parsed(() -> network.state().side(chain)));
+    return network.state().sides().indexOf(parseOrUsageError(() -> network.state().side(chain)));
   }
 
   @Command(
@@ -189,7 +190,7 @@ final class TestnetCommand extends DevCommand {
   int down(@Mixin FolderOption option) throws IOException {
     NetworkFolder folder = option.folder();
     return done(
-        NetworkStop.down(folder)
+        NetworkShutdown.down(folder)
             .map(count -> "stopped " + count + " processes and removed " + folder.root())
             .orElse("no network in " + folder.root()));
   }

@@ -3,12 +3,12 @@ package dev.mallard.testnet.app;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigReading;
+import dev.mallard.config.ConfigResult;
 import dev.mallard.node.MallardNode;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.FreePorts;
 import dev.mallard.testnet.localnet.NetworkFolder;
-import dev.mallard.testnet.localnet.PracticeNode;
+import dev.mallard.testnet.localnet.StandaloneNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,14 +32,14 @@ final class WarmUpCommand implements Callable<Integer> {
     try {
       folder.create();
       List<Integer> ports = FreePorts.pick(3);
-      Path config = PracticeNode.write(folder, ports.get(0), ports.get(1), ports.get(2));
-      ConfigReading reading = ConfigFile.read(config, Map.of(), Map.of());
-      if (!(reading instanceof ConfigReading.Sound sound)) {
+      Path config = StandaloneNode.write(folder, ports.get(0), ports.get(1), ports.get(2));
+      ConfigResult reading = ConfigFile.read(config, Map.of(), Map.of());
+      if (!(reading instanceof ConfigResult.Valid sound)) {
         throw new IOException("the practice node's configuration is not sound: " + reading);
       }
       MallardNode node = MallardNode.start(sound.config());
       try {
-        practise(new NodeApi("http://127.0.0.1:" + ports.get(1), NodeApi.newHttpClient()));
+        exerciseApi(new NodeApi("http://127.0.0.1:" + ports.get(1), NodeApi.newHttpClient()));
       } finally {
         node.close();
       }
@@ -49,9 +49,9 @@ final class WarmUpCommand implements Callable<Integer> {
     }
   }
 
-  private static void practise(NodeApi api) {
+  private static void exerciseApi(NodeApi api) {
     Await.until(TIMEOUT, api::isLive);
     api.status();
-    api.unready();
+    api.notReadyReason();
   }
 }

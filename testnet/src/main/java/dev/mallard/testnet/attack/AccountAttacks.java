@@ -1,6 +1,6 @@
 package dev.mallard.testnet.attack;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Outbox;
@@ -38,11 +38,11 @@ final class AccountAttacks {
   /** A block gas limit that lets the logs of one block exceed the largest RPC response. */
   private static final long LARGE_BLOCK_GAS = 120_000_000;
 
-  private static final long USUAL_BLOCK_GAS = 30_000_000;
+  private static final long DEFAULT_BLOCK_GAS = 30_000_000;
   private static final long TRANSACTION_GAS = 15_000_000;
   private static final int COPY_GAS = 12_000_000;
   private static final long RECIPIENT_GAS = 50_000;
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private AccountAttacks() {}
 
@@ -52,26 +52,27 @@ final class AccountAttacks {
             "full-blocks",
             Attacker.ACCOUNT,
             "fills blocks with 1000 messages of 8 KB",
-            scene -> fillBlocks(scene, 8, new Burst(125, 8192))),
+            context -> fillBlocks(context, 8, new Burst(125, 8192))),
         new Attack(
             "spam",
             Attacker.ACCOUNT,
             "sends 2000 messages as small as can be",
-            scene -> fillBlocks(scene, 8, new Burst(250, 0))),
+            attackContext -> fillBlocks(attackContext, 8, new Burst(250, 0))),
         new Attack(
             "copied-deliveries",
             Attacker.ACCOUNT,
             "sends what others submit once more, in its own name",
-            AccountAttacks::copy));
+            AccountAttacks::frontRunDeliveries));
   }
 
   /** The number and the payload size of the messages that one transaction sends. */
   private record Burst(int messages, int payloadBytes) {}
 
-  private static void fillBlocks(Scene scene, int transactions, Burst burst) throws IOException {
-    NetworkState.Side side = scene.network().state().sides().getFirst();
+  private static void fillBlocks(AttackContext context, int transactions, Burst burst)
+      throws IOException {
+    NetworkState.Side side = context.network().state().sides().getFirst();
     BigInteger destination =
-        BigInteger.valueOf(scene.network().state().others(side).getFirst().chainId());
+        BigInteger.valueOf(context.network().state().others(side).getFirst().chainId());
     EvmNode node = new EvmNode(URI.create(side.rpcUrl()));
     try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
       Outbox outbox =
@@ -84,12 +85,12 @@ final class AccountAttacks {
       BigInteger before = chain.balance(wallet.address());
       setBlockGas(node, LARGE_BLOCK_GAS);
       String last = "";
-      for (int i = 0; i < transactions && !scene.isOver(); i++) {
+      for (int i = 0; i < transactions && !context.isOver(); i++) {
         last = send(chain, wallet, outbox, destination, burst);
       }
       chain.awaitReceipt(last);
-      setBlockGas(node, USUAL_BLOCK_GAS);
-      scene.say(
+      setBlockGas(node, DEFAULT_BLOCK_GAS);
+      context.report(
           transactions * burst.messages()
               + " messages cost "
               + tokens(before.subtract(chain.balance(wallet.address())))
@@ -109,7 +110,7 @@ final class AccountAttacks {
       ChainClient chain, Wallet wallet, Outbox outbox, BigInteger destination, Burst burst)
       throws IOException {
     BigInteger fee =
-        ask(
+        callView(
             outbox.quote(
                 destination,
                 BigInteger.valueOf(RECIPIENT_GAS),
@@ -132,16 +133,16 @@ final class AccountAttacks {
   }
 
   /** Resubmits each pending delivery from the attacker's account, in an attempt to front-run it. */
-  private static void copy(Scene scene) throws IOException {
-    for (NetworkState.Side side : scene.network().state().sides()) {
+  private static void frontRunDeliveries(AttackContext context) throws IOException {
+    for (NetworkState.Side side : context.network().state().sides()) {
       ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl());
-      scene.keep(chain::close);
+      context.track(chain::close);
       Wallet wallet = Wallet.open(chain, COPIER);
       Set<String> copied = new HashSet<>();
       String inbox = side.contracts().orElseThrow().inbox();
-      scene.repeat(
+      context.repeat(
           1,
-          BETWEEN_LOOKS,
+          POLL_INTERVAL,
           number -> {
             EthBlock pending =
                 chain.web3j().ethGetBlockByNumber(DefaultBlockParameterName.PENDING, true).send();

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 /**
  * A named attack on the nodes of a local network.
  *
- * @param what a description of the attack, worded to follow the attacker in a sentence
+ * @param description a description of the attack, worded to follow the attacker in a sentence
  */
-public record Attack(String name, Attacker attacker, String what, Deed deed) {
+public record Attack(String name, Attacker attacker, String description, Action action) {
   /** The kind of actor that can mount an attack. */
   public enum Attacker {
     /** A third party that can reach the peer port but holds no validator key. */
@@ -23,29 +23,29 @@ public record Attack(String name, Attacker attacker, String what, Deed deed) {
     /** The holder of a funded account on a chain. */
     ACCOUNT("an account");
 
-    private final String words;
+    private final String label;
 
-    Attacker(String words) {
-      this.words = words;
+    Attacker(String label) {
+      this.label = label;
     }
 
     /** Returns the actor as the subject of a sentence, such as "a REST client". */
-    public String words() {
-      return words;
+    public String label() {
+      return label;
     }
   }
 
   /** The code that carries out an attack. */
   @FunctionalInterface
-  interface Deed {
+  interface Action {
     /** Runs or starts the attack, which lasts until it completes or its context is closed. */
-    void run(Scene scene) throws IOException;
+    void run(AttackContext context) throws IOException;
   }
 
   /** Returns all attacks, grouped by attacker. */
   public static List<Attack> all() {
     return Stream.of(
-            StrangerAttacks.all(),
+            UnauthenticatedAttacks.all(),
             ClientAttacks.all(),
             ValidatorAttacks.all(),
             AccountAttacks.all())
@@ -55,6 +55,6 @@ public record Attack(String name, Attacker attacker, String what, Deed deed) {
 
   /** Returns a one-sentence description of the attacker and the attack. */
   public String sentence() {
-    return attacker.words() + " " + what;
+    return attacker.label() + " " + description;
   }
 }

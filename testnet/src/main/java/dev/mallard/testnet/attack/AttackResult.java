@@ -1,6 +1,6 @@
 package dev.mallard.testnet.attack;
 
-import dev.mallard.testnet.attack.NodeMeter.Harm;
+import dev.mallard.testnet.attack.NodeMeter.Impact;
 import dev.mallard.testnet.demo.Latencies;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.List;
  */
 public record AttackResult(
     String name,
-    List<Harm> nodes,
+    List<Impact> nodes,
     Latencies usual,
     Latencies during,
     long recoveredMillis,
@@ -38,7 +38,7 @@ public record AttackResult(
    */
   public static final long DISK_BYTES_MAX = 256 << 20;
 
-  private static final int SLOWER_MAX = 2;
+  private static final int SLOWDOWN_FACTOR_MAX = 2;
 
   public AttackResult {
     nodes = List.copyOf(nodes);
@@ -48,23 +48,23 @@ public record AttackResult(
    * Returns a description of each crash, exceeded resource limit and failure to recover; empty if
    * the nodes withstood the attack.
    */
-  public List<String> harms() {
-    List<String> harms = new ArrayList<>();
-    for (Harm node : nodes) {
+  public List<String> nodeFailures() {
+    List<String> failures = new ArrayList<>();
+    for (Impact node : nodes) {
       String name = node.node();
-      check(harms, node.alive(), name + " ended");
-      check(harms, node.rssMiB() < RSS_MIB_MAX, name + " took " + node.rssMiB() + " MiB");
+      check(failures, node.alive(), name + " ended");
+      check(failures, node.rssMiB() < RSS_MIB_MAX, name + " took " + node.rssMiB() + " MiB");
       check(
-          harms,
+          failures,
           node.logBytes() <= LOG_BYTES_MAX,
           name + " logged " + (node.logBytes() >> 10) + " KiB");
       check(
-          harms,
+          failures,
           node.diskBytes() <= DISK_BYTES_MAX,
           name + " wrote " + (node.diskBytes() >> 20) + " MiB");
     }
-    check(harms, recoveredMillis >= 0, "afterwards not all was as before");
-    return harms;
+    check(failures, recoveredMillis >= 0, "afterwards not all was as before");
+    return failures;
   }
 
   /**
@@ -72,26 +72,26 @@ public record AttackResult(
    * the attackers paid for it; otherwise an empty list.
    */
   public List<String> delays() {
-    return paid || during.p50() <= SLOWER_MAX * usual.p50()
+    return paid || during.p50() <= SLOWDOWN_FACTOR_MAX * usual.p50()
         ? List.of()
         : List.of("transfers took " + during.p50() + " ms, usual are " + usual.p50() + " ms");
   }
 
-  /** Returns the findings of both {@link #harms} and {@link #delays}. */
-  public List<String> complaints() {
-    List<String> all = new ArrayList<>(harms());
+  /** Returns the findings of both {@link #nodeFailures} and {@link #delays}. */
+  public List<String> findings() {
+    List<String> all = new ArrayList<>(nodeFailures());
     all.addAll(delays());
     return all;
   }
 
   /** Returns whether the network withstood the attack without any finding. */
   public boolean isHeld() {
-    return complaints().isEmpty();
+    return findings().isEmpty();
   }
 
-  private static void check(List<String> found, boolean held, String complaint) {
-    if (!held) {
-      found.add(complaint);
+  private static void check(List<String> found, boolean isSatisfied, String finding) {
+    if (!isSatisfied) {
+      found.add(finding);
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.attack;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.client.NodeFigures;
 import dev.mallard.contracts.StakeRegistry;
@@ -8,7 +8,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.testnet.attack.Attack.Attacker;
 import dev.mallard.testnet.demo.HonestTraffic;
 import dev.mallard.testnet.demo.Latencies;
-import dev.mallard.testnet.demo.NodeWatch;
+import dev.mallard.testnet.demo.NodeMonitor;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.demo.Victims;
 import dev.mallard.testnet.localnet.Await;
@@ -29,21 +29,21 @@ import org.web3j.tx.gas.DefaultGasProvider;
  * #restore}.
  */
 public final class AttackRun implements AutoCloseable {
-  private static final Duration USUAL = Duration.ofSeconds(20);
-  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+  private static final Duration BASELINE_TIME = Duration.ofSeconds(20);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /** The time allowed for delivering the largest backlog that attackers pay for. */
-  private static final Duration BACKLOG = Duration.ofMinutes(5);
+  private static final Duration BACKLOG_TIMEOUT = Duration.ofMinutes(5);
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final LocalNetwork network;
   private final Progress progress;
   private final Duration timeout;
-  private final NodeWatch watch;
+  private final NodeMonitor watch;
   private final HonestTraffic traffic;
   private final List<ByzantineValidator> attackers = new ArrayList<>();
-  private Latencies usual = new Latencies(0, 0, 0, 0);
+  private Latencies baseline = new Latencies(0, 0, 0, 0);
 
   /**
    * Creates a run and starts sending honest transfers.
@@ -54,20 +54,20 @@ public final class AttackRun implements AutoCloseable {
     this.network = network;
     this.progress = progress;
     this.timeout = timeout;
-    this.watch = new NodeWatch(network);
+    this.watch = new NodeMonitor(network);
     this.traffic = HonestTraffic.start(network.state());
   }
 
   /** Measures the baseline latency of transfers, before any attack. */
-  public void prepare() {
+  public void measureBaseline() {
     long begin = System.currentTimeMillis();
     progress.onStep("sending honest transfers, to know how long they take");
     Await.until(
         START_TIMEOUT,
         () ->
-            System.currentTimeMillis() - begin > USUAL.toMillis()
+            System.currentTimeMillis() - begin > BASELINE_TIME.toMillis()
                 && traffic.hasCrossedSince(begin));
-    usual = traffic.times(begin, begin + USUAL.toMillis() / 2);
+    baseline = traffic.latencies(begin, begin + BASELINE_TIME.toMillis() / 2);
   }
 
   /** Replaces one validator of each chain with a Byzantine one, if the chain can tolerate that. */
@@ -105,17 +105,17 @@ public final class AttackRun implements AutoCloseable {
     long begin = System.currentTimeMillis();
     long beginNanos = System.nanoTime();
     double cpuBefore = ownCpuSeconds();
-    try (Scene scene = new Scene(network, watch, attackers, progress)) {
+    try (AttackContext context = new AttackContext(network, watch, attackers, progress)) {
       honest().forEach(watched -> meters.add(new NodeMeter(current(watched))));
       if (withByzantine) {
-        scene.lanes().open();
+        context.channels().open();
       }
       for (Attack attack : attacks) {
-        scene.start(() -> attack(scene, attack));
+        context.start(() -> attack(context, attack));
       }
       while (System.nanoTime() - beginNanos < time.toNanos()) {
-        look(scene, meters);
-        scene.pause(BETWEEN_LOOKS);
+        poll(context, meters);
+        context.pause(POLL_INTERVAL);
       }
     }
     double seconds = (System.nanoTime() - beginNanos) / (double) Duration.ofSeconds(1).toNanos();
@@ -123,14 +123,15 @@ public final class AttackRun implements AutoCloseable {
     long end = System.currentTimeMillis();
     boolean paid = attacks.stream().anyMatch(a -> a.attacker() == Attacker.ACCOUNT);
     boolean recovered =
-        Await.until(paid ? BACKLOG : timeout, () -> isWell() && traffic.isSettledBefore(end));
+        Await.until(
+            paid ? BACKLOG_TIMEOUT : timeout, () -> isHealthy() && traffic.isSettledBefore(end));
     long recoveredMillis = recovered ? System.currentTimeMillis() - end : -1;
     AttackResult result =
         new AttackResult(
             name,
-            meters.stream().map(NodeMeter::harm).toList(),
-            usual,
-            traffic.times(begin, end),
+            meters.stream().map(NodeMeter::impact).toList(),
+            baseline,
+            traffic.latencies(begin, end),
             recoveredMillis,
             paid,
             cpuPercent);
@@ -140,41 +141,42 @@ public final class AttackRun implements AutoCloseable {
     return result;
   }
 
-  private void attack(Scene scene, Attack attack) {
+  private void attack(AttackContext context, Attack attack) {
     try {
-      attack.deed().run(scene);
+      attack.action().run(context);
     } catch (IOException failed) {
       progress.onStep(attack.name() + " could not begin: " + failed.getMessage());
     }
   }
 
-  private List<NodeWatch.Watched> honest() {
+  private List<NodeMonitor.MonitoredNode> honest() {
     return watch.nodes().stream()
-        .filter(watched -> attackers.stream().noneMatch(attacker -> attacker.isAt(watched.node())))
+        .filter(
+            watched -> attackers.stream().noneMatch(attacker -> attacker.replaces(watched.node())))
         .toList();
   }
 
   /** Returns the node's current state, whose process may differ after a restart. */
-  private NetworkState.Node current(NodeWatch.Watched watched) {
+  private NetworkState.Node current(NodeMonitor.MonitoredNode watched) {
     return network.state().side(watched.chainId()).nodes().get(watched.node().index());
   }
 
-  private void look(Scene scene, List<NodeMeter> meters) throws IOException {
+  private void poll(AttackContext context, List<NodeMeter> meters) throws IOException {
     watch.refresh();
-    List<NodeWatch.Watched> nodes = honest();
+    List<NodeMonitor.MonitoredNode> nodes = honest();
     for (int i = 0; i < meters.size(); i++) {
-      meters.get(i).sample(nodes.get(i).answers());
+      meters.get(i).sample(nodes.get(i).isReachable());
     }
-    scene.lanes().onSweep();
+    context.channels().closeBlocked();
   }
 
-  private boolean isWell() {
+  private boolean isHealthy() {
     watch.refresh();
-    return honest().stream().allMatch(AttackRun::isWell);
+    return honest().stream().allMatch(AttackRun::isHealthy);
   }
 
-  private static boolean isWell(NodeWatch.Watched watched) {
-    return watched.answers() && watched.figures().map(NodeFigures::ready).orElse(false);
+  private static boolean isHealthy(NodeMonitor.MonitoredNode watched) {
+    return watched.isReachable() && watched.figures().map(NodeFigures::ready).orElse(false);
   }
 
   private static double ownCpuSeconds() {
@@ -189,20 +191,21 @@ public final class AttackRun implements AutoCloseable {
    */
   private boolean repair() throws IOException {
     watch.refresh();
-    for (NodeWatch.Watched watched : honest()) {
-      if (!isWell(watched)) {
+    for (NodeMonitor.MonitoredNode watched : honest()) {
+      if (!isHealthy(watched)) {
         restart(watched);
       }
     }
     long now = System.currentTimeMillis();
-    boolean well = Await.until(START_TIMEOUT, () -> isWell() && traffic.hasCrossedSince(now));
-    if (!well) {
+    boolean isRecovered =
+        Await.until(START_TIMEOUT, () -> isHealthy() && traffic.hasCrossedSince(now));
+    if (!isRecovered) {
       progress.onStep("the network does not recover; its logs are in " + network.folder().logs());
     }
-    return well;
+    return isRecovered;
   }
 
-  private void restart(NodeWatch.Watched watched) throws IOException {
+  private void restart(NodeMonitor.MonitoredNode watched) throws IOException {
     NetworkState state = network.state();
     int side = state.sides().indexOf(state.side(watched.chainId()));
     progress.onStep("starting " + watched.node().process().name() + " again");
@@ -229,16 +232,17 @@ public final class AttackRun implements AutoCloseable {
     }
     progress.onStep(
         "the stopped nodes come back, while unauthenticated clients fill all peer ports");
-    try (Scene crowd = new Scene(network, watch, List.of(), progress)) {
-      StrangerAttacks.crowd(crowd, honest().stream().map(NodeWatch.Watched::node).toList());
-      boolean isWell = repair();
-      for (NodeWatch.Watched watched : watch.nodes()) {
+    try (AttackContext flood = new AttackContext(network, watch, List.of(), progress)) {
+      UnauthenticatedAttacks.flood(
+          flood, honest().stream().map(NodeMonitor.MonitoredNode::node).toList());
+      boolean isRecovered = repair();
+      for (NodeMonitor.MonitoredNode watched : watch.nodes()) {
         if (!honest().contains(watched)) {
           // Commands need every process of the network, even a slashed validator's.
           restart(watched);
         }
       }
-      return isWell;
+      return isRecovered;
     }
   }
 
@@ -250,7 +254,7 @@ public final class AttackRun implements AutoCloseable {
     NetworkState.Side side = network.state().side(attacker.id().rsm().value());
     String registry = side.contracts().orElseThrow().registry();
     try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
-      return ask(
+      return callView(
           StakeRegistry.load(registry, chain.web3j(), chain.reader(), new DefaultGasProvider())
               .isSlashed(attacker.node().key()));
     }

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.attack;
 
-import dev.mallard.testnet.attack.NodeMeter.Harm;
+import dev.mallard.testnet.attack.NodeMeter.Impact;
 import dev.mallard.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class AttackText {
         new ArrayList<>(results.size() == 1 ? nodes(results.getFirst()) : attacks(results));
     lines.add("");
     for (AttackResult result : results) {
-      result.complaints().forEach(complaint -> lines.add("! " + result.name() + ": " + complaint));
+      result.findings().forEach(finding -> lines.add("! " + result.name() + ": " + finding));
     }
     return lines;
   }
@@ -75,7 +75,7 @@ public final class AttackText {
     return titles;
   }
 
-  private static List<String> row(String name, Harm node) {
+  private static List<String> row(String name, Impact node) {
     return new ArrayList<>(
         List.of(
             name,
@@ -87,15 +87,15 @@ public final class AttackText {
   }
 
   /** Returns the worst value of each measurement across the nodes. */
-  private static Harm worst(List<Harm> nodes) {
-    return new Harm(
+  private static Impact worst(List<Impact> nodes) {
+    return new Impact(
         "",
-        nodes.stream().allMatch(Harm::alive),
-        nodes.stream().mapToLong(Harm::rssMiB).max().orElse(0),
-        nodes.stream().mapToDouble(Harm::cpuPercent).max().orElse(0),
-        nodes.stream().mapToLong(Harm::logBytes).max().orElse(0),
-        nodes.stream().mapToLong(Harm::diskBytes).max().orElse(0),
-        nodes.stream().mapToLong(Harm::silentMillis).max().orElse(0));
+        nodes.stream().allMatch(Impact::alive),
+        nodes.stream().mapToLong(Impact::rssMiB).max().orElse(0),
+        nodes.stream().mapToDouble(Impact::cpuPercent).max().orElse(0),
+        nodes.stream().mapToLong(Impact::logBytes).max().orElse(0),
+        nodes.stream().mapToLong(Impact::diskBytes).max().orElse(0),
+        nodes.stream().mapToLong(Impact::silentMillis).max().orElse(0));
   }
 
   private static String transfers(AttackResult result) {

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.attack;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.stream.Attestation;
@@ -69,17 +69,17 @@ final class ByzantineValidator {
             config.resolveSibling("bridge-key.json"),
             config.resolveSibling("bridge-key.password"),
             SCHEME);
-    SigningDomain here = domain(side);
-    SigningDomain there = domain(others.getFirst());
-    List<SigningDomain> domains = new ArrayList<>(List.of(here));
+    SigningDomain local = domain(side);
+    SigningDomain remote = domain(others.getFirst());
+    List<SigningDomain> domains = new ArrayList<>(List.of(local));
     others.forEach(other -> domains.add(domain(other)));
     this.signsFor = SigningDomain.ordered(domains);
-    this.id = new ReplicaId(here.chain(), key.address());
-    this.outgoing = new StreamId(here.chain(), there.chain());
-    this.incoming = new StreamId(there.chain(), here.chain());
+    this.id = new ReplicaId(local.chain(), key.address());
+    this.outgoing = new StreamId(local.chain(), remote.chain());
+    this.incoming = new StreamId(remote.chain(), local.chain());
     this.attestations =
-        new AttestationDigest(there.chain(), there.inbox(), namedOutbox(side, there.chain()));
-    this.acks = new AckDigest(there.chain());
+        new AttestationDigest(remote.chain(), remote.inbox(), namedOutbox(side, remote.chain()));
+    this.acks = new AckDigest(remote.chain());
   }
 
   /**
@@ -94,7 +94,7 @@ final class ByzantineValidator {
         return Optional.empty();
       }
       Outbox outbox = Outbox.load(address, chain.web3j(), chain.reader(), new DefaultGasProvider());
-      String remote = ask(outbox.outboxAt(BigInteger.valueOf(destination.value())));
+      String remote = callView(outbox.outboxAt(BigInteger.valueOf(destination.value())));
       return BridgeAddress.fromHex(remote).equals(BridgeAddress.ZERO)
           ? Optional.empty()
           : Optional.of(BridgeAddress.fromHex(address));
@@ -115,8 +115,8 @@ final class ByzantineValidator {
   }
 
   /** Returns whether this validator has replaced the given node. */
-  boolean isAt(NetworkState.Node place) {
-    return node.key().equals(place.key());
+  boolean replaces(NetworkState.Node candidate) {
+    return node.key().equals(candidate.key());
   }
 
   SSLContext tls() {
@@ -133,24 +133,25 @@ final class ByzantineValidator {
     return incoming;
   }
 
-  PeerMessage.Hello hello(ReplicaId called) {
-    Introduction said = new Introduction(id.rsm(), called, signsFor);
-    return new PeerMessage.Hello(said, key.sign(IntroductionDigest.of(said, tls.publicKeyHash())));
+  PeerMessage.Hello hello(ReplicaId recipient) {
+    Introduction introduction = new Introduction(id.rsm(), recipient, signsFor);
+    return new PeerMessage.Hello(
+        introduction, key.sign(IntroductionDigest.of(introduction, tls.publicKeyHash())));
   }
 
   /**
    * Returns a forged contact for another validator. It is dated a day ahead, so it appears newer
    * than the genuine contact.
    */
-  SignedContact contact(ReplicaId whom, Endpoint endpoint, Signature signature) {
+  SignedContact contact(ReplicaId subject, Endpoint endpoint, Signature signature) {
     long later = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
-    return new SignedContact(new Contact(whom, endpoint, later), signature);
+    return new SignedContact(new Contact(subject, endpoint, later), signature);
   }
 
   /** Recovers the address of the bridge key that signed a Hello. */
-  static BridgeAddress signer(PeerMessage.Hello hello, Hash32 spokenWith) throws IOException {
+  static BridgeAddress signer(PeerMessage.Hello hello, Hash32 tlsKeyHash) throws IOException {
     return SCHEME
-        .recover(IntroductionDigest.of(hello.said(), spokenWith), hello.signature())
+        .recover(IntroductionDigest.of(hello.said(), tlsKeyHash), hello.signature())
         .orElseThrow(() -> new IOException("a Hello that nobody signed"));
   }
 

@@ -11,7 +11,7 @@ import java.util.List;
 final class ClientAttacks {
   private static final String HOST = " HTTP/1.1\r\nHost: 127.0.0.1\r\n";
   private static final int PIPELINES = 250;
-  private static final int REQUESTS_AT_ONCE = 256;
+  private static final int REQUESTS_PER_WRITE = 256;
 
   /**
    * The number of requests for each connection. Across all connections, that is enough to fill a
@@ -21,10 +21,10 @@ final class ClientAttacks {
 
   private static final int SLOW_CLIENTS = 300;
   private static final int LISTENERS = 600;
-  private static final Duration BETWEEN_BYTES = Duration.ofMillis(500);
-  private static final Duration BEFORE_RETURN = Duration.ofSeconds(1);
-  private static final int ASKING = 8;
-  private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(5);
+  private static final Duration BYTE_INTERVAL = Duration.ofMillis(500);
+  private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
+  private static final int REQUESTING_CLIENTS = 8;
+  private static final Duration REQUEST_INTERVAL = Duration.ofMillis(5);
 
   private static final List<String> BAD_PATHS =
       List.of(
@@ -58,27 +58,31 @@ final class ClientAttacks {
             "bad-paths",
             Attacker.CLIENT,
             "asks for paths that can't be",
-            scene -> ask(scene, BAD_PATHS)),
+            context -> request(context, BAD_PATHS)),
         new Attack(
             "big-questions",
             Attacker.CLIENT,
             "asks for the longest answers as fast as it can",
-            scene -> ask(scene, List.of("/v1/messages?limit=200", "/v1/deployment", "/metrics"))));
+            attackContext ->
+                request(
+                    attackContext,
+                    List.of("/v1/messages?limit=200", "/v1/deployment", "/metrics"))));
   }
 
-  private static void pipeline(Scene scene) {
+  private static void pipeline(AttackContext context) {
     byte[] requests =
-        ("GET /" + HOST + "\r\n").repeat(REQUESTS_AT_ONCE).getBytes(StandardCharsets.ISO_8859_1);
-    for (NetworkState.Node node : scene.marks()) {
-      scene.repeat(
+        ("GET /" + HOST + "\r\n").repeat(REQUESTS_PER_WRITE).getBytes(StandardCharsets.ISO_8859_1);
+    for (NetworkState.Node node : context.targets()) {
+      context.repeat(
           PIPELINES,
-          BEFORE_RETURN,
+          RECONNECT_DELAY,
           number -> {
-            try (LoopbackLine line = LoopbackLine.open(scene, number, node.restPort())) {
-              for (int sent = 0; sent < REQUESTS_MAX; sent += REQUESTS_AT_ONCE) {
-                line.write(requests);
+            try (LoopbackConnection connection =
+                LoopbackConnection.open(context, number, node.restPort())) {
+              for (int sent = 0; sent < REQUESTS_MAX; sent += REQUESTS_PER_WRITE) {
+                connection.write(requests);
               }
-              line.awaitEnd();
+              connection.awaitEnd();
             }
           });
     }
@@ -88,46 +92,50 @@ final class ClientAttacks {
    * Holds incomplete requests open from a single address. The node should still serve other
    * addresses.
    */
-  private static void trickle(Scene scene) {
-    hold(scene, SLOW_CLIENTS, "GET /v1/status" + HOST + "X-Slow: ");
+  private static void trickle(AttackContext context) {
+    hold(context, SLOW_CLIENTS, "GET /v1/status" + HOST + "X-Slow: ");
   }
 
-  private static void listen(Scene scene) {
-    hold(scene, LISTENERS, "GET /v1/events" + HOST + "\r\n");
+  private static void listen(AttackContext context) {
+    hold(context, LISTENERS, "GET /v1/events" + HOST + "\r\n");
   }
 
   /** Opens connections that send the given prefix and then an occasional byte, and never read. */
-  private static void hold(Scene scene, int connections, String start) {
-    for (NetworkState.Node node : scene.marks()) {
-      scene.repeat(
+  private static void hold(AttackContext context, int connections, String prefix) {
+    for (NetworkState.Node node : context.targets()) {
+      context.repeat(
           connections,
-          BEFORE_RETURN,
+          RECONNECT_DELAY,
           number -> {
-            try (LoopbackLine line = LoopbackLine.open(scene, 0, node.restPort())) {
-              line.write(start);
-              while (!scene.isOver()) {
-                line.write("z");
-                scene.pause(BETWEEN_BYTES);
+            try (LoopbackConnection connection =
+                LoopbackConnection.open(context, 0, node.restPort())) {
+              connection.write(prefix);
+              while (!context.isOver()) {
+                connection.write("z");
+                context.pause(BYTE_INTERVAL);
               }
             }
           });
     }
   }
 
-  private static void ask(Scene scene, List<String> paths) {
-    for (NetworkState.Node node : scene.marks()) {
-      scene.repeat(ASKING, BETWEEN_QUESTIONS, number -> ask(scene, node, number, paths));
+  private static void request(AttackContext context, List<String> paths) {
+    for (NetworkState.Node node : context.targets()) {
+      context.repeat(
+          REQUESTING_CLIENTS, REQUEST_INTERVAL, number -> request(context, node, number, paths));
     }
   }
 
-  private static void ask(Scene scene, NetworkState.Node node, int number, List<String> paths)
+  private static void request(
+      AttackContext context, NetworkState.Node node, int number, List<String> paths)
       throws IOException {
     for (String path : paths) {
-      try (LoopbackLine line = LoopbackLine.open(scene, number, node.restPort())) {
-        line.write("GET " + path + HOST + "Connection: close\r\n\r\n");
-        line.awaitEnd();
+      try (LoopbackConnection connection =
+          LoopbackConnection.open(context, number, node.restPort())) {
+        connection.write("GET " + path + HOST + "Connection: close\r\n\r\n");
+        connection.awaitEnd();
       }
-      scene.pause(BETWEEN_QUESTIONS);
+      context.pause(REQUEST_INTERVAL);
     }
   }
 }

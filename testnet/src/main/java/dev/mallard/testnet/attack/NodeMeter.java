@@ -18,7 +18,7 @@ final class NodeMeter {
   private final long diskBefore;
   private long rssMiB;
   private long diskBytes;
-  private long answeredNanos = beganNanos;
+  private long lastResponseNanos = beganNanos;
   private long silentNanos;
 
   NodeMeter(NetworkState.Node node) {
@@ -38,7 +38,7 @@ final class NodeMeter {
    * @param diskBytes the peak growth of the node's data folder
    * @param silentMillis the longest time for which the node did not respond to an honest client
    */
-  public record Harm(
+  public record Impact(
       String node,
       boolean alive,
       long rssMiB,
@@ -52,20 +52,20 @@ final class NodeMeter {
   }
 
   /** Records the node's current usage and whether it responds. Call this about once a second. */
-  void sample(boolean answers) {
+  void sample(boolean isResponsive) {
     rssMiB = Math.max(rssMiB, usage().rssMiB());
     diskBytes = Math.max(diskBytes, dataBytes() - diskBefore);
     long now = System.nanoTime();
-    if (answers) {
-      answeredNanos = now;
+    if (isResponsive) {
+      lastResponseNanos = now;
     } else {
-      silentNanos = Math.max(silentNanos, now - answeredNanos);
+      silentNanos = Math.max(silentNanos, now - lastResponseNanos);
     }
   }
 
-  Harm harm() {
+  Impact impact() {
     double seconds = (System.nanoTime() - beganNanos) / (double) Duration.ofSeconds(1).toNanos();
-    return new Harm(
+    return new Impact(
         node.process().name(),
         node.process().attach().isPresent(),
         rssMiB,

@@ -37,10 +37,10 @@ final class ValidatorAttacks {
    */
   private static final int SIGNERS_FEW = 3;
 
-  private static final Duration BEFORE_RETURN = Duration.ofMillis(250);
-  private static final int AT_ONCE = 50;
+  private static final Duration RECONNECT_DELAY = Duration.ofMillis(250);
+  private static final int MESSAGES_PER_FRAME = 50;
   private static final int WINDOW = 1024;
-  private static final int FAR = 1_000_000;
+  private static final int FAR_AHEAD = 1_000_000;
   private static final int PHI_BITS = 256;
 
   private ValidatorAttacks() {}
@@ -51,225 +51,249 @@ final class ValidatorAttacks {
             "junk-certificates",
             "sends certificates with 4096 signatures that nobody made",
             Duration.ofMillis(50),
-            ValidatorAttacks::tellJunkCertificate),
+            ValidatorAttacks::sendJunkCertificate),
         attack(
             "false-bundles",
             "sends bundles that nobody sent",
             Duration.ofMillis(20),
-            ValidatorAttacks::tellFalseBundles),
+            ValidatorAttacks::sendForgedBundles),
         attack(
             "bad-signatures",
             "sends acks and attestations that nobody signed",
             Duration.ofMillis(20),
-            ValidatorAttacks::tellBadSignatures),
+            ValidatorAttacks::sendBadSignatures),
         attack(
             "far-attestations",
             "signs bundles far ahead of its chain",
             Duration.ofMillis(20),
-            ValidatorAttacks::tellFarAttestations),
+            ValidatorAttacks::sendFarAttestations),
         attack(
             "equivocation",
             "signs two different bundles for each number",
             Duration.ofMillis(20),
-            ValidatorAttacks::tellTwoStories),
+            ValidatorAttacks::equivocate),
         attack(
             "false-acks",
             "acknowledges what was never sent, and nothing, in turn",
             Duration.ofMillis(20),
-            ValidatorAttacks::tellFalseAcks),
+            ValidatorAttacks::sendFalseAcks),
         attack(
             "false-news",
             "announces bundles that there will never be, and asks for all there were",
             Duration.ofMillis(10),
-            ValidatorAttacks::tellFalseNews),
+            ValidatorAttacks::sendFalseAnnouncements),
         attack(
             "other-epochs",
             "speaks for epochs that are over, and for those to come",
             Duration.ofMillis(20),
-            ValidatorAttacks::tellOfOtherEpochs),
+            ValidatorAttacks::sendForOtherEpochs),
         attack(
             "renewals",
             "asks for new signatures of all there was, and signs what nobody has asked for",
             Duration.ofMillis(10),
-            ValidatorAttacks::tellOfRenewals),
+            ValidatorAttacks::sendFalseRenewals),
         attack(
             "false-facts",
             "asks about all messages there were, and answers what nobody has asked",
             Duration.ofMillis(10),
-            ValidatorAttacks::tellFalseFacts),
+            ValidatorAttacks::sendFalseFacts),
         attack(
             "false-contacts",
             "tells that others are where nobody is",
             Duration.ofMillis(20),
-            ValidatorAttacks::tellFalseContacts),
+            ValidatorAttacks::sendForgedContacts),
         attack(
             "bad-frames",
             "sends frames that are too large, half, or no frames",
             Duration.ofMillis(10),
-            ValidatorAttacks::tellBadFrames),
+            ValidatorAttacks::sendBadFrames),
         attack(
             "deaf",
             "asks for answers and reads none",
             Duration.ofMillis(10),
-            ValidatorAttacks::askAndNotListen),
+            ValidatorAttacks::requestWithoutReading),
         attack(
             "reconnects",
             "connects again and again",
             Duration.ofMillis(10),
-            (lane, line) -> {
-              line.close();
+            (channel, connection) -> {
+              connection.close();
               throw new IOException("on purpose");
             }));
   }
 
-  private static Attack attack(String name, String what, Duration pause, Lane.Step step) {
+  private static Attack attack(
+      String name, String description, Duration pause, AttackChannel.Step step) {
     return new Attack(
         name,
         Attacker.VALIDATOR,
-        what,
-        scene ->
-            scene
-                .lanes()
+        description,
+        context ->
+            context
+                .channels()
                 .all()
-                .forEach(lane -> scene.repeat(1, BEFORE_RETURN, number -> lane.take(step, pause))));
+                .forEach(channel ->
+                    context.repeat(1, RECONNECT_DELAY, number -> channel.takeTurn(step, pause))));
   }
 
-  private static List<PeerMessage> several(IntFunction<PeerMessage> message) {
-    return IntStream.range(0, AT_ONCE).mapToObj(message).toList();
+  private static List<PeerMessage> batchOf(IntFunction<PeerMessage> message) {
+    return IntStream.range(0, MESSAGES_PER_FRAME).mapToObj(message).toList();
   }
 
-  private static Attestation ahead(Lane lane, int distance) {
-    long built = lane.built(lane.attacker().outgoing());
-    return lane.falsehoods().attestation(lane.attacker().outgoing(), built + distance);
+  private static Attestation attestationAhead(AttackChannel channel, int distance) {
+    long built = channel.builtBundles(channel.attacker().outgoing());
+    return channel.forger().attestation(channel.attacker().outgoing(), built + distance);
   }
 
-  private static void tellJunkCertificate(Lane lane, PeerLine line) throws IOException {
-    line.send(
+  private static void sendJunkCertificate(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    connection.send(
         List.of(
-            lane.isLocal()
+            channel.isLocal()
                 ? new PeerMessage.CertificateMessage(
-                    lane.falsehoods().certificate(ahead(lane, 1), SIGNERS_MAX))
-                : falseBundle(lane, 1, SIGNERS_MAX)));
+                    channel.forger().certificate(attestationAhead(channel, 1), SIGNERS_MAX))
+                : forgedBundle(channel, 1, SIGNERS_MAX)));
   }
 
-  private static void tellFalseBundles(Lane lane, PeerLine line) throws IOException {
-    line.send(several(i -> falseBundle(lane, 2 + i, SIGNERS_FEW)));
+  private static void sendForgedBundles(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    connection.send(batchOf(i -> forgedBundle(channel, 2 + i, SIGNERS_FEW)));
   }
 
   /**
    * Returns a forged bundle of the victim's incoming stream, as if sent by a source replica or
    * forwarded by a local peer.
    */
-  private static PeerMessage falseBundle(Lane lane, int distance, int signers) {
-    var stream = lane.isLocal() ? lane.attacker().incoming() : lane.attacker().outgoing();
-    long sequence = lane.built(stream) + distance;
+  private static PeerMessage forgedBundle(AttackChannel channel, int distance, int signers) {
+    var stream = channel.isLocal() ? channel.attacker().incoming() : channel.attacker().outgoing();
+    long sequence = channel.builtBundles(stream) + distance;
     return new PeerMessage.BundleMessage(
-        lane.falsehoods().bundle(stream, sequence, signers), sequence, 0);
+        channel.forger().bundle(stream, sequence, signers), sequence, 0);
   }
 
-  private static void tellBadSignatures(Lane lane, PeerLine line) throws IOException {
-    line.send(
-        several(i ->
-            lane.isLocal()
+  private static void sendBadSignatures(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    connection.send(
+        batchOf(i ->
+            channel.isLocal()
                 ? new PeerMessage.AttestationMessage(
-                    new SignedAttestation(ahead(lane, 1 + i), lane.falsehoods().signature()))
+                    new SignedAttestation(
+                        attestationAhead(channel, 1 + i), channel.forger().signature()))
                 : ack(
                     new SignedAck(
-                        lane.attacker().incoming(),
+                        channel.attacker().incoming(),
                         Epoch.FIRST,
                         i,
-                        lane.falsehoods().signature()))));
+                        channel.forger().signature()))));
   }
 
-  private static void tellFarAttestations(Lane lane, PeerLine line) throws IOException {
-    line.send(several(i -> attest(lane, ahead(lane, lane.next(WINDOW)))));
+  private static void sendFarAttestations(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    connection.send(batchOf(i -> attest(channel, attestationAhead(channel, channel.next(WINDOW)))));
   }
 
-  private static void tellTwoStories(Lane lane, PeerLine line) throws IOException {
-    int distance = 1 + lane.next(WINDOW);
-    line.send(List.of(attest(lane, ahead(lane, distance)), attest(lane, ahead(lane, distance))));
-  }
-
-  private static PeerMessage attest(Lane lane, Attestation statement) {
-    return new PeerMessage.AttestationMessage(lane.attacker().sign(statement));
-  }
-
-  private static void tellFalseAcks(Lane lane, PeerLine line) throws IOException {
-    long built = lane.built(lane.attacker().incoming());
-    line.send(
+  private static void equivocate(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    int distance = 1 + channel.next(WINDOW);
+    connection.send(
         List.of(
-            ack(lane.attacker().signAck(built + lane.next(FAR))), ack(lane.attacker().signAck(0))));
+            attest(channel, attestationAhead(channel, distance)),
+            attest(channel, attestationAhead(channel, distance))));
+  }
+
+  private static PeerMessage attest(AttackChannel channel, Attestation statement) {
+    return new PeerMessage.AttestationMessage(channel.attacker().sign(statement));
+  }
+
+  private static void sendFalseAcks(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    long built = channel.builtBundles(channel.attacker().incoming());
+    connection.send(
+        List.of(
+            ack(channel.attacker().signAck(built + channel.next(FAR_AHEAD))),
+            ack(channel.attacker().signAck(0))));
   }
 
   private static PeerMessage ack(SignedAck signed) {
-    long[] every = new long[PHI_BITS / Long.SIZE];
-    Arrays.fill(every, 0x5555_5555_5555_5554L);
-    return new PeerMessage.AckMessage(signed, PhiList.of(every, PHI_BITS), LastCrossing.NONE);
+    long[] everyOtherBit = new long[PHI_BITS / Long.SIZE];
+    Arrays.fill(everyOtherBit, 0x5555_5555_5555_5554L);
+    return new PeerMessage.AckMessage(
+        signed, PhiList.of(everyOtherBit, PHI_BITS), LastCrossing.NONE);
   }
 
-  private static void tellFalseNews(Lane lane, PeerLine line) throws IOException {
-    line.send(
-        several(i ->
-            lane.isLocal()
-                ? new PeerMessage.FetchMessage(lane.attacker().incoming(), 1, SIGNERS_MAX)
+  private static void sendFalseAnnouncements(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    connection.send(
+        batchOf(i ->
+            channel.isLocal()
+                ? new PeerMessage.FetchMessage(channel.attacker().incoming(), 1, SIGNERS_MAX)
                 : new PeerMessage.AnnounceMessage(
-                    lane.attacker().outgoing(), Long.MAX_VALUE - i, Long.MAX_VALUE - i)));
+                    channel.attacker().outgoing(), Long.MAX_VALUE - i, Long.MAX_VALUE - i)));
   }
 
-  private static void tellOfOtherEpochs(Lane lane, PeerLine line) throws IOException {
+  private static void sendForOtherEpochs(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
     List<PeerMessage> messages = new ArrayList<>();
-    for (int i = 0; i < AT_ONCE; i++) {
-      Epoch epoch = new Epoch(i % 2 == 0 ? 1 + i : Long.MAX_VALUE - lane.next(FAR));
-      var stream = lane.isLocal() ? lane.attacker().incoming() : lane.attacker().outgoing();
-      long sequence = lane.built(stream) + 1 + i;
+    for (int i = 0; i < MESSAGES_PER_FRAME; i++) {
+      Epoch epoch = new Epoch(i % 2 == 0 ? 1 + i : Long.MAX_VALUE - channel.next(FAR_AHEAD));
+      var stream =
+          channel.isLocal() ? channel.attacker().incoming() : channel.attacker().outgoing();
+      long sequence = channel.builtBundles(stream) + 1 + i;
       messages.add(
           new PeerMessage.BundleMessage(
-              lane.falsehoods().bundle(stream, epoch, sequence, SIGNERS_FEW), sequence, sequence));
+              channel.forger().bundle(stream, epoch, sequence, SIGNERS_FEW), sequence, sequence));
       messages.add(
-          lane.isLocal()
+          channel.isLocal()
               ? attest(
-                  lane,
-                  lane.falsehoods()
+                  channel,
+                  channel
+                      .forger()
                       .attestation(
-                          lane.attacker().outgoing(),
+                          channel.attacker().outgoing(),
                           epoch,
-                          lane.built(lane.attacker().outgoing()) + i))
-              : ack(lane.attacker().signAck(epoch, lane.built(lane.attacker().incoming()) + i)));
+                          channel.builtBundles(channel.attacker().outgoing()) + i))
+              : ack(
+                  channel
+                      .attacker()
+                      .signAck(epoch, channel.builtBundles(channel.attacker().incoming()) + i)));
     }
-    line.send(messages);
+    connection.send(messages);
   }
 
   /**
    * Requests re-signed attestations as if the attacker's chain trusted a new validator set, and
    * sends attestations that no node requested.
    */
-  private static void tellOfRenewals(Lane lane, PeerLine line) throws IOException {
-    StreamId asked = lane.attacker().incoming();
-    StreamId signed = lane.attacker().outgoing();
-    int epochs = lane.next(FAR);
-    line.send(
-        several(
+  private static void sendFalseRenewals(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    StreamId asked = channel.attacker().incoming();
+    StreamId signed = channel.attacker().outgoing();
+    int epochs = channel.next(FAR_AHEAD);
+    connection.send(
+        batchOf(
             i -> new PeerMessage.RenewMessage(asked, new Epoch(1L + epochs % (1 + i)), 1L + i)));
-    line.send(
-        several(i -> attest(lane, lane.falsehoods().attestation(signed, 1L + lane.next(WINDOW)))));
+    connection.send(
+        batchOf(
+            i -> attest(channel, channel.forger().attestation(signed, 1L + channel.next(WINDOW)))));
   }
 
   /**
    * Sends queries about messages, and unsolicited false facts. They must neither falsify the status
    * that users see nor overload the node.
    */
-  private static void tellFalseFacts(Lane lane, PeerLine line) throws IOException {
-    StreamId in = lane.attacker().incoming();
-    StreamId out = lane.attacker().outgoing();
-    line.send(several(i -> new PeerMessage.AskMessage(in, 1L + i)));
-    line.send(
-        several(i ->
+  private static void sendFalseFacts(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    StreamId in = channel.attacker().incoming();
+    StreamId out = channel.attacker().outgoing();
+    connection.send(batchOf(i -> new PeerMessage.AskMessage(in, 1L + i)));
+    connection.send(
+        batchOf(i ->
             new PeerMessage.FactMessage(
                 in,
                 1L + i,
                 List.of(
                     new EntryFact(
-                        lane.falsehoods().attestation(out, 1L + i).acc(),
+                        channel.forger().attestation(out, 1L + i).acc(),
                         i,
                         Optional.of(Outcome.FAILED),
                         Bytes.repeat((byte) i, EntryFact.REASON_BYTES_MAX),
@@ -280,23 +304,26 @@ final class ValidatorAttacks {
    * Sends forged contacts for the honest nodes. A victim that accepted them could no longer dial
    * any peer.
    */
-  private static void tellFalseContacts(Lane lane, PeerLine line) throws IOException {
-    Endpoint nowhere = new Endpoint("127.0.0.1", 1);
-    line.send(
-        several(i ->
+  private static void sendForgedContacts(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    Endpoint unreachable = new Endpoint("127.0.0.1", 1);
+    connection.send(
+        batchOf(i ->
             new PeerMessage.ContactsMessage(
-                lane.peers().stream()
+                channel.peers().stream()
                     .map(peer ->
-                        lane.attacker().contact(peer, nowhere, lane.falsehoods().signature()))
+                        channel.attacker().contact(peer, unreachable, channel.forger().signature()))
                     .toList())));
   }
 
-  private static void tellBadFrames(Lane lane, PeerLine line) throws IOException {
-    switch (lane.next(4)) {
-      case 0 -> line.write(ByteBuffer.allocate(Integer.BYTES).putInt(-1).array());
-      case 1 -> line.write(ByteBuffer.allocate(Integer.BYTES).putInt(Integer.MAX_VALUE).array());
-      case 2 -> line.write(lane.falsehoods().signature().compact().toArrayUnsafe());
-      default -> line.write(ByteBuffer.allocate(1 << 20).putInt(4 << 20).array());
+  private static void sendBadFrames(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    switch (channel.next(4)) {
+      case 0 -> connection.write(ByteBuffer.allocate(Integer.BYTES).putInt(-1).array());
+      case 1 ->
+          connection.write(ByteBuffer.allocate(Integer.BYTES).putInt(Integer.MAX_VALUE).array());
+      case 2 -> connection.write(channel.forger().signature().compact().toArrayUnsafe());
+      default -> connection.write(ByteBuffer.allocate(1 << 20).putInt(4 << 20).array());
     }
   }
 
@@ -304,13 +331,14 @@ final class ValidatorAttacks {
    * Stops reading from the connection, and sends fetch requests to a local victim or stale acks to
    * a remote one.
    */
-  private static void askAndNotListen(Lane lane, PeerLine line) throws IOException {
-    line.setReading(false);
-    long built = lane.built(lane.attacker().outgoing());
-    line.send(
-        several(i ->
-            lane.isLocal()
-                ? new PeerMessage.FetchMessage(lane.attacker().incoming(), 1 + i, SIGNERS_MAX)
-                : ack(lane.attacker().signAck(Math.max(0, built - i)))));
+  private static void requestWithoutReading(AttackChannel channel, ByzantineConnection connection)
+      throws IOException {
+    connection.setReading(false);
+    long built = channel.builtBundles(channel.attacker().outgoing());
+    connection.send(
+        batchOf(i ->
+            channel.isLocal()
+                ? new PeerMessage.FetchMessage(channel.attacker().incoming(), 1 + i, SIGNERS_MAX)
+                : ack(channel.attacker().signAck(Math.max(0, built - i)))));
   }
 }

@@ -16,21 +16,21 @@ import java.util.SplittableRandom;
 /** One replica's copy of the source's log, presented as a chain in which each batch is a block. */
 public final class BatchLog {
   private final Batches batches;
-  private final Goal goal;
+  private final SourceLimit limit;
   private final Accumulator accumulator;
   private long last;
   private Hash32 acc = Hash32.ZERO;
 
-  BatchLog(Batches batches, Goal goal, Accumulator accumulator) {
+  BatchLog(Batches batches, SourceLimit limit, Accumulator accumulator) {
     this.batches = batches;
-    this.goal = goal;
+    this.limit = limit;
     this.accumulator = accumulator;
   }
 
   /** Returns up to {@code blocksMax} further blocks, or none once the source has ended. */
   OutboxRead.Progress read(int blocksMax) {
     List<BlockEntries> blocks = new ArrayList<>(blocksMax);
-    while (blocks.size() < blocksMax && goal.isWanted(last + 1)) {
+    while (blocks.size() < blocksMax && limit.mayEmit(last + 1)) {
       last++;
       List<OutboxEntry> entries = batches.entries(last);
       List<Hash32> accs = accumulator.chain(Clusters.STREAM, acc, entries);

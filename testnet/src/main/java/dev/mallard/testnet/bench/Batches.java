@@ -28,7 +28,7 @@ class Batches {
   /** The size of the largest message that fits in a frame together with its overhead. */
   static final int MESSAGE_BYTES_MAX = 2_000_000;
 
-  private static final Bytes NOBODY = Bytes.wrap(new byte[20]);
+  private static final Bytes ZERO_ADDRESS = Bytes.wrap(new byte[20]);
 
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -122,7 +122,8 @@ class Batches {
 
   /** Returns an entry with no gas limit and no fee. */
   static OutboxEntry entry(long index, int flags, Bytes payload) {
-    return new OutboxEntry(index, NOBODY, NOBODY, 0, flags, 0, BigInteger.ZERO, payload);
+    return new OutboxEntry(
+        index, ZERO_ADDRESS, ZERO_ADDRESS, 0, flags, 0, BigInteger.ZERO, payload);
   }
 
   /** Returns the bytes of the given batch. Batches are numbered from 1. */
@@ -138,25 +139,26 @@ class Batches {
   /**
    * Returns whether the received bytes match the given batch.
    *
-   * @param said bytes that end with the batch; a bundle's encoding puts a few bytes before it
+   * @param received bytes that end with the batch; a bundle's encoding puts a few bytes before it
    */
-  boolean isTrue(long number, Bytes said) {
+  boolean matches(long number, Bytes received) {
     Bytes table = tables.get(number);
     if (table != null) {
-      return said.size() >= table.size() && said.slice(said.size() - table.size()).equals(table);
+      return received.size() >= table.size()
+          && received.slice(received.size() - table.size()).equals(table);
     }
-    byte[] batch = said.toArrayUnsafe();
+    byte[] batch = received.toArrayUnsafe();
     long first = (number - 1) * messages;
     int begin = batch.length - pattern.length;
-    boolean isTrue = begin >= 0;
-    for (int i = 0; isTrue && i < messages; i++) {
+    boolean matches = begin >= 0;
+    for (int i = 0; matches && i < messages; i++) {
       int at = begin + i * messageBytes;
       int end = at + messageBytes;
-      isTrue =
+      matches =
           (long) LONG.get(batch, at) == first + i + 1
               && Arrays.equals(
                   batch, at + NUMBER_BYTES, end, pattern, at - begin + NUMBER_BYTES, end - begin);
     }
-    return isTrue;
+    return matches;
   }
 }

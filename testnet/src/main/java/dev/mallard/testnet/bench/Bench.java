@@ -27,10 +27,10 @@ public final class Bench {
 
   private static final int MILLIS_SETTLING = 10_000;
   private static final int STEPS = 50;
-  private static final int COURSE_MILLIS = 10_000;
+  private static final int SERIES_MILLIS = 10_000;
 
   private final PrintWriter out;
-  private final Keeper keeper;
+  private final ReportSaver saver;
   private final int rounds;
   private final boolean isTerminal;
   private boolean isWarm;
@@ -43,9 +43,9 @@ public final class Bench {
 
   /** Saves partial results, because a run is long and the user may interrupt it. */
   @FunctionalInterface
-  public interface Keeper {
+  public interface ReportSaver {
     /** Saves a report of all experiments that have finished. */
-    void keep(BenchReport report) throws IOException;
+    void save(BenchReport report) throws IOException;
   }
 
   /** One combination of an experiment's step and a contender. */
@@ -55,16 +55,16 @@ public final class Bench {
    * Creates a benchmark runner.
    *
    * @param out receives progress and results
-   * @param keeper called after each experiment
+   * @param saver called after each experiment
    * @param rounds how often each combination is measured; the combinations alternate. The first
    *     experiment has an extra, uncounted round to warm up the JVM. A slow network gets a single
    *     round
    * @param isTerminal whether {@code out} understands escape codes
    */
-  public Bench(PrintWriter out, Keeper keeper, int rounds, boolean isTerminal) {
+  public Bench(PrintWriter out, ReportSaver saver, int rounds, boolean isTerminal) {
     this.isTerminal = isTerminal;
     this.out = out;
-    this.keeper = keeper;
+    this.saver = saver;
     this.rounds = rounds;
   }
 
@@ -82,31 +82,35 @@ public final class Bench {
     return run(Experiment.full(), true);
   }
 
-  private BenchReport run(List<Experiment> experiments, boolean hasCourses) throws IOException {
-    List<BenchReport.Answer> answers = new ArrayList<>();
+  private BenchReport run(List<Experiment> experiments, boolean includesSeries) throws IOException {
+    List<BenchReport.ExperimentResult> results = new ArrayList<>();
     for (Experiment experiment : experiments) {
-      Optional<String> obstacle =
+      Optional<String> unavailableReason =
           experiment.steps().stream()
-              .flatMap(step -> step.scene().network().obstacle().stream())
+              .flatMap(step -> step.scenario().network().unavailableReason().stream())
               .findFirst();
-      if (obstacle.isEmpty()) {
-        BenchReport.Answer answer = answer(experiment);
-        BenchText.print(answer, out);
-        answers.add(answer);
-        keeper.keep(report(answers, List.of(), List.of()));
+      if (unavailableReason.isEmpty()) {
+        BenchReport.ExperimentResult result = runExperiment(experiment);
+        BenchText.print(result, out);
+        results.add(result);
+        saver.save(report(results, List.of(), List.of()));
       } else {
-        out.printf(Locale.ROOT, "%n%s: left out. %s%n", experiment.title(), obstacle.orElseThrow());
+        out.printf(
+            Locale.ROOT,
+            "%n%s: left out. %s%n",
+            experiment.title(),
+            unavailableReason.orElseThrow());
       }
     }
-    return hasCourses
-        ? report(answers, crashes(), turnovers())
-        : report(answers, List.of(), List.of());
+    return includesSeries
+        ? report(results, crashes(), turnovers())
+        : report(results, List.of(), List.of());
   }
 
   private static BenchReport report(
-      List<BenchReport.Answer> answers,
-      List<BenchReport.Course> crashes,
-      List<BenchReport.Course> turnovers) {
+      List<BenchReport.ExperimentResult> results,
+      List<BenchReport.TimeSeries> crashes,
+      List<BenchReport.TimeSeries> turnovers) {
     String machine =
         String.format(
             Locale.ROOT,
@@ -118,7 +122,7 @@ public final class Bench {
     return new BenchReport(
         machine,
         Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-        List.copyOf(answers),
+        List.copyOf(results),
         crashes,
         turnovers,
         Optional.empty());
@@ -131,35 +135,38 @@ public final class Bench {
         .collect(Collectors.joining(" "));
   }
 
-  private List<BenchReport.Course> crashes() {
-    return courses(
+  private List<BenchReport.TimeSeries> crashes() {
+    return measureSeries(
         "One of four replicas dies on each side, messages of 100 B",
-        Scene.of(4, Experiment.SMALL),
+        BenchScenario.of(4, Experiment.SMALL),
         measurement -> measurement.runWithCrash(STEPS),
-        BenchReport.Course::crashLine);
+        BenchReport.TimeSeries::crashLine);
   }
 
   /**
    * Measures throughput while the source's validator set changes every second. Picsou's evaluation
    * has no such experiment.
    */
-  private List<BenchReport.Course> turnovers() {
-    return courses(
+  private List<BenchReport.TimeSeries> turnovers() {
+    return measureSeries(
         "The stake of four replicas changes hands every second, messages of 100 B",
-        Scene.of(List.of(40L, 30L, 20L, 10L), Experiment.SMALL),
-        measurement -> measurement.runWithTurnover(STEPS, STEPS * 1_000 / COURSE_MILLIS),
-        BenchReport.Course::turnoverLine);
+        BenchScenario.of(List.of(40L, 30L, 20L, 10L), Experiment.SMALL),
+        measurement -> measurement.runWithTurnover(STEPS, STEPS * 1_000 / SERIES_MILLIS),
+        BenchReport.TimeSeries::turnoverLine);
   }
 
   /** A way to measure a time series of throughput, in messages per second. */
   @FunctionalInterface
-  private interface Way {
+  private interface SeriesRunner {
     List<Double> messagesASecond(Measurement measurement) throws IOException;
   }
 
-  private List<BenchReport.Course> courses(
-      String title, Scene scene, Way way, Function<BenchReport.Course, String> line) {
-    List<BenchReport.Course> courses = new ArrayList<>();
+  private List<BenchReport.TimeSeries> measureSeries(
+      String title,
+      BenchScenario scenario,
+      SeriesRunner runner,
+      Function<BenchReport.TimeSeries, String> line) {
+    List<BenchReport.TimeSeries> allSeries = new ArrayList<>();
     for (Contender contender :
         List.of(
             MallardContender.VALIDATOR,
@@ -167,32 +174,32 @@ public final class Bench {
             MallardContender.SIGNED,
             MallardContender.DURABLE)) {
       try {
-        Measurement measurement = new Measurement(contender, scene, COURSE_MILLIS);
-        courses.add(
-            new BenchReport.Course(
-                contender.title(), COURSE_MILLIS / STEPS, way.messagesASecond(measurement)));
+        Measurement measurement = new Measurement(contender, scenario, SERIES_MILLIS);
+        allSeries.add(
+            new BenchReport.TimeSeries(
+                contender.title(), SERIES_MILLIS / STEPS, runner.messagesASecond(measurement)));
       } catch (IOException | IllegalStateException failed) {
         onFailure(contender.title(), failed);
       }
     }
-    if (!courses.isEmpty()) {
+    if (!allSeries.isEmpty()) {
       out.printf(Locale.ROOT, "%n%s%n%n", title);
-      courses.forEach(course -> out.println("  " + line.apply(course)));
+      allSeries.forEach(series -> out.println("  " + line.apply(series)));
       out.flush();
     }
-    return courses;
+    return allSeries;
   }
 
-  private BenchReport.Answer answer(Experiment experiment) {
-    Map<Cell, List<Figures>> measured = new LinkedHashMap<>();
-    boolean isSlow = experiment.steps().getFirst().scene().network().isSlow();
+  private BenchReport.ExperimentResult runExperiment(Experiment experiment) {
+    Map<Cell, List<MeasurementResult>> measured = new LinkedHashMap<>();
+    boolean isSlow = experiment.steps().getFirst().scenario().network().isSlow();
     int last = isSlow ? 1 : rounds;
     for (int round = isSlow || isWarm ? 1 : 0; round <= last; round++) {
       for (Experiment.Step step : experiment.steps()) {
         for (Contender contender : experiment.contenders()) {
           showProgress(experiment.title() + ": " + step.title() + ", " + contender.title());
-          Optional<Figures> figures = measured(experiment, step, contender);
-          List<Figures> counted =
+          Optional<MeasurementResult> figures = measure(experiment, step, contender);
+          List<MeasurementResult> counted =
               measured.computeIfAbsent(new Cell(step, contender), _ -> new ArrayList<>());
           if (round > 0) {
             figures.ifPresent(counted::add);
@@ -205,7 +212,7 @@ public final class Bench {
     List<BenchReport.Row> rows = new ArrayList<>();
     measured.values().removeIf(List::isEmpty);
     measured.forEach((cell, figures) -> rows.add(row(cell, figures)));
-    return new BenchReport.Answer(experiment.title(), experiment.paper(), rows);
+    return new BenchReport.ExperimentResult(experiment.title(), experiment.paper(), rows);
   }
 
   /** Prints a progress line. On a terminal, each line replaces the previous one. */
@@ -222,14 +229,14 @@ public final class Bench {
    * Measures one contender in one step. A failure is printed and gives an empty result, so that the
    * other measurements continue.
    */
-  private Optional<Figures> measured(
+  private Optional<MeasurementResult> measure(
       Experiment experiment, Experiment.Step step, Contender contender) {
     int millis =
-        step.scene().network().isSlow()
+        step.scenario().network().isSlow()
             ? MILLIS_SLOW
             : contender.isSlowToSettle() ? MILLIS_SETTLING : MILLIS;
     try {
-      return Optional.of(new Measurement(contender, step.scene(), millis).run());
+      return Optional.of(new Measurement(contender, step.scenario(), millis).run());
     } catch (IOException | IllegalStateException failed) {
       onFailure(String.join(", ", experiment.title(), step.title(), contender.title()), failed);
       return Optional.empty();
@@ -241,19 +248,21 @@ public final class Bench {
     out.printf(Locale.ROOT, "%n%s: no figures. %s%s%n", what, failed.getMessage(), cause);
   }
 
-  private static BenchReport.Row row(Cell cell, List<Figures> measured) {
-    List<Figures> ordered =
-        measured.stream().sorted(Comparator.comparingDouble(Figures::messagesASecond)).toList();
-    Figures median = ordered.get((ordered.size() - 1) / 2);
+  private static BenchReport.Row row(Cell cell, List<MeasurementResult> measured) {
+    List<MeasurementResult> ordered =
+        measured.stream()
+            .sorted(Comparator.comparingDouble(MeasurementResult::messagesPerSecond))
+            .toList();
+    MeasurementResult median = ordered.get((ordered.size() - 1) / 2);
     return new BenchReport.Row(
         cell.step().title(),
         cell.contender().title(),
         cell.contender().bundles(),
         cell.contender().guarantees(),
-        median.messagesASecond(),
-        ordered.getFirst().messagesASecond(),
-        ordered.getLast().messagesASecond(),
-        median.messagesASecond() * cell.step().scene().messageBytes() / 1e6,
+        median.messagesPerSecond(),
+        ordered.getFirst().messagesPerSecond(),
+        ordered.getLast().messagesPerSecond(),
+        median.messagesPerSecond() * cell.step().scenario().messageBytes() / 1e6,
         median.cpuMicros(),
         median.wireBytes());
   }

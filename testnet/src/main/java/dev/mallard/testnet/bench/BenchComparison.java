@@ -20,14 +20,14 @@ public final class BenchComparison {
   public static void print(BenchReport before, BenchReport after, PrintWriter out) {
     Map<Key, BenchReport.Row> known = rows(before);
     out.printf(Locale.ROOT, "%-58s %-24s %10s %12s%n", "after / before", "", "messages/s", "CPU");
-    for (BenchReport.Answer answer : after.answers()) {
-      for (BenchReport.Row now : answer.rows()) {
-        BenchReport.Row then = known.get(new Key(answer.title(), now.step(), now.contender()));
+    for (BenchReport.ExperimentResult result : after.answers()) {
+      for (BenchReport.Row now : result.rows()) {
+        BenchReport.Row then = known.get(new Key(result.title(), now.step(), now.contender()));
         if (then != null) {
           out.printf(
               Locale.ROOT,
               "%-58s %-24s %9.2fx %11.2fx%s%n",
-              answer.title() + ", " + now.step(),
+              result.title() + ", " + now.step(),
               now.contender(),
               now.messagesASecond() / then.messagesASecond(),
               now.cpuMicros() / then.cpuMicros(),
@@ -51,9 +51,9 @@ public final class BenchComparison {
 
   private static Map<Key, BenchReport.Row> rows(BenchReport report) {
     Map<Key, BenchReport.Row> rows = new HashMap<>();
-    for (BenchReport.Answer answer : report.answers()) {
-      List<BenchReport.Row> all = answer.rows();
-      all.forEach(row -> rows.put(new Key(answer.title(), row.step(), row.contender()), row));
+    for (BenchReport.ExperimentResult result : report.answers()) {
+      List<BenchReport.Row> all = result.rows();
+      all.forEach(row -> rows.put(new Key(result.title(), row.step(), row.contender()), row));
     }
     return rows;
   }

@@ -44,25 +44,25 @@ public final class BenchPage {
         .append(Svg.escape(report.measuredAt()))
         .append(". Bars show payload; the longest in each table is the fastest.</p>\n");
     report.answers().stream()
-        .filter(answer -> !answer.rows().isEmpty())
+        .filter(result -> !result.rows().isEmpty())
         .findFirst()
-        .ifPresent(answer -> first(page, answer));
+        .ifPresent(answer -> headline(page, answer));
     report.realPath().ifPresent(real -> list(page, "Two real chains", real.lines()));
     if (!report.crashes().isEmpty()) {
       list(
           page,
           "One of four replicas dies on each side",
-          report.crashes().stream().map(BenchReport.Course::crashLine).toList());
+          report.crashes().stream().map(BenchReport.TimeSeries::crashLine).toList());
     }
     if (!report.turnovers().isEmpty()) {
       list(
           page,
           "The stake changes hands every second",
-          report.turnovers().stream().map(BenchReport.Course::turnoverLine).toList());
+          report.turnovers().stream().map(BenchReport.TimeSeries::turnoverLine).toList());
     }
     BenchPlots.of(report)
         .forEach((name, picture) -> page.append("<figure>").append(picture).append("</figure>\n"));
-    for (BenchReport.Answer answer : report.answers()) {
+    for (BenchReport.ExperimentResult answer : report.answers()) {
       page.append("<details><summary>")
           .append(Svg.escape(answer.title()))
           .append("</summary>\n<p class=\"paper\">")
@@ -78,10 +78,10 @@ public final class BenchPage {
    * Appends the headline table: the experiment's last step, which normally has the largest
    * messages.
    */
-  private static void first(StringBuilder page, BenchReport.Answer answer) {
-    page.append("<h2>").append(Svg.escape(answer.title())).append("</h2>\n");
-    String last = answer.steps().getLast();
-    table(page, last, answer.rowsOf(last));
+  private static void headline(StringBuilder page, BenchReport.ExperimentResult result) {
+    page.append("<h2>").append(Svg.escape(result.title())).append("</h2>\n");
+    String last = result.steps().getLast();
+    table(page, last, result.rowsOf(last));
   }
 
   private static void list(StringBuilder page, String title, List<String> lines) {

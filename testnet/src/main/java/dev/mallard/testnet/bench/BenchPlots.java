@@ -26,9 +26,9 @@ public final class BenchPlots {
   /** Returns the plots as SVG documents, keyed by names that are valid file names. */
   public static Map<String, String> of(BenchReport report) {
     Map<String, String> pictures = new LinkedHashMap<>();
-    for (BenchReport.Answer answer : report.answers()) {
-      if (isPlotted(answer)) {
-        pictures.put(name(answer.title()), throughput(answer).svg());
+    for (BenchReport.ExperimentResult result : report.answers()) {
+      if (isPlotted(result)) {
+        pictures.put(name(result.title()), throughput(result).svg());
       }
     }
     report.answers().stream()
@@ -38,12 +38,14 @@ public final class BenchPlots {
     if (!report.crashes().isEmpty()) {
       pictures.put(
           "crash",
-          course("One of four replicas dies on each side, in the middle", report.crashes()).svg());
+          timeSeries("One of four replicas dies on each side, in the middle", report.crashes())
+              .svg());
     }
     if (!report.turnovers().isEmpty()) {
       pictures.put(
           "turnover",
-          course("The stake of the source changes hands every second", report.turnovers()).svg());
+          timeSeries("The stake of the source changes hands every second", report.turnovers())
+              .svg());
     }
     return pictures;
   }
@@ -53,49 +55,49 @@ public final class BenchPlots {
     return title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
   }
 
-  private static boolean isPlotted(BenchReport.Answer answer) {
-    List<String> steps = answer.steps();
+  private static boolean isPlotted(BenchReport.ExperimentResult result) {
+    List<String> steps = result.steps();
     return steps.size() >= STEPS_MIN
         && steps.stream().allMatch(step -> step.length() <= STEP_NAME_MAX);
   }
 
-  private static Plot throughput(BenchReport.Answer answer) {
+  private static Plot throughput(BenchReport.ExperimentResult result) {
     return new Plot(
-        title(answer),
+        title(result),
         "MB a second; each line is ten times that below",
-        answer.steps(),
-        lines(answer, BenchReport.Row::megabytesASecond),
+        result.steps(),
+        lines(result, BenchReport.Row::megabytesASecond),
         true);
   }
 
-  private static Plot processorTime(BenchReport.Answer answer) {
+  private static Plot processorTime(BenchReport.ExperimentResult result) {
     return new Plot(
-        title(answer),
+        title(result),
         "µs of processor time for each kB of payload, all replicas together; each line is ten times that below",
-        answer.steps(),
-        lines(answer, BenchPlots::microsForKilobyte),
+        result.steps(),
+        lines(result, BenchPlots::microsPerKilobyte),
         true);
   }
 
-  private static double microsForKilobyte(BenchReport.Row row) {
+  private static double microsPerKilobyte(BenchReport.Row row) {
     double kilobytes = 1_000 * row.megabytesASecond() / row.messagesASecond();
     return row.cpuMicros() / kilobytes;
   }
 
-  private static String title(BenchReport.Answer answer) {
-    return answer.title().substring(0, 1).toUpperCase(Locale.ROOT) + answer.title().substring(1);
+  private static String title(BenchReport.ExperimentResult result) {
+    return result.title().substring(0, 1).toUpperCase(Locale.ROOT) + result.title().substring(1);
   }
 
   private static List<Plot.Line> lines(
-      BenchReport.Answer answer, ToDoubleFunction<BenchReport.Row> figure) {
+      BenchReport.ExperimentResult result, ToDoubleFunction<BenchReport.Row> figure) {
     List<String> contenders =
-        answer.rows().stream().map(BenchReport.Row::contender).distinct().toList();
+        result.rows().stream().map(BenchReport.Row::contender).distinct().toList();
     List<Plot.Line> lines = new ArrayList<>();
     for (String contender : contenders) {
       List<Double> values = new ArrayList<>();
-      for (String step : answer.steps()) {
+      for (String step : result.steps()) {
         values.add(
-            answer.rowsOf(step).stream()
+            result.rowsOf(step).stream()
                 .filter(row -> row.contender().equals(contender))
                 .mapToDouble(figure)
                 .findFirst()
@@ -106,18 +108,18 @@ public final class BenchPlots {
     return lines;
   }
 
-  private static Plot course(String title, List<BenchReport.Course> courses) {
-    BenchReport.Course first = courses.getFirst();
+  private static Plot timeSeries(String title, List<BenchReport.TimeSeries> allSeries) {
+    BenchReport.TimeSeries first = allSeries.getFirst();
     int count = first.messagesASecond().size();
-    int stepsASecond = 1_000 / first.stepMillis();
+    int stepsPerSecond = 1_000 / first.stepMillis();
     return new Plot(
         title,
         "messages of 100 B a second, over seconds",
         IntStream.range(0, count)
-            .mapToObj(i -> i % stepsASecond == 0 ? Integer.toString(i / stepsASecond) : "")
+            .mapToObj(i -> i % stepsPerSecond == 0 ? Integer.toString(i / stepsPerSecond) : "")
             .toList(),
-        courses.stream()
-            .map(course -> new Plot.Line(course.contender(), course.messagesASecond()))
+        allSeries.stream()
+            .map(series -> new Plot.Line(series.contender(), series.messagesASecond()))
             .toList(),
         false);
   }

@@ -18,9 +18,9 @@ import java.util.Optional;
 public record BenchReport(
     String machine,
     String measuredAt,
-    List<Answer> answers,
-    List<Course> crashes,
-    List<Course> turnovers,
+    List<ExperimentResult> answers,
+    List<TimeSeries> crashes,
+    List<TimeSeries> turnovers,
     Optional<RealPath> realPath) {
 
   /**
@@ -84,7 +84,7 @@ public record BenchReport(
    * @param stepMillis the length of each interval
    * @param messagesASecond the throughput in each interval
    */
-  public record Course(String contender, int stepMillis, List<Double> messagesASecond) {
+  public record TimeSeries(String contender, int stepMillis, List<Double> messagesASecond) {
     /**
      * Returns a one-line summary for a run in which a third of each cluster crashed halfway
      * through.
@@ -128,8 +128,8 @@ public record BenchReport(
    *
    * @param paper the corresponding result of the Picsou paper; empty if it has none
    */
-  public record Answer(String title, String paper, List<Row> rows) {
-    public Answer {
+  public record ExperimentResult(String title, String paper, List<Row> rows) {
+    public ExperimentResult {
       title = RENAMED.getOrDefault(title, title);
     }
 

@@ -9,7 +9,7 @@ public final class BenchText {
 
   /** Prints the whole report. */
   public static void print(BenchReport report, PrintWriter out) {
-    report.answers().forEach(answer -> print(answer, out));
+    report.answers().forEach(result -> print(result, out));
     out.println();
     report.crashes().forEach(crash -> out.println(crash.crashLine()));
     report.turnovers().forEach(turnover -> out.println(turnover.turnoverLine()));
@@ -17,13 +17,13 @@ public final class BenchText {
     out.flush();
   }
 
-  static void print(BenchReport.Answer answer, PrintWriter out) {
-    out.printf(Locale.ROOT, "%n%s%n", answer.title());
-    if (!answer.paper().isEmpty()) {
-      out.printf(Locale.ROOT, "(Picsou, %s)%n", answer.paper());
+  static void print(BenchReport.ExperimentResult result, PrintWriter out) {
+    out.printf(Locale.ROOT, "%n%s%n", result.title());
+    if (!result.paper().isEmpty()) {
+      out.printf(Locale.ROOT, "(Picsou, %s)%n", result.paper());
     }
     String step = "";
-    for (BenchReport.Row row : answer.rows()) {
+    for (BenchReport.Row row : result.rows()) {
       if (!row.step().equals(step)) {
         step = row.step();
         out.printf(

@@ -96,21 +96,22 @@ final class Clusters implements AutoCloseable {
    *
    * @param folder the folder for the replicas' files
    */
-  static Clusters connected(Scene scene, Contender contender, Batches batches, Path folder)
+  static Clusters connected(
+      BenchScenario scenario, Contender contender, Batches batches, Path folder)
       throws IOException {
     Protection protection = contender.protection();
-    Hosts hosts = scene.network().hosts(scene.replicas(), contender.helpers(), folder);
-    Clusters clusters = new Clusters(hosts, scene.stakes(), protection, batches);
+    Hosts hosts = scenario.network().hosts(scenario.replicas(), contender.helpers(), folder);
+    Clusters clusters = new Clusters(hosts, scenario.stakes(), protection, batches);
     boolean isConnected = false;
     try {
       clusters.listen(clusters.destinations, clusters.destination, protection, folder);
       clusters.destinations.forEach(replica ->
           clusters.traffic.onListening(
-              hosts.address(clusters.number(replica)), replica.network().port()));
+              hosts.address(clusters.hostNumber(replica)), replica.network().port()));
       clusters.listen(clusters.sources, clusters.source, protection, folder);
       clusters.connect();
       clusters.all().stream()
-          .filter(replica -> scene.falseAck().isEmpty() && scene.isFaulty(replica.index()))
+          .filter(replica -> scenario.falseAck().isEmpty() && scenario.isFaulty(replica.index()))
           .forEach(Replica::crash);
       isConnected = true;
       return clusters;
@@ -126,15 +127,15 @@ final class Clusters implements AutoCloseable {
     for (Replica replica : replicas) {
       PeerNetwork network =
           new PeerNetwork(
-              hosts.vertx(number(replica)),
+              hosts.vertx(hostNumber(replica)),
               new PeerNetworkOptions(
                   replica.key(),
                   table,
                   List.of(
-                      protection.named(SigningDomain.ofLedger(STREAM.source())),
-                      protection.named(SigningDomain.ofLedger(STREAM.destination()))),
+                      protection.handshakeDomain(SigningDomain.ofLedger(STREAM.source())),
+                      protection.handshakeDomain(SigningDomain.ofLedger(STREAM.destination()))),
                   Optional.empty(),
-                  hosts.address(number(replica)),
+                  hosts.address(hostNumber(replica)),
                   0,
                   folder.resolve("contacts of " + replica.id().key()),
                   limits(),
@@ -146,7 +147,7 @@ final class Clusters implements AutoCloseable {
                 }
               });
       replica.bind(network);
-      network.expect(table.equals(source) ? destination : source);
+      network.addPeers(table.equals(source) ? destination : source);
       run(
           replica,
           () ->
@@ -162,11 +163,11 @@ final class Clusters implements AutoCloseable {
 
   /** Runs a task on the given replica's host. */
   void run(Replica replica, Hosts.Work work) throws IOException {
-    hosts.run(number(replica), work);
+    hosts.run(hostNumber(replica), work);
   }
 
   /** Returns the number of the replica's host. */
-  private int number(Replica replica) {
+  private int hostNumber(Replica replica) {
     return replica.index() + (sources.contains(replica) ? 0 : sources.size());
   }
 
@@ -175,25 +176,25 @@ final class Clusters implements AutoCloseable {
    * as flooding.
    */
   private static NetLimits limits() {
-    NetLimits usual = NetLimits.defaults();
+    NetLimits defaults = NetLimits.defaults();
     return new NetLimits(
-        usual.wire(),
-        usual.deadlines(),
-        usual.admission(),
-        usual.outbound(),
+        defaults.wire(),
+        defaults.deadlines(),
+        defaults.admission(),
+        defaults.outbound(),
         new NetLimits.Inbound(
-            usual.inbound().peerBytesMax(),
-            usual.inbound().totalBytesMax(),
+            defaults.inbound().peerBytesMax(),
+            defaults.inbound().totalBytesMax(),
             Integer.MAX_VALUE / 2,
             Integer.MAX_VALUE / 2),
-        usual.retry());
+        defaults.retry());
   }
 
   private void connect() throws IOException {
     List<Registry> registries =
         List.of(registry(source, sources), registry(destination, destinations));
     for (Replica replica : all()) {
-      registries.forEach(replica.network()::suggest);
+      registries.forEach(replica.network()::addRegistryEndpoints);
     }
     if (!Await.until(
         Duration.ofSeconds(SECONDS_MAX), () -> all().stream().allMatch(this::isConnected))) {
@@ -204,7 +205,7 @@ final class Clusters implements AutoCloseable {
   private Registry registry(StakeTable table, List<Replica> replicas) {
     List<RegistryEntry> entries = new ArrayList<>();
     for (Replica replica : replicas) {
-      String endpoint = hosts.address(number(replica)) + ":" + replica.network().port();
+      String endpoint = hosts.address(hostNumber(replica)) + ":" + replica.network().port();
       entries.add(new RegistryEntry(table.validators().get(replica.index()), endpoint));
     }
     return new Registry(table, entries);
@@ -243,7 +244,7 @@ final class Clusters implements AutoCloseable {
   }
 
   /** Returns the last batch that every live destination replica has received without a gap. */
-  long takenByAll() {
+  long receivedByAll() {
     return alive(destinations).mapToLong(replica -> replica.sink().last()).min().orElseThrow();
   }
 

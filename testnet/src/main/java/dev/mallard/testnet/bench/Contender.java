@@ -41,7 +41,7 @@ interface Contender {
   }
 
   /** Returns the warm-up time before measurement starts. */
-  default int warmMillis() {
+  default int warmUpMillis() {
     return 1_500;
   }
 
@@ -83,7 +83,7 @@ interface Contender {
     }
 
     /** Returns the CPU time of the helper processes, in nanoseconds. */
-    default long helperNanos() {
+    default long helperCpuNanos() {
       return 0;
     }
 
@@ -97,6 +97,7 @@ interface Contender {
    *
    * @param folder a temporary folder for the contender's files
    */
-  Running start(Clusters clusters, Scene scene, Batches batches, Goal goal, Path folder)
+  Running start(
+      Clusters clusters, BenchScenario scenario, Batches batches, SourceLimit limit, Path folder)
       throws IOException;
 }

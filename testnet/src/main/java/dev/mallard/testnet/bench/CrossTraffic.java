@@ -21,16 +21,17 @@ final class CrossTraffic {
    * The listening addresses of the destination replicas. A source connection to one of them is
    * cross-cluster.
    */
-  private final Set<InetSocketAddress> doors = ConcurrentHashMap.newKeySet();
+  private final Set<InetSocketAddress> destinationAddresses = ConcurrentHashMap.newKeySet();
 
   /** Registers a destination replica's listening address. Call this before any replica dials it. */
   void onListening(String address, int port) {
-    doors.add(new InetSocketAddress(address, port));
+    destinationAddresses.add(new InetSocketAddress(address, port));
   }
 
   /** Starts counting a source replica's channel if it is connected to a destination replica. */
   void watch(Channel channel) {
-    if (channel.remoteAddress() instanceof InetSocketAddress there && doors.contains(there)) {
+    if (channel.remoteAddress() instanceof InetSocketAddress remote
+        && destinationAddresses.contains(remote)) {
       channel.pipeline().addFirst(new Counter());
     }
   }

@@ -89,24 +89,25 @@ enum DirectContender implements Contender {
       case ALL_TO_ALL -> IntStream.range(0, replicas).toArray();
       case LEADERS -> new int[] {0};
       case ONE_TO_U_AND_ONE ->
-          IntStream.range(0, enough(clusters)).map(i -> (next + i) % replicas).toArray();
+          IntStream.range(0, quorumSize(clusters)).map(i -> (next + i) % replicas).toArray();
     };
   }
 
   /** Returns u + 1, the smallest number of destination replicas that must include a live one. */
-  private static int enough(Clusters clusters) {
+  private static int quorumSize(Clusters clusters) {
     return new Quorum(clusters.destination()).quack().units().intValueExact();
   }
 
   @Override
-  public Running start(Clusters clusters, Scene scene, Batches batches, Goal goal, Path folder) {
+  public Running start(
+      Clusters clusters, BenchScenario scenario, Batches batches, SourceLimit limit, Path folder) {
     Routes running = new Routes(clusters);
     for (Replica replica : Clusters.alive(clusters.destinations()).toList()) {
       replica.listen(running.receiver(replica));
     }
     List<Replica> senders = Clusters.alive(clusters.sources()).toList();
-    for (Replica replica : isLed() ? senders.subList(0, 1) : senders) {
-      running.thread().execute(() -> running.transmit(replica, batches, goal));
+    for (Replica replica : hasLeader() ? senders.subList(0, 1) : senders) {
+      running.thread().execute(() -> running.transmit(replica, batches, limit));
     }
     return running;
   }
@@ -115,7 +116,7 @@ enum DirectContender implements Contender {
    * Returns whether one source replica sends for its whole cluster, and the receivers broadcast to
    * theirs.
    */
-  private boolean isLed() {
+  private boolean hasLeader() {
     return this == LEADERS || this == ONE_TO_U_AND_ONE;
   }
 
@@ -132,16 +133,16 @@ enum DirectContender implements Contender {
     private ExecutorService thread() {
       ExecutorService thread =
           Executors.newSingleThreadExecutor(work -> {
-            Thread made = new Thread(work, "route");
-            made.setUncaughtExceptionHandler((t, bug) -> failure.compareAndSet(null, bug));
-            return made;
+            Thread created = new Thread(work, "route");
+            created.setUncaughtExceptionHandler((t, bug) -> failure.compareAndSet(null, bug));
+            return created;
           });
       threads.add(thread);
       return thread;
     }
 
-    void transmit(Replica replica, Batches batches, Goal goal) {
-      for (long batch = 1; !isClosed && goal.isWanted(batch); batch++) {
+    void transmit(Replica replica, Batches batches, SourceLimit limit) {
+      for (long batch = 1; !isClosed && limit.mayEmit(batch); batch++) {
         int[] receivers = receivers(clusters, replica.index(), batch);
         if (receivers.length > 0) {
           PeerMessage message = message(batch, new EncodedEntries(batches.batch(batch)));
@@ -170,16 +171,16 @@ enum DirectContender implements Contender {
           return;
         }
         worker.execute(() -> {
-          messages.forEach(message -> take(replica, from, message));
+          messages.forEach(message -> receive(replica, from, message));
           processed.run();
         });
       };
     }
 
-    private void take(Replica replica, ReplicaId from, PeerMessage message) {
+    private void receive(Replica replica, ReplicaId from, PeerMessage message) {
       if (message instanceof PeerMessage.BundleMessage sent) {
-        replica.sink().take(sent.bundle().header().sequence(), sent.bundle().body().encoded());
-        if (isLed() && from.rsm().equals(Clusters.STREAM.source())) {
+        replica.sink().accept(sent.bundle().header().sequence(), sent.bundle().body().encoded());
+        if (hasLeader() && from.rsm().equals(Clusters.STREAM.source())) {
           for (Replica other : clusters.destinations()) {
             if (!other.equals(replica)) {
               send(replica, other.id(), message);
@@ -215,11 +216,11 @@ enum DirectContender implements Contender {
             batch,
             Hash32.ZERO,
             Hash32.ZERO);
-    Certificate nobodySigned =
+    Certificate unsigned =
         new Certificate(
             new Attestation(Clusters.STREAM, Epoch.FIRST, batch, batch, Hash32.ZERO, Hash32.ZERO),
             new BitSet(),
             List.of());
-    return new PeerMessage.BundleMessage(new OfferedBundle(header, content, nobodySigned), 0, 0);
+    return new PeerMessage.BundleMessage(new OfferedBundle(header, content, unsigned), 0, 0);
   }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 record Experiment(String title, String paper, List<Step> steps, List<Contender> contenders) {
   /** One scenario of an experiment, with a title that names how it differs from the others. */
-  record Step(String title, Scene scene) {}
+  record Step(String title, BenchScenario scenario) {}
 
   static final int SMALL = 100;
   private static final int LARGE = 1_000_000;
@@ -22,21 +22,21 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
 
   /** Returns all contenders. */
   static List<Contender> all() {
-    return Stream.concat(Stream.of(MallardContender.values()), others()).toList();
+    return Stream.concat(Stream.of(MallardContender.values()), baselines()).toList();
   }
 
-  private static Stream<Contender> others() {
+  private static Stream<Contender> baselines() {
     return Stream.concat(Stream.of(DirectContender.values()), Stream.of(KafkaContender.KAFKA));
   }
 
   /**
    * Returns the contenders that the paper compares: unsigned, in-memory Mallard and the baselines.
    */
-  private static List<Contender> routes() {
-    return Stream.concat(Stream.of(MallardContender.PLAIN), others()).toList();
+  private static List<Contender> paperContenders() {
+    return Stream.concat(Stream.of(MallardContender.PLAIN), baselines()).toList();
   }
 
-  private static List<Contender> startingAtOnce(List<Contender> contenders) {
+  private static List<Contender> withoutHelpers(List<Contender> contenders) {
     return contenders.stream().filter(contender -> contender.helpers() == 0).toList();
   }
 
@@ -46,8 +46,8 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
         bySize(
             replicas + " replicas a side, " + network.title(),
             messageBytes,
-            Scene.of(replicas, SMALL).over(network),
-            startingAtOnce(all())));
+            BenchScenario.of(replicas, SMALL).over(network),
+            withoutHelpers(all())));
   }
 
   /** Returns all experiments of the full benchmark. */
@@ -56,26 +56,29 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
         bySize(
             "4 replicas a side, over loopback",
             List.of(SMALL, 1_000, 10_000, LARGE),
-            Scene.of(4, SMALL),
+            BenchScenario.of(4, SMALL),
             all()),
         byReplicas("small messages, more replicas", SMALL, new Network.Loopback()),
         byReplicas("large messages, more replicas", LARGE, new Network.Loopback()),
         byReplicas("large messages, interfaces of " + NIC, LARGE, new Network.Interfaces(NIC)),
-        overOcean(),
+        overWan(),
         byStake(),
-        withDead(),
+        withCrashed(),
         withByzantine());
   }
 
   private static Experiment bySize(
-      String title, List<Integer> messageBytes, Scene scene, List<Contender> contenders) {
+      String title,
+      List<Integer> messageBytes,
+      BenchScenario scenario,
+      List<Contender> contenders) {
     return new Experiment(
         title,
-        scene.equals(Scene.of(4, SMALL))
+        scenario.equals(BenchScenario.of(4, SMALL))
             ? "Fig. 7: 2.5 times all to all at 100 B, 3.2 times at 1 MB"
             : "",
         messageBytes.stream()
-            .map(bytes -> new Step(size(bytes) + " messages", scene.of(bytes)))
+            .map(bytes -> new Step(size(bytes) + " messages", scenario.of(bytes)))
             .toList(),
         contenders);
   }
@@ -92,19 +95,20 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
         "Fig. 7: at 19 replicas 6.6 times all to all, 4.4 times leader to leader and 4.9 times one"
             + " to u + 1 at 100 B; 12 times each of them at 1 MB",
         IntStream.of(4, 7, 10, 19)
-            .mapToObj(n -> new Step(n + " replicas", Scene.of(n, bytes).over(network)))
+            .mapToObj(n -> new Step(n + " replicas", BenchScenario.of(n, bytes).over(network)))
             .toList(),
-        network.isSlow() ? routes() : startingAtOnce(routes()));
+        network.isSlow() ? paperContenders() : withoutHelpers(paperContenders()));
   }
 
-  private static Experiment overOcean() {
+  private static Experiment overWan() {
     return new Experiment(
-        Network.Ocean.SMALL.title() + ", messages of 10 kB",
+        Network.Wan.SMALL.title() + ", messages of 10 kB",
         "Fig. 8ii: 12 times all to all at 4 replicas, 44 times at 19",
         IntStream.of(4, 10)
-            .mapToObj(n -> new Step(n + " replicas", Scene.of(n, 10_000).over(Network.Ocean.SMALL)))
+            .mapToObj(
+                n -> new Step(n + " replicas", BenchScenario.of(n, 10_000).over(Network.Wan.SMALL)))
             .toList(),
-        routes());
+        paperContenders());
   }
 
   private static Experiment byStake() {
@@ -113,20 +117,21 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
         "Fig. 8i: flat until that replica is busy",
         IntStream.of(1, 2, 4, 8, 16, 32, 64)
             .mapToObj(times ->
-                new Step(times + " times", Scene.of(List.of((long) times, 1L, 1L, 1L), SMALL)))
+                new Step(
+                    times + " times", BenchScenario.of(List.of((long) times, 1L, 1L, 1L), SMALL)))
             .toList(),
         List.of(MallardContender.PLAIN));
   }
 
   private static Experiment withByzantine() {
-    List<Step> steps = new ArrayList<>(List.of(new Step("all honest", Scene.of(4, SMALL))));
+    List<Step> steps = new ArrayList<>(List.of(new Step("all honest", BenchScenario.of(4, SMALL))));
     for (FalseAck falseAck : FalseAck.values()) {
-      String says = "says " + falseAck.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+      String label = "says " + falseAck.name().toLowerCase(Locale.ROOT).replace('_', ' ');
       for (int bits : new int[] {1, 16, 256}) {
         steps.add(
             new Step(
-                says + ", phi-lists of " + bits,
-                Scene.of(4, SMALL).withThirdByzantine(falseAck, bits)));
+                label + ", phi-lists of " + bits,
+                BenchScenario.of(4, SMALL).withThirdByzantine(falseAck, bits)));
       }
     }
     return new Experiment(
@@ -136,15 +141,15 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
         List.of(MallardContender.SIGNED));
   }
 
-  private static Experiment withDead() {
+  private static Experiment withCrashed() {
     return new Experiment(
         "a third has crashed",
         "Fig. 9i: 23 to 31 % less, still 2 to 9 times the others",
         List.of(
-            new Step("all live, 100 B", Scene.of(4, SMALL)),
-            new Step("one of four dead, 100 B", Scene.of(4, SMALL).withThirdDead()),
-            new Step("all live, 1 MB", Scene.of(4, LARGE)),
-            new Step("one of four dead, 1 MB", Scene.of(4, LARGE).withThirdDead())),
-        startingAtOnce(routes()));
+            new Step("all live, 100 B", BenchScenario.of(4, SMALL)),
+            new Step("one of four dead, 100 B", BenchScenario.of(4, SMALL).withThirdCrashed()),
+            new Step("all live, 1 MB", BenchScenario.of(4, LARGE)),
+            new Step("one of four dead, 1 MB", BenchScenario.of(4, LARGE).withThirdCrashed())),
+        withoutHelpers(paperContenders()));
   }
 }

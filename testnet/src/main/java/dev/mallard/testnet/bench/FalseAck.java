@@ -21,7 +21,7 @@ enum FalseAck {
 
   private static final int BATCHES = 100;
 
-  private long instead(long held) {
+  private long falsify(long held) {
     return switch (this) {
       case NOTHING -> 0;
       case TOO_MUCH -> held + BATCHES;
@@ -33,19 +33,20 @@ enum FalseAck {
    * Wraps a transport so that it falsifies each outgoing ack and re-signs it with the replica's own
    * key.
    */
-  PeerTransport told(PeerTransport honest, BridgeSigner signer) {
+  PeerTransport wrap(PeerTransport honest, BridgeSigner signer) {
     AckDigest digest = new AckDigest(Clusters.STREAM.source());
     return new ForwardingTransport(
         honest,
         (to, message) -> {
-          if (!(message instanceof PeerMessage.AckMessage told)) {
+          if (!(message instanceof PeerMessage.AckMessage original)) {
             return honest.send(to, message);
           }
-          SignedAck ack = told.ack();
-          long held = instead(ack.cumulative());
+          SignedAck ack = original.ack();
+          long held = falsify(ack.cumulative());
           Signature signature = signer.sign(digest.text(ack.stream(), ack.epoch(), held));
-          SignedAck said = new SignedAck(ack.stream(), ack.epoch(), held, signature);
-          return honest.send(to, new PeerMessage.AckMessage(said, told.phi(), told.crossing()));
+          SignedAck forged = new SignedAck(ack.stream(), ack.epoch(), held, signature);
+          return honest.send(
+              to, new PeerMessage.AckMessage(forged, original.phi(), original.crossing()));
         });
   }
 }

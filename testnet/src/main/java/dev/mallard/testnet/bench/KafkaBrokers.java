@@ -33,7 +33,7 @@ final class KafkaBrokers implements AutoCloseable {
   private final List<String> brokers;
   private final List<String> controllers;
   private final List<ChildProcess> processes = new ArrayList<>();
-  private final AtExit exit = new AtExit(this::kill);
+  private final ShutdownHook exit = new ShutdownHook(this::kill);
   private boolean isKilled;
 
   /**
@@ -100,7 +100,7 @@ final class KafkaBrokers implements AutoCloseable {
                   project.toString(),
                   "dependency:build-classpath",
                   "-Dmdep.outputFile=" + file));
-      if (!maven.isDone()) {
+      if (!maven.isSuccess()) {
         throw new IOException("Kafka cannot be fetched: " + maven.output());
       }
     }

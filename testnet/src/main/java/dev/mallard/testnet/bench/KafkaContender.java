@@ -65,12 +65,13 @@ final class KafkaContender implements Contender {
 
   /** Returns a longer warm-up, because the brokers are newly started JVMs. */
   @Override
-  public int warmMillis() {
+  public int warmUpMillis() {
     return WARM_MILLIS;
   }
 
   @Override
-  public Running start(Clusters clusters, Scene scene, Batches batches, Goal goal, Path folder)
+  public Running start(
+      Clusters clusters, BenchScenario scenario, Batches batches, SourceLimit limit, Path folder)
       throws IOException {
     List<Replica> sources = Clusters.alive(clusters.sources()).toList();
     Traffic traffic =
@@ -83,7 +84,7 @@ final class KafkaContender implements Contender {
       }
       for (int i = 0; i < sources.size(); i++) {
         int share = i;
-        traffic.begin(clusters, sources.get(i), () -> traffic.write(share, batches, goal));
+        traffic.begin(clusters, sources.get(i), () -> traffic.write(share, batches, limit));
       }
       return traffic;
     } catch (IOException | RuntimeException e) {
@@ -119,9 +120,9 @@ final class KafkaContender implements Contender {
           host,
           () -> {
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers.addresses()))) {
-              boolean isThere =
+              boolean isReady =
                   Await.until(START_TIMEOUT, () -> brokersIn(admin) == KafkaBrokers.COUNT);
-              if (!isThere) {
+              if (!isReady) {
                 brokers.check();
                 throw new IOException("Kafka's brokers do not find each other");
               }
@@ -158,7 +159,7 @@ final class KafkaContender implements Contender {
           });
     }
 
-    void write(int share, Batches batches, Goal goal) {
+    void write(int share, Batches batches, SourceLimit limit) {
       int timeoutMillis = (int) ARRIVAL_TIMEOUT.toMillis();
       Map<String, Object> options =
           Map.ofEntries(
@@ -175,16 +176,16 @@ final class KafkaContender implements Contender {
               Map.entry("value.serializer", ByteArraySerializer.class));
       try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(options)) {
         producers.add(producer);
-        for (long batch = 1; !isClosed && goal.isWanted(batch); batch++) {
+        for (long batch = 1; !isClosed && limit.mayEmit(batch); batch++) {
           if (batch % writers == share) {
             int partition = (int) (batch % partitions);
             byte[] value = batches.batch(batch).toArrayUnsafe();
             var _ =
                 producer.send(
                     new ProducerRecord<>(TOPIC, partition, null, value),
-                    (place, refused) ->
-                        Optional.ofNullable(refused)
-                            .ifPresent(why -> failure.compareAndSet(null, why)));
+                    (metadata, error) ->
+                        Optional.ofNullable(error)
+                            .ifPresent(cause -> failure.compareAndSet(null, cause)));
           }
         }
       }
@@ -211,7 +212,7 @@ final class KafkaContender implements Contender {
         while (!isClosed) {
           for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
             long before = record.partition() == 0 ? partitions : record.partition();
-            sink.take(record.offset() * partitions + before, Bytes.wrap(record.value()));
+            sink.accept(record.offset() * partitions + before, Bytes.wrap(record.value()));
           }
         }
       }
@@ -226,7 +227,7 @@ final class KafkaContender implements Contender {
     }
 
     @Override
-    public long helperNanos() {
+    public long helperCpuNanos() {
       return brokers.cpuNanos();
     }
 

@@ -19,7 +19,7 @@ enum LogAccumulator implements Accumulator {
   /** SHA-256, for clusters with Byzantine replicas. */
   HASH {
     @Override
-    Hash32 over(Hash32 acc, long index, Bytes payload) {
+    Hash32 digest(Hash32 acc, long index, Bytes payload) {
       try {
         MessageDigest sha = MessageDigest.getInstance("SHA-256");
         sha.update(acc.toBytes());
@@ -34,7 +34,7 @@ enum LogAccumulator implements Accumulator {
   /** CRC-32C, for clusters with crash faults only. */
   CHECKSUM {
     @Override
-    Hash32 over(Hash32 acc, long index, Bytes payload) {
+    Hash32 digest(Hash32 acc, long index, Bytes payload) {
       CRC32C checksum = new CRC32C();
       checksum.update(acc.toBytes());
       checksum.update(payload.toArrayUnsafe());
@@ -44,10 +44,10 @@ enum LogAccumulator implements Accumulator {
     }
   };
 
-  abstract Hash32 over(Hash32 acc, long index, Bytes payload);
+  abstract Hash32 digest(Hash32 acc, long index, Bytes payload);
 
   @Override
   public Hash32 extend(StreamId stream, Hash32 acc, OutboxEntry entry) {
-    return over(acc, entry.index(), entry.payload());
+    return digest(acc, entry.index(), entry.payload());
   }
 }

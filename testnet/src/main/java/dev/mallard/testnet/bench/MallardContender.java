@@ -2,7 +2,7 @@ package dev.mallard.testnet.bench;
 
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.Claimant;
+import dev.mallard.certify.PlaceholderSigner;
 import dev.mallard.certify.Protection;
 import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignatureSchemes;
@@ -136,12 +136,13 @@ enum MallardContender implements Contender {
   }
 
   @Override
-  public Running start(Clusters clusters, Scene scene, Batches batches, Goal goal, Path folder)
+  public Running start(
+      Clusters clusters, BenchScenario scenario, Batches batches, SourceLimit limit, Path folder)
       throws IOException {
     Nodes running = new Nodes(new ArrayList<>());
     try {
       for (Replica replica : Clusters.alive(clusters.all()).toList()) {
-        running.nodes().add(new Node(clusters, scene, replica, batches, goal, folder));
+        running.nodes().add(new Node(clusters, scenario, replica, batches, limit, folder));
       }
     } catch (StoreException e) {
       running.close();
@@ -181,7 +182,13 @@ enum MallardContender implements Contender {
     private final boolean isSource;
     private volatile boolean isClosed;
 
-    Node(Clusters clusters, Scene scene, Replica replica, Batches batches, Goal goal, Path folder)
+    Node(
+        Clusters clusters,
+        BenchScenario scenario,
+        Replica replica,
+        Batches batches,
+        SourceLimit limit,
+        Path folder)
         throws StoreException {
       this.replica = replica;
       this.isSource = replica.id().rsm().equals(Clusters.STREAM.source());
@@ -190,18 +197,23 @@ enum MallardContender implements Contender {
       this.workers = new ThreadWorkers("worker", WORKERS, WORKER_QUEUE);
       this.journal = journal(replica, folder);
       Accumulator accumulator = accumulator();
-      Arrivals arrivals =
-          new Arrivals(
-              journal, replica.sink(), clusters::takenByAll, batch -> onProgress(batch, batches));
+      SinkJournal sinkJournal =
+          new SinkJournal(
+              journal,
+              replica.sink(),
+              clusters::receivedByAll,
+              batch -> onProgress(batch, batches));
       BridgeSigner signer =
-          protection().isSigned() ? replica.key() : new Claimant(replica.key().address());
+          protection().isSigned() ? replica.key() : new PlaceholderSigner(replica.key().address());
       SignerRecovery recovery =
-          protection().isSigned() ? SignatureSchemes.fastest() : Claimant.BELIEVED;
+          protection().isSigned()
+              ? SignatureSchemes.fastest()
+              : PlaceholderSigner.UNVERIFIED_RECOVERY;
       ReplicaValues values =
           new ReplicaValues(
               new Topology(
                   new EpochTables(local), new EpochTables(remote), replica.key().address()),
-              Altered.of(C3bParameters.defaults(), "phiBits", scene.phiBits()),
+              Altered.of(C3bParameters.defaults(), "phiBits", scenario.phiBits()),
               new DeliveryLimits(256, 64, 12),
               Clusters.STREAM.destination().asAddress(),
               Clusters.STREAM.destination().asAddress(),
@@ -217,8 +229,8 @@ enum MallardContender implements Contender {
                   workers,
                   workers,
                   workers,
-                  transport(scene, replica, signer),
-                  arrivals,
+                  transport(scenario, replica, signer),
+                  sinkJournal,
                   index(),
                   new StubSubmitter(new Submission.AlreadyDelivered(), /* hasEmptyBlocks= */ true),
                   signer,
@@ -230,15 +242,15 @@ enum MallardContender implements Contender {
       router.bind(replica.network());
       router.add(streams);
       replica.listen(router);
-      BatchLog log = new BatchLog(batches, goal, accumulator);
+      BatchLog log = new BatchLog(batches, limit, accumulator);
       this.reader = new Thread(() -> read(log), "source-" + replica.index());
     }
 
-    private PeerTransport transport(Scene scene, Replica replica, BridgeSigner signer) {
+    private PeerTransport transport(BenchScenario scenario, Replica replica, BridgeSigner signer) {
       boolean isByzantine =
-          !isSource && scene.isFaulty(replica.index()) && scene.falseAck().isPresent();
+          !isSource && scenario.isFaulty(replica.index()) && scenario.falseAck().isPresent();
       return isByzantine
-          ? scene.falseAck().get().told(replica.network(), signer)
+          ? scenario.falseAck().get().wrap(replica.network(), signer)
           : replica.network();
     }
 
@@ -291,14 +303,14 @@ enum MallardContender implements Contender {
 
     /** Reports all batches up to the given one to the destination stream as finally executed. */
     private void onProgress(long batch, Batches batches) {
-      InboxState taken =
+      InboxState executed =
           new InboxState(
               BatchLog.head(batch).ref(),
               batches.entriesUpTo(batch),
               batch,
               batches.epoch(batch),
               Hash32.ZERO);
-      streams.destination().onInbox(taken, taken);
+      streams.destination().onInbox(executed, executed);
     }
 
     void check() {

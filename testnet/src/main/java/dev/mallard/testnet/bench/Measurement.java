@@ -23,12 +23,12 @@ import java.util.function.ObjIntConsumer;
  *
  * @param millis the measurement time, which is extended if no message arrives within it
  */
-record Measurement(Contender contender, Scene scene, int millis) {
+record Measurement(Contender contender, BenchScenario scenario, int millis) {
 
   /** The longest wait for messages to arrive, such as those in flight when the source ends. */
-  private static final Duration ARRIVAL = Duration.ofMinutes(3);
+  private static final Duration ARRIVAL_TIMEOUT = Duration.ofMinutes(3);
 
-  private static final Duration TIDY_UP = Duration.ofSeconds(2);
+  private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(2);
 
   /** A snapshot of elapsed time, CPU time and delivered messages. */
   private record Sample(long nanos, long cpuNanos, long messages) {}
@@ -39,7 +39,7 @@ record Measurement(Contender contender, Scene scene, int millis) {
       Clusters clusters,
       Contender.Running running,
       Batches batches,
-      Goal goal) {
+      SourceLimit limit) {
     long delivered() {
       return contender.delivered(clusters);
     }
@@ -47,7 +47,7 @@ record Measurement(Contender contender, Scene scene, int millis) {
     Sample sample() {
       var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
       return new Sample(
-          System.nanoTime(), system.getProcessCpuTime() + running.helperNanos(), delivered());
+          System.nanoTime(), system.getProcessCpuTime() + running.helperCpuNanos(), delivered());
     }
 
     /**
@@ -57,24 +57,27 @@ record Measurement(Contender contender, Scene scene, int millis) {
     void awaitMoreThan(long messages) throws IOException {
       if (!awaitDelivered(messages + 1)) {
         throw new IOException(
-            contender.title() + ": nothing arrived in " + ARRIVAL.toSeconds() + " s");
+            contender.title() + ": nothing arrived in " + ARRIVAL_TIMEOUT.toSeconds() + " s");
       }
     }
 
     /** Ends the source, and waits until all its messages are delivered; returns their number. */
     long awaitAll() throws IOException {
-      long messages = batches.messagesUpTo(goal.end());
+      long messages = batches.messagesUpTo(limit.end());
       if (!awaitDelivered(messages)) {
         String share = " has delivered " + delivered() + " of " + messages + " messages, ";
         throw new IOException(
-            contender.title() + share + ARRIVAL.toSeconds() + " s after the last one was sent");
+            contender.title()
+                + share
+                + ARRIVAL_TIMEOUT.toSeconds()
+                + " s after the last one was sent");
       }
       return messages;
     }
 
     private boolean awaitDelivered(long messages) {
       return Await.until(
-          ARRIVAL,
+          ARRIVAL_TIMEOUT,
           () -> {
             running.check();
             return delivered() >= messages;
@@ -84,11 +87,11 @@ record Measurement(Contender contender, Scene scene, int millis) {
 
   /** The action that is performed while the contender transmits. */
   @FunctionalInterface
-  private interface Course {
-    void take(Run run) throws IOException, InterruptedException;
+  private interface Action {
+    void perform(Run run) throws IOException, InterruptedException;
   }
 
-  Figures run() throws IOException {
+  MeasurementResult run() throws IOException {
     return contender.isSlowToSettle() ? runWhole() : runSteady();
   }
 
@@ -96,7 +99,7 @@ record Measurement(Contender contender, Scene scene, int millis) {
    * Measures from the start until the last message has arrived. If the send window holds seconds of
    * work, a partial run would show only one side's work.
    */
-  private Figures runWhole() throws IOException {
+  private MeasurementResult runWhole() throws IOException {
     Sample[] samples = new Sample[2];
     double wireBytes =
         fromStart(run -> {
@@ -110,10 +113,10 @@ record Measurement(Contender contender, Scene scene, int millis) {
     return figures(samples[0], samples[1], wireBytes);
   }
 
-  private Figures runSteady() throws IOException {
+  private MeasurementResult runSteady() throws IOException {
     Sample[] samples = new Sample[2];
     double wireBytes =
-        during(run -> {
+        afterWarmUp(run -> {
           samples[0] = run.sample();
           TimeUnit.MILLISECONDS.sleep(millis);
           run.awaitMoreThan(samples[0].messages());
@@ -135,7 +138,7 @@ record Measurement(Contender contender, Scene scene, int millis) {
         (run, step) -> {
           if (step == steps / 2) {
             run.clusters().all().stream()
-                .filter(replica -> scene.withThirdDead().isFaulty(replica.index()))
+                .filter(replica -> scenario.withThirdCrashed().isFaulty(replica.index()))
                 .forEach(run.running()::crash);
           }
         });
@@ -154,8 +157,8 @@ record Measurement(Contender contender, Scene scene, int millis) {
         steps,
         (run, step) -> {
           if (step % changeSteps == changeSteps / 2) {
-            StakeTable next = turned(run.clusters().source(), 2 + step / changeSteps);
-            run.goal().beforeNext(batch -> run.batches().replace(batch, next));
+            StakeTable next = rotated(run.clusters().source(), 2 + step / changeSteps);
+            run.limit().beforeNext(batch -> run.batches().replace(batch, next));
           }
         });
   }
@@ -164,7 +167,7 @@ record Measurement(Contender contender, Scene scene, int millis) {
    * Returns the validator set of the given epoch: the first set with its stakes rotated once for
    * each later epoch.
    */
-  private static StakeTable turned(StakeTable first, int epoch) {
+  private static StakeTable rotated(StakeTable first, int epoch) {
     List<Validator> validators = new ArrayList<>();
     for (int i = 0; i < first.size(); i++) {
       Stake stake = first.stakes().get((i + epoch - 1) % first.size());
@@ -174,30 +177,30 @@ record Measurement(Contender contender, Scene scene, int millis) {
   }
 
   private List<Double> run(int steps, ObjIntConsumer<Run> atStep) throws IOException {
-    List<Double> course = new ArrayList<>();
+    List<Double> series = new ArrayList<>();
     var _ =
-        during(run -> {
+        afterWarmUp(run -> {
           Sample before = run.sample();
           for (int step = 0; step < steps; step++) {
             atStep.accept(run, step);
             TimeUnit.MILLISECONDS.sleep(millis / steps);
             Sample after = run.sample();
-            course.add(
+            series.add(
                 1e9 * (after.messages() - before.messages()) / (after.nanos() - before.nanos()));
             before = after;
           }
         });
-    return course;
+    return series;
   }
 
   /** Runs the action as {@link #fromStart} does, but after a warm-up. */
-  private double during(Course course) throws IOException {
+  private double afterWarmUp(Action action) throws IOException {
     return fromStart(run -> {
       int settleMillis = contender.isSlowToSettle() ? millis : 0;
       TimeUnit.MILLISECONDS.sleep(
-          contender.warmMillis() + settleMillis + scene.network().fillMillis());
+          contender.warmUpMillis() + settleMillis + scenario.network().fillMillis());
       run.awaitMoreThan(0);
-      course.take(run);
+      action.perform(run);
     });
   }
 
@@ -207,19 +210,20 @@ record Measurement(Contender contender, Scene scene, int millis) {
    *
    * @return the bytes sent between the clusters for each byte of payload
    */
-  private double fromStart(Course course) throws IOException {
+  private double fromStart(Action action) throws IOException {
     Path folder = Files.createTempDirectory(Checkout.home().resolve("target"), "bench");
-    Batches batches = contender.batches(scene.messageBytes());
-    Goal goal = new Goal();
-    try (AtExit _ = new AtExit(() -> Await.until(TIDY_UP, () -> isDeleted(folder)));
-        Clusters clusters = Clusters.connected(scene, contender, batches, folder);
-        Contender.Running running = contender.start(clusters, scene, batches, goal, folder)) {
-      Run run = new Run(contender, clusters, running, batches, goal);
-      course.take(run);
+    Batches batches = contender.batches(scenario.messageBytes());
+    SourceLimit limit = new SourceLimit();
+    try (ShutdownHook _ =
+            new ShutdownHook(() -> Await.until(CLEANUP_TIMEOUT, () -> tryDelete(folder)));
+        Clusters clusters = Clusters.connected(scenario, contender, batches, folder);
+        Contender.Running running = contender.start(clusters, scenario, batches, limit, folder)) {
+      Run run = new Run(contender, clusters, running, batches, limit);
+      action.perform(run);
       running.check();
-      goal.end();
+      limit.end();
       long messages = contender.isLossless() ? run.awaitAll() : run.delivered();
-      return (double) clusters.traffic().bytes() / messages / scene.messageBytes();
+      return (double) clusters.traffic().bytes() / messages / scenario.messageBytes();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
@@ -232,7 +236,7 @@ record Measurement(Contender contender, Scene scene, int millis) {
    * Tries to delete the folder, and returns whether that succeeded. It may fail while stopping
    * processes still write to the folder.
    */
-  private static boolean isDeleted(Path folder) {
+  private static boolean tryDelete(Path folder) {
     try {
       NetworkFolder.deleteTree(folder);
       return true;
@@ -241,10 +245,10 @@ record Measurement(Contender contender, Scene scene, int millis) {
     }
   }
 
-  private static Figures figures(Sample before, Sample after, double wireBytes) {
+  private static MeasurementResult figures(Sample before, Sample after, double wireBytes) {
     double messages = after.messages() - before.messages();
     double seconds = (after.nanos() - before.nanos()) / 1e9;
-    return new Figures(
+    return new MeasurementResult(
         messages / seconds, (after.cpuNanos() - before.cpuNanos()) / 1e3 / messages, wireBytes);
   }
 }

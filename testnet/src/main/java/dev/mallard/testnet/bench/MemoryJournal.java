@@ -35,7 +35,7 @@ final class MemoryJournal implements Journal {
   }
 
   @Override
-  public boolean hasRoom(long bytes) {
+  public boolean hasCapacity(long bytes) {
     return true;
   }
 

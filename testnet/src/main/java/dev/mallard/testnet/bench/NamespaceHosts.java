@@ -42,9 +42,9 @@ final class NamespaceHosts implements Hosts {
   private final int near;
   private final int hosts;
   private final List<Vertx> loops = new ArrayList<>();
-  private @Nullable LongWire wire;
+  private @Nullable DelayedLink link;
 
-  private final AtExit exit = new AtExit(this::remove);
+  private final ShutdownHook exit = new ShutdownHook(this::remove);
   private boolean isRemoved;
 
   /**
@@ -58,15 +58,15 @@ final class NamespaceHosts implements Hosts {
     this.network = network;
     this.near = near;
     this.hosts = near + far;
-    boolean isMade = false;
+    boolean isCreated = false;
     try {
-      makeBridge(prefix + "a");
-      if (network instanceof Network.Ocean ocean) {
-        makeBridge(prefix + "b");
-        wire = new LongWire(prefix + "a", prefix + "b", ocean.roundTripMillis(), folder);
+      createBridge(prefix + "a");
+      if (network instanceof Network.Wan wan) {
+        createBridge(prefix + "b");
+        link = new DelayedLink(prefix + "a", prefix + "b", wan.roundTripMillis(), folder);
       }
       for (int i = 0; i < hosts; i++) {
-        make(i);
+        createHost(i);
         Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         loops.add(vertx);
         String namespace = "/run/netns/" + name(i);
@@ -76,20 +76,20 @@ final class NamespaceHosts implements Hosts {
             SECONDS_MAX,
             "a host cannot be used");
       }
-      isMade = true;
+      isCreated = true;
     } finally {
-      if (!isMade) {
+      if (!isCreated) {
         close();
       }
     }
   }
 
   /** Returns why this machine cannot provide network namespaces, or empty if it can. */
-  static Optional<String> obstacle() {
+  static Optional<String> unavailableReason() {
     CommandResult probe =
         CommandResult.run(
             List.of("sh", "-c", "ip netns add mallard-$$ && ip netns del mallard-$$ && tc -V"));
-    return probe.isDone()
+    return probe.isSuccess()
         ? Optional.empty()
         : Optional.of("it needs root and the tools ip and tc (iproute2): " + probe.output());
   }
@@ -102,24 +102,25 @@ final class NamespaceHosts implements Hosts {
     return number < near;
   }
 
-  private static void makeBridge(String name) throws IOException {
-    CommandResult.must("ip", "link", "add", name, "type", "bridge");
-    CommandResult.must("ip", "link", "set", name, "up");
+  private static void createBridge(String name) throws IOException {
+    CommandResult.runOrThrow("ip", "link", "add", name, "type", "bridge");
+    CommandResult.runOrThrow("ip", "link", "set", name, "up");
   }
 
-  private synchronized void make(int number) throws IOException {
+  private synchronized void createHost(int number) throws IOException {
     if (isRemoved) {
       throw new IOException("the hosts are being removed");
     }
     String host = name(number);
-    String bridge = prefix + (network instanceof Network.Ocean && !isNear(number) ? "b" : "a");
-    CommandResult.must("ip", "netns", "add", host);
-    CommandResult.must(
+    String bridge = prefix + (network instanceof Network.Wan && !isNear(number) ? "b" : "a");
+    CommandResult.runOrThrow("ip", "netns", "add", host);
+    CommandResult.runOrThrow(
         "ip", "link", "add", host, "type", "veth", "peer", "name", "eth0", "netns", host);
-    CommandResult.must("ip", "link", "set", host, "master", bridge, "up");
-    CommandResult.must("ip", "-n", host, "addr", "add", address(number) + "/24", "dev", "eth0");
-    CommandResult.must("ip", "-n", host, "link", "set", "eth0", "up");
-    CommandResult.must("ip", "-n", host, "link", "set", "lo", "up");
+    CommandResult.runOrThrow("ip", "link", "set", host, "master", bridge, "up");
+    CommandResult.runOrThrow(
+        "ip", "-n", host, "addr", "add", address(number) + "/24", "dev", "eth0");
+    CommandResult.runOrThrow("ip", "-n", host, "link", "set", "eth0", "up");
+    CommandResult.runOrThrow("ip", "-n", host, "link", "set", "lo", "up");
     switch (network) {
       case Network.Loopback none -> {}
       case Network.Interfaces(String rate) -> {
@@ -127,7 +128,7 @@ final class NamespaceHosts implements Hosts {
         tc("-n " + host + " qdisc add dev eth0" + limit);
         tc("qdisc add dev " + host + limit);
       }
-      case Network.Ocean(String rate, int roundTripMillis) -> limitEachPair(number, rate);
+      case Network.Wan(String rate, int roundTripMillis) -> limitEachPair(number, rate);
     }
   }
 
@@ -146,7 +147,7 @@ final class NamespaceHosts implements Hosts {
   }
 
   private static void tc(String arguments) throws IOException {
-    CommandResult.must(("tc " + arguments).split(" "));
+    CommandResult.runOrThrow(("tc " + arguments).split(" "));
   }
 
   /** Moves the calling thread into the namespace, to which its new sockets then belong. */
@@ -209,8 +210,8 @@ final class NamespaceHosts implements Hosts {
   /** Deletes all namespaces, interfaces and bridges, ignoring those that were never created. */
   private synchronized void remove() {
     isRemoved = true;
-    if (wire != null) {
-      wire.close();
+    if (link != null) {
+      link.close();
     }
     for (int i = 0; i < hosts; i++) {
       // A namespace and its interface persist while a socket is open, so delete the interface

@@ -21,9 +21,9 @@ public sealed interface Network {
    *
    * @param rate the bandwidth for each pair of replicas and each direction, in {@code tc} syntax
    */
-  record Ocean(String rate, int roundTripMillis) implements Network {
+  record Wan(String rate, int roundTripMillis) implements Network {
     /** A hundredth of the Picsou paper's bandwidth of 170 Mbit/s, with the same round-trip time. */
-    public static final Network SMALL = new Ocean("1.7mbit", 133);
+    public static final Network SMALL = new Wan("1.7mbit", 133);
   }
 
   /** Returns a human-readable description. */
@@ -31,7 +31,7 @@ public sealed interface Network {
     return switch (this) {
       case Loopback here -> "over loopback";
       case Interfaces(String rate) -> "interfaces of " + rate;
-      case Ocean(String rate, int roundTripMillis) ->
+      case Wan(String rate, int roundTripMillis) ->
           "far from each other: " + rate + " a pair, " + roundTripMillis + " ms there and back";
     };
   }
@@ -50,11 +50,11 @@ public sealed interface Network {
   }
 
   /** Returns why this machine cannot provide this network, or empty if it can. */
-  default Optional<String> obstacle() {
+  default Optional<String> unavailableReason() {
     return switch (this) {
       case Loopback here -> Optional.empty();
-      case Interfaces limited -> NamespaceHosts.obstacle();
-      case Ocean far -> NamespaceHosts.obstacle().or(LongWire::obstacle);
+      case Interfaces limited -> NamespaceHosts.unavailableReason();
+      case Wan far -> NamespaceHosts.unavailableReason().or(DelayedLink::unavailableReason);
     };
   }
 
@@ -68,6 +68,6 @@ public sealed interface Network {
   default Hosts hosts(int replicas, int helpers, Path folder) throws IOException {
     return isSlow()
         ? new NamespaceHosts(this, replicas, replicas + helpers, folder)
-        : new OneHost();
+        : new LoopbackHosts();
   }
 }

@@ -17,25 +17,25 @@ final class OutboxBatches extends Batches {
   /** The maximum payload of an entry, equal to the Outbox contract's constant of the same name. */
   private static final int PAYLOAD_BYTES_MAX = 8_192;
 
-  private final int entriesOfMessage;
+  private final int entriesPerMessage;
 
   OutboxBatches(int messageBytes) {
-    super(entryBytes(messageBytes), entriesOfBundle(entryBytes(messageBytes)));
-    this.entriesOfMessage = Math.ceilDiv(messageBytes, PAYLOAD_BYTES_MAX);
+    super(entryBytes(messageBytes), entriesPerBundle(entryBytes(messageBytes)));
+    this.entriesPerMessage = Math.ceilDiv(messageBytes, PAYLOAD_BYTES_MAX);
   }
 
   private static int entryBytes(int messageBytes) {
     return Math.ceilDiv(messageBytes, Math.ceilDiv(messageBytes, PAYLOAD_BYTES_MAX));
   }
 
-  private static int entriesOfBundle(int entryBytes) {
+  private static int entriesPerBundle(int entryBytes) {
     OutboxEntry any = entry(1, 0, Bytes.wrap(new byte[entryBytes]));
     return BundleLimits.V1.cut(Collections.nCopies(BundleLimits.V1.entriesMax(), any), 0);
   }
 
   @Override
   long messagesUpTo(long number) {
-    return super.messagesUpTo(number) / entriesOfMessage;
+    return super.messagesUpTo(number) / entriesPerMessage;
   }
 
   @Override
@@ -59,16 +59,17 @@ final class OutboxBatches extends Batches {
   }
 
   @Override
-  boolean isTrue(long number, Bytes said) {
+  boolean matches(long number, Bytes received) {
     List<OutboxEntry> expected = entries(number);
     List<OutboxEntry> read =
-        EntriesCodec.decode(said, expected.getFirst().index(), expected.size()).orElse(List.of());
-    boolean isTrue = !read.isEmpty();
-    for (int i = 0; isTrue && i < read.size(); i++) {
-      isTrue =
+        EntriesCodec.decode(received, expected.getFirst().index(), expected.size())
+            .orElse(List.of());
+    boolean matches = !read.isEmpty();
+    for (int i = 0; matches && i < read.size(); i++) {
+      matches =
           Arrays.equals(
               read.get(i).payload().toArrayUnsafe(), expected.get(i).payload().toArrayUnsafe());
     }
-    return isTrue;
+    return matches;
   }
 }

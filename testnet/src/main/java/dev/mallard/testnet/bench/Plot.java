@@ -13,10 +13,10 @@ import java.util.stream.IntStream;
  *
  * @param unit the unit of the values
  * @param steps the labels of the x-axis, some of which may be empty
- * @param isByMagnitude whether the y-axis is logarithmic
+ * @param isLogarithmic whether the y-axis is logarithmic
  */
 record Plot(
-    String title, String unit, List<String> steps, List<Line> lines, boolean isByMagnitude) {
+    String title, String unit, List<String> steps, List<Line> lines, boolean isLogarithmic) {
   /**
    * One line of the chart.
    *
@@ -32,8 +32,9 @@ record Plot(
   private static final int BOTTOM = 36;
   private static final int LABEL_DISTANCE = 15;
 
-  private static final List<String> OWN = List.of("#059669", "#0891b2", "#2563eb", "#4338ca");
-  private static final List<String> OTHERS =
+  private static final List<String> MALLARD_COLOURS =
+      List.of("#059669", "#0891b2", "#2563eb", "#4338ca");
+  private static final List<String> BASELINE_COLOURS =
       List.of("#94a3b8", "#dc2626", "#d97706", "#a16207", "#be185d");
 
   private static final String STYLE =
@@ -67,19 +68,19 @@ record Plot(
     for (Line line : lines) {
       colours.add(
           line.name().startsWith("mallard")
-              ? OWN.get(own++ % OWN.size())
-              : OTHERS.get(others++ % OTHERS.size()));
+              ? MALLARD_COLOURS.get(own++ % MALLARD_COLOURS.size())
+              : BASELINE_COLOURS.get(others++ % BASELINE_COLOURS.size()));
     }
     return colours;
   }
 
   private double highest() {
     double highest = values().max().orElse(1);
-    return isByMagnitude ? Math.pow(10, Math.ceil(Math.log10(highest))) : 1.1 * highest;
+    return isLogarithmic ? Math.pow(10, Math.ceil(Math.log10(highest))) : 1.1 * highest;
   }
 
   private double lowest() {
-    return isByMagnitude
+    return isLogarithmic
         ? Math.pow(10, Math.floor(Math.log10(values().filter(v -> v > 0).min().orElse(1))))
         : 0;
   }
@@ -99,34 +100,34 @@ record Plot(
     double low = lowest();
     double high = highest();
     double share =
-        isByMagnitude ? Math.log(value / low) / Math.log(high / low) : (value - low) / (high - low);
+        isLogarithmic ? Math.log(value / low) / Math.log(high / low) : (value - low) / (high - low);
     return HEIGHT - BOTTOM - share * (HEIGHT - TOP - BOTTOM);
   }
 
   private void grid(Svg svg) {
-    for (double mark : marks()) {
-      svg.line(LEFT, y(mark), (double) WIDTH - RIGHT, y(mark), "class=\"grid\"");
-      svg.text(LEFT - 8.0, y(mark) + 4, "text-anchor=\"end\"", number(mark));
+    for (double tick : ticks()) {
+      svg.line(LEFT, y(tick), (double) WIDTH - RIGHT, y(tick), "class=\"grid\"");
+      svg.text(LEFT - 8.0, y(tick) + 4, "text-anchor=\"end\"", number(tick));
     }
     for (int step = 0; step < steps.size(); step++) {
       svg.text(x(step), HEIGHT - 14.0, "text-anchor=\"middle\"", steps.get(step));
     }
   }
 
-  private List<Double> marks() {
-    List<Double> marks = new ArrayList<>();
-    if (isByMagnitude) {
-      for (double mark = lowest(); mark <= highest() * 1.01; mark *= 10) {
-        marks.add(mark);
+  private List<Double> ticks() {
+    List<Double> ticks = new ArrayList<>();
+    if (isLogarithmic) {
+      for (double tick = lowest(); tick <= highest() * 1.01; tick *= 10) {
+        ticks.add(tick);
       }
     } else {
       double step = Math.pow(10, Math.floor(Math.log10(highest())));
-      double enough = highest() / step < 3 ? step / 2 : step;
-      for (double mark = 0; mark <= highest(); mark += enough) {
-        marks.add(mark);
+      double spacing = highest() / step < 3 ? step / 2 : step;
+      for (double mark = 0; mark <= highest(); mark += spacing) {
+        ticks.add(mark);
       }
     }
-    return marks;
+    return ticks;
   }
 
   private static String number(double value) {
@@ -141,7 +142,7 @@ record Plot(
     StringBuilder path = new StringBuilder();
     for (int step = 0; step < line.values().size(); step++) {
       double value = line.values().get(step);
-      if (Double.isFinite(value) && (value > 0 || !isByMagnitude)) {
+      if (Double.isFinite(value) && (value > 0 || !isLogarithmic)) {
         path.append(path.isEmpty() ? "M" : "L")
             .append(String.format(Locale.ROOT, "%.1f %.1f", x(step), y(value)));
       }
@@ -153,13 +154,13 @@ record Plot(
   private void labels(Svg svg, List<String> colours) {
     List<Integer> fromTop =
         IntStream.range(0, lines.size())
-            .filter(i -> end(lines.get(i)) > 0)
+            .filter(i -> lastValue(lines.get(i)) > 0)
             .boxed()
-            .sorted(Comparator.comparingDouble(i -> -end(lines.get(i))))
+            .sorted(Comparator.comparingDouble(i -> -lastValue(lines.get(i))))
             .toList();
     double free = TOP;
     for (int i : fromTop) {
-      double y = Math.max(free, y(end(lines.get(i))) + 4);
+      double y = Math.max(free, y(lastValue(lines.get(i))) + 4);
       free = y + LABEL_DISTANCE;
       svg.text(
           WIDTH - RIGHT + 10.0, y, "style=\"fill:" + colours.get(i) + "\"", lines.get(i).name());
@@ -167,7 +168,7 @@ record Plot(
   }
 
   /** Returns the line's last finite value, or 0 if it has none. */
-  private static double end(Line line) {
+  private static double lastValue(Line line) {
     return line.values().stream().filter(Double::isFinite).reduce(0.0, (before, last) -> last);
   }
 }

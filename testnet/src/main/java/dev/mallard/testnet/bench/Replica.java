@@ -24,13 +24,13 @@ final class Replica implements PeerListener {
     default void onDisconnected(ReplicaId peer) {}
   }
 
-  private static final Receiver NOBODY = (from, messages, processed) -> processed.run();
+  private static final Receiver DISCARDING = (from, messages, processed) -> processed.run();
 
   private final ReplicaId id;
   private final int index;
   private final BridgeKey key;
   private final Sink sink;
-  private final AtomicReference<PeerListener> listener = new AtomicReference<>(NOBODY);
+  private final AtomicReference<PeerListener> listener = new AtomicReference<>(DISCARDING);
   private final AtomicReference<@Nullable PeerNetwork> network = new AtomicReference<>();
 
   Replica(ReplicaId id, int index, BridgeKey key, Sink sink) {
@@ -74,13 +74,13 @@ final class Replica implements PeerListener {
     }
   }
 
-  void bind(PeerNetwork made) {
-    network.set(made);
+  void bind(PeerNetwork peerNetwork) {
+    network.set(peerNetwork);
   }
 
   /** Replaces the listener for incoming messages and connection events. */
-  void listen(PeerListener now) {
-    listener.set(now);
+  void listen(PeerListener newListener) {
+    listener.set(newListener);
   }
 
   @Override

@@ -10,7 +10,7 @@ import org.apache.tuweni.bytes.Bytes;
  */
 final class Sink {
   private final Batches batches;
-  private final Set<Long> beyond = new HashSet<>();
+  private final Set<Long> outOfOrder = new HashSet<>();
   private long last;
 
   Sink(Batches batches) {
@@ -22,13 +22,13 @@ final class Sink {
    *
    * @throws IllegalStateException if the bytes differ from those that the source generated
    */
-  synchronized void take(long number, Bytes batch) {
-    if (number > last && !beyond.contains(number)) {
-      if (!batches.isTrue(number, batch)) {
+  synchronized void accept(long number, Bytes batch) {
+    if (number > last && !outOfOrder.contains(number)) {
+      if (!batches.matches(number, batch)) {
         throw new IllegalStateException("batch " + number + " arrived with other bytes");
       }
-      beyond.add(number);
-      while (beyond.remove(last + 1)) {
+      outOfOrder.add(number);
+      while (outOfOrder.remove(last + 1)) {
         last++;
       }
     }
@@ -41,7 +41,7 @@ final class Sink {
 
   /** Returns the number of received messages, including those beyond a gap. */
   synchronized long receivedMessages() {
-    return messages() + (long) beyond.size() * batches.messages();
+    return messages() + (long) outOfOrder.size() * batches.messages();
   }
 
   /** Returns the number of messages received without a gap. */

@@ -18,9 +18,9 @@ public final class Burst {
    * The poll interval. It is long because polls compete with the transfers for the chains'
    * capacity.
    */
-  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-  private static final Duration SHOWN_EVERY = Duration.ofSeconds(2);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
   private static final double MILLIS = 1000.0;
 
   private final LocalNetwork network;
@@ -71,7 +71,7 @@ public final class Burst {
       double executeSeconds,
       long behindMax,
       double nodeMillisEach,
-      Executions executions) {
+      DeliveryStats executions) {
     /** Returns the measurements as human-readable lines. */
     public List<String> lines() {
       return List.of(
@@ -111,8 +111,8 @@ public final class Burst {
     }
   }
 
-  private Result run(int each, boolean isPentUp) throws IOException {
-    int transfers = each * routes.size();
+  private Result run(int transfersPerRoute, boolean isPentUp) throws IOException {
+    int transfers = transfersPerRoute * routes.size();
     double cpu = nodeSeconds();
     if (isPentUp) {
       progress.onStep("halting the second chain until all are sent");
@@ -123,7 +123,7 @@ public final class Burst {
     double sendSeconds;
     long waitStart = start;
     try {
-      send(each, isPentUp);
+      send(transfersPerRoute, isPentUp);
       sendSeconds = seconds(start);
     } finally {
       if (isPentUp) {
@@ -132,7 +132,7 @@ public final class Burst {
         network.resumeChain(1);
       }
     }
-    if (!Await.until(TIMEOUT, LOOK_EVERY, () -> executed() >= transfers)) {
+    if (!Await.until(TIMEOUT, POLL_INTERVAL, () -> executed() >= transfers)) {
       String after = "after " + TIMEOUT.toMinutes() + " minutes";
       throw new IOException(
           after + " only " + executed() + " are executed; see `mallard testnet status`");
@@ -151,14 +151,17 @@ public final class Burst {
    * Sends the transfers in all directions concurrently, and returns when all are included in
    * blocks.
    */
-  private void send(int each, boolean isHalted) throws IOException {
+  private void send(int transfersPerRoute, boolean isHalted) throws IOException {
     Parallel.forEach(
-        routes, route -> send(route, each, isHalted || !route.equals(routes.getFirst())));
+        routes,
+        route -> send(route, transfersPerRoute, isHalted || !route.equals(routes.getFirst())));
   }
 
   private void send(Route route, int transfers, boolean isQuiet) throws IOException {
-    DemoSend one = new DemoSend(route, DemoSend.NATIVE, BigInteger.ONE, bridge.user(), 0, "0x");
-    String last = bridge.sendMany(one, transfers, () -> show(isQuiet));
+    DemoTransferRequest one =
+        new DemoTransferRequest(
+            route, DemoTransferRequest.NATIVE, BigInteger.ONE, bridge.user(), 0, "0x");
+    String last = bridge.sendMany(one, transfers, () -> showProgress(isQuiet));
     bridge.awaitIndex(route.from(), last);
   }
 
@@ -167,8 +170,8 @@ public final class Burst {
   }
 
   /** Shows progress at most every two seconds, because the queries add load to the chains. */
-  private void show(boolean isQuiet) {
-    if (!isQuiet && System.nanoTime() - shownNanos > SHOWN_EVERY.toNanos()) {
+  private void showProgress(boolean isQuiet) {
+    if (!isQuiet && System.nanoTime() - shownNanos > PROGRESS_INTERVAL.toNanos()) {
       long _ = executed();
     }
   }
@@ -182,7 +185,7 @@ public final class Burst {
       long sent = directions.sent();
       long executed = directions.executed();
       behindMax = Math.max(behindMax, sent - executed);
-      if (System.nanoTime() - shownNanos > SHOWN_EVERY.toNanos()) {
+      if (System.nanoTime() - shownNanos > PROGRESS_INTERVAL.toNanos()) {
         shownNanos = System.nanoTime();
         progress.onStep("  in blocks " + sent + ", executed " + executed);
       }

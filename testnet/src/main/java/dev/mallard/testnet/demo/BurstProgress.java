@@ -54,7 +54,7 @@ final class BurstProgress {
   }
 
   /** Returns the statistics of the burst's delivery transactions. */
-  Executions executions() throws IOException {
+  DeliveryStats executions() throws IOException {
     List<List<DeliveryTransaction>> deliveries = new ArrayList<>();
     for (Map.Entry<StreamId, Long> last : lastBefore.entrySet()) {
       deliveries.add(
@@ -62,6 +62,6 @@ final class BurstProgress {
               .filter(delivery -> delivery.lastIndex() > last.getValue())
               .toList());
     }
-    return Executions.of(deliveries);
+    return DeliveryStats.of(deliveries);
   }
 }

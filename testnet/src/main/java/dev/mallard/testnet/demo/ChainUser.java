@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
@@ -100,7 +100,7 @@ public final class ChainUser implements AutoCloseable {
 
   /** Returns whether receipts have released the fees of all messages to the given chain. */
   public boolean hasAllReceipts(long destination) throws IOException {
-    return ask(outbox().feesHeld(BigInteger.valueOf(destination))).signum() == 0;
+    return callView(outbox().feesHeld(BigInteger.valueOf(destination))).signum() == 0;
   }
 
   /** Returns all logs of the given event that the Inbox has emitted. */
@@ -116,7 +116,7 @@ public final class ChainUser implements AutoCloseable {
   }
 
   /** Waits for a transaction's receipt and returns it, even if the transaction reverted. */
-  TransactionReceipt mined(String transaction) throws IOException {
+  TransactionReceipt awaitMined(String transaction) throws IOException {
     try {
       return chain.awaitReceipt(transaction);
     } catch (IOException failed) {
@@ -128,7 +128,7 @@ public final class ChainUser implements AutoCloseable {
   BigInteger gasPaid() throws IOException {
     BigInteger sum = BigInteger.ZERO;
     for (String transaction : sent) {
-      TransactionReceipt receipt = mined(transaction);
+      TransactionReceipt receipt = awaitMined(transaction);
       sum =
           sum.add(receipt.getGasUsed().multiply(Numeric.toBigInt(receipt.getEffectiveGasPrice())));
     }

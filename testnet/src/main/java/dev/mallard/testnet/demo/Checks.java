@@ -15,14 +15,14 @@ import java.util.Set;
 public final class Checks {
   private static final int VIOLATIONS_SHOWN = 5;
 
-  private final Evidence evidence;
+  private final DemoEvidence evidence;
 
-  private Checks(Evidence evidence) {
+  private Checks(DemoEvidence evidence) {
     this.evidence = evidence;
   }
 
   /** Runs all checks and returns their results in report order. */
-  public static List<Check> of(Evidence evidence) {
+  public static List<Check> of(DemoEvidence evidence) {
     Checks checks = new Checks(evidence);
     return List.of(
         checks.nothingLost(),
@@ -42,7 +42,7 @@ public final class Checks {
    * Returns the ids of the entries that were sent but that the destination's Inbox has not
    * accepted.
    */
-  public static List<String> lost(Evidence evidence) {
+  public static List<String> lost(DemoEvidence evidence) {
     List<String> lost = new ArrayList<>();
     for (StreamEvidence stream : evidence.streams()) {
       Set<Long> arrived = new HashSet<>();
@@ -55,23 +55,23 @@ public final class Checks {
   }
 
   /** Returns the ids of the entries that an Inbox accepted more than once, each with its count. */
-  public static List<String> duplicated(Evidence evidence) {
-    List<String> twice = new ArrayList<>();
+  public static List<String> duplicated(DemoEvidence evidence) {
+    List<String> duplicates = new ArrayList<>();
     for (StreamEvidence stream : evidence.streams()) {
       Map<Long, Integer> times = new HashMap<>();
       stream.executions().forEach(execution -> times.merge(execution.index(), 1, Integer::sum));
       times.forEach((index, count) -> {
         if (count > 1) {
-          twice.add(stream.stream() + "-" + index + " (" + count + " times)");
+          duplicates.add(stream.stream() + "-" + index + " (" + count + " times)");
         }
       });
     }
-    return twice;
+    return duplicates;
   }
 
   private Check nothingLost() {
     List<String> violations = new ArrayList<>(lost(evidence));
-    for (Settled settled : evidence.transfers()) {
+    for (TransferResult settled : evidence.transfers()) {
       if (!settled.state().isSettled()) {
         violations.add(settled.transfer().id() + " is " + settled.state());
       }
@@ -86,7 +86,7 @@ public final class Checks {
   private Check outcomesAsIntended() {
     List<String> violations = new ArrayList<>();
     int refunds = 0;
-    for (Settled settled : evidence.transfers()) {
+    for (TransferResult settled : evidence.transfers()) {
       TransferState expected = settled.transfer().purpose().expected(isLate(settled.transfer()));
       if (settled.state() != expected) {
         violations.add(
@@ -260,7 +260,7 @@ public final class Checks {
   }
 
   private boolean isDuringFaults(DeliveryTransaction delivery) {
-    return evidence.killWindow().contains(delivery.blockSeconds());
+    return evidence.faultWindow().contains(delivery.blockSeconds());
   }
 
   private Check crossedOnce() {
@@ -293,26 +293,27 @@ public final class Checks {
     if (change.epochs().isEmpty()) {
       violations.add("no epoch has begun");
     }
-    List<Settled> meanwhile =
+    List<TransferResult> duringChange =
         evidence.transfers().stream()
             .filter(settled -> settled.transfer().phase() == Phase.VALIDATORS_CHANGE)
             .toList();
-    meanwhile.stream()
+    duringChange.stream()
         .filter(settled -> settled.state() != TransferState.EXECUTED)
         .forEach(settled -> violations.add(settled.transfer().id() + " is " + settled.state()));
     List<String> figures = new ArrayList<>();
-    figures.add(change.epochs().size() + " epochs, " + meanwhile.size() + " transfers meanwhile");
-    figures.addAll(change.impossible());
+    figures.add(
+        change.epochs().size() + " epochs, " + duringChange.size() + " transfers meanwhile");
+    figures.addAll(change.skipped());
     return check("validators changed, nothing lost", violations, String.join("; ", figures));
   }
 
   private Check allReady() {
     List<String> violations =
         evidence.nodes().stream()
-            .filter(node -> node.validates() && !node.ready())
-            .map(node -> node.name() + ": " + node.unready())
+            .filter(node -> node.isValidator() && !node.ready())
+            .map(node -> node.name() + ": " + node.unreadyReason())
             .toList();
-    long validating = evidence.nodes().stream().filter(NodeEvidence::validates).count();
+    long validating = evidence.nodes().stream().filter(NodeEvidence::isValidator).count();
     return check("every validator's node is ready", violations, validating + " nodes");
   }
 

@@ -76,10 +76,10 @@ public final class CometDemo {
     for (Side side : List.of(comet, evm)) {
       for (int victim : Victims.choose(side.stakes()).stream().toArray()) {
         view.onStep("kill -9: validator " + victim + " of chain " + side.chainId());
-        int place = network.state().sides().indexOf(side);
-        network.killNode(place, victim);
+        int sideIndex = network.state().sides().indexOf(side);
+        network.killNode(sideIndex, victim);
         if (side.equals(comet)) {
-          network.killChainNode(place, victim);
+          network.killChainNode(sideIndex, victim);
         }
       }
     }

@@ -96,7 +96,7 @@ final class ContractLogs {
    * Caches the revert reasons of newly failed deliveries, before the chain node prunes the state
    * that is needed to determine them.
    */
-  void noteRevertReasons() throws IOException {
+  void cacheRevertReasons() throws IOException {
     long newest = chain.latestBlock();
     var _ = deliveries(unreadBlock, newest, from -> true);
     unreadBlock = newest + 1;

@@ -2,7 +2,7 @@ package dev.mallard.testnet.demo;
 
 import dev.mallard.api.json.Json;
 import dev.mallard.testnet.demo.DemoTransfer.Phase;
-import dev.mallard.testnet.demo.Settled.Stage;
+import dev.mallard.testnet.demo.TransferResult.Stage;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -18,14 +18,14 @@ import java.util.function.Predicate;
  * @param phaseMillis the duration of each phase of the script, in order
  */
 public record DemoReport(
-    Evidence evidence, List<Check> checks, List<String> killed, Map<String, Long> phaseMillis)
+    DemoEvidence evidence, List<Check> checks, List<String> killed, Map<String, Long> phaseMillis)
     implements Report {
-  private static final Set<Phase> UNHARMED = EnumSet.of(Phase.FAULT_FREE, Phase.RECOVERED);
+  private static final Set<Phase> FAULT_FREE_PHASES = EnumSet.of(Phase.FAULT_FREE, Phase.RECOVERED);
 
   /**
    * The warm-up period after the first transfer, in which the nodes' JIT compilers are still busy.
    */
-  private static final long COLD_MILLIS = 10_000;
+  private static final long WARM_UP_MILLIS = 10_000;
 
   public DemoReport {
     checks = List.copyOf(checks);
@@ -35,7 +35,7 @@ public record DemoReport(
 
   /** Runs the checks on the evidence and returns the report. */
   public static DemoReport of(
-      Evidence evidence, List<String> killed, Map<String, Long> phaseMillis) {
+      DemoEvidence evidence, List<String> killed, Map<String, Long> phaseMillis) {
     return new DemoReport(evidence, Checks.of(evidence), killed, phaseMillis);
   }
 
@@ -72,7 +72,7 @@ public record DemoReport(
    * sent after the warm-up and without faults.
    */
   public Latencies finalizedToExecuted() {
-    return Latencies.between(Stage.FINALIZED, Stage.EXECUTED, unharmed());
+    return Latencies.between(Stage.FINALIZED, Stage.EXECUTED, faultFreeTransfers());
   }
 
   /**
@@ -80,17 +80,18 @@ public record DemoReport(
    * faults.
    */
   public Latencies sentToExecuted() {
-    return Latencies.between(Stage.SENT, Stage.EXECUTED, unharmed());
+    return Latencies.between(Stage.SENT, Stage.EXECUTED, faultFreeTransfers());
   }
 
-  private List<Settled> unharmed() {
+  private List<TransferResult> faultFreeTransfers() {
     return evidence.transfers().stream()
-        .filter(settled -> UNHARMED.contains(settled.transfer().phase()) && !isCold(settled))
+        .filter(settled ->
+            FAULT_FREE_PHASES.contains(settled.transfer().phase()) && !isDuringWarmUp(settled))
         .toList();
   }
 
-  private boolean isCold(Settled settled) {
-    return settled.transfer().sentMillis() < startMillis() + COLD_MILLIS;
+  private boolean isDuringWarmUp(TransferResult settled) {
+    return settled.transfer().sentMillis() < startMillis() + WARM_UP_MILLIS;
   }
 
   /** Returns the time at which the first transfer was sent, in Unix milliseconds. */
@@ -102,8 +103,8 @@ public record DemoReport(
   }
 
   /** Returns the highest latency from sending to execution during the warm-up, in milliseconds. */
-  public long slowestCold() {
-    return slowest(this::isCold);
+  public long slowestDuringWarmUp() {
+    return slowest(this::isDuringWarmUp);
   }
 
   /** Returns the highest latency from sending to execution in the given phase, in milliseconds. */
@@ -111,8 +112,8 @@ public record DemoReport(
     return slowest(settled -> settled.transfer().phase() == phase);
   }
 
-  private long slowest(Predicate<Settled> counts) {
-    List<Settled> transfers = evidence.transfers().stream().filter(counts).toList();
+  private long slowest(Predicate<TransferResult> isIncluded) {
+    List<TransferResult> transfers = evidence.transfers().stream().filter(isIncluded).toList();
     return Latencies.between(Stage.SENT, Stage.EXECUTED, transfers).max();
   }
 }

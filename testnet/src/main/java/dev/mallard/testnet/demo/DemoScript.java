@@ -27,26 +27,26 @@ public final class DemoScript {
    * The number of transfers sent just before nodes are killed, so that some are in flight at the
    * kill.
    */
-  private static final int BEFORE_KILL = 2;
+  private static final int TRANSFERS_BEFORE_KILL = 2;
 
   /** The period over which transfers are spread while the validator sets change. */
-  private static final Duration CHANGE = Duration.ofSeconds(30);
+  private static final Duration VALIDATOR_CHANGE_PERIOD = Duration.ofSeconds(30);
 
   /**
    * The poll interval. It is long because polls compete with the transfers for the capacity of
    * chains and nodes.
    */
-  private static final Duration LOOK_PAUSE = Duration.ofMillis(300);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
   private final LocalNetwork network;
   private final TokenBridgeClient bridge;
   private final ProgressView view;
   private final Duration halt;
-  private final NodeWatch watch;
+  private final NodeMonitor monitor;
   private final Outages outages;
-  private final TransferBook book;
-  private final Dispatch dispatch;
-  private final FiguresText figures;
+  private final TransferTracker tracker;
+  private final TransferDispatcher dispatcher;
+  private final ProgressFigures figures;
   private final Map<String, Long> phaseMillis = new LinkedHashMap<>();
   private BundleCounts faultFree = BundleCounts.NONE;
   private ValidatorChange change = ValidatorChange.NONE;
@@ -67,23 +67,23 @@ public final class DemoScript {
     this.bridge = bridge;
     this.view = view;
     this.halt = halt;
-    this.watch = new NodeWatch(network);
-    this.outages = new Outages(network, watch, view);
-    this.book = new TransferBook(bridge);
-    this.dispatch = new Dispatch(bridge, book, bridge::stream);
-    this.figures = new FiguresText(book, watch);
+    this.monitor = new NodeMonitor(network);
+    this.outages = new Outages(network, monitor, view);
+    this.tracker = new TransferTracker(bridge);
+    this.dispatcher = new TransferDispatcher(bridge, tracker, bridge::stream);
+    this.figures = new ProgressFigures(tracker, monitor);
     phaseMillis.put("start", startMillis);
   }
 
   /** Sends the transfers, injects the faults of each phase, and returns the report. */
-  public DemoReport run(List<Order> orders) throws IOException {
-    timed("fault-free", () -> playFaultFree(of(orders, Phase.FAULT_FREE)));
-    timed("nodes down", () -> playKill(of(orders, Phase.NODES_DOWN)));
-    timed("chain halted", () -> playHalt(of(orders, Phase.CHAIN_HALTED)));
-    timed("validators changed", () -> playChange(of(orders, Phase.VALIDATORS_CHANGE)));
-    timed("recovered", () -> playRecovered(of(orders, Phase.RECOVERED)));
+  public DemoReport run(List<TransferOrder> orders) throws IOException {
+    timed("fault-free", () -> playFaultFree(ordersOfPhase(orders, Phase.FAULT_FREE)));
+    timed("nodes down", () -> playKill(ordersOfPhase(orders, Phase.NODES_DOWN)));
+    timed("chain halted", () -> playHalt(ordersOfPhase(orders, Phase.CHAIN_HALTED)));
+    timed("validators changed", () -> playChange(ordersOfPhase(orders, Phase.VALIDATORS_CHANGE)));
+    timed("recovered", () -> playRecovered(ordersOfPhase(orders, Phase.RECOVERED)));
     view.onStep("reading both chains for the report");
-    Evidence evidence = evidence();
+    DemoEvidence evidence = evidence();
     view.erase();
     return DemoReport.of(evidence, outages.killed(), phaseMillis);
   }
@@ -94,41 +94,41 @@ public final class DemoScript {
     phaseMillis.put(name, Duration.ofNanos(System.nanoTime() - begin).toMillis());
   }
 
-  private static List<Order> of(List<Order> orders, Phase phase) {
+  private static List<TransferOrder> ordersOfPhase(List<TransferOrder> orders, Phase phase) {
     return orders.stream().filter(order -> order.phase() == phase).toList();
   }
 
-  private void playFaultFree(List<Order> orders) throws IOException {
+  private void playFaultFree(List<TransferOrder> orders) throws IOException {
     bridge.approve(List.of(Asset.TOKEN));
     view.onStep("sending " + orders.size() + " transfers, all ways, nothing broken");
-    dispatch.send(orders, this::show);
+    dispatcher.send(orders, this::show);
     drain("all arrived or came back");
-    faultFree = watch.counts();
+    faultFree = monitor.counts();
   }
 
-  private void playKill(List<Order> orders) throws IOException {
+  private void playKill(List<TransferOrder> orders) throws IOException {
     bridge.approve(List.of(Asset.WRAPPED_NATIVE, Asset.WRAPPED_TOKEN));
-    int before = Math.min(BEFORE_KILL, orders.size());
-    dispatch.send(orders.subList(0, before), this::show);
+    int before = Math.min(TRANSFERS_BEFORE_KILL, orders.size());
+    dispatcher.send(orders.subList(0, before), this::show);
     outages.killValidators();
     boolean hasKilled = !outages.killed().isEmpty();
     view.onStep(
         "sending " + (orders.size() - before) + " transfers" + (hasKilled ? " without them" : ""));
-    dispatch.send(orders.subList(before, orders.size()), this::show);
+    dispatcher.send(orders.subList(before, orders.size()), this::show);
     await(hasKilled ? "traffic went on without them" : "all has arrived", this::isSettled);
     outages.restartValidators();
     await(hasKilled ? "they caught up" : "all nodes are ready", outages::hasRecovered);
-    outages.end();
+    outages.closeFaultWindow();
   }
 
   /** Halts the last chain, and meanwhile partitions a node of the first chain from its peers. */
-  private void playHalt(List<Order> orders) throws IOException {
+  private void playHalt(List<TransferOrder> orders) throws IOException {
     if (halt.isZero()) {
-      dispatch.send(orders, this::show);
+      dispatcher.send(orders, this::show);
       return;
     }
-    int halted = DemoTraffic.halted(network.state().sides().size());
-    outages.cutOff(DemoTraffic.GOING_ON);
+    int halted = DemoTraffic.haltedChain(network.state().sides().size());
+    outages.partition(DemoTraffic.LIVE_CHAIN);
     view.onStep(
         "halting chain "
             + network.state().sides().get(halted).chainId()
@@ -139,7 +139,7 @@ public final class DemoScript {
             + " transfers from elsewhere");
     long end = System.nanoTime() + halt.toNanos();
     network.haltChain(halted);
-    dispatch.send(orders, this::showNodes);
+    dispatcher.send(orders, this::showNodes);
     Await.until(
         halt,
         () -> {
@@ -155,43 +155,43 @@ public final class DemoScript {
             ? "the node that was cut off caught up, and all are ready"
             : "all nodes are ready",
         outages::hasRecovered);
-    outages.end();
+    outages.closeFaultWindow();
   }
 
   /** Sends transfers while the validator sets of two chains change. */
-  private void playChange(List<Order> orders) throws IOException {
+  private void playChange(List<TransferOrder> orders) throws IOException {
     view.onStep("sending " + orders.size() + " transfers while validators come and go");
     var rotation = new FutureTask<>(() -> ValidatorRotation.play(network, view));
     Thread.startVirtualThread(rotation);
-    dispatch.spread(orders, CHANGE, this::show);
+    dispatcher.spread(orders, VALIDATOR_CHANGE_PERIOD, this::show);
     await(
         "all chains know the new validators, and all has arrived",
         () -> rotation.isDone() && isSettled());
     change = Parallel.result(rotation);
     // A validator set change also changes the submitter, so it belongs to the fault window.
-    outages.end();
+    outages.closeFaultWindow();
   }
 
-  private void playRecovered(List<Order> orders) throws IOException {
+  private void playRecovered(List<TransferOrder> orders) throws IOException {
     view.onStep("sending " + orders.size() + " transfers with all nodes again");
-    dispatch.send(orders, this::show);
+    dispatcher.send(orders, this::show);
     drain("everything is settled");
   }
 
   private void drain(String reached) throws IOException {
-    await(reached, () -> isSettled() && isQuiet());
+    await(reached, () -> isSettled() && isIdle());
   }
 
   private boolean isSettled() {
-    return !book.transfers().isEmpty() && book.isSettled();
+    return !tracker.transfers().isEmpty() && tracker.isSettled();
   }
 
   /**
    * Returns whether both the nodes and the chains show nothing in flight. The chains are checked
    * too, because the nodes may not yet have seen a new receipt.
    */
-  private boolean isQuiet() throws IOException {
-    if (!watch.isQuiet()) {
+  private boolean isIdle() throws IOException {
+    if (!monitor.isIdle()) {
       return false;
     }
     for (StreamId stream : bridge.streams()) {
@@ -207,7 +207,7 @@ public final class DemoScript {
     boolean held =
         Await.until(
             TIMEOUT,
-            LOOK_PAUSE,
+            POLL_INTERVAL,
             () -> {
               refreshQuietly();
               return network.isClosed() || condition.holds();
@@ -230,24 +230,25 @@ public final class DemoScript {
   }
 
   private void show() throws IOException {
-    book.refresh();
-    bridge.noteRevertReasons();
+    tracker.refresh();
+    bridge.cacheRevertReasons();
     showNodes();
   }
 
   /** Refreshes the display from the nodes alone, which also works while a chain is unreachable. */
   private void showNodes() {
-    watch.refresh();
+    monitor.refresh();
     view.onFigures(figures.lines(), figures.summary());
   }
 
-  private Evidence evidence() throws IOException {
-    watch.refresh();
-    book.refresh();
-    StageTimes times = StageTimes.read(network, watch);
-    List<Settled> settled =
-        book.transfers().stream()
-            .map(transfer -> new Settled(transfer, book.state(transfer), times.of(transfer)))
+  private DemoEvidence evidence() throws IOException {
+    monitor.refresh();
+    tracker.refresh();
+    StageTimes times = StageTimes.read(network, monitor);
+    List<TransferResult> settled =
+        tracker.transfers().stream()
+            .map(transfer ->
+                new TransferResult(transfer, tracker.state(transfer), times.of(transfer)))
             .toList();
     List<StreamEvidence> streams = new ArrayList<>();
     for (StreamId stream : bridge.streams()) {
@@ -256,30 +257,30 @@ public final class DemoScript {
               stream, bridge.sent(stream), bridge.deliveries(stream), bridge.executions(stream)));
     }
     List<NodeEvidence> nodes = new ArrayList<>();
-    for (NodeWatch.Watched watched : watch.nodes()) {
+    for (NodeMonitor.MonitoredNode watched : monitor.nodes()) {
       nodes.add(nodeEvidence(watched));
     }
-    return new Evidence(
+    return new DemoEvidence(
         settled,
         streams,
         bridge.supplies(),
         nodes,
         faultFree,
-        watch.counts(),
+        monitor.counts(),
         outages.window(),
         change);
   }
 
-  private NodeEvidence nodeEvidence(NodeWatch.Watched watched) throws IOException {
+  private NodeEvidence nodeEvidence(NodeMonitor.MonitoredNode watched) throws IOException {
     String name = watched.node().name();
     boolean killed = outages.killed().contains(name);
     // The usage covers only the node's latest process.
     ProcessUsage usage = ProcessUsage.of(network.state().node(name).process().pid());
-    String unready = network.api(watched.node()).unready();
+    String unready = network.api(watched.node()).notReadyReason();
     return new NodeEvidence(
         name,
         watched.node().restUrl(),
-        NodeWatch.isValidator(watched),
+        NodeMonitor.isValidator(watched),
         unready.isEmpty(),
         unready,
         killed,

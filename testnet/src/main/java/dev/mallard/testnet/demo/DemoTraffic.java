@@ -24,15 +24,15 @@ public final class DemoTraffic {
   public static final int TRANSFERS_MIN = 8;
 
   /** The index of a chain that is never halted. The demo halts the last chain. */
-  static final int GOING_ON = 0;
+  static final int LIVE_CHAIN = 0;
 
   /** The most transfers that the demo accepts. */
   public static final int TRANSFERS_MAX = 2000;
 
   /** The smallest amount that is sent from a token's origin chain, in units of 10^-18. */
-  private static final BigInteger AWAY_MIN = BigInteger.TEN.pow(15);
+  private static final BigInteger OUTBOUND_AMOUNT_MIN = BigInteger.TEN.pow(15);
 
-  private static final int AWAY_SPREAD = 1000;
+  private static final int OUTBOUND_AMOUNT_SPREAD = 1000;
 
   private DemoTraffic() {}
 
@@ -40,12 +40,12 @@ public final class DemoTraffic {
    * Returns the index of the chain that the demo halts. No transfer can be sent from it during the
    * halt.
    */
-  static int halted(int chains) {
+  static int haltedChain(int chains) {
     return chains - 1;
   }
 
   /** Returns the transfers to send. The same seed always gives the same list. */
-  public static List<Order> of(int transfers, int chains, long seed) {
+  public static List<TransferOrder> of(int transfers, int chains, long seed) {
     if (transfers < TRANSFERS_MIN || transfers > TRANSFERS_MAX) {
       throw new IllegalArgumentException(
           String.format(
@@ -56,37 +56,40 @@ public final class DemoTraffic {
               TRANSFERS_MAX));
     }
     List<Route> all = Route.all(chains);
-    List<Route> goingOn = all.stream().filter(route -> route.from() != halted(chains)).toList();
+    List<Route> liveRoutes =
+        all.stream().filter(route -> route.from() != haltedChain(chains)).toList();
     Random random = new Random(seed);
-    List<Order> orders = new ArrayList<>();
-    Set<String> came = new HashSet<>();
-    Parts parts = Parts.of(transfers);
+    List<TransferOrder> orders = new ArrayList<>();
+    Set<String> bridged = new HashSet<>();
+    PhaseBoundaries boundaries = PhaseBoundaries.of(transfers);
     for (int i = 0; i < transfers; i++) {
-      Phase phase = parts.phase(i);
-      List<Route> routes = phase == Phase.CHAIN_HALTED ? goingOn : all;
+      Phase phase = boundaries.phase(i);
+      List<Route> routes = phase == Phase.CHAIN_HALTED ? liveRoutes : all;
       Route route = routes.get(i % routes.size());
       Purpose purpose = phase == Phase.FAULT_FREE ? purpose(i) : Purpose.SUCCEED;
-      Asset asset = purpose == Purpose.SUCCEED ? away(i, all.size()) : Asset.NATIVE;
-      boolean home =
+      Asset asset = purpose == Purpose.SUCCEED ? outboundAsset(i, all.size()) : Asset.NATIVE;
+      boolean isReturn =
           phase != Phase.FAULT_FREE
               && i / all.size() % 2 == 1
-              && came.contains(arrival(new Route(route.to(), route.from()), asset));
-      if (home) {
+              && bridged.contains(arrival(new Route(route.to(), route.from()), asset));
+      if (isReturn) {
         asset = wrapped(asset);
       } else if (phase == Phase.FAULT_FREE && purpose == Purpose.SUCCEED) {
-        came.add(arrival(route, asset));
+        bridged.add(arrival(route, asset));
       }
-      orders.add(new Order(route, asset, amount(random, home, transfers), purpose, phase));
+      orders.add(
+          new TransferOrder(route, asset, amount(random, isReturn, transfers), purpose, phase));
     }
     return orders;
   }
 
   /** The cumulative number of transfers at the end of each phase. */
-  private record Parts(int faultFree, int down, int halted, int changed) {
-    static Parts of(int transfers) {
+  private record PhaseBoundaries(int faultFree, int down, int halted, int changed) {
+    static PhaseBoundaries of(int transfers) {
       int changed = transfers - Math.max(1, transfers / 8);
       int halted = changed - Math.max(1, transfers / 5);
-      return new Parts(transfers * 2 / 5, halted - Math.max(1, transfers / 8), halted, changed);
+      return new PhaseBoundaries(
+          transfers * 2 / 5, halted - Math.max(1, transfers / 8), halted, changed);
     }
 
     Phase phase(int i) {
@@ -115,7 +118,7 @@ public final class DemoTraffic {
    * Returns the unwrapped asset of transfer {@code i}. The route changes with every transfer, and
    * the asset after two rounds over all routes.
    */
-  private static Asset away(int i, int routes) {
+  private static Asset outboundAsset(int i, int routes) {
     return i / (2 * routes) % 2 == 0 ? Asset.NATIVE : Asset.TOKEN;
   }
 
@@ -127,12 +130,14 @@ public final class DemoTraffic {
     return route + " " + asset;
   }
 
-  private static BigInteger amount(Random random, boolean home, int transfers) {
-    BigInteger away = AWAY_MIN.multiply(BigInteger.valueOf(1 + random.nextInt(AWAY_SPREAD)));
-    if (!home) {
-      return away;
+  private static BigInteger amount(Random random, boolean isReturn, int transfers) {
+    BigInteger outboundAmount =
+        OUTBOUND_AMOUNT_MIN.multiply(
+            BigInteger.valueOf(1 + random.nextInt(OUTBOUND_AMOUNT_SPREAD)));
+    if (!isReturn) {
+      return outboundAmount;
     }
     // All returning amounts together must not exceed the smallest amount that was bridged.
-    return away.divide(BigInteger.valueOf((long) AWAY_SPREAD * transfers));
+    return outboundAmount.divide(BigInteger.valueOf((long) OUTBOUND_AMOUNT_SPREAD * transfers));
   }
 }

@@ -18,14 +18,14 @@ import java.util.concurrent.TimeUnit;
  */
 public final class HonestTraffic implements AutoCloseable {
   private static final BigInteger AMOUNT = BigInteger.valueOf(1_000_000);
-  private static final Duration BETWEEN_TRANSFERS = Duration.ofSeconds(1);
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
+  private static final Duration TRANSFER_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private final TokenBridgeClient bridge;
   private final List<Route> routes;
   private final List<Sent> sent = new ArrayList<>();
   private final Map<Sent, Long> arrivedMillis = new HashMap<>();
-  private final CountDownLatch over = new CountDownLatch(1);
+  private final CountDownLatch stopped = new CountDownLatch(1);
   private final List<Thread> threads;
 
   private record Sent(Route route, long index, long atMillis) {}
@@ -37,8 +37,8 @@ public final class HonestTraffic implements AutoCloseable {
     // Virtual threads would queue behind an attack's thousands and distort the latencies.
     threads =
         List.of(
-            Thread.ofPlatform().daemon().start(() -> repeat(this::sendFromEach, BETWEEN_TRANSFERS)),
-            Thread.ofPlatform().daemon().start(() -> repeat(this::look, BETWEEN_LOOKS)));
+            Thread.ofPlatform().daemon().start(() -> repeat(this::sendFromEach, TRANSFER_INTERVAL)),
+            Thread.ofPlatform().daemon().start(() -> repeat(this::pollArrivals, POLL_INTERVAL)));
   }
 
   /** Starts sending transfers in the background immediately. */
@@ -54,7 +54,7 @@ public final class HonestTraffic implements AutoCloseable {
         } catch (IOException busy) {
           // The next round tries again, and any delay shows in the measured latencies.
         }
-      } while (!over.await(pause.toNanos(), TimeUnit.NANOSECONDS));
+      } while (!stopped.await(pause.toNanos(), TimeUnit.NANOSECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -65,7 +65,9 @@ public final class HonestTraffic implements AutoCloseable {
     List<String> transactions = new ArrayList<>();
     for (Route route : routes) {
       transactions.add(
-          bridge.send(new DemoSend(route, DemoSend.NATIVE, AMOUNT, bridge.user(), 0, "0x")));
+          bridge.send(
+              new DemoTransferRequest(
+                  route, DemoTransferRequest.NATIVE, AMOUNT, bridge.user(), 0, "0x")));
     }
     for (Route route : routes) {
       onSent(new Sent(route, bridge.awaitIndex(route.from(), transactions.get(route.from())), now));
@@ -80,7 +82,7 @@ public final class HonestTraffic implements AutoCloseable {
    * Polls each route for arrivals. An Inbox executes entries in order, so the last executed index
    * is sufficient.
    */
-  private void look() throws IOException {
+  private void pollArrivals() throws IOException {
     for (Route route : routes) {
       onExecuted(route, bridge.lastExecuted(route), System.currentTimeMillis());
     }
@@ -96,7 +98,7 @@ public final class HonestTraffic implements AutoCloseable {
    * Returns the latencies of the transfers sent in the given interval. A transfer that is still in
    * flight counts with the time that it has waited so far.
    */
-  public synchronized Latencies times(long fromMillis, long toMillis) {
+  public synchronized Latencies latencies(long fromMillis, long toMillis) {
     long now = System.currentTimeMillis();
     return Latencies.of(
         sent.stream()
@@ -126,7 +128,7 @@ public final class HonestTraffic implements AutoCloseable {
 
   @Override
   public void close() {
-    over.countDown();
+    stopped.countDown();
     for (Thread thread : threads) {
       try {
         thread.join();

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.testnet.demo.Settled.Stage;
+import dev.mallard.testnet.demo.TransferResult.Stage;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
@@ -13,16 +13,16 @@ import org.HdrHistogram.Histogram;
 public record Latencies(long samples, long p50, long p99, long max) {
   private static final long MILLIS_MAX = 3_600_000;
   private static final int DIGITS = 3;
-  private static final double HALF = 50.0;
-  private static final double NEARLY_ALL = 99.0;
+  private static final double P50 = 50.0;
+  private static final double P99 = 99.0;
 
   /**
    * Returns the latencies between two stages of the executed transfers. Refunded transfers are
    * excluded, because they were delayed on purpose.
    */
-  public static Latencies between(Stage from, Stage to, List<Settled> transfers) {
+  public static Latencies between(Stage from, Stage to, List<TransferResult> transfers) {
     LongStream.Builder times = LongStream.builder();
-    for (Settled settled : transfers) {
+    for (TransferResult settled : transfers) {
       Long start = settled.stages().get(from);
       Long end = settled.stages().get(to);
       if (settled.state() == TransferState.EXECUTED && start != null && end != null) {
@@ -38,8 +38,8 @@ public record Latencies(long samples, long p50, long p99, long max) {
     times.forEach(millis -> histogram.recordValue(Math.clamp(millis, 0, MILLIS_MAX)));
     return new Latencies(
         histogram.getTotalCount(),
-        histogram.getValueAtPercentile(HALF),
-        histogram.getValueAtPercentile(NEARLY_ALL),
+        histogram.getValueAtPercentile(P50),
+        histogram.getValueAtPercentile(P99),
         histogram.getMaxValue());
   }
 }

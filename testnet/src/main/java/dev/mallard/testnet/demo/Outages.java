@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.testnet.demo.Evidence.KillWindow;
+import dev.mallard.testnet.demo.DemoEvidence.FaultWindow;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;
@@ -15,20 +15,20 @@ import java.util.Set;
 /** Injects the demo's node kills and partitions, reverses them, and tracks the fault window. */
 final class Outages {
   private final LocalNetwork network;
-  private final NodeWatch watch;
+  private final NodeMonitor monitor;
   private final ProgressView view;
   private final List<Victim> killed = new ArrayList<>();
   private final Set<String> caughtUp = new HashSet<>();
-  private Optional<Victim> cutOff = Optional.empty();
-  private KillWindow window = KillWindow.NONE;
+  private Optional<Victim> partition = Optional.empty();
+  private FaultWindow window = FaultWindow.NONE;
 
-  Outages(LocalNetwork network, NodeWatch watch, ProgressView view) {
+  Outages(LocalNetwork network, NodeMonitor monitor, ProgressView view) {
     this.network = network;
-    this.watch = watch;
+    this.monitor = monitor;
     this.view = view;
   }
 
-  private record Victim(int side, int index, NodeWatch.Watched node) {
+  private record Victim(int side, int index, NodeMonitor.MonitoredNode node) {
     String name() {
       return node.node().name();
     }
@@ -43,16 +43,21 @@ final class Outages {
       choose(side).ifPresent(killed::add);
     }
     if (!killed.isEmpty()) {
-      begin();
+      openFaultWindow();
     }
     for (Victim victim : killed) {
       if (hasOwnChainNode(victim)) {
         network.killChainNode(victim.side(), victim.index());
       }
       network.killNode(victim.side(), victim.index());
-      String too = hasOwnChainNode(victim) ? " and its chain node" : "";
+      String chainNodeSuffix = hasOwnChainNode(victim) ? " and its chain node" : "";
       view.onStep(
-          "kill -9 " + victim.name() + too + " (stake " + victim.node().node().stake() + ")");
+          "kill -9 "
+              + victim.name()
+              + chainNodeSuffix
+              + " (stake "
+              + victim.node().node().stake()
+              + ")");
     }
   }
 
@@ -75,54 +80,54 @@ final class Outages {
    * Partitions one node of the given chain from its peers. The demo passes the chain that is not
    * halted.
    */
-  void cutOff(int side) throws IOException {
-    begin();
-    cutOff = choose(side);
-    if (cutOff.isPresent()) {
-      view.onStep("cutting " + cutOff.get().name() + " off from its peers");
-      network.partition(side, cutOff.get().index());
+  void partition(int side) throws IOException {
+    openFaultWindow();
+    partition = choose(side);
+    if (partition.isPresent()) {
+      view.onStep("cutting " + partition.get().name() + " off from its peers");
+      network.partition(side, partition.get().index());
     }
   }
 
-  /** Returns whether {@link #cutOff} has partitioned a node. */
+  /** Returns whether {@link #partition} has partitioned a node. */
   boolean hasCutOff() {
-    return cutOff.isPresent();
+    return partition.isPresent();
   }
 
   /** Ends the partition, if there is one. */
   void heal() throws IOException {
-    if (cutOff.isPresent()) {
-      view.onStep("letting " + cutOff.get().name() + " back");
-      network.heal(cutOff.get().side(), cutOff.get().index());
+    if (partition.isPresent()) {
+      view.onStep("letting " + partition.get().name() + " back");
+      network.heal(partition.get().side(), partition.get().index());
     }
   }
 
   /** Returns whether all nodes are ready and have caught up. */
   boolean hasRecovered() {
-    return watch.nodes().stream().allMatch(watch::isCaughtUp);
+    return monitor.nodes().stream().allMatch(monitor::isCaughtUp);
   }
 
   /**
    * Records which killed nodes have caught up, and moves the end of the fault window to now.
    * Deliveries that fail later are not tolerated.
    */
-  void end() {
+  void closeFaultWindow() {
     killed.stream()
-        .filter(victim -> watch.isCaughtUp(victim.node()))
+        .filter(victim -> monitor.isCaughtUp(victim.node()))
         .forEach(victim -> caughtUp.add(victim.name()));
-    if (!window.equals(KillWindow.NONE)) {
-      window = new KillWindow(window.fromSeconds(), nowSeconds());
+    if (!window.equals(FaultWindow.NONE)) {
+      window = new FaultWindow(window.fromSeconds(), nowSeconds());
     }
   }
 
-  private void begin() {
-    if (window.equals(KillWindow.NONE)) {
-      window = new KillWindow(nowSeconds(), Long.MAX_VALUE);
+  private void openFaultWindow() {
+    if (window.equals(FaultWindow.NONE)) {
+      window = new FaultWindow(nowSeconds(), Long.MAX_VALUE);
     }
   }
 
   /** Returns the period in which faults were active. */
-  KillWindow window() {
+  FaultWindow window() {
     return window;
   }
 
@@ -137,18 +142,18 @@ final class Outages {
   }
 
   private Optional<Victim> choose(int side) {
-    NetworkState.Side there = network.state().sides().get(side);
-    List<BigInteger> stakes = there.stakes();
+    NetworkState.Side chain = network.state().sides().get(side);
+    List<BigInteger> stakes = chain.stakes();
     OptionalInt index = Victims.choose(stakes);
     if (index.isEmpty()) {
       view.onStep(
           "chain "
-              + there.chainId()
+              + chain.chainId()
               + ": every node holds more than u stake, so all are needed and none is harmed");
       return Optional.empty();
     }
-    String name = there.nodes().get(index.getAsInt()).name();
-    return watch.nodes().stream()
+    String name = chain.nodes().get(index.getAsInt()).name();
+    return monitor.nodes().stream()
         .filter(watched -> watched.node().name().equals(name))
         .map(watched -> new Victim(side, index.getAsInt(), watched))
         .findFirst();

@@ -15,8 +15,8 @@ public final class ProgressView implements Progress {
   private static final long PLAIN_GAP_MILLIS = 3_000;
   private static final String ERASE_LINE = "\u001b[2K";
   private static final String LINE_UP = "\u001b[1A";
-  private static final String CUT_LINES = "\u001b[?7l";
-  private static final String WRAP_LINES = "\u001b[?7h";
+  private static final String DISABLE_WRAP = "\u001b[?7l";
+  private static final String ENABLE_WRAP = "\u001b[?7h";
 
   private final PrintWriter out;
   private final boolean terminal;
@@ -63,9 +63,9 @@ public final class ProgressView implements Progress {
   public synchronized void onFigures(List<String> lines, String summary) {
     if (terminal) {
       erase();
-      out.print(CUT_LINES); // A wrapped line would not be erased completely.
+      out.print(DISABLE_WRAP); // A wrapped line would not be erased completely.
       lines.forEach(line -> out.println("       " + line));
-      out.print(WRAP_LINES);
+      out.print(ENABLE_WRAP);
       drawn = lines.size();
       out.flush();
       return;

@@ -45,10 +45,10 @@ record ReportJson(
       String what,
       String amount,
       TransferState state,
-      Map<Settled.Stage, Long> stages) {}
+      Map<TransferResult.Stage, Long> stages) {}
 
   static ReportJson of(DemoReport report) {
-    Evidence evidence = report.evidence();
+    DemoEvidence evidence = report.evidence();
     return new ReportJson(
         new Transfers(
             evidence.transfers().size(),
@@ -69,7 +69,7 @@ record ReportJson(
         new Latency(
             percentiles(report.finalizedToExecuted()),
             percentiles(report.sentToExecuted()),
-            report.slowestCold(),
+            report.slowestDuringWarmUp(),
             report.slowest(DemoTransfer.Phase.NODES_DOWN),
             report.slowest(DemoTransfer.Phase.CHAIN_HALTED),
             report.slowest(DemoTransfer.Phase.VALIDATORS_CHANGE)),
@@ -88,7 +88,7 @@ record ReportJson(
     return new Node(node.name(), node.restUrl(), node.ready(), node.rssMiB(), node.cpuSeconds());
   }
 
-  private static Row row(Settled settled) {
+  private static Row row(TransferResult settled) {
     DemoTransfer transfer = settled.transfer();
     return new Row(
         transfer.id(),

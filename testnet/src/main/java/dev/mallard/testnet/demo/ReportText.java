@@ -1,7 +1,7 @@
 package dev.mallard.testnet.demo;
 
 import dev.mallard.testnet.demo.DemoTransfer.Phase;
-import dev.mallard.testnet.demo.Settled.Stage;
+import dev.mallard.testnet.demo.TransferResult.Stage;
 import dev.mallard.testnet.epochs.EpochChange;
 import dev.mallard.text.TextTable;
 import java.util.ArrayList;
@@ -45,13 +45,13 @@ record ReportText(DemoReport report) {
         new TextTable(
             List.of("id", "what", "state", "sent", "finalized", "quacked", "executed", "receipt"));
     long begin = report.startMillis();
-    for (Settled settled : report.evidence().transfers()) {
+    for (TransferResult settled : report.evidence().transfers()) {
       table.row(row(settled, begin));
     }
     return table.lines();
   }
 
-  private static List<String> row(Settled settled, long begin) {
+  private static List<String> row(TransferResult settled, long begin) {
     DemoTransfer transfer = settled.transfer();
     long sent = settled.stages().getOrDefault(Stage.SENT, transfer.sentMillis());
     List<String> cells = new ArrayList<>();
@@ -74,7 +74,7 @@ record ReportText(DemoReport report) {
   }
 
   private List<String> totals() {
-    Evidence evidence = report.evidence();
+    DemoEvidence evidence = report.evidence();
     BundleCounts bundles = evidence.all();
 
     List<String> phases = new ArrayList<>();
@@ -104,7 +104,7 @@ record ReportText(DemoReport report) {
             report.deliveries(false),
             percentiles(report.sentToExecuted()),
             percentiles(report.finalizedToExecuted()),
-            seconds(report.slowestCold()),
+            seconds(report.slowestDuringWarmUp()),
             seconds(report.slowest(Phase.NODES_DOWN)),
             seconds(report.slowest(Phase.CHAIN_HALTED)),
             seconds(report.slowest(Phase.VALIDATORS_CHANGE)),
@@ -121,7 +121,8 @@ record ReportText(DemoReport report) {
     TextTable table = new TextTable(List.of("chain", "epoch", "known after", "gas", "who"));
     for (EpochChange epoch : report.evidence().change().epochs()) {
       String who = String.join(", ", epoch.changes());
-      table.row(epoch.chain(), epoch.epoch(), epoch.secondsToAll() + " s", epoch.gasOfAll(), who);
+      table.row(
+          epoch.chain(), epoch.epoch(), epoch.secondsUntilAdopted() + " s", epoch.totalGas(), who);
     }
     return table.lines();
   }
@@ -133,7 +134,7 @@ record ReportText(DemoReport report) {
           List.of(
               node.name(),
               node.restUrl(),
-              node.ready() ? "yes" : "no: " + node.unready(),
+              node.ready() ? "yes" : "no: " + node.unreadyReason(),
               killed(node),
               node.rssMiB() < 0 ? "-" : node.rssMiB() + " MiB",
               node.cpuSeconds() < 0

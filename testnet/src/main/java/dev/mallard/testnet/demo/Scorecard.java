@@ -40,18 +40,18 @@ public final class Scorecard implements Report {
    * Adds a check that the changes that arrived equal the changes that were made, in order, and that
    * at least one was made.
    */
-  public <T> void checkSame(String which, List<T> made, List<T> arrived) {
-    int differs = Arrays.mismatch(made.toArray(), arrived.toArray());
+  public <T> void checkSame(String label, List<T> made, List<T> arrived) {
+    int mismatchIndex = Arrays.mismatch(made.toArray(), arrived.toArray());
     check(
-        which + ": nothing lost, nothing twice, order kept",
-        differs < 0 && !made.isEmpty(),
-        differs < 0
+        label + ": nothing lost, nothing twice, order kept",
+        mismatchIndex < 0 && !made.isEmpty(),
+        mismatchIndex < 0
             ? made.size() + " changes"
             : made.size()
                 + " made, "
                 + arrived.size()
                 + " arrived, others from number "
-                + differs
+                + mismatchIndex
                 + " on");
   }
 

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.testnet.demo.Settled.Stage;
+import dev.mallard.testnet.demo.TransferResult.Stage;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -15,10 +15,10 @@ public final class StageTimes {
   private final Map<String, Map<Stage, Long>> times = new HashMap<>();
 
   /** Reads the stage times of all stored messages from every monitored node. */
-  public static StageTimes read(LocalNetwork network, NodeWatch watch) {
+  public static StageTimes read(LocalNetwork network, NodeMonitor monitor) {
     StageTimes result = new StageTimes();
-    for (NodeWatch.Watched node : watch.nodes()) {
-      for (String stream : watch.streams()) {
+    for (NodeMonitor.MonitoredNode node : monitor.nodes()) {
+      for (String stream : monitor.streams()) {
         network.api(node.node()).messages(stream).forEach(result::onMessage);
       }
     }

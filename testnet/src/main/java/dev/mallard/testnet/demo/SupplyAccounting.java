@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.testnet.localnet.NetworkState.Contracts;
 import dev.mallard.testnet.localnet.NetworkState.Wrapped;
@@ -23,64 +23,65 @@ final class SupplyAccounting {
   /** Records the current supplies as the baseline. */
   SupplyAccounting(List<ChainUser> users) throws IOException {
     this.users = List.copyOf(users);
-    for (ChainUser home : users) {
-      nativeBefore.add(circulatingNative(home));
-      tokensBefore.add(circulatingTokens(home));
+    for (ChainUser origin : users) {
+      nativeBefore.add(circulatingNative(origin));
+      tokensBefore.add(circulatingTokens(origin));
     }
   }
 
   List<SupplyEvidence> read() throws IOException {
     List<SupplyEvidence> evidence = new ArrayList<>();
     for (int side = 0; side < users.size(); side++) {
-      ChainUser home = users.get(side);
+      ChainUser origin = users.get(side);
       evidence.add(
           new SupplyEvidence(
-              "coin of " + home.side().chainId(),
+              "coin of " + origin.side().chainId(),
               nativeBefore.get(side),
-              circulatingNative(home),
-              home.chain().balance(home.side().deployed().bridge()),
-              wrapped(home, Wrapped::coin)));
+              circulatingNative(origin),
+              origin.chain().balance(origin.side().deployed().bridge()),
+              wrapped(origin, Wrapped::coin)));
       evidence.add(
           new SupplyEvidence(
-              "token of " + home.side().chainId(),
+              "token of " + origin.side().chainId(),
               tokensBefore.get(side),
-              circulatingTokens(home),
-              lockedTokens(home),
-              wrapped(home, Wrapped::token)));
+              circulatingTokens(origin),
+              lockedTokens(origin),
+              wrapped(origin, Wrapped::token)));
     }
     return evidence;
   }
 
-  private BigInteger circulatingNative(ChainUser home) throws IOException {
-    BigInteger held = home.chain().balance(home.wallet().address());
-    BigInteger fees = home.chain().balance(home.side().deployed().outbox());
-    return held.add(fees).add(home.gasPaid()).add(wrapped(home, Wrapped::coin));
+  private BigInteger circulatingNative(ChainUser origin) throws IOException {
+    BigInteger held = origin.chain().balance(origin.wallet().address());
+    BigInteger fees = origin.chain().balance(origin.side().deployed().outbox());
+    return held.add(fees).add(origin.gasPaid()).add(wrapped(origin, Wrapped::coin));
   }
 
   /**
    * Returns the circulating supply of a chain's ERC-20 token: the total supply, minus the locked
    * amount, plus the wrapped supply on the other chains.
    */
-  private BigInteger circulatingTokens(ChainUser home) throws IOException {
-    BigInteger supply = ask(home.token(home.side().deployed().token()).totalSupply());
-    return supply.subtract(lockedTokens(home)).add(wrapped(home, Wrapped::token));
+  private BigInteger circulatingTokens(ChainUser origin) throws IOException {
+    BigInteger supply = callView(origin.token(origin.side().deployed().token()).totalSupply());
+    return supply.subtract(lockedTokens(origin)).add(wrapped(origin, Wrapped::token));
   }
 
-  private static BigInteger lockedTokens(ChainUser home) throws IOException {
-    Contracts contracts = home.side().deployed();
-    return ask(home.token(contracts.token()).balanceOf(contracts.bridge()));
+  private static BigInteger lockedTokens(ChainUser origin) throws IOException {
+    Contracts contracts = origin.side().deployed();
+    return callView(origin.token(contracts.token()).balanceOf(contracts.bridge()));
   }
 
   /**
    * Returns the total supply, on all other chains, of the wrapped form of one of the origin chain's
    * tokens.
    */
-  private BigInteger wrapped(ChainUser home, Function<Wrapped, String> which) throws IOException {
+  private BigInteger wrapped(ChainUser origin, Function<Wrapped, String> selector)
+      throws IOException {
     BigInteger sum = BigInteger.ZERO;
-    for (ChainUser abroad : users) {
-      if (!abroad.equals(home)) {
-        String token = which.apply(abroad.side().deployed().wrappedOf(home.side()));
-        sum = sum.add(ask(abroad.token(token).totalSupply()));
+    for (ChainUser remote : users) {
+      if (!remote.equals(origin)) {
+        String token = selector.apply(remote.side().deployed().wrappedOf(origin.side()));
+        sum = sum.add(callView(remote.token(token).totalSupply()));
       }
     }
     return sum;

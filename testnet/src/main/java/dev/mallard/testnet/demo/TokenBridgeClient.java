@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
@@ -26,13 +26,13 @@ import org.web3j.utils.Numeric;
  */
 public final class TokenBridgeClient implements TransferSender, AutoCloseable {
   /** The refund address that directs refunds to the sender. */
-  private static final String SENDER = BridgeAddress.ZERO.toHex();
+  private static final String REFUND_TO_SENDER = BridgeAddress.ZERO.toHex();
 
   /**
    * The multiple of the quoted fee that is paid. The price may rise before a block includes the
    * transfer, and the excess is refunded.
    */
-  private static final BigInteger FEES = BigInteger.TWO;
+  private static final BigInteger FEE_MULTIPLIER = BigInteger.TWO;
 
   private static final long SEND_GAS = 400_000;
   private static final long HOOK_GAS = 150_000;
@@ -72,11 +72,11 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
   }
 
   @Override
-  public String send(Order order, long deadlineSeconds) throws IOException {
+  public String send(TransferOrder order, long deadlineSeconds) throws IOException {
     Route route = order.route();
     boolean revert = order.purpose() == Purpose.REVERT;
     return send(
-        new DemoSend(
+        new DemoTransferRequest(
             route,
             tokenOf(order.asset(), route),
             order.amount(),
@@ -86,7 +86,7 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
   }
 
   /** Submits a transfer to its source chain without waiting, and returns the transaction hash. */
-  public String send(DemoSend request) throws IOException {
+  public String send(DemoTransferRequest request) throws IOException {
     return sendMany(request, 1, () -> {});
   }
 
@@ -94,15 +94,17 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
    * Submits the same transfer {@code count} times, as fast as the chain accepts them, and returns
    * the last transaction hash. The fee is quoted only once.
    */
-  String sendMany(DemoSend request, int count, Runnable afterEach) throws IOException {
+  String sendMany(DemoTransferRequest request, int count, Runnable afterEach) throws IOException {
     ChainUser user = users.get(request.route().from());
     TokenBridge bridge = user.bridge();
     BigInteger to = BigInteger.valueOf(state.sides().get(request.route().to()).chainId());
     byte[] data = Numeric.hexStringToByteArray(request.data());
     BigInteger hookGas = BigInteger.valueOf(data.length == 0 ? 0 : HOOK_GAS);
     BigInteger fees =
-        ask(bridge.quote(to, hookGas, BigInteger.valueOf(data.length))).multiply(FEES);
-    BigInteger value = request.token().equals(DemoSend.NATIVE) ? fees.add(request.amount()) : fees;
+        callView(bridge.quote(to, hookGas, BigInteger.valueOf(data.length)))
+            .multiply(FEE_MULTIPLIER);
+    BigInteger value =
+        request.token().equals(DemoTransferRequest.NATIVE) ? fees.add(request.amount()) : fees;
     String call =
         bridge
             .send(
@@ -113,7 +115,7 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
                 BigInteger.valueOf(request.deadlineSeconds()),
                 hookGas,
                 data,
-                SENDER,
+                REFUND_TO_SENDER,
                 BigInteger.ZERO)
             .encodeFunctionCall();
     String last = "";
@@ -125,21 +127,21 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
   }
 
   private String tokenOf(Asset asset, Route route) {
-    Contracts here = state.sides().get(route.from()).deployed();
-    NetworkState.Side there = state.sides().get(route.to());
+    Contracts source = state.sides().get(route.from()).deployed();
+    NetworkState.Side destination = state.sides().get(route.to());
     return switch (asset) {
-      case NATIVE -> DemoSend.NATIVE;
-      case TOKEN -> here.token();
-      case WRAPPED_NATIVE -> here.wrappedOf(there).coin();
-      case WRAPPED_TOKEN -> here.wrappedOf(there).token();
+      case NATIVE -> DemoTransferRequest.NATIVE;
+      case TOKEN -> source.token();
+      case WRAPPED_NATIVE -> source.wrappedOf(destination).coin();
+      case WRAPPED_TOKEN -> source.wrappedOf(destination).token();
     };
   }
 
   @Override
-  public boolean isMinedTooLate(Order order, String transaction, long deadlineSeconds)
+  public boolean isMinedTooLate(TransferOrder order, String transaction, long deadlineSeconds)
       throws IOException {
     ChainUser user = users.get(order.route().from());
-    TransactionReceipt receipt = user.mined(transaction);
+    TransactionReceipt receipt = user.awaitMined(transaction);
     long block = receipt.getBlockNumber().longValueExact();
     return !receipt.isStatusOK()
         && user.chain().block(block).getTimestamp().longValueExact() > deadlineSeconds;
@@ -204,9 +206,9 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
    * call.
    */
   long lastExecuted(Route route) throws IOException {
-    ChainUser there = users.get(route.to());
-    Inbox inbox = there.chain().load(Inbox::load, there.side().deployed().inbox());
-    return ask(inbox.stream(BigInteger.valueOf(stream(route).source().value())))
+    ChainUser destination = users.get(route.to());
+    Inbox inbox = destination.chain().load(Inbox::load, destination.side().deployed().inbox());
+    return callView(inbox.stream(BigInteger.valueOf(stream(route).source().value())))
         .component1()
         .longValueExact();
   }
@@ -223,9 +225,9 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
    * Caches the revert reasons of newly failed deliveries. Call this often, because chain nodes
    * prune the state that is needed to determine them.
    */
-  void noteRevertReasons() throws IOException {
+  void cacheRevertReasons() throws IOException {
     for (ContractLogs chain : logs) {
-      chain.noteRevertReasons();
+      chain.cacheRevertReasons();
     }
   }
 

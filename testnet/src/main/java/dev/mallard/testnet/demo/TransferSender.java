@@ -9,13 +9,14 @@ public interface TransferSender {
    *
    * @param deadlineSeconds the latest time of delivery, in Unix seconds; 0 for none
    */
-  String send(Order order, long deadlineSeconds) throws IOException;
+  String send(TransferOrder order, long deadlineSeconds) throws IOException;
 
   /**
    * Waits until the transaction is mined, and returns whether the Outbox rejected it because its
    * block came after the deadline.
    */
-  boolean isMinedTooLate(Order order, String transaction, long deadlineSeconds) throws IOException;
+  boolean isMinedTooLate(TransferOrder order, String transaction, long deadlineSeconds)
+      throws IOException;
 
   /**
    * Waits until a transaction on the given chain is mined, and returns the index of the entry that

@@ -31,7 +31,7 @@ final class ValidatorRotation {
   private final int side;
   private final Progress progress;
   private final ValidatorClient validators;
-  private final List<String> impossible = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
 
   private ValidatorRotation(LocalNetwork network, int side, Progress progress) {
     this.network = network;
@@ -57,10 +57,10 @@ final class ValidatorRotation {
       } else {
         rekeyAndHandOver();
       }
-      return new ValidatorChange(epochs(), impossible, List.of());
+      return new ValidatorChange(epochs(), skipped, List.of());
     } catch (IOException failure) {
       String failed = "chain " + side().chainId() + ": " + failure.getMessage();
-      return new ValidatorChange(List.of(), impossible, List.of(failed));
+      return new ValidatorChange(List.of(), skipped, List.of(failed));
     }
   }
 
@@ -68,8 +68,8 @@ final class ValidatorRotation {
     return network.state().sides().get(side);
   }
 
-  private void tell(String what) {
-    progress.onStep("chain " + side().chainId() + ": " + what);
+  private void logStep(String description) {
+    progress.onStep("chain " + side().chainId() + ": " + description);
   }
 
   /**
@@ -80,27 +80,28 @@ final class ValidatorRotation {
     Side before = side();
     List<BigInteger> stakes = before.stakes();
     BigInteger count = BigInteger.valueOf(stakes.size());
-    BigInteger usual =
+    BigInteger averageStake =
         stakes.stream().reduce(count, BigInteger::add).subtract(BigInteger.ONE).divide(count);
     if (before.hasStakingModule()) {
       network.addChainNode(side);
     }
-    Node newcomer = start(usual);
+    Node newcomer = start(averageStake);
     OptionalInt leaver = Victims.choose(stakes);
     if (leaver.isPresent()) {
-      tell(before.nodes().get(leaver.getAsInt()).name() + " leaves, " + newcomer.name() + " joins");
+      logStep(
+          before.nodes().get(leaver.getAsInt()).name() + " leaves, " + newcomer.name() + " joins");
       validators.leave(before.nodes().get(leaver.getAsInt()));
       validators.endEpoch();
     } else {
-      tell(newcomer.name() + " joins");
-      impossible.add("nobody can leave chain " + before.chainId() + ": all are needed");
+      logStep(newcomer.name() + " joins");
+      skipped.add("nobody can leave chain " + before.chainId() + ": all are needed");
     }
     validators.fund(newcomer);
-    validators.join(newcomer, usual);
+    validators.join(newcomer, averageStake);
     awaitEpoch();
     if (leaver.isPresent()) {
       Node left = before.nodes().get(leaver.getAsInt());
-      await(left.name() + " is free to go", () -> validators.payBack(left));
+      await(left.name() + " is free to go", () -> validators.withdrawBond(left));
     }
   }
 
@@ -108,27 +109,27 @@ final class ValidatorRotation {
   private void rekeyAndHandOver() throws IOException {
     Side before = side();
     List<BigInteger> stakes = before.stakes();
-    Handover handover = Handover.of(stakes);
-    Node old = before.nodes().get(handover.newKey());
+    StakeHandover handover = StakeHandover.of(stakes);
+    Node old = before.nodes().get(handover.rekeyedIndex());
     Node next = start(new BigInteger(old.stake()));
-    tell(old.name() + " changes its key; that of " + next.name() + " follows");
+    logStep(old.name() + " changes its key; that of " + next.name() + " follows");
     validators.fund(next);
     validators.replaceKey(old, next);
     validators.endEpoch();
     await(next.name() + " runs", () -> network.api(next).isLive());
     if (handover.leaving().isEmpty()) {
-      impossible.add(
+      skipped.add(
           "half of chain " + before.chainId() + "'s stake cannot leave: fewer than two would stay");
     } else {
-      tell("half of the stake changes hands");
+      logStep("half of the stake changes hands");
       for (int leaving : handover.leaving()) {
         validators.leave(before.nodes().get(leaving));
       }
-      BigInteger more = handover.more(stakes);
-      validators.add(next, more);
+      BigInteger addedStake = handover.addedStakeEach(stakes);
+      validators.add(next, addedStake);
       for (int index = 0; index < stakes.size(); index++) {
-        if (index != handover.newKey() && !handover.leaving().contains(index)) {
-          validators.add(before.nodes().get(index), more);
+        if (index != handover.rekeyedIndex() && !handover.leaving().contains(index)) {
+          validators.add(before.nodes().get(index), addedStake);
         }
       }
     }
@@ -153,7 +154,7 @@ final class ValidatorRotation {
           if (outlook.members().stream().allMatch(ValidatorRotation::isInForce)) {
             return true;
           }
-          if (outlook.members().stream().allMatch(member -> counts(member, outlook))) {
+          if (outlook.members().stream().allMatch(member -> isReadyForNextEpoch(member, outlook))) {
             validators.endEpoch();
           }
           return false;
@@ -168,13 +169,14 @@ final class ValidatorRotation {
    * Returns whether the next epoch would reflect the member's change: it is leaving, or it has a
    * recent heartbeat and all its stake counts.
    */
-  private static boolean counts(EpochOutlook.Member member, EpochOutlook outlook) {
-    return !member.isListed() || (member.isAwake() && !member.countsFrom().isAfter(outlook.now()));
+  private static boolean isReadyForNextEpoch(EpochOutlook.Member member, EpochOutlook outlook) {
+    return !member.isListed()
+        || (member.hasRecentHeartbeat() && !member.countsFrom().isAfter(outlook.now()));
   }
 
-  private void await(String what, Await.Condition condition) throws IOException {
-    network.await("this: " + what, TIMEOUT, POLL, condition);
-    tell(what);
+  private void await(String description, Await.Condition condition) throws IOException {
+    network.await("this: " + description, TIMEOUT, POLL, condition);
+    logStep(description);
   }
 
   /**
@@ -185,7 +187,7 @@ final class ValidatorRotation {
     List<EpochChange> epochs = new ArrayList<>();
     try (EpochRecords records = new EpochRecords(side(), network.state().others(side()))) {
       long newest = records.newest();
-      await("all other chains know who validates", () -> records.behind(newest).isEmpty());
+      await("all other chains know who validates", () -> records.chainsBehind(newest).isEmpty());
       for (long epoch = 2; epoch <= newest; epoch++) {
         epochs.add(records.read(epoch));
       }

@@ -28,8 +28,8 @@ public final class Victims {
     BigInteger u = FaultModel.bft(new Stake(total)).u().units();
     int victim = -1;
     for (int i = 0; i < stakes.size(); i++) {
-      boolean spare = stakes.get(i).compareTo(u) <= 0;
-      if (spare && (victim < 0 || stakes.get(i).compareTo(stakes.get(victim)) > 0)) {
+      boolean mayFail = stakes.get(i).compareTo(u) <= 0;
+      if (mayFail && (victim < 0 || stakes.get(i).compareTo(stakes.get(victim)) > 0)) {
         victim = i;
       }
     }

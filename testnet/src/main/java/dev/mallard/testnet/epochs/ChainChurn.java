@@ -21,28 +21,28 @@ final class ChainChurn implements AutoCloseable {
    * A leaving validator needs at least 1/20 of the total stake; a smaller change does not end the
    * epoch early.
    */
-  private static final BigInteger PARTS_MAX = BigInteger.valueOf(20);
+  private static final BigInteger SMALLEST_SHARE_DIVISOR = BigInteger.valueOf(20);
 
   /**
    * A leaving validator needs less than 1/3 of the total stake; otherwise the epoch does not end
    * until other stake joins.
    */
-  private static final BigInteger PARTS_MIN = BigInteger.valueOf(3);
+  private static final BigInteger LARGEST_SHARE_DIVISOR = BigInteger.valueOf(3);
 
   private final Side side;
-  private final ValidatorClient desk;
+  private final ValidatorClient validators;
   private final EpochRecords records;
-  private final Consumer<String> tell;
-  private long told;
+  private final Consumer<String> reporter;
+  private long reportedEpoch;
   private int turn;
 
-  ChainChurn(NetworkFolder folder, Side side, List<Side> others, Consumer<String> tell)
+  ChainChurn(NetworkFolder folder, Side side, List<Side> others, Consumer<String> reporter)
       throws IOException {
     this.side = side;
-    this.desk = new ValidatorClient(folder, side);
+    this.validators = new ValidatorClient(folder, side);
     this.records = new EpochRecords(side, others);
-    this.tell = tell;
-    this.told = records.newest();
+    this.reporter = reporter;
+    this.reportedEpoch = records.newest();
   }
 
   /**
@@ -50,17 +50,17 @@ final class ChainChurn implements AutoCloseable {
    * still unbonding.
    */
   void change() throws IOException {
-    if (told < records.newest() && !records.behind(told + 1).isEmpty()) {
-      String epoch = "chain " + side.chainId() + ", epoch " + (told + 1);
-      tell.accept(epoch + ": not yet adopted by " + records.behind(told + 1));
+    if (reportedEpoch < records.newest() && !records.chainsBehind(reportedEpoch + 1).isEmpty()) {
+      String epoch = "chain " + side.chainId() + ", epoch " + (reportedEpoch + 1);
+      reporter.accept(epoch + ": not yet adopted by " + records.chainsBehind(reportedEpoch + 1));
     }
-    EpochOutlook outlook = desk.outlook();
+    EpochOutlook outlook = validators.outlook();
     for (Node node : side.nodes()) {
       Optional<Member> member = ValidatorClient.member(outlook, node);
       if (member.filter(Member::isListed).isEmpty()) {
-        BigInteger before = desk.units(member.map(Member::bonded).orElse(BigInteger.ZERO));
-        if (desk.payBack(node)) {
-          desk.join(node, other(node, before));
+        BigInteger before = validators.units(member.map(Member::bonded).orElse(BigInteger.ZERO));
+        if (validators.withdrawBond(node)) {
+          validators.join(node, nextStake(node, before));
         }
         return;
       }
@@ -68,23 +68,23 @@ final class ChainChurn implements AutoCloseable {
     for (int tried = 0; tried < side.nodes().size(); tried++) {
       Node node = side.nodes().get(turn++ % side.nodes().size());
       BigInteger stake = ValidatorClient.member(outlook, node).orElseThrow().stake();
-      if (stake.multiply(PARTS_MIN).compareTo(outlook.total()) < 0
-          && stake.multiply(PARTS_MAX).compareTo(outlook.total()) >= 0) {
-        desk.leave(node);
+      if (stake.multiply(LARGEST_SHARE_DIVISOR).compareTo(outlook.total()) < 0
+          && stake.multiply(SMALLEST_SHARE_DIVISOR).compareTo(outlook.total()) >= 0) {
+        validators.leave(node);
         return;
       }
     }
     Node node = side.nodes().get(turn++ % side.nodes().size());
-    desk.add(node, third(node).max(BigInteger.ONE));
+    validators.add(node, third(node).max(BigInteger.ONE));
   }
 
   /**
    * Returns the stake with which a validator rejoins: 1/3 below its initial stake if it had more
    * than that before, otherwise 1/3 above.
    */
-  private static BigInteger other(Node node, BigInteger before) {
-    BigInteger usual = new BigInteger(node.stake());
-    return before.compareTo(usual) > 0 ? usual.subtract(third(node)) : usual.add(third(node));
+  private static BigInteger nextStake(Node node, BigInteger before) {
+    BigInteger initial = new BigInteger(node.stake());
+    return before.compareTo(initial) > 0 ? initial.subtract(third(node)) : initial.add(third(node));
   }
 
   private static BigInteger third(Node node) {
@@ -95,17 +95,17 @@ final class ChainChurn implements AutoCloseable {
    * Ends the epoch if the registry allows it, and reports each new epoch that all other chains have
    * adopted.
    */
-  void look() throws IOException {
-    desk.endEpoch();
-    while (told < records.newest() && records.behind(told + 1).isEmpty()) {
-      tell.accept(records.read(told + 1).line());
-      told++;
+  void poll() throws IOException {
+    validators.endEpoch();
+    while (reportedEpoch < records.newest() && records.chainsBehind(reportedEpoch + 1).isEmpty()) {
+      reporter.accept(records.read(reportedEpoch + 1).line());
+      reportedEpoch++;
     }
   }
 
   @Override
   public void close() {
-    desk.close();
+    validators.close();
     records.close();
   }
 }

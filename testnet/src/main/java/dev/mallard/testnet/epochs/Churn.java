@@ -13,21 +13,21 @@ import java.util.function.Consumer;
 /** Changes the validator set of every chain in a running network every 30 seconds. */
 public final class Churn implements AutoCloseable {
   private static final Duration EPOCH = Duration.ofSeconds(30);
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final List<ChainChurn> chains = new ArrayList<>();
-  private final Consumer<String> tell;
+  private final Consumer<String> reporter;
 
   /**
    * Connects to the network's chains and reads their current epochs.
    *
-   * @param tell receives a line for each new epoch and each error
+   * @param reporter receives a line for each new epoch and each error
    */
-  public Churn(LocalNetwork network, Consumer<String> tell) throws IOException {
-    this.tell = tell;
+  public Churn(LocalNetwork network, Consumer<String> reporter) throws IOException {
+    this.reporter = reporter;
     NetworkState state = network.state();
     for (Side side : state.sides()) {
-      chains.add(new ChainChurn(network.folder(), side, state.others(side), tell));
+      chains.add(new ChainChurn(network.folder(), side, state.others(side), reporter));
     }
   }
 
@@ -35,10 +35,10 @@ public final class Churn implements AutoCloseable {
   public void run() throws InterruptedException {
     while (true) {
       long end = System.nanoTime() + EPOCH.toNanos();
-      each(ChainChurn::change);
+      forEachChain(ChainChurn::change);
       while (System.nanoTime() - end < 0) {
-        each(ChainChurn::look);
-        Thread.sleep(LOOK);
+        forEachChain(ChainChurn::poll);
+        Thread.sleep(POLL_INTERVAL);
       }
     }
   }
@@ -47,12 +47,12 @@ public final class Churn implements AutoCloseable {
    * Runs a job for each chain. Errors are only reported, so that an unreachable chain does not stop
    * the epochs of the others.
    */
-  private void each(Parallel.Job<ChainChurn> job) {
+  private void forEachChain(Parallel.Job<ChainChurn> job) {
     for (ChainChurn chain : chains) {
       try {
         job.accept(chain);
-      } catch (IOException trouble) {
-        tell.accept(String.valueOf(trouble.getMessage()));
+      } catch (IOException failure) {
+        reporter.accept(String.valueOf(failure.getMessage()));
       }
     }
   }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param takenUp the adoption by each other chain
  */
 public record EpochChange(
-    long chain, long epoch, long gas, List<String> changes, List<TakenUp> takenUp) {
+    long chain, long epoch, long gas, List<String> changes, List<Adoption> takenUp) {
   public EpochChange {
     changes = List.copyOf(changes);
     takenUp = List.copyOf(takenUp);
@@ -22,23 +22,23 @@ public record EpochChange(
    * @param seconds the time since the epoch began, by the block timestamps of the two chains
    * @param gas the gas used by the transaction that delivered the new set
    */
-  public record TakenUp(long chain, long seconds, long gas) {}
+  public record Adoption(long chain, long seconds, long gas) {}
 
   /** Returns the seconds until every other chain had adopted the epoch. */
-  public long secondsToAll() {
-    return takenUp.stream().mapToLong(TakenUp::seconds).max().orElse(0);
+  public long secondsUntilAdopted() {
+    return takenUp.stream().mapToLong(Adoption::seconds).max().orElse(0);
   }
 
   /** Returns the gas that the epoch change used on all chains together. */
-  public long gasOfAll() {
-    return gas + takenUp.stream().mapToLong(TakenUp::gas).sum();
+  public long totalGas() {
+    return gas + takenUp.stream().mapToLong(Adoption::gas).sum();
   }
 
   /** Returns a one-line description of the change and its adoptions. */
   String line() {
     StringBuilder line = new StringBuilder("chain " + chain + ", epoch " + epoch + ": ");
     line.append(String.join(", ", changes) + "; ended with " + gas + " gas");
-    for (TakenUp other : takenUp) {
+    for (Adoption other : takenUp) {
       line.append("; chain " + other.chain() + " adopted it after " + other.seconds() + " s");
       line.append(" with " + other.gas() + " gas");
     }

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.epochs;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -31,14 +31,14 @@ public final class EpochRecords implements AutoCloseable {
   private final Side side;
   private final ChainClient chain;
   private final StakeRegistry registry;
-  private final List<Other> others = new ArrayList<>();
+  private final List<RemoteChain> others = new ArrayList<>();
   private final Map<BridgeAddress, String> names = new HashMap<>();
 
   /** The number of wei in one unit of {@code --stakes}. */
   private final BigInteger unit;
 
   /** A connected chain, which must adopt each new validator set. */
-  private record Other(long id, ChainClient chain, Contracts contracts) {
+  private record RemoteChain(long id, ChainClient chain, Contracts contracts) {
     Inbox inbox() {
       return chain.load(Inbox::load, contracts.inbox());
     }
@@ -56,7 +56,7 @@ public final class EpochRecords implements AutoCloseable {
     this.unit = side.hasStakingModule() ? StakingModule.VOTE : BigInteger.ONE;
     this.registry = chain.load(StakeRegistry::load, side.deployed().registry());
     for (Side other : others) {
-      this.others.add(new Other(other.chainId(), other.client(), other.deployed()));
+      this.others.add(new RemoteChain(other.chainId(), other.client(), other.deployed()));
     }
     for (Node node : side.nodes()) {
       names.put(BridgeAddress.fromHex(node.key()), node.name());
@@ -65,14 +65,15 @@ public final class EpochRecords implements AutoCloseable {
 
   /** Returns the chain's current epoch. */
   public long newest() throws IOException {
-    return ask(registry.epoch()).longValueExact();
+    return callView(registry.epoch()).longValueExact();
   }
 
   /** Returns the ids of the chains that have not yet adopted the given epoch. */
-  public List<Long> behind(long epoch) throws IOException {
+  public List<Long> chainsBehind(long epoch) throws IOException {
     List<Long> behind = new ArrayList<>();
-    for (Other other : others) {
-      BigInteger known = ask(other.inbox().stream(BigInteger.valueOf(side.chainId()))).component3();
+    for (RemoteChain other : others) {
+      BigInteger known =
+          callView(other.inbox().stream(BigInteger.valueOf(side.chainId()))).component3();
       if (known.longValueExact() < epoch) {
         behind.add(other.id());
       }
@@ -90,23 +91,27 @@ public final class EpochRecords implements AutoCloseable {
             List.of(),
             log -> StakeRegistry.getActivatedEventFromLog(log).epoch.longValueExact() == epoch);
     long startedAt = seconds(chain, begun);
-    List<EpochChange.TakenUp> takenUp = new ArrayList<>();
-    for (Other other : others) {
-      Log taken =
+    List<EpochChange.Adoption> adoptions = new ArrayList<>();
+    for (RemoteChain other : others) {
+      Log adopted =
           find(
               other.chain(),
               other.contracts().inbox(),
               Inbox.TABLETAKENUP_EVENT,
               List.of(BigInteger.valueOf(side.chainId())),
               log -> Inbox.getTableTakenUpEventFromLog(log).epoch.longValueExact() == epoch);
-      takenUp.add(
-          new EpochChange.TakenUp(
+      adoptions.add(
+          new EpochChange.Adoption(
               other.id(),
-              Math.max(0, seconds(other.chain(), taken) - startedAt),
-              gas(other.chain(), taken)));
+              Math.max(0, seconds(other.chain(), adopted) - startedAt),
+              gas(other.chain(), adopted)));
     }
     return new EpochChange(
-        side.chainId(), epoch, gas(chain, begun), changes(table(epoch - 1), table(epoch)), takenUp);
+        side.chainId(),
+        epoch,
+        gas(chain, begun),
+        changes(table(epoch - 1), table(epoch)),
+        adoptions);
   }
 
   private List<String> changes(
@@ -119,16 +124,16 @@ public final class EpochRecords implements AutoCloseable {
     }
     List<String> changes = new ArrayList<>();
     now.forEach((key, stake) -> {
-      Optional<BigInteger> had = Optional.ofNullable(old.get(key));
-      if (had.isEmpty()) {
+      Optional<BigInteger> oldStake = Optional.ofNullable(old.get(key));
+      if (oldStake.isEmpty()) {
         Optional<BridgeAddress> before = Optional.ofNullable(replaced.get(key));
         changes.add(
             name(key)
                 + before.map(former -> " took the place of " + name(former)).orElse(" came")
                 + " with "
                 + stake);
-      } else if (!had.get().equals(stake)) {
-        changes.add(name(key) + " went from " + had.get() + " to " + stake);
+      } else if (!oldStake.get().equals(stake)) {
+        changes.add(name(key) + " went from " + oldStake.get() + " to " + stake);
       }
     });
     old.keySet().stream()
@@ -155,7 +160,7 @@ public final class EpochRecords implements AutoCloseable {
 
   private Map<BridgeAddress, BigInteger> table(long epoch) throws IOException {
     Map<BridgeAddress, BigInteger> stakes = new TreeMap<>();
-    for (Object row : (List<?>) ask(registry.table(BigInteger.valueOf(epoch))).component1()) {
+    for (Object row : (List<?>) callView(registry.table(BigInteger.valueOf(epoch))).component1()) {
       StakeRegistry.Validator validator = (StakeRegistry.Validator) row;
       stakes.put(BridgeAddress.fromHex(validator.bridgeKey), validator.stake.divide(unit));
     }
@@ -163,12 +168,16 @@ public final class EpochRecords implements AutoCloseable {
   }
 
   private static Log find(
-      ChainClient chain, String contract, Event event, List<BigInteger> topics, Predicate<Log> fits)
+      ChainClient chain,
+      String contract,
+      Event event,
+      List<BigInteger> topics,
+      Predicate<Log> predicate)
       throws IOException {
     return chain
         .events(contract, event, topics)
         .since(1)
-        .newest(fits)
+        .newest(predicate)
         .orElseThrow(() ->
             new IOException("chain " + chain.chainId() + " has lost a log " + event.getName()));
   }

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.epochs;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
@@ -90,7 +90,7 @@ public final class ValidatorClient implements AutoCloseable {
     if (stake.signum() == 0) {
       return;
     }
-    if (leaves && !Await.until(TIMEOUT, POLL, () -> isPaidBack(node))) {
+    if (leaves && !Await.until(TIMEOUT, POLL, () -> endEpochAndWithdraw(node))) {
       throw new IOException(
           node.name()
               + " has left, and its bond is not free after "
@@ -101,9 +101,9 @@ public final class ValidatorClient implements AutoCloseable {
     join(node, stake);
   }
 
-  private boolean isPaidBack(Node node) throws IOException {
+  private boolean endEpochAndWithdraw(Node node) throws IOException {
     endEpoch();
-    return payBack(node);
+    return withdrawBond(node);
   }
 
   /** Funds the account that pays for a node's transactions. */
@@ -112,7 +112,7 @@ public final class ValidatorClient implements AutoCloseable {
   }
 
   private void fund(BridgeAddress account, BigInteger wei) throws IOException {
-    carryOut(new Registration(address, Wallet.open(chain, OWNER), account).funding(wei));
+    execute(new Registration(address, Wallet.open(chain, OWNER), account).planFunding(wei));
   }
 
   /**
@@ -124,8 +124,8 @@ public final class ValidatorClient implements AutoCloseable {
       StakingModule operator = operator(node, homes.get());
       BigInteger wei = stake.multiply(StakingModule.VOTE);
       fund(operator.address(), wei.add(GAS_FUNDS));
-      operator.hold(wei);
-      if (!Await.until(TIMEOUT, POLL, () -> isNoted(node, wei))) {
+      operator.setBonded(wei);
+      if (!Await.until(TIMEOUT, POLL, () -> isStakeRecorded(node, wei))) {
         throw new IOException("the StakeRegistry does not note that " + wei + " wei are bonded");
       }
       return;
@@ -136,14 +136,14 @@ public final class ValidatorClient implements AutoCloseable {
   private void register(Node node, BigInteger bond) throws IOException {
     ValidatorKeys keys = ValidatorKeys.load(folder.node(node.name()));
 
-    carryOut(registration(node).joining(keys.bridge(), node.endpoint(), bond));
+    execute(registration(node).planJoin(keys.bridge(), node.endpoint(), bond));
   }
 
   /**
    * Registers the validator, and returns whether the registry has recorded the given stake. The
    * registry records an increase only some time after the previous one.
    */
-  private boolean isNoted(Node node, BigInteger wei) throws IOException {
+  private boolean isStakeRecorded(Node node, BigInteger wei) throws IOException {
     register(node, BigInteger.ZERO);
     return registration(node).bonded().equals(wei);
   }
@@ -156,26 +156,26 @@ public final class ValidatorClient implements AutoCloseable {
   /** Moves a validator's bond to the key of another node, whose account must already be funded. */
   public void replaceKey(Node old, Node next) throws IOException {
     ValidatorKeys keys = ValidatorKeys.load(folder.node(next.name()));
-    carryOut(registration(old).replacement(keys.bridge()));
+    execute(registration(old).planKeyRotation(keys.bridge()));
     join(next, units(registration(next).bonded()));
   }
 
   /** Removes a validator from the set as of the next epoch. */
   public void leave(Node node) throws IOException {
-    carryOut(registration(node).leaving());
+    execute(registration(node).planLeave());
   }
 
   /**
    * Withdraws the bond of an exited validator. Returns false if its unbonding period has not ended.
    */
-  public boolean payBack(Node node) throws IOException {
+  public boolean withdrawBond(Node node) throws IOException {
     EpochOutlook outlook = outlook();
     Optional<EpochOutlook.Member> member = member(outlook, node);
     if (member.isPresent()
-        && member.get().freeAt().filter(free -> !free.isAfter(outlook.now())).isEmpty()) {
+        && member.get().unbondsAt().filter(free -> !free.isAfter(outlook.now())).isEmpty()) {
       return false;
     }
-    carryOut(registration(node).withdrawal());
+    execute(registration(node).planWithdrawal());
     return true;
   }
 
@@ -185,12 +185,12 @@ public final class ValidatorClient implements AutoCloseable {
    */
   public void endEpoch() throws IOException {
     String end = registry.endEpoch().encodeFunctionCall();
-    if (chain.refusal(address.toHex(), end).isEmpty()) {
+    if (chain.revertReason(address.toHex(), end).isEmpty()) {
       try {
         chain.transact(Wallet.open(chain, OWNER), address.toHex(), BigInteger.ZERO, end);
-      } catch (IOException second) {
-        if (chain.refusal(address.toHex(), end).isEmpty()) {
-          throw second;
+      } catch (IOException failure) {
+        if (chain.revertReason(address.toHex(), end).isEmpty()) {
+          throw failure;
         }
       }
     }
@@ -210,13 +210,13 @@ public final class ValidatorClient implements AutoCloseable {
    * Returns the operator that registered a node's key or, for an unregistered key, the operator of
    * the chain node with the same index.
    */
-  private StakingModule operator(Node node, Path among) throws IOException {
-    BridgeAddress owner = BridgeAddress.fromHex(ask(registry.ownerOf(node.key())));
+  private StakingModule operator(Node node, Path parent) throws IOException {
+    BridgeAddress owner = BridgeAddress.fromHex(callView(registry.ownerOf(node.key())));
     if (owner.equals(BridgeAddress.ZERO)) {
-      return StakingModule.open(chain, among.resolve("node" + node.index()));
+      return StakingModule.open(chain, parent.resolve("node" + node.index()));
     }
-    for (int index = 0; Files.exists(among.resolve("node" + index)); index++) {
-      StakingModule operator = StakingModule.open(chain, among.resolve("node" + index));
+    for (int index = 0; Files.exists(parent.resolve("node" + index)); index++) {
+      StakingModule operator = StakingModule.open(chain, parent.resolve("node" + index));
       if (operator.address().equals(owner)) {
         return operator;
       }
@@ -224,8 +224,8 @@ public final class ValidatorClient implements AutoCloseable {
     throw new IOException("nobody here has registered the key of " + node.name());
   }
 
-  private static void carryOut(TransactionPlan work) throws IOException {
-    work.open().carryOut(step -> {});
+  private static void execute(TransactionPlan plan) throws IOException {
+    plan.remaining().execute(step -> {});
   }
 
   @Override

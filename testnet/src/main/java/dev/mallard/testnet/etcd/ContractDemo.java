@@ -143,7 +143,7 @@ public final class ContractDemo {
     long epoch = user.trustedEpoch();
     report.check(
         "a change of members is an epoch",
-        epoch > 1 && epoch == cluster.desk().table().table().epoch().number(),
+        epoch > 1 && epoch == cluster.ledgerClient().table().table().epoch().number(),
         "the Inbox trusts epoch " + epoch);
   }
 

@@ -31,7 +31,7 @@ final class EtcdCluster implements AutoCloseable {
   private final LocalNetwork network;
   private final int side;
   private final List<Integer> machines;
-  private final LedgerDesk desk;
+  private final LedgerDesk ledgerClient;
 
   EtcdCluster(LocalNetwork network, int side) throws IOException {
     this.network = network;
@@ -39,13 +39,14 @@ final class EtcdCluster implements AutoCloseable {
     try (EtcdClient any = new EtcdClient(URI.create(state().rpcUrl()))) {
       this.machines = leaderLast(state().nodes().stream().map(NetworkState.Node::index), any);
     }
-    this.desk = state().openLedger(machines.getFirst());
+    this.ledgerClient = state().openLedger(machines.getFirst());
   }
 
-  private List<Integer> leaderLast(Stream<Integer> some, EtcdClient member) throws IOException {
+  private List<Integer> leaderLast(Stream<Integer> indexes, EtcdClient member) throws IOException {
     String leader = member.get(Key.of("mallard/clerk")).map(KeyValue::text).orElse("");
     List<NetworkState.Node> nodes = state().nodes();
-    return some.sorted(
+    return indexes
+        .sorted(
             Comparator.comparing(index -> nodes.get(index).endpoint().toString().equals(leader)))
         .toList();
   }
@@ -89,16 +90,16 @@ final class EtcdCluster implements AutoCloseable {
     return "127.0.0.1:" + URI.create(ledger()).getPort();
   }
 
-  LedgerDesk desk() {
-    return desk;
+  LedgerDesk ledgerClient() {
+    return ledgerClient;
   }
 
   EtcdClient client() {
-    return ((EtcdLedger) desk.ledger()).member();
+    return ((EtcdLedger) ledgerClient.ledger()).member();
   }
 
-  List<String> ctl(String words) {
-    return EtcdChain.ctl(state().chainNodeOf(machines.getFirst()), words);
+  List<String> ctl(String arguments) {
+    return EtcdChain.ctl(state().chainNodeOf(machines.getFirst()), arguments);
   }
 
   /** Kills a machine with {@code kill -9}: first the etcd member, then its bridge node. */
@@ -123,7 +124,7 @@ final class EtcdCluster implements AutoCloseable {
   }
 
   /** Describes the cluster's size for a report heading. */
-  String size() {
+  String sizeLabel() {
     return machines.size() + (machines.size() == 1 ? " member" : " members") + " a side";
   }
 
@@ -165,7 +166,7 @@ final class EtcdCluster implements AutoCloseable {
       network.await(
           node.name(),
           () -> {
-            String unready = network.api(node).unready();
+            String unready = network.api(node).notReadyReason();
             if (!unready.isEmpty()) {
               throw new IOException(unready);
             }
@@ -176,7 +177,8 @@ final class EtcdCluster implements AutoCloseable {
 
   /** Returns whether this cluster holds a consistent and recent revision of the other cluster. */
   boolean isCopyOf(EtcdCluster other) throws IOException {
-    Sharing sharing = new Sharing((EtcdLedger) desk.ledger(), desk, other.state().id());
+    Sharing sharing =
+        new Sharing((EtcdLedger) ledgerClient.ledger(), ledgerClient, other.state().id());
     return SharingStatus.of(sharing, 1).trouble().isEmpty();
   }
 
@@ -197,7 +199,7 @@ final class EtcdCluster implements AutoCloseable {
    * Writes a marker key under {@code prefix} and waits until it appears under the given prefix of
    * the other cluster, which shows that all earlier writes have arrived.
    */
-  void flush(String prefix, EtcdCluster other, String there) throws IOException {
+  void flush(String prefix, EtcdCluster other, String remotePrefix) throws IOException {
     String mark = Long.toString(System.nanoTime());
     network.await(
         "cluster " + id(),
@@ -207,11 +209,11 @@ final class EtcdCluster implements AutoCloseable {
         });
     network.await(
         "the writes of " + id() + " in " + other.id(),
-        () -> other.get(there + "mark").equals(mark));
+        () -> other.get(remotePrefix + "mark").equals(mark));
   }
 
   @Override
   public void close() {
-    desk.close();
+    ledgerClient.close();
   }
 }

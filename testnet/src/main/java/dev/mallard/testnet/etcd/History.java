@@ -16,10 +16,10 @@ import org.apache.tuweni.bytes.Bytes;
 /**
  * The writes under a key prefix, read from etcd's revision history.
  *
- * @param ends the number of writes at the end of each revision, which marks the transaction
+ * @param revisionEnds the number of writes at the end of each revision, which marks the transaction
  *     boundaries
  */
-record History(List<Write> writes, Set<Integer> ends) {
+record History(List<Write> writes, Set<Integer> revisionEnds) {
   private static final int PAGE_KEYS = 1_000;
 
   /**
@@ -44,8 +44,8 @@ record History(List<Write> writes, Set<Integer> ends) {
    * Reads the writes under a prefix from the revision that follows {@code after} up to the current
    * revision.
    */
-  static History of(EtcdCluster cluster, String below, long after) throws IOException {
-    Key prefix = Key.of(below);
+  static History of(EtcdCluster cluster, String prefixText, long after) throws IOException {
+    Key prefix = Key.of(prefixText);
     History history = new History(new ArrayList<>(), new HashSet<>(Set.of(0)));
     long until = cluster.revision();
     try (EtcdWatch watch = cluster.client().watch(KeyRange.below(Key.EMPTY), after + 1)) {
@@ -56,7 +56,7 @@ record History(List<Write> writes, Set<Integer> ends) {
         }
         if (!watch.hasMoreOf(change.revision())) {
           done = change.revision();
-          history.ends.add(history.writes.size());
+          history.revisionEnds.add(history.writes.size());
         }
       }
     }
@@ -64,8 +64,8 @@ record History(List<Write> writes, Set<Integer> ends) {
   }
 
   /** Returns the keys that currently exist under a prefix, with the checksums of their values. */
-  static List<Write> keys(EtcdCluster cluster, String below) throws IOException {
-    Key prefix = Key.of(below);
+  static List<Write> keys(EtcdCluster cluster, String prefixText) throws IOException {
+    Key prefix = Key.of(prefixText);
     List<Write> keys = new ArrayList<>();
     KeyRange rest = KeyRange.below(prefix);
     while (true) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class MirrorBench extends TwoClusterScenario {
   private static final int VALUE_BYTES = 1_000;
-  private static final int TOGETHER = 100;
+  private static final int RECORDS_PER_TRANSACTION = 100;
   private static final int CLIENTS = 32;
 
   /**
@@ -40,17 +40,18 @@ public final class MirrorBench extends TwoClusterScenario {
 
   private static final Map<Integer, String> NODES = Map.of(1, "both", 3, "all six", 5, "all ten");
 
-  private final Duration each;
+  private final Duration measurementTime;
 
   /**
    * Creates a benchmark that adds its figures to the given report.
    *
-   * @param each how long each rate is measured, after a warm-up of half that time
+   * @param measurementTime how long each rate is measured, after a warm-up of half that time
    */
-  public MirrorBench(LocalNetwork network, ProgressView view, Scorecard report, Duration each)
+  public MirrorBench(
+      LocalNetwork network, ProgressView view, Scorecard report, Duration measurementTime)
       throws IOException {
     super(network, view, report);
-    this.each = each;
+    this.measurementTime = measurementTime;
   }
 
   /** A measured throughput in records per second, and the primary's WAL bytes per record. */
@@ -61,45 +62,45 @@ public final class MirrorBench extends TwoClusterScenario {
 
   @Override
   void run() throws IOException {
-    report.section("Throughput, " + primary.size());
+    report.section("Throughput, " + primary.sizeLabel());
     primary.killNodes();
     copy.killNodes();
     view.onStep("warming the clients up");
-    try (Traffic traffic = new Traffic(primary, "warm/", primary, "warm/")) {
-      flatOut(traffic, 1, each.multipliedBy(2));
-      flatOut(traffic, TOGETHER, each.dividedBy(2));
+    try (EtcdTraffic traffic = new EtcdTraffic(primary, "warm/", primary, "warm/")) {
+      measureMaxRate(traffic, 1, measurementTime.multipliedBy(2));
+      measureMaxRate(traffic, RECORDS_PER_TRANSACTION, measurementTime.dividedBy(2));
     }
-    Loads alone = loads("one cluster alone", primary, "direct/", each.dividedBy(2));
+    Loads alone = loads("one cluster alone", primary, "direct/", measurementTime.dividedBy(2));
     erase("warm/", "direct/");
     ChildProcess makeMirror =
         network.launch(
             "make-mirror", primary.ctl("make-mirror --prefix theirs/ " + copy.address()));
     primary.flush("theirs/", copy, "theirs/");
-    Loads theirs = loads("make-mirror", copy, "theirs/records/", each);
+    Loads makeMirrorLoads = loads("make-mirror", copy, "theirs/records/", measurementTime);
     makeMirror.killNow();
     erase("theirs/");
     warmUp();
-    Loads ours = loads("Mallard", copy, "ours/records/", each);
-    compare("Mallard / make-mirror", ours, theirs);
-    compare("Mallard / one cluster alone", ours, alone);
+    Loads mallardLoads = loads("Mallard", copy, "ours/records/", measurementTime);
+    compare("Mallard / make-mirror", mallardLoads, makeMirrorLoads);
+    compare("Mallard / one cluster alone", mallardLoads, alone);
     report.figure("primary's WAL in transactions, alone", alone.bulk().walBytes(), "B/record");
     report.figure(
-        "primary's WAL in transactions, with Mallard", ours.bulk().walBytes(), "B/record");
+        "primary's WAL in transactions, with Mallard", mallardLoads.bulk().walBytes(), "B/record");
     report.figure(
         "primary's WAL, with Mallard / alone",
-        ours.bulk().walBytes() / alone.bulk().walBytes(),
+        mallardLoads.bulk().walBytes() / alone.bulk().walBytes(),
         "");
-    strain(ours.bulk().rate());
+    measureHalfLoadAndFailures(mallardLoads.bulk().rate());
   }
 
   private void warmUp() throws IOException {
     startInstalledNodes();
     primary.mirror("ours/", copy);
     primary.flush("ours/", copy, "ours/");
-    try (Traffic traffic = new Traffic(primary, "ours/warm/", copy, "ours/warm/")) {
+    try (EtcdTraffic traffic = new EtcdTraffic(primary, "ours/warm/", copy, "ours/warm/")) {
       for (int round = 0; round < WARM_UP_ROUNDS; round++) {
-        flatOut(traffic, TOGETHER, each);
-        flatOut(traffic, 1, each);
+        measureMaxRate(traffic, RECORDS_PER_TRANSACTION, measurementTime);
+        measureMaxRate(traffic, 1, measurementTime);
       }
     }
     primary.client().commit(new Transaction().delete(KeyRange.below(Key.of("ours/warm/"))));
@@ -121,56 +122,59 @@ public final class MirrorBench extends TwoClusterScenario {
     }
   }
 
-  private void compare(String what, Loads ours, Loads other) {
-    report.figure(what + ", single writes", ours.single().rate() / other.single().rate(), "");
-    report.figure(what + ", transactions", ours.bulk().rate() / other.bulk().rate(), "");
+  private void compare(String label, Loads mallardLoads, Loads other) {
+    report.figure(
+        label + ", single writes", mallardLoads.single().rate() / other.single().rate(), "");
+    report.figure(label + ", transactions", mallardLoads.bulk().rate() / other.bulk().rate(), "");
   }
 
-  private Loads loads(String who, EtcdCluster to, String prefix, Duration time) throws IOException {
-    view.onStep(who);
-    try (Traffic traffic = new Traffic(primary, prefix, to, prefix)) {
-      Load single = flatOut(traffic, 1, time);
-      Load bulk = flatOut(traffic, TOGETHER, time);
-      report.figure(who + ": " + CLIENTS + " clients, single writes", single.rate(), "records/s");
-      report.figure(who + ": transactions of " + TOGETHER, bulk.rate(), "records/s");
+  private Loads loads(String label, EtcdCluster to, String prefix, Duration time)
+      throws IOException {
+    view.onStep(label);
+    try (EtcdTraffic traffic = new EtcdTraffic(primary, prefix, to, prefix)) {
+      Load single = measureMaxRate(traffic, 1, time);
+      Load bulk = measureMaxRate(traffic, RECORDS_PER_TRANSACTION, time);
+      report.figure(label + ": " + CLIENTS + " clients, single writes", single.rate(), "records/s");
+      report.figure(
+          label + ": transactions of " + RECORDS_PER_TRANSACTION, bulk.rate(), "records/s");
       return new Loads(single, bulk);
     }
   }
 
-  private Load flatOut(Traffic traffic, int records, Duration time) throws IOException {
+  private Load measureMaxRate(EtcdTraffic traffic, int records, Duration time) throws IOException {
     double walBefore = primary.walBytes();
     long before = traffic.written();
     boolean isBulk = records > 1;
-    traffic.flatOut(
+    traffic.writeAtMaxRate(
         isBulk ? 2 : CLIENTS, records, VALUE_BYTES, isBulk ? BULK_WINDOW : SINGLE_WINDOW);
     traffic.measure(time.dividedBy(2));
-    double rate = traffic.measure(time).recordsASecond();
+    double rate = traffic.measure(time).recordsPerSecond();
     traffic.stop();
     network.await("the changes in flight", traffic.caughtUp(0));
     return new Load(rate, (primary.walBytes() - walBefore) / (traffic.written() - before));
   }
 
-  private void strain(double full) throws IOException {
+  private void measureHalfLoadAndFailures(double fullRate) throws IOException {
     long primaryFrom = primary.revision();
     long copyFrom = copy.revision();
     int members = primary.machines().size();
-    try (Traffic traffic = new Traffic(primary, "ours/more/", copy, "ours/more/")) {
+    try (EtcdTraffic traffic = new EtcdTraffic(primary, "ours/more/", copy, "ours/more/")) {
       view.onStep("at half of that");
-      double before = nodesSeconds();
-      traffic.write(1, TOGETHER, VALUE_BYTES, Math.max(1, (int) full / 2));
-      report.lag("at half of Mallard's transactions", traffic.measure(each).lag());
+      double before = nodeCpuSeconds();
+      traffic.write(1, RECORDS_PER_TRANSACTION, VALUE_BYTES, Math.max(1, (int) fullRate / 2));
+      report.lag("at half of Mallard's transactions", traffic.measure(measurementTime).lag());
       report.figure(
           "processor time of " + NODES.get(members) + " nodes then",
-          (nodesSeconds() - before) * 1e6 / traffic.arrived(),
+          (nodeCpuSeconds() - before) * 1e6 / traffic.arrived(),
           "us/record");
       if (members > 1) {
         view.onStep("kill -9: a member and its node on each side");
         primary.kill(primary.victim());
         copy.kill(copy.victim());
-        network.await("records without them", traffic.caughtUp(TOGETHER));
+        network.await("records without them", traffic.caughtUp(RECORDS_PER_TRANSACTION));
         report.figure(
             "with a member and a node dead on each side / with all",
-            flatOut(traffic, TOGETHER, each).rate() / full,
+            measureMaxRate(traffic, RECORDS_PER_TRANSACTION, measurementTime).rate() / fullRate,
             "");
       }
     }
@@ -181,7 +185,7 @@ public final class MirrorBench extends TwoClusterScenario {
         History.of(copy, "ours/", copyFrom).writes());
   }
 
-  private double nodesSeconds() {
+  private double nodeCpuSeconds() {
     return Stream.concat(primary.nodeUsage(), copy.nodeUsage())
         .mapToDouble(ProcessUsage::cpuSeconds)
         .sum();

@@ -34,9 +34,9 @@ public final class MirrorDemo extends TwoClusterScenario {
   public static final NetworkPlan.LedgerOptions LEDGERS =
       new NetworkPlan.LedgerOptions(Protection.ENCRYPTED, /* hasLogin= */ true);
 
-  private static final String HERE = "app/";
-  private static final String THERE = "backup/app/";
-  private static final int RECORDS_A_SECOND = 500;
+  private static final String PRIMARY_PREFIX = "app/";
+  private static final String COPY_PREFIX = "backup/app/";
+  private static final int RECORDS_PER_SECOND = 500;
   private static final int MANY_KEYS = 3_000;
   private static final long LEASE_SECONDS = 3_600;
 
@@ -47,32 +47,43 @@ public final class MirrorDemo extends TwoClusterScenario {
 
   @Override
   void run() throws IOException {
-    addUser(primary, HERE);
-    addUser(copy, THERE);
-    primary.client().commit(many("old/"));
-    mallard("mirror", "start", "--primary", primary, "--copy", copy, "--prefix", HERE + "=" + THERE)
+    addUser(primary, PRIMARY_PREFIX);
+    addUser(copy, COPY_PREFIX);
+    primary.client().commit(largeTransaction("old/"));
+    mallard(
+            "mirror",
+            "start",
+            "--primary",
+            primary,
+            "--copy",
+            copy,
+            "--prefix",
+            PRIMARY_PREFIX + "=" + COPY_PREFIX)
         .orThrow();
     primary.awaitReady();
     copy.awaitReady();
     network.await("a whole snapshot", () -> copy.isCopyOf(primary));
-    primary.flush(HERE, copy, THERE);
+    primary.flush(PRIMARY_PREFIX, copy, COPY_PREFIX);
     checkSameKeys("what was there before is copied");
-    report.check("the copy refuses writes", !mayWrite(copy, THERE), "of user app");
+    report.check("the copy refuses writes", !mayWrite(copy, COPY_PREFIX), "of user app");
     long primaryFrom = primary.revision();
     long copyFrom = copy.revision();
     long lease;
-    try (Traffic traffic = new Traffic(primary, HERE + "records/", copy, THERE + "records/")) {
-      view.onStep("writing " + RECORDS_A_SECOND + " records of 1 KB a second");
-      traffic.write(1, 10, 1_000, RECORDS_A_SECOND);
-      network.await("the first records", traffic.caughtUp(2 * RECORDS_A_SECOND));
-      Traffic.Measured calm = traffic.measure(Duration.ofSeconds(3));
+    try (EtcdTraffic traffic =
+        new EtcdTraffic(primary, PRIMARY_PREFIX + "records/", copy, COPY_PREFIX + "records/")) {
+      view.onStep("writing " + RECORDS_PER_SECOND + " records of 1 KB a second");
+      traffic.write(1, 10, 1_000, RECORDS_PER_SECOND);
+      network.await("the first records", traffic.caughtUp(2 * RECORDS_PER_SECOND));
+      EtcdTraffic.Measurement faultFree = traffic.measure(Duration.ofSeconds(3));
       report.figure(
-          "mirrored, of " + RECORDS_A_SECOND + " offered", calm.recordsASecond(), "records/s");
-      report.lag("in calm", calm.lag());
-      lease = writeUnusual();
+          "mirrored, of " + RECORDS_PER_SECOND + " offered",
+          faultFree.recordsPerSecond(),
+          "records/s");
+      report.lag("in calm", faultFree.lag());
+      lease = writeEdgeCases();
       killMachines(traffic);
       report.figure(
-          "longest lag while machines died", (double) traffic.measured().lag().max(), "ms");
+          "longest lag while machines died", (double) traffic.takeMeasurement().lag().max(), "ms");
       status();
       view.onStep("kill -9: all that is left of the primary, while it is written to");
       for (int machine : primary.machines()) {
@@ -86,13 +97,13 @@ public final class MirrorDemo extends TwoClusterScenario {
 
   /** Creates the etcd user {@code app}, with read and write permission under the given prefix. */
   private static void addUser(EtcdCluster cluster, String prefix) throws IOException {
-    for (String words :
+    for (String arguments :
         List.of(
             "user add " + asApp(cluster).getUserInfo(),
             "role add app",
             "role grant-permission app --prefix readwrite " + prefix,
             "user grant-role app app")) {
-      CommandResult.run(cluster.ctl(words)).orThrow();
+      CommandResult.run(cluster.ctl(arguments)).orThrow();
     }
   }
 
@@ -100,9 +111,10 @@ public final class MirrorDemo extends TwoClusterScenario {
     return URI.create(cluster.ledger().replace("//root:", "//app:"));
   }
 
-  private static Transaction many(String folder) {
+  private static Transaction largeTransaction(String folder) {
     Transaction writes = new Transaction();
-    IntStream.range(0, MANY_KEYS).forEach(i -> writes.put(Key.of(HERE + folder + i), "value " + i));
+    IntStream.range(0, MANY_KEYS)
+        .forEach(i -> writes.put(Key.of(PRIMARY_PREFIX + folder + i), "value " + i));
     return writes;
   }
 
@@ -110,21 +122,21 @@ public final class MirrorDemo extends TwoClusterScenario {
    * Writes edge cases to the primary: a large value, a large transaction, deletions and leases.
    * Returns the id of a lease that outlasts the demo.
    */
-  private long writeUnusual() throws IOException {
+  private long writeEdgeCases() throws IOException {
     view.onStep(
         "also: a value of 1.5 MB, " + MANY_KEYS + " keys in one transaction, deletions, leases");
     EtcdClient client = primary.client();
-    primary.put(HERE + "large", "x".repeat(1_500_000));
-    client.commit(many("many/"));
-    client.commit(new Transaction().delete(KeyRange.below(Key.of(HERE + "old/"))));
+    primary.put(PRIMARY_PREFIX + "large", "x".repeat(1_500_000));
+    client.commit(largeTransaction("many/"));
+    client.commit(new Transaction().delete(KeyRange.below(Key.of(PRIMARY_PREFIX + "old/"))));
     for (int i = 0; i < 20; i++) {
-      primary.put(HERE + "counter", Integer.toString(i));
+      primary.put(PRIMARY_PREFIX + "counter", Integer.toString(i));
     }
     long lasting = client.grant(0, LEASE_SECONDS);
     client.commit(
         new Transaction()
-            .put(Key.of(HERE + "lock"), Bytes.of(1), lasting)
-            .put(Key.of(HERE + "brief"), Bytes.of(1), client.grant(0, 5)));
+            .put(Key.of(PRIMARY_PREFIX + "lock"), Bytes.of(1), lasting)
+            .put(Key.of(PRIMARY_PREFIX + "brief"), Bytes.of(1), client.grant(0, 5)));
     return lasting;
   }
 
@@ -133,13 +145,13 @@ public final class MirrorDemo extends TwoClusterScenario {
    * members, the final kill makes all traffic depend on the new member, which has never seen the
    * first blocks.
    */
-  private void killMachines(Traffic traffic) throws IOException {
+  private void killMachines(EtcdTraffic traffic) throws IOException {
     int lost = primary.machines().getLast();
     int down = copy.machines().getLast();
     view.onStep("kill -9: members " + primary.name(lost) + " and " + copy.name(down));
     network.killChainNode(primary.side(), lost);
     network.killChainNode(copy.side(), down);
-    network.await("records without them", traffic.caughtUp(2 * RECORDS_A_SECOND));
+    network.await("records without them", traffic.caughtUp(2 * RECORDS_PER_SECOND));
     view.onStep("kill -9: their nodes too");
     primary.kill(lost);
     copy.kill(down);
@@ -152,30 +164,30 @@ public final class MirrorDemo extends TwoClusterScenario {
     network.replaceMember(
         primary.side(), lost, primary.machines().getFirst(), LEDGERS.protection());
     primary.awaitReady();
-    Epoch epoch = primary.desk().table().table().epoch();
-    network.await("records of the new epoch", traffic.caughtUp(RECORDS_A_SECOND));
+    Epoch epoch = primary.ledgerClient().table().table().epoch();
+    network.await("records of the new epoch", traffic.caughtUp(RECORDS_PER_SECOND));
     report.check(
         "a change of members is an epoch",
         epoch.number() > 1
-            && copy.desk().link(primary.state().id()).believed().epoch().equals(epoch),
+            && copy.ledgerClient().link(primary.state().id()).believed().epoch().equals(epoch),
         "the copy trusts epoch " + epoch);
     view.onStep("kill -9: member and node " + primary.name(primary.machines().get(1)));
     primary.kill(primary.machines().get(1));
-    network.await("records by way of the newcomer", traffic.caughtUp(RECORDS_A_SECOND));
-    network.await("a lease to end", () -> primary.get(HERE + "brief").isEmpty());
-    network.await("the mirror to catch up", traffic.caughtUp(RECORDS_A_SECOND));
+    network.await("records by way of the newcomer", traffic.caughtUp(RECORDS_PER_SECOND));
+    network.await("a lease to end", () -> primary.get(PRIMARY_PREFIX + "brief").isEmpty());
+    network.await("the mirror to catch up", traffic.caughtUp(RECORDS_PER_SECOND));
   }
 
   private void promote(long lease) throws IOException {
     long begin = System.nanoTime();
     mallard("mirror", "promote", copy).orThrow();
-    report.check("the promoted copy takes writes", mayWrite(copy, THERE), "of user app");
+    report.check("the promoted copy takes writes", mayWrite(copy, COPY_PREFIX), "of user app");
     report.figure(
         "recovery time: from the command to the first write",
         (System.nanoTime() - begin) / 1e9,
         "s");
 
-    long applied = copy.desk().link(primary.state().id()).accepted().bundles();
+    long applied = copy.ledgerClient().link(primary.state().id()).accepted().bundles();
     long held =
         copy.state().nodes().stream()
             .flatMap(node -> network.api(node).figures().stream())
@@ -187,10 +199,11 @@ public final class MirrorDemo extends TwoClusterScenario {
         "all that had reached the copy's nodes is applied",
         held == applied,
         applied + " of " + held + " bundles");
-    long leaseThere = copy.client().get(Key.of(THERE + "lock")).map(KeyValue::lease).orElse(0L);
+    long leaseOnCopy =
+        copy.client().get(Key.of(COPY_PREFIX + "lock")).map(KeyValue::lease).orElse(0L);
     report.check(
         "leases go on",
-        leaseThere == lease && copy.client().leaseSeconds(lease) == LEASE_SECONDS,
+        leaseOnCopy == lease && copy.client().leaseSeconds(lease) == LEASE_SECONDS,
         "with their ids and times");
   }
 
@@ -201,8 +214,8 @@ public final class MirrorDemo extends TwoClusterScenario {
   private void checkHistories(long primaryFrom, long copyFrom) throws IOException {
     view.onStep("the primary's disks are found: comparing both histories");
     network.resumeChain(primary.side());
-    History made = History.of(primary, HERE, primaryFrom);
-    History arrived = History.of(copy, THERE, copyFrom);
+    History made = History.of(primary, PRIMARY_PREFIX, primaryFrom);
+    History arrived = History.of(copy, COPY_PREFIX, copyFrom);
     int copied = arrived.writes().size() - 2;
     int lost = made.writes().size() - copied;
     report.checkSame(
@@ -211,8 +224,9 @@ public final class MirrorDemo extends TwoClusterScenario {
         arrived.writes().subList(0, copied));
     report.check(
         "no transaction was torn",
-        arrived.ends().stream().allMatch(end -> end > copied || made.ends().contains(end)),
-        "in " + arrived.ends().size() + " revisions of the copy");
+        arrived.revisionEnds().stream()
+            .allMatch(end -> end > copied || made.revisionEnds().contains(end)),
+        "in " + arrived.revisionEnds().size() + " revisions of the copy");
     report.check(
         "status counts what was lost",
         Pattern.compile("never copied +" + lost + " changes").matcher(status()).find(),
@@ -227,9 +241,9 @@ public final class MirrorDemo extends TwoClusterScenario {
     mallard("mirror", "start", "--primary", copy, "--copy", primary, "--overwrite").orThrow();
     primary.awaitReady();
     network.await("a whole snapshot", () -> primary.isCopyOf(copy));
-    copy.flush(THERE, primary, HERE);
+    copy.flush(COPY_PREFIX, primary, PRIMARY_PREFIX);
     checkSameKeys("the old primary is back as the copy");
-    report.check("it refuses writes", !mayWrite(primary, HERE), "of user app");
+    report.check("it refuses writes", !mayWrite(primary, PRIMARY_PREFIX), "of user app");
   }
 
   private String status() {
@@ -237,10 +251,10 @@ public final class MirrorDemo extends TwoClusterScenario {
   }
 
   private void checkSameKeys(String name) throws IOException {
-    List<History.Write> keys = History.keys(primary, HERE);
+    List<History.Write> keys = History.keys(primary, PRIMARY_PREFIX);
     report.check(
         name,
-        keys.size() > MANY_KEYS && keys.equals(History.keys(copy, THERE)),
+        keys.size() > MANY_KEYS && keys.equals(History.keys(copy, COPY_PREFIX)),
         keys.size() + " keys");
   }
 

@@ -20,7 +20,7 @@ public final class ReconcileDemo extends TwoClusterScenario {
   /** The record sizes of the Picsou paper's evaluation. */
   private static final List<Integer> RECORD_BYTES = List.of(245, 1_000, 4_000, 14_000);
 
-  private static final Duration EACH = Duration.ofSeconds(2);
+  private static final Duration MEASUREMENT_TIME = Duration.ofSeconds(2);
   private static final int IN_FLIGHT_MAX = 6_000;
   private static final int IN_FLIGHT_BYTES_MAX = 6 << 20;
 
@@ -39,8 +39,8 @@ public final class ReconcileDemo extends TwoClusterScenario {
     view.onStep("both have key both/price already, with different values");
     one.put("both/price", "10");
     two.put("both/price", "12");
-    declare(one, two);
-    declare(two, one);
+    startReconciliation(one, two);
+    startReconciliation(two, one);
     flush();
     String status = status(one) + status(two);
     report.check(
@@ -66,43 +66,44 @@ public final class ReconcileDemo extends TwoClusterScenario {
         "1/forged");
   }
 
-  private void declare(EtcdCluster here, EtcdCluster there) throws IOException {
-    String ours = "--ours=" + here.id() + "/";
-    String theirs = "--theirs=" + there.id() + "/";
-    mallard("reconcile", "start", here, ours, theirs, "--both=both/").orThrow();
+  private void startReconciliation(EtcdCluster local, EtcdCluster remote) throws IOException {
+    String ours = "--ours=" + local.id() + "/";
+    String theirs = "--theirs=" + remote.id() + "/";
+    mallard("reconcile", "start", local, ours, theirs, "--both=both/").orThrow();
   }
 
   private void exchange() throws IOException {
-    try (Traffic out = new Traffic(one, "1/records/", two, "1/records/");
-        Traffic back = new Traffic(two, "2/records/", one, "2/records/")) {
-      List<Traffic> both = List.of(out, back);
+    try (EtcdTraffic out = new EtcdTraffic(one, "1/records/", two, "1/records/");
+        EtcdTraffic back = new EtcdTraffic(two, "2/records/", one, "2/records/")) {
+      List<EtcdTraffic> both = List.of(out, back);
       for (int bytes : RECORD_BYTES) {
         view.onStep("records of " + bytes + " bytes, both ways, as many as arrive");
         int inFlightMax = Math.min(IN_FLIGHT_MAX, IN_FLIGHT_BYTES_MAX / bytes);
-        both.forEach(Traffic::measured);
-        both.forEach(
-            traffic -> traffic.flatOut(1, Math.min(100, 100_000 / bytes), bytes, inFlightMax));
-        Await.until(EACH, () -> false);
-        both.forEach(Traffic::stop);
+        both.forEach(EtcdTraffic::takeMeasurement);
+        both.forEach(traffic ->
+            traffic.writeAtMaxRate(1, Math.min(100, 100_000 / bytes), bytes, inFlightMax));
+        Await.until(MEASUREMENT_TIME, () -> false);
+        both.forEach(EtcdTraffic::stop);
         await(both, 0);
         report.figure(
             "records of " + bytes + " bytes, both ways together",
-            out.measured().recordsASecond() + back.measured().recordsASecond(),
+            out.takeMeasurement().recordsPerSecond() + back.takeMeasurement().recordsPerSecond(),
             "records/s");
       }
       both.forEach(traffic -> traffic.write(1, 10, 1_000, 200));
-      report.lag("at 200 records/s each way", out.measure(EACH).lag());
+      report.lag("at 200 records/s each way", out.measure(MEASUREMENT_TIME).lag());
       for (EtcdCluster cluster : List.of(one, two)) {
         view.onStep("kill -9: member and node " + cluster.name(cluster.machines().getLast()));
         cluster.kill(cluster.machines().getLast());
       }
       await(both, 200);
-      report.figure("longest lag while machines died", (double) out.measured().lag().max(), "ms");
+      report.figure(
+          "longest lag while machines died", (double) out.takeMeasurement().lag().max(), "ms");
     }
   }
 
-  private void await(List<Traffic> both, int more) throws IOException {
-    for (Traffic traffic : both) {
+  private void await(List<EtcdTraffic> both, int more) throws IOException {
+    for (EtcdTraffic traffic : both) {
       network.await("records", traffic.caughtUp(more));
     }
   }

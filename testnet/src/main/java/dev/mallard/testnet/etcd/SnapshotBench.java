@@ -24,7 +24,7 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public final class SnapshotBench extends TwoClusterScenario {
   private static final int VALUE_BYTES = 32;
-  private static final int TOGETHER = 1_000;
+  private static final int KEYS_PER_TRANSACTION = 1_000;
 
   /**
    * The number of unmeasured snapshots of the first size, which warm up the nodes' JIT compilers.
@@ -55,7 +55,7 @@ public final class SnapshotBench extends TwoClusterScenario {
 
   @Override
   void run() throws IOException {
-    report.section("Snapshot, " + primary.size());
+    report.section("Snapshot, " + primary.sizeLabel());
     primary.killNodes();
     copy.killNodes();
     view.onStep("writing the keys");
@@ -89,9 +89,9 @@ public final class SnapshotBench extends TwoClusterScenario {
 
   private void fill(int round, int keys) throws IOException {
     SplittableRandom random = new SplittableRandom(round);
-    for (int from = 0; from < keys; from += TOGETHER) {
+    for (int from = 0; from < keys; from += KEYS_PER_TRANSACTION) {
       Transaction writes = new Transaction();
-      for (int i = from; i < Math.min(keys, from + TOGETHER); i++) {
+      for (int i = from; i < Math.min(keys, from + KEYS_PER_TRANSACTION); i++) {
         byte[] value = new byte[VALUE_BYTES];
         random.nextBytes(value);
         writes.put(key(round, i), Bytes.wrap(value));

@@ -43,14 +43,14 @@ public abstract class TwoClusterScenario {
    * Runs a {@code mallard} command, and shows it with its output. An argument that is a cluster is
    * passed as its URL and shown as its id.
    */
-  CommandResult mallard(Object... words) {
+  CommandResult mallard(Object... arguments) {
     List<String> shown = new ArrayList<>();
-    List<Object> typed = new ArrayList<>();
-    for (Object word : words) {
-      shown.add(String.valueOf(word instanceof EtcdCluster cluster ? cluster.id() : word));
-      typed.add(word instanceof EtcdCluster cluster ? cluster.ledger() : word);
+    List<Object> passed = new ArrayList<>();
+    for (Object argument : arguments) {
+      shown.add(String.valueOf(argument instanceof EtcdCluster cluster ? cluster.id() : argument));
+      passed.add(argument instanceof EtcdCluster cluster ? cluster.ledger() : argument);
     }
-    CommandResult result = CommandResult.mallard(typed.toArray());
+    CommandResult result = CommandResult.mallard(passed.toArray());
     view.onCommand(String.join(" ", shown), result.output());
     return result;
   }

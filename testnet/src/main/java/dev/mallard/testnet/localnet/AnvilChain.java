@@ -20,7 +20,7 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
    * How far the genesis block is backdated. Instantly mined blocks are stamped one second apart, so
    * a chain that started now would be ahead of the wall clock once its contracts are deployed.
    */
-  private static final Duration PAST = Duration.ofHours(1);
+  private static final Duration GENESIS_AGE = Duration.ofHours(1);
 
   private final int port;
   private final int slotsInAnEpoch;
@@ -76,7 +76,7 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
             "--slots-in-an-epoch=" + slotsInAnEpoch,
             "--accounts=" + accounts,
             "--balance=1000000",
-            "--timestamp=" + Instant.now().minus(PAST).getEpochSecond(),
+            "--timestamp=" + Instant.now().minus(GENESIS_AGE).getEpochSecond(),
             "--quiet");
     Running process = start("chain-" + id(), command, folder.chains());
     nodes.add(
@@ -91,24 +91,24 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
   /** Switches to mining one block per second, with or without transactions. */
   @Override
   public void startClock() throws IOException {
-    order("evm_setTime", Instant.now().getEpochSecond());
-    order("evm_setIntervalMining", 1);
+    callRpc("evm_setTime", Instant.now().getEpochSecond());
+    callRpc("evm_setIntervalMining", 1);
   }
 
   /** Mines enough blocks to finalize all existing blocks. */
   @Override
   public void makeFinal() throws IOException {
-    order("anvil_mine", 2 * slotsInAnEpoch + 1);
+    callRpc("anvil_mine", 2 * slotsInAnEpoch + 1);
   }
 
   @Override
   public void fund(List<String> recipients) throws IOException {
     for (String account : recipients) {
-      order("anvil_setBalance", account, "0x3635c9adc5dea00000");
+      callRpc("anvil_setBalance", account, "0x3635c9adc5dea00000");
     }
   }
 
-  private void order(String method, Object... params) throws StartFailedException {
+  private void callRpc(String method, Object... params) throws StartFailedException {
     try {
       new EvmNode(rpcUrl()).order(method, params);
     } catch (IOException e) {

@@ -41,7 +41,7 @@ final class AvalancheChain extends ContractChain {
   @Override
   void launch() throws IOException {
     int port = FreePorts.range(PORTS_PER_NODE * VALIDATORS);
-    CommandResult.must(
+    CommandResult.runOrThrow(
         programs.setup().toString(),
         "init",
         "--dir=" + home(),
@@ -50,7 +50,7 @@ final class AvalancheChain extends ContractChain {
         "--base-port=" + port);
     startNodes(port, "C");
     String blockchain = createL1();
-    NetworkStop.stop(nodes.stream().flatMap(node -> node.process().attach().stream()).toList());
+    NetworkShutdown.stop(nodes.stream().flatMap(node -> node.process().attach().stream()).toList());
     nodes.clear();
     startNodes(port, blockchain);
   }

@@ -29,11 +29,11 @@ record AvalanchePrograms(Path node, Path plugin, Path setup) {
       new GoProgram.Recipe(MODULE, "the Avalanche L1 set-up tool", "about a minute");
 
   /** Returns the programs, after building any that are not cached, which takes minutes. */
-  static AvalanchePrograms ready(Progress progress, LocalChain.OnStarted onStarted)
+  static AvalanchePrograms ensureBuilt(Progress progress, LocalChain.OnStarted onStarted)
       throws IOException {
     return new AvalanchePrograms(
-        GoProgram.ofCheckout(NODE).ready(progress, onStarted),
-        GoProgram.ofCheckout(PLUGIN).ready(progress, onStarted),
-        GoProgram.ofCheckout(SETUP).ready(progress, onStarted));
+        GoProgram.ofCheckout(NODE).ensureBuilt(progress, onStarted),
+        GoProgram.ofCheckout(PLUGIN).ensureBuilt(progress, onStarted),
+        GoProgram.ofCheckout(SETUP).ensureBuilt(progress, onStarted));
   }
 }

@@ -10,7 +10,7 @@ public final class Await {
   /** The default pause between two polls. A slow condition extends the pause up to 400 ms. */
   public static final Duration POLL = Duration.ofMillis(50);
 
-  private static final Duration REST_MAX = Duration.ofMillis(400);
+  private static final Duration PAUSE_MAX = Duration.ofMillis(400);
 
   private Await() {}
 
@@ -22,16 +22,16 @@ public final class Await {
   }
 
   /** Polls until the condition holds or the time limit expires, and returns whether it held. */
-  public static boolean until(Duration limit, Condition condition) {
-    return until(limit, POLL, condition);
+  public static boolean until(Duration timeout, Condition condition) {
+    return until(timeout, POLL, condition);
   }
 
   /**
    * Polls with the given pause until the condition holds or the time limit expires, and returns
    * whether it held. Use a long pause for an expensive condition.
    */
-  public static boolean until(Duration limit, Duration poll, Condition condition) {
-    return failure(limit, poll, condition).isEmpty();
+  public static boolean until(Duration timeout, Duration poll, Condition condition) {
+    return failure(timeout, poll, condition).isEmpty();
   }
 
   /**
@@ -39,10 +39,10 @@ public final class Await {
    * a suffix for an error message: {@code ": "} and the last poll's error, or an empty string if
    * that poll did not fail.
    */
-  public static Optional<String> failure(Duration limit, Duration poll, Condition condition) {
-    long deadline = System.nanoTime() + limit.toNanos();
+  public static Optional<String> failure(Duration timeout, Duration poll, Condition condition) {
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
-      long asked = System.nanoTime();
+      long pollStart = System.nanoTime();
       String error = "";
       try {
         if (condition.holds()) {
@@ -55,8 +55,8 @@ public final class Await {
         return Optional.of(error);
       }
       // An expensive condition pauses longer, to leave CPU time to the work that it waits for.
-      long rest = Math.min(4 * (System.nanoTime() - asked), REST_MAX.toNanos());
-      LockSupport.parkNanos(Math.max(poll.toNanos(), rest));
+      long pause = Math.min(4 * (System.nanoTime() - pollStart), PAUSE_MAX.toNanos());
+      LockSupport.parkNanos(Math.max(poll.toNanos(), pause));
     }
   }
 }

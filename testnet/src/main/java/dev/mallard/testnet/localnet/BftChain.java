@@ -94,7 +94,7 @@ final class BftChain extends ContractChain {
                 "--power=" + StakeSpec.text(stakes),
                 "--base-port=" + basePort,
                 "--dir=" + parent));
-    if (!init.isDone()) {
+    if (!init.isSuccess()) {
       throw new StartFailedException(
           "the keys and genesis of chain " + id() + " could not be written: " + init.output());
     }

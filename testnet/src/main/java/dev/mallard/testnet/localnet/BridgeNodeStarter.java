@@ -43,10 +43,10 @@ final class BridgeNodeStarter {
     progress.onStep(
         "starting " + sides.stream().mapToInt(side -> side.nodes().size()).sum() + " bridge nodes");
     for (Side side : sides) {
-      int place = network.state().sides().indexOf(side);
+      int sideIndex = network.state().sides().indexOf(side);
       for (Node node : side.nodes()) {
-        await(NodeApi::isLive, late -> late < STARTING_MAX);
-        network.restartNode(place, node.index());
+        await(NodeApi::isLive, pending -> pending < STARTING_MAX);
+        network.restartNode(sideIndex, node.index());
         started.add(network.state().node(node.name()));
       }
     }
@@ -56,12 +56,12 @@ final class BridgeNodeStarter {
   void awaitReady() throws IOException {
     await(
         NodeApi::isReady,
-        late -> {
-          if (shownReady != started.size() - late) {
-            shownReady = started.size() - late;
+        pending -> {
+          if (shownReady != started.size() - pending) {
+            shownReady = started.size() - pending;
             progress.onStep("nodes ready: " + shownReady + " of " + started.size());
           }
-          return late == 0;
+          return pending == 0;
         });
   }
 
@@ -75,16 +75,16 @@ final class BridgeNodeStarter {
             timeout,
             () ->
                 areFewEnough.test(lacking(state).size())
-                    || dead().isPresent()
+                    || exitedProcess().isPresent()
                     || network.isClosed());
     if (network.isClosed()) {
       throw new StartFailedException("stopped");
     }
-    if (dead().isPresent()) {
-      throw StartFailedException.of(dead().get(), "ended while starting");
+    if (exitedProcess().isPresent()) {
+      throw StartFailedException.of(exitedProcess().get(), "ended while starting");
     }
     if (!held) {
-      throw late(lacking(state));
+      throw timeoutError(lacking(state));
     }
   }
 
@@ -92,18 +92,19 @@ final class BridgeNodeStarter {
     return started.stream().filter(node -> !state.test(network.api(node))).toList();
   }
 
-  private Optional<Running> dead() {
+  private Optional<Running> exitedProcess() {
     return started.stream()
         .map(Node::process)
         .filter(process -> process.attach().isEmpty())
         .findFirst();
   }
 
-  private StartFailedException late(List<Node> nodes) {
+  private StartFailedException timeoutError(List<Node> nodes) {
     StringBuilder message = new StringBuilder();
     for (Node node : nodes) {
       message.append(node.name() + " is not ready after " + timeout.toSeconds() + " s: ");
-      message.append(network.api(node).unready() + "; its log is " + node.process().log() + "\n");
+      message.append(
+          network.api(node).notReadyReason() + "; its log is " + node.process().log() + "\n");
     }
     if (!nodes.isEmpty()) {
       message.append("the first of these logs ends:\n" + nodes.getFirst().process().logTail());

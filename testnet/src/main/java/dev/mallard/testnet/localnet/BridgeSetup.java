@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.RevertingReceiver;
 import dev.mallard.contracts.TestToken;
@@ -8,10 +8,10 @@ import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
@@ -35,7 +35,7 @@ import org.web3j.abi.datatypes.Utf8String;
  */
 final class BridgeSetup {
   /** The number of test accounts that receive test tokens. */
-  private static final int RICH_ACCOUNTS = 5;
+  private static final int TOKEN_HOLDERS = 5;
 
   private static final BigInteger TOKENS_EACH = BigInteger.TEN.pow(24);
   private static final long MINT_GAS = 100_000;
@@ -48,7 +48,7 @@ final class BridgeSetup {
    * maximum epoch age is one day, so that a genesis block backdated by an hour does not end the
    * first epoch.
    */
-  private static RegistryRules rules(RegistryRules.StakePlace stakePlace) {
+  private static RegistryRules rules(RegistryRules.StakeLocation stakePlace) {
     return new RegistryRules(
         stakePlace,
         BigInteger.ONE,
@@ -81,34 +81,34 @@ final class BridgeSetup {
    * @param isHandedOver whether to hand administration to the council; false if the administrator
    *     has further chains to connect
    */
-  List<NetworkState.Contracts> deploy(List<Deployment> places, boolean isHandedOver)
+  List<NetworkState.Contracts> deploy(List<Deployment> deployments, boolean isHandedOver)
       throws IOException {
     progress.onStep("deploying contracts");
-    List<ChainEnd> ends = Parallel.map(places, this::deploy);
+    List<WritableChain> ends = Parallel.map(deployments, this::deploy);
     progress.onStep("registering validators");
     Parallel.forEach(
-        places,
-        place -> {
-          ChainEnd end = ends.get(places.indexOf(place));
-          register(place, end);
-          for (ChainEnd there : others(end, ends)) {
-            carryOut(new ChainConnection(end, there.file().id()).opening(there));
+        deployments,
+        deployment -> {
+          WritableChain end = ends.get(deployments.indexOf(deployment));
+          register(deployment, end);
+          for (WritableChain remote : others(end, ends)) {
+            execute(new ChainConnection(end, remote.file().id()).planOpening(remote));
           }
-          place.chain().makeFinal();
+          deployment.chain().makeFinal();
         });
-    Parallel.forEach(ends, here -> advance(here, others(here, ends)));
+    Parallel.forEach(ends, local -> advance(local, others(local, ends)));
     List<NetworkState.Contracts> connected =
         Parallel.map(ends, here -> connect(here, others(here, ends)));
     if (isHandedOver) {
-      for (ChainEnd end : ends) {
-        carryOut(CouncilClient.handOver(end));
+      for (WritableChain end : ends) {
+        execute(CouncilClient.handOver(end));
       }
     }
     return connected;
   }
 
-  private ChainEnd deploy(Deployment place) throws IOException {
-    ChainClient chain = place.client();
+  private WritableChain deploy(Deployment deployment) throws IOException {
+    ChainClient chain = deployment.client();
     Wallet admin = Wallet.open(chain, 0);
     String token =
         chain.deploy(
@@ -119,7 +119,7 @@ final class BridgeSetup {
                 new Utf8String("T" + chain.chainId())));
     TestToken contract = chain.load(TestToken::load, token);
     List<String> mints = new ArrayList<>();
-    for (int account = 1; account <= RICH_ACCOUNTS; account++) {
+    for (int account = 1; account <= TOKEN_HOLDERS; account++) {
       String owner = Wallet.testCredentials(account).getAddress();
       String mint = contract.mint(owner, TOKENS_EACH).encodeFunctionCall();
       mints.add(chain.send(admin, token, BigInteger.ZERO, mint, MINT_GAS));
@@ -128,68 +128,70 @@ final class BridgeSetup {
       chain.awaitReceipt(mint);
     }
     ChainFile file =
-        ContractDeployment.plan(
-                chain, place.chain().rpcUrl(), admin, List.of(BridgeAddress.fromHex(token)))
+        ContractDeployment.predictChainFile(
+                chain, deployment.chain().rpcUrl(), admin, List.of(BridgeAddress.fromHex(token)))
             .with(ChainFamily.listing(chain.chainId()));
     RegistryRules rules =
         rules(
-            place.operators().isEmpty()
-                ? RegistryRules.StakePlace.REGISTRY
-                : RegistryRules.StakePlace.STAKING_MODULE);
-    carryOut(
-        new ContractDeployment(new ChainEnd(file, chain, admin), admin.address(), rules, safeguards)
-            .work());
-    return new ChainEnd(GatewayContract.install(new ChainEnd(file, chain, admin)), chain, admin);
+            deployment.operators().isEmpty()
+                ? RegistryRules.StakeLocation.REGISTRY
+                : RegistryRules.StakeLocation.STAKING_MODULE);
+    execute(
+        new ContractDeployment(
+                new WritableChain(file, chain, admin), admin.address(), rules, safeguards)
+            .transactionPlan());
+    return new WritableChain(
+        GatewayContract.install(new WritableChain(file, chain, admin)), chain, admin);
   }
 
-  private static void register(Deployment place, ChainEnd end) throws IOException {
-    for (int i = 0; i < place.validators().size(); i++) {
-      Deployment.Member validator = place.validators().get(i);
+  private static void register(Deployment deployment, WritableChain end) throws IOException {
+    for (int i = 0; i < deployment.validators().size(); i++) {
+      Deployment.Member validator = deployment.validators().get(i);
       ValidatorKeys keys = validator.keys();
       Wallet owner =
-          place.operators().isEmpty()
-              ? end.admin()
-              : StakingModule.open(end.chain(), place.operators().get(i)).wallet();
-      carryOut(
+          deployment.operators().isEmpty()
+              ? end.wallet()
+              : StakingModule.open(end.chain(), deployment.operators().get(i)).wallet();
+      execute(
           new Registration(end.file().registry(), owner, keys.bridge().address())
-              .joining(keys.bridge(), validator.endpoint(), validator.stake()));
+              .planJoin(keys.bridge(), validator.endpoint(), validator.stake()));
     }
-    carryOut(FirstEpoch.look(end, Set.of()).work());
+    execute(FirstEpoch.read(end, Set.of()).plan());
   }
 
-  private static List<ChainEnd> others(ChainEnd here, List<ChainEnd> ends) {
-    return ends.stream().filter(end -> !end.equals(here)).toList();
+  private static List<WritableChain> others(WritableChain local, List<WritableChain> ends) {
+    return ends.stream().filter(end -> !end.equals(local)).toList();
   }
 
   /** Advances all connections of a chain by one stage. */
-  private static void advance(ChainEnd here, List<ChainEnd> others) throws IOException {
-    for (ChainEnd there : others) {
-      carryOut(new ChainConnection(here, there.file().id()).work(there, WEI_PER_GAS));
+  private static void advance(WritableChain local, List<WritableChain> others) throws IOException {
+    for (WritableChain remote : others) {
+      execute(new ChainConnection(local, remote.file().id()).plan(remote, WEI_PER_GAS));
     }
   }
 
-  private static NetworkState.Contracts connect(ChainEnd here, List<ChainEnd> others)
+  private static NetworkState.Contracts connect(WritableChain local, List<WritableChain> others)
       throws IOException {
     Map<Long, NetworkState.Wrapped> wrapped = new HashMap<>();
-    for (ChainEnd there : others) {
-      ChainConnection connection = new ChainConnection(here, there.file().id());
-      carryOut(connection.work(there, WEI_PER_GAS));
-      if (!connection.isMade()) {
+    for (WritableChain remote : others) {
+      ChainConnection connection = new ChainConnection(local, remote.file().id());
+      execute(connection.plan(remote, WEI_PER_GAS));
+      if (!connection.isConnected()) {
         throw new IOException(
-            "chain " + here.file().id() + " could not connect chain " + there.file().id());
+            "chain " + local.file().id() + " could not connect chain " + remote.file().id());
       }
-      for (TransactionPlan link : GatewayLink.check(here, there).works(List.of(here))) {
-        carryOut(link);
+      for (TransactionPlan link : GatewayLink.check(local, remote).planLinks(List.of(local))) {
+        execute(link);
       }
       wrapped.put(
-          there.file().id().value(),
+          remote.file().id().value(),
           new NetworkState.Wrapped(
-              bridged(here, there, NATIVE),
-              bridged(here, there, there.file().tokens().getFirst().toHex())));
+              bridged(local, remote, NATIVE),
+              bridged(local, remote, remote.file().tokens().getFirst().toHex())));
     }
-    ChainClient chain = here.chain();
-    ChainFile file = here.file();
-    String reverting = chain.deploy(here.admin(), RevertingReceiver.BINARY, List.of());
+    ChainClient chain = local.chain();
+    ChainFile file = local.file();
+    String reverting = chain.deploy(local.wallet(), RevertingReceiver.BINARY, List.of());
     return new NetworkState.Contracts(
         file.outbox().toHex(),
         file.inbox().toHex(),
@@ -202,15 +204,16 @@ final class BridgeSetup {
         file.gateway().map(BridgeAddress::toHex));
   }
 
-  private static String bridged(ChainEnd here, ChainEnd there, String token) throws IOException {
-    return ask(here.bridge().bridged(there.number(), token));
+  private static String bridged(WritableChain local, WritableChain remote, String token)
+      throws IOException {
+    return callView(local.bridge().bridged(remote.number(), token));
   }
 
   /**
    * Executes the remaining steps of a plan, skipping those that an earlier connection of the same
    * chain has completed.
    */
-  private static void carryOut(TransactionPlan work) throws IOException {
-    work.open().carryOut(step -> {});
+  private static void execute(TransactionPlan plan) throws IOException {
+    plan.remaining().execute(step -> {});
   }
 }

@@ -9,13 +9,17 @@ import java.util.List;
  * A cache folder that commands fill on first use. Its name includes the hash of their source files.
  *
  * @param name the prefix of the folder's name
- * @param work a description for progress messages, such as "installing Lodestar"
+ * @param description a description for progress messages, such as "installing Lodestar"
  * @param sources the files that are copied into the folder for the commands
  * @param commands the commands to run in the folder, in order
  * @param remedy the advice to show if a command fails
  */
 record CachedFolder(
-    String name, String work, List<Path> sources, List<List<String>> commands, String remedy) {
+    String name,
+    String description,
+    List<Path> sources,
+    List<List<String>> commands,
+    String remedy) {
 
   CachedFolder {
     sources = List.copyOf(sources);
@@ -23,11 +27,12 @@ record CachedFolder(
   }
 
   /** Returns the folder, after filling it unless an earlier run has completed that. */
-  Path ready(Path cache, Progress progress, LocalChain.OnStarted onStarted) throws IOException {
+  Path ensureFilled(Path cache, Progress progress, LocalChain.OnStarted onStarted)
+      throws IOException {
     Path folder = cache.resolve(name + "-" + GoProgram.hash(sources));
     Path done = folder.resolve("done");
     Files.createDirectories(cache);
-    Build build = new Build(work, progress, onStarted);
+    BuildTask build = new BuildTask(description, progress, onStarted);
     build.exclusively(
         cache.resolve(name + ".lock"),
         () -> {
@@ -39,19 +44,19 @@ record CachedFolder(
     return folder;
   }
 
-  private void fill(Path folder, Build build) throws IOException {
+  private void fill(Path folder, BuildTask build) throws IOException {
     NetworkFolder.deleteTree(folder);
     Files.createDirectories(folder);
     for (Path source : sources) {
       Files.copy(source, folder.resolve(source.getFileName()));
     }
     Path log = folder.resolve("build.log");
-    build.progress().onStep(work + ": a few minutes, only this once (log: " + log + ")");
+    build.progress().onStep(description + ": a few minutes, only this once (log: " + log + ")");
 
     for (List<String> command : commands) {
       if (!build.run(command, folder, log, _ -> "")) {
         throw new StartFailedException(
-            work + " failed: " + remedy + "; " + log + " ends:\n" + ChildProcess.tail(log));
+            description + " failed: " + remedy + "; " + log + " ends:\n" + ChildProcess.tail(log));
       }
     }
   }

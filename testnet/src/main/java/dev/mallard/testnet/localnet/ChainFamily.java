@@ -62,7 +62,7 @@ public enum ChainFamily {
 
   /** Returns the family of a local network's chain id, or empty if no family has that id. */
   static Optional<ChainFamily> of(long chainId) {
-    return Arrays.stream(values()).filter(family -> family.has(chainId)).findFirst();
+    return Arrays.stream(values()).filter(family -> family.containsChainId(chainId)).findFirst();
   }
 
   /**
@@ -71,7 +71,7 @@ public enum ChainFamily {
    */
   static ChainListing listing(long chainId) {
     for (ChainFamily family : values()) {
-      if (family.has(chainId) && family.hasContracts()) {
+      if (family.containsChainId(chainId) && family.hasContracts()) {
         char side = (char) ('A' + chainId - family.firstId);
         return new ChainListing(
             Optional.empty(),
@@ -97,34 +97,39 @@ public enum ChainFamily {
           find(word.trim())
               .orElseThrow(() ->
                   new IllegalArgumentException(
-                      "--chains '" + text + "': '" + word + "' is no kind of chain; " + choice())));
+                      "--chains '"
+                          + text
+                          + "': '"
+                          + word
+                          + "' is no kind of chain; "
+                          + usageHint())));
     }
     if (families.size() == 1) {
       families.add(families.getFirst());
     }
     if (families.size() > NetworkPlan.CHAINS_MAX) {
       throw new IllegalArgumentException(
-          "--chains '" + text + "' names " + families.size() + " chains; " + choice());
+          "--chains '" + text + "' names " + families.size() + " chains; " + usageHint());
     }
     return families;
   }
 
   private static Optional<ChainFamily> find(String word) {
-    return Arrays.stream(values()).filter(family -> family.word().equals(word)).findFirst();
+    return Arrays.stream(values()).filter(family -> family.optionValue().equals(word)).findFirst();
   }
 
-  private static String choice() {
+  private static String usageHint() {
     return "write avalanche, etcd, eth, evm or bft for two of a kind, or a word for each of 2 to "
         + NetworkPlan.CHAINS_MAX
         + " chains, as in bft,bft,evm; or cometbft,evm";
   }
 
   /** Returns whether the id of a local network's chain is in this family's range. */
-  boolean has(long chainId) {
+  boolean containsChainId(long chainId) {
     return chainId >= firstId && chainId < firstId + NetworkPlan.CHAINS_MAX;
   }
 
-  private String word() {
+  private String optionValue() {
     return name().toLowerCase(Locale.ROOT);
   }
 

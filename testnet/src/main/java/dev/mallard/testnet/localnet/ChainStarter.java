@@ -54,14 +54,14 @@ record ChainStarter(NetworkPlan plan, LocalNetwork network, Progress progress) {
       case COMETBFT -> new CometChain(built(CometChain.PROGRAM), id, stakes, folder, started);
       case ETCD ->
           new EtcdChain(built(EtcdChain.PROGRAM), id, stakes.size(), login(), folder, started);
-      case ETH -> new EthChain(EthPrograms.ready(progress, started), id, folder, started);
+      case ETH -> new EthChain(EthPrograms.ensureBuilt(progress, started), id, folder, started);
       case AVALANCHE ->
-          new AvalancheChain(AvalanchePrograms.ready(progress, started), id, folder, started);
+          new AvalancheChain(AvalanchePrograms.ensureBuilt(progress, started), id, folder, started);
     };
   }
 
   private Path built(GoProgram.Recipe recipe) throws IOException {
-    return GoProgram.ofCheckout(recipe).ready(progress, network::onStarted);
+    return GoProgram.ofCheckout(recipe).ensureBuilt(progress, network::onStarted);
   }
 
   private Optional<String> login() {

@@ -129,7 +129,7 @@ public final class ChildProcess implements AutoCloseable {
 
   private void signal(String signal) throws IOException {
     CommandResult kill = CommandResult.run(List.of("sh", "-c", "kill -" + signal + " " + pid()));
-    if (!kill.isDone()) {
+    if (!kill.isSuccess()) {
       throw new StartFailedException(name + " does not take a signal: " + kill.output());
     }
   }

@@ -54,7 +54,7 @@ public final class CometChain extends LocalChain {
   void launch() throws IOException {
     Path homes = folder.chains().resolve("chain-" + id());
     int port = FreePorts.range(BftChain.PORTS_PER_NODE * stakes.size());
-    CommandResult.must(
+    CommandResult.runOrThrow(
         program.toString(),
         "init",
         homes.toString(),
@@ -83,11 +83,11 @@ public final class CometChain extends LocalChain {
   }
 
   /** Returns a client command line that uses the given validator's chain node and key. */
-  public static List<String> command(ChainNode node, String... words) {
+  public static List<String> command(ChainNode node, String... arguments) {
     String key = "--key=" + home(node).resolve("bridge-key.hex");
     List<String> command =
         new ArrayList<>(List.of(node.command().getFirst(), "--rpc=" + node.rpcUrl(), key));
-    command.addAll(List.of(words));
+    command.addAll(List.of(arguments));
     return command;
   }
 
@@ -96,27 +96,27 @@ public final class CometChain extends LocalChain {
    *
    * @throws IOException if the command fails
    */
-  public static String run(ChainNode node, String... words) throws IOException {
-    return CommandResult.run(command(node, words)).orThrow();
+  public static String run(ChainNode node, String... arguments) throws IOException {
+    return CommandResult.run(command(node, arguments)).orThrow();
   }
 
   /**
    * Runs a voting command for one validator after another, until more than 2/3 of the initial stake
    * has voted.
    */
-  public static void vote(Side side, String... words) throws IOException {
+  public static void vote(Side side, String... arguments) throws IOException {
     List<Long> stakes = side.nodes().stream().map(node -> Long.valueOf(node.stake())).toList();
     long total = stakes.stream().mapToLong(Long::longValue).sum();
     long voted = 0;
     for (int i = 0; 3 * voted <= 2 * total; i++) {
-      run(side.chainNodeOf(i), words);
+      run(side.chainNodeOf(i), arguments);
       voted += stakes.get(i);
     }
   }
 
   static OptionalLong height(ChainNode node) {
     CommandResult head = CommandResult.run(command(node, "head"));
-    return head.isDone()
+    return head.isSuccess()
         ? OptionalLong.of(Long.parseLong(head.output().split(":", 2)[0]))
         : OptionalLong.empty();
   }

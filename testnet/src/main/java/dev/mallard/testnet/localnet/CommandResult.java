@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 /**
  * The result of a short-lived command that was run to completion.
  *
- * @param isDone whether the command exited with code 0
+ * @param isSuccess whether the command exited with code 0
  * @param output the command's standard output and error, or the reason why it could not run
  */
-public record CommandResult(boolean isDone, String output) {
+public record CommandResult(boolean isSuccess, String output) {
   /** Runs a command in the working directory and waits for it to exit. */
   public static CommandResult run(List<String> command) {
     try {
@@ -36,20 +36,20 @@ public record CommandResult(boolean isDone, String output) {
    *
    * @throws IOException if the command fails; the message includes its output
    */
-  public static void must(String... command) throws IOException {
-    CommandResult errand = run(List.of(command));
-    if (!errand.isDone()) {
-      throw new IOException(String.join(" ", command) + ": " + errand.output());
+  public static void runOrThrow(String... command) throws IOException {
+    CommandResult result = run(List.of(command));
+    if (!result.isSuccess()) {
+      throw new IOException(String.join(" ", command) + ": " + result.output());
     }
   }
 
   /** Runs a {@code mallard} command in this process. */
   public static CommandResult mallard(Object... arguments) {
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said);
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output);
     String[] words = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
     int code = Mallard.commandLineFor(words).setOut(out).setErr(out).execute(words);
-    return new CommandResult(code == 0, said.toString());
+    return new CommandResult(code == 0, output.toString());
   }
 
   /**
@@ -58,7 +58,7 @@ public record CommandResult(boolean isDone, String output) {
    * @throws IOException if the command failed; the message is its output
    */
   public String orThrow() throws IOException {
-    if (!isDone) {
+    if (!isSuccess) {
       throw new IOException(output.strip());
     }
     return output;

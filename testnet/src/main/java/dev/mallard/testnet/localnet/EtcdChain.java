@@ -64,13 +64,13 @@ public final class EtcdChain extends LocalChain {
    * Returns an etcdctl command line that addresses the given member, with the credentials from its
    * URL.
    */
-  public static List<String> ctl(ChainNode member, String words) {
+  public static List<String> ctl(ChainNode member, String arguments) {
     URI url = URI.create(member.rpcUrl());
     List<String> command =
         new ArrayList<>(
             List.of(member.command().getFirst(), "ctl", "--endpoints=" + LOOPBACK + url.getPort()));
     login(member).ifPresent(login -> command.add("--user=" + login));
-    command.addAll(List.of(words.split(" ", -1)));
+    command.addAll(List.of(arguments.split(" ", -1)));
     return command;
   }
 
@@ -81,12 +81,12 @@ public final class EtcdChain extends LocalChain {
   @Override
   void launch() throws IOException {
     int port = FreePorts.range(2 * size);
-    String all =
+    String initialCluster =
         IntStream.range(0, size)
             .mapToObj(i -> name(i) + "=" + peerUrl(port + 2 * i))
             .collect(Collectors.joining(","));
     for (int i = 0; i < size; i++) {
-      nodes.add(startMember(name(i), port + 2 * i, all, "new"));
+      nodes.add(startMember(name(i), port + 2 * i, initialCluster, "new"));
     }
   }
 
@@ -94,9 +94,9 @@ public final class EtcdChain extends LocalChain {
    * Removes a dead member from its cluster, and starts a replacement with the same name, an empty
    * disk and new ports.
    *
-   * @param living a running member, through which the membership is changed
+   * @param liveMember a running member, through which the membership is changed
    */
-  static ChainNode replace(LocalNetwork network, RsmId id, ChainNode dead, ChainNode living)
+  static ChainNode replace(LocalNetwork network, RsmId id, ChainNode dead, ChainNode liveMember)
       throws IOException {
     String name = dead.process().name();
     // etcd rejects membership changes for some seconds after any fault, so they are retried.
@@ -104,22 +104,24 @@ public final class EtcdChain extends LocalChain {
         "the removal of " + name,
         () -> {
           for (String row :
-              CommandResult.run(ctl(living, "member list")).orThrow().lines().toList()) {
+              CommandResult.run(ctl(liveMember, "member list")).orThrow().lines().toList()) {
             if (row.contains(", " + name + ", ")) {
-              CommandResult.run(ctl(living, "member remove " + row.split(",", 2)[0])).orThrow();
+              CommandResult.run(ctl(liveMember, "member remove " + row.split(",", 2)[0])).orThrow();
             }
           }
           return true;
         });
     int port = FreePorts.range(2);
     String add = "member add " + name + " --peer-urls=" + peerUrl(port);
-    StringBuilder said = new StringBuilder();
-    network.await(add, () -> !said.append(CommandResult.run(ctl(living, add)).orThrow()).isEmpty());
-    String all = said.toString().replaceFirst("(?s).*ETCD_INITIAL_CLUSTER=\"([^\"]*)\".*", "$1");
+    StringBuilder output = new StringBuilder();
+    network.await(
+        add, () -> !output.append(CommandResult.run(ctl(liveMember, add)).orThrow()).isEmpty());
+    String initialCluster =
+        output.toString().replaceFirst("(?s).*ETCD_INITIAL_CLUSTER=\"([^\"]*)\".*", "$1");
     NetworkFolder.deleteTree(network.folder().chains().resolve(name + ".etcd"));
     Path program = Path.of(dead.command().getFirst());
     return new EtcdChain(program, id, 1, login(dead), network.folder(), network::onStarted)
-        .startMember(name, port, all, "existing");
+        .startMember(name, port, initialCluster, "existing");
   }
 
   /**
@@ -130,10 +132,10 @@ public final class EtcdChain extends LocalChain {
     return "http://" + LOOPBACK + (port + 1);
   }
 
-  private ChainNode startMember(String name, int port, String all, String clusterState)
+  private ChainNode startMember(String name, int port, String initialCluster, String clusterState)
       throws IOException {
     List<String> command =
-        memberCommand(program, name, "http://" + LOOPBACK + port, peerUrl(port), all);
+        memberCommand(program, name, "http://" + LOOPBACK + port, peerUrl(port), initialCluster);
     command.add("--initial-cluster-state=" + clusterState);
     command.add("--auto-compaction-retention=1h");
     command.add("--quota-backend-bytes=" + QUOTA_BYTES);
@@ -150,10 +152,10 @@ public final class EtcdChain extends LocalChain {
   void awaitUp() throws IOException {
     await("elects no leader", node -> node.ledgerHeight().isPresent());
     ChainNode first = nodes.getFirst();
-    for (String words :
+    for (String arguments :
         login.map(root -> List.of("user add " + root, "auth enable")).orElse(List.of())) {
-      CommandResult result = CommandResult.run(ctl(first, words));
-      if (!result.isDone()) {
+      CommandResult result = CommandResult.run(ctl(first, arguments));
+      if (!result.isSuccess()) {
         throw StartFailedException.of(
             first.process(), "enables no authentication: " + result.output());
       }

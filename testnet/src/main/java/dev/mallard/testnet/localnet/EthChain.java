@@ -26,14 +26,14 @@ final class EthChain extends ContractChain {
    */
   static final int WAIT_SECONDS_MAX = 60;
 
-  private static final List<String> HALVES = List.of("0..3", "4..7");
+  private static final List<String> VALIDATOR_RANGES = List.of("0..3", "4..7");
   private static final String HTTP = "http://" + LOOPBACK;
 
   /**
    * The options common to all Lodestar processes. Slots take two seconds, because a busy machine
    * finalizes nothing with one-second slots.
    */
-  private static final String LODESTAR =
+  private static final String LODESTAR_OPTIONS =
       """
       --network dev --params.SECONDS_PER_SLOT 2 --params.TERMINAL_TOTAL_DIFFICULTY 0
       --params.ALTAIR_FORK_EPOCH 0 --params.BELLATRIX_FORK_EPOCH 0 --params.CAPELLA_FORK_EPOCH 0
@@ -64,7 +64,7 @@ final class EthChain extends ContractChain {
     // geth has no flag that stops it from listening for peers on all addresses.
     Files.writeString(home.resolve("geth.toml"), "[Node.P2P]\nListenAddr = \"\"\n");
     String program = programs.geth().toString();
-    CommandResult.must(
+    CommandResult.runOrThrow(
         program, "init", "--datadir=" + home, "--state.scheme=hash", genesis.toString());
     // geth runs as an archive node, because bridge nodes read the state of the finalized block
     // however old it is.
@@ -81,7 +81,7 @@ final class EthChain extends ContractChain {
             enginePort);
     Running geth = start(name("geth"), command(List.of(program), arguments), home);
     nodes.add(new ChainNode(HTTP + rpcPort, "ws://" + LOOPBACK + rpcPort, List.of(), geth));
-    await("does not answer", _ -> number("latest") >= 0);
+    await("does not answer", _ -> blockNumber("latest") >= 0);
   }
 
   private void startLodestar(int enginePort, int restPort, int peerPort) throws IOException {
@@ -98,14 +98,19 @@ final class EthChain extends ContractChain {
             HTTP + enginePort,
             restPort,
             peerPort);
-    add("beacon", command(programs.lodestar(), beacon + LODESTAR), List.of());
-    for (int half = 0; half < HALVES.size(); half++) {
+    startLodestarProcess(
+        "beacon", command(programs.lodestar(), beacon + LODESTAR_OPTIONS), List.of());
+    for (int half = 0; half < VALIDATOR_RANGES.size(); half++) {
       String part = "validators-" + half;
       String validators =
-          "validator --interopIndexes " + HALVES.get(half) + " --beaconNodes " + HTTP + restPort;
-      List<String> command = command(programs.lodestar(), validators + " " + LODESTAR);
+          "validator --interopIndexes "
+              + VALIDATOR_RANGES.get(half)
+              + " --beaconNodes "
+              + HTTP
+              + restPort;
+      List<String> command = command(programs.lodestar(), validators + " " + LODESTAR_OPTIONS);
       command.addAll(List.of("--dataDir", home().resolve(part).toString()));
-      add(part, command, command);
+      startLodestarProcess(part, command, command);
     }
   }
 
@@ -119,7 +124,8 @@ final class EthChain extends ContractChain {
    * Starts a Lodestar process and records it as a chain node with geth's URLs, since geth serves
    * RPC for the whole chain.
    */
-  private void add(String part, List<String> command, List<String> restart) throws IOException {
+  private void startLodestarProcess(String part, List<String> command, List<String> restart)
+      throws IOException {
     ChainNode geth = nodes.getFirst();
     Running process = start(name(part), command, home());
     nodes.add(new ChainNode(geth.rpcUrl(), geth.webSocketUrl(), restart, process));
@@ -127,17 +133,19 @@ final class EthChain extends ContractChain {
 
   @Override
   void awaitUp() throws IOException {
-    await("makes no blocks", _ -> number("latest") > 0);
+    await("makes no blocks", _ -> blockNumber("latest") > 0);
   }
 
   @Override
   public void makeFinal() throws IOException {
-    long newest = number("latest");
+    long newest = blockNumber("latest");
     if (newest < 0) {
       throw new StartFailedException(
           "chain " + id() + " does not answer; its logs are in " + folder.logs());
     }
-    await("does not finalize, perhaps the machine is too busy", _ -> number("finalized") >= newest);
+    await(
+        "does not finalize, perhaps the machine is too busy",
+        _ -> blockNumber("finalized") >= newest);
   }
 
   /**
@@ -153,7 +161,7 @@ final class EthChain extends ContractChain {
    * Returns the number of the block with the given tag, or -1 if geth has no such block or is
    * unreachable.
    */
-  private long number(String tag) {
+  private long blockNumber(String tag) {
     try {
       return new EvmNode(rpcUrl()).block(tag).map(block -> block.ref().number()).orElse(-1L);
     } catch (IOException unreachable) {

@@ -26,11 +26,12 @@ record EthPrograms(Path geth, List<String> lodestar) {
    * Returns the programs, after building or installing any that are not cached, which takes
    * minutes.
    */
-  static EthPrograms ready(Progress progress, LocalChain.OnStarted onStarted) throws IOException {
-    Path geth = GoProgram.ofCheckout(GETH).ready(progress, onStarted);
+  static EthPrograms ensureBuilt(Progress progress, LocalChain.OnStarted onStarted)
+      throws IOException {
+    Path geth = GoProgram.ofCheckout(GETH).ensureBuilt(progress, onStarted);
     Path cache = GoProgram.cacheFolder(System.getenv());
     Path sources = Checkout.find(LODESTAR).orElseThrow();
-    Path installed = installation(sources).ready(cache, progress, onStarted);
+    Path installed = installation(sources).ensureFilled(cache, progress, onStarted);
     return new EthPrograms(
         geth, List.of("node", sources.resolve("start.mjs").toString(), installed.toString()));
   }

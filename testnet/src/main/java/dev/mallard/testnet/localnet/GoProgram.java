@@ -28,22 +28,22 @@ public final class GoProgram {
    *
    * @param folder the folder of its Go module, in {@code testnet/src/main}
    * @param title its name in messages, such as "the BFT chain"
-   * @param takes the expected duration of its first build, such as "1 to 8 minutes"
+   * @param buildTime the expected duration of its first build, such as "1 to 8 minutes"
    * @param main its main package
    * @param name the file name of its executable; the programs of one module share a cache folder
    */
-  public record Recipe(String folder, String title, String takes, String main, String name) {
+  public record Recipe(String folder, String title, String buildTime, String main, String name) {
     /**
      * Creates the recipe of a module's only program, whose executable is named after the module's
      * folder.
      */
-    public Recipe(String folder, String title, String takes, String main) {
-      this(folder, title, takes, main, "mallard-" + folder);
+    public Recipe(String folder, String title, String buildTime, String main) {
+      this(folder, title, buildTime, main, "mallard-" + folder);
     }
 
     /** Creates the recipe of a module whose root package is the program. */
-    public Recipe(String folder, String title, String takes) {
-      this(folder, title, takes, ".");
+    public Recipe(String folder, String title, String buildTime) {
+      this(folder, title, buildTime, ".");
     }
 
     String sources() {
@@ -96,7 +96,7 @@ public final class GoProgram {
   /**
    * Returns the path of the executable, after building it if it is not cached, which takes minutes.
    */
-  public Path ready(Progress progress, LocalChain.OnStarted onStarted) throws IOException {
+  public Path ensureBuilt(Progress progress, LocalChain.OnStarted onStarted) throws IOException {
     Path program = program();
     if (isBuilt()) {
       return program;
@@ -110,7 +110,7 @@ public final class GoProgram {
               + "\nWithout it there is --chains evm.");
     }
     Files.createDirectories(program.resolveSibling(""));
-    Build build = new Build("building " + recipe.title(), progress, onStarted);
+    BuildTask build = new BuildTask("building " + recipe.title(), progress, onStarted);
     build.exclusively(
         cache.resolve(recipe.folder() + ".lock"),
         () -> {
@@ -121,13 +121,13 @@ public final class GoProgram {
     return program;
   }
 
-  private void compile(Path program, Build build) throws IOException {
+  private void compile(Path program, BuildTask build) throws IOException {
     Path draft = program.resolveSibling(recipe.name() + ".new");
     Path log = program.resolveSibling("build.log");
     Files.deleteIfExists(draft);
     Files.deleteIfExists(log);
-    String duration = recipe.takes() + ", only this once (log: " + log + ")";
-    build.progress().onStep(build.work() + " from its Go sources: " + duration);
+    String duration = recipe.buildTime() + ", only this once (log: " + log + ")";
+    build.progress().onStep(build.description() + " from its Go sources: " + duration);
     List<String> command =
         List.of(
             "env",

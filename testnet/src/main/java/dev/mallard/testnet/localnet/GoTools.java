@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Checks for the tools that are needed to build Go programs that use C. */
 final class GoTools {
-  private static final String OLDEST = "1.25.9";
+  private static final String GO_VERSION_MIN = "1.25.9";
   private static final Pattern VERSION = Pattern.compile("go(\\d+(?:\\.\\d+)+)");
 
   private GoTools() {}
@@ -23,17 +23,17 @@ final class GoTools {
   static List<String> missing(Function<List<String>, CommandResult> shell) {
     List<String> missing = new ArrayList<>();
     CommandResult version = shell.apply(List.of("go", "version"));
-    if (!version.isDone() || !isNewEnough(version.output())) {
-      String found = version.isDone() ? " (found: " + version.output() + ")" : "";
+    if (!version.isSuccess() || !isNewEnough(version.output())) {
+      String found = version.isSuccess() ? " (found: " + version.output() + ")" : "";
       missing.add(
           "Go "
-              + OLDEST
+              + GO_VERSION_MIN
               + " or newer on PATH: https://go.dev/dl, or your system's package golang"
               + found);
     }
     CommandResult chosen = shell.apply(List.of("go", "env", "CC"));
-    String compiler = chosen.isDone() && !chosen.output().isEmpty() ? chosen.output() : "gcc";
-    if (!shell.apply(List.of(compiler.split(" ", -1)[0], "--version")).isDone()) {
+    String compiler = chosen.isSuccess() && !chosen.output().isEmpty() ? chosen.output() : "gcc";
+    if (!shell.apply(List.of(compiler.split(" ", -1)[0], "--version")).isSuccess()) {
       missing.add("the C compiler " + compiler + ": your system's package gcc");
     }
     return missing;
@@ -41,7 +41,7 @@ final class GoTools {
 
   private static boolean isNewEnough(String version) {
     Matcher found = VERSION.matcher(version);
-    return found.find() && Arrays.compare(numbers(found.group(1)), numbers(OLDEST)) >= 0;
+    return found.find() && Arrays.compare(numbers(found.group(1)), numbers(GO_VERSION_MIN)) >= 0;
   }
 
   private static int[] numbers(String version) {

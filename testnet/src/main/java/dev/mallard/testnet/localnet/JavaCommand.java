@@ -31,7 +31,7 @@ public final class JavaCommand {
    * @param temporary the node's temporary folder, into which it unpacks native libraries
    */
   public static List<String> node(String main, Path config, Path temporary) {
-    List<String> command = shippedJvm(temporary, isBare(main));
+    List<String> command = shippedJvm(temporary, skipsLauncherArguments(main));
     if (main.equals(INSTALLED)) {
       String extra = System.getenv().getOrDefault("MALLARD_JAVA_OPTIONS", "");
       Stream.of(extra.split("\\s+", -1)).filter(word -> !word.isEmpty()).forEach(command::add);
@@ -52,11 +52,11 @@ public final class JavaCommand {
     return shippedJvm(temporary, false);
   }
 
-  private static List<String> shippedJvm(Path temporary, boolean isBare) {
+  private static List<String> shippedJvm(Path temporary, boolean skipsLauncherArguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     String launched = System.getProperty("mallard.args", "");
-    if (launched.isEmpty() || isBare) {
+    if (launched.isEmpty() || skipsLauncherArguments) {
       command.add("--enable-native-access=ALL-UNNAMED");
       command.add("--sun-misc-unsafe-memory-access=allow");
       command.add("-XX:+UseSerialGC");
@@ -78,7 +78,7 @@ public final class JavaCommand {
    * Returns whether the main class must start without the launcher's argument file. The checkout's
    * launcher lacks the test classes, and an installed launcher lacks the checkout's AOT cache.
    */
-  private static boolean isBare(String main) {
+  private static boolean skipsLauncherArguments(String main) {
     return !main.equals(MAIN);
   }
 

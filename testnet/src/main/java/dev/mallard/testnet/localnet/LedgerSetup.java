@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.NamedTable;
@@ -29,8 +29,8 @@ record LedgerSetup(LocalNetwork network) {
         connectComet(ledger, state.others(ledger).getFirst());
         return;
       }
-      try (LedgerDesk desk = ledger.openLedger(0)) {
-        network.await("the first epoch of chain " + ledger.chainId(), desk::hasEpoch);
+      try (LedgerDesk client = ledger.openLedger(0)) {
+        network.await("the first epoch of chain " + ledger.chainId(), client::hasEpoch);
       }
       Files.writeString(
           file(ledger), CommandResult.mallard("ledger", "describe", ledger.rpcUrl()).orThrow());
@@ -73,8 +73,8 @@ record LedgerSetup(LocalNetwork network) {
     try (ChainClient chain = from.client()) {
       Outbox outbox = chain.load(Outbox::load, from.deployed().outbox());
       StakeRegistry registry = chain.load(StakeRegistry::load, from.deployed().registry());
-      BigInteger epoch = ask(outbox.firstEpoch(BigInteger.valueOf(to.chainId())));
-      return Numeric.toHexString(ask(registry.tableUpdate(epoch)));
+      BigInteger epoch = callView(outbox.firstEpoch(BigInteger.valueOf(to.chainId())));
+      return Numeric.toHexString(callView(registry.tableUpdate(epoch)));
     }
   }
 

@@ -76,26 +76,32 @@ public abstract class LocalChain {
   /**
    * Waits until all chain nodes have reached a startup step. Fails immediately if a node exits.
    *
-   * @param otherwise the text that follows the chain's id in the timeout message, such as "makes no
-   *     blocks"
+   * @param failureText the text that follows the chain's id in the timeout message, such as "makes
+   *     no blocks"
    */
-  void await(String otherwise, Predicate<ChainNode> isThere) throws StartFailedException {
+  void await(String failureText, Predicate<ChainNode> hasReachedStep) throws StartFailedException {
     boolean held =
         Await.until(
-            START_TIMEOUT, POLL, () -> ended().isPresent() || nodes.stream().allMatch(isThere));
-    if (ended().isPresent()) {
-      throw StartFailedException.of(ended().get(), "ended while starting");
+            START_TIMEOUT,
+            POLL,
+            () -> exitedProcess().isPresent() || nodes.stream().allMatch(hasReachedStep));
+    if (exitedProcess().isPresent()) {
+      throw StartFailedException.of(exitedProcess().get(), "ended while starting");
     }
     if (!held) {
       Running late =
-          nodes.stream().filter(isThere.negate()).findFirst().orElse(nodes.getFirst()).process();
+          nodes.stream()
+              .filter(hasReachedStep.negate())
+              .findFirst()
+              .orElse(nodes.getFirst())
+              .process();
       String logs = "its logs are in " + folder.logs() + "; that of " + late.name() + " ends:\n";
       throw new StartFailedException(
-          "chain " + id + " " + otherwise + "; " + logs + late.logTail());
+          "chain " + id + " " + failureText + "; " + logs + late.logTail());
     }
   }
 
-  private Optional<Running> ended() {
+  private Optional<Running> exitedProcess() {
     return nodes.stream()
         .map(ChainNode::process)
         .filter(process -> process.attach().isEmpty())

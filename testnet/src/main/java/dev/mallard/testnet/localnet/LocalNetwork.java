@@ -108,8 +108,8 @@ public final class LocalNetwork implements AutoCloseable {
    * @throws IOException if the network is closed, or on a timeout; the timeout's message includes
    *     the description and the last poll's error
    */
-  public void await(String what, Await.Condition condition) throws IOException {
-    await(what, WAIT_TIMEOUT, Await.POLL, condition);
+  public void await(String description, Await.Condition condition) throws IOException {
+    await(description, WAIT_TIMEOUT, Await.POLL, condition);
   }
 
   /**
@@ -117,14 +117,14 @@ public final class LocalNetwork implements AutoCloseable {
    *
    * @throws IOException if the network is closed, or on a timeout
    */
-  public void await(String what, Duration timeout, Duration poll, Await.Condition condition)
+  public void await(String description, Duration timeout, Duration poll, Await.Condition condition)
       throws IOException {
     Optional<String> failure = Await.failure(timeout, poll, () -> isClosed() || condition.holds());
     if (isClosed()) {
       throw new IOException("stopped");
     }
     if (failure.isPresent()) {
-      throw new IOException("timed out waiting for " + what + failure.get());
+      throw new IOException("timed out waiting for " + description + failure.get());
     }
   }
 
@@ -151,12 +151,12 @@ public final class LocalNetwork implements AutoCloseable {
    * Partitions a running node from all its peers. Its chain connection and REST API keep working.
    */
   public void partition(int side, int index) throws IOException {
-    new NodeCut(this, side(side).nodes().get(index)).begin();
+    new NodePartitioner(this, side(side).nodes().get(index)).begin();
   }
 
   /** Ends a node's partition. Its peers reconnect within some seconds. */
   public void heal(int side, int index) throws IOException {
-    new NodeCut(this, side(side).nodes().get(index)).heal();
+    new NodePartitioner(this, side(side).nodes().get(index)).heal();
   }
 
   /**
@@ -166,14 +166,14 @@ public final class LocalNetwork implements AutoCloseable {
    * @param stake the stake that the node is going to have
    */
   public synchronized Node addNode(int side, BigInteger stake) throws IOException {
-    Side here = side(side);
-    int index = here.nodes().size();
+    Side chain = side(side);
+    int index = chain.nodes().size();
     NodeFiles files = new NodeFiles(folder, new SecureRandom());
     ValidatorKeys keys = ValidatorKeys.generate(files.random());
-    Node added = files.plan(here, index, stake, keys, FreePorts.pick(2));
+    Node added = files.plan(chain, index, stake, keys, FreePorts.pick(2));
     // The seed peer on each other chain is its node 0, since later nodes may not be validators yet.
-    files.write(here, state.others(here), added, keys, 0);
-    saveSide(side, here.withNode(index, added));
+    files.write(chain, state.others(chain), added, keys, 0);
+    saveSide(side, chain.withNode(index, added));
     return added;
   }
 
@@ -192,7 +192,7 @@ public final class LocalNetwork implements AutoCloseable {
   public synchronized void restartNode(int side, int index, String main) throws IOException {
     Node node = side(side).nodes().get(index);
     node.process().stop();
-    ChildProcess process = NodeStart.process(main, node.name(), Path.of(node.config()), folder);
+    ChildProcess process = NodeLauncher.start(main, node.name(), Path.of(node.config()), folder);
     onStarted(process);
     saveSide(side, side(side).withNode(index, node.withProcess(process)));
   }
@@ -222,22 +222,23 @@ public final class LocalNetwork implements AutoCloseable {
 
   /** Adds a node to a BFT chain. The node's operator can then make it a validator. */
   public synchronized void addChainNode(int side) throws IOException {
-    Side here = side(side);
-    ChainNode added = BftNewcomer.start(here, folder, this::onStarted);
-    saveSide(side, here.withChainNode(here.chainNodes().size(), added));
+    Side chain = side(side);
+    ChainNode added = BftNodeJoiner.start(chain, folder, this::onStarted);
+    saveSide(side, chain.withChainNode(chain.chainNodes().size(), added));
   }
 
   /**
    * Replaces a dead etcd member and its dead bridge node with new ones that have empty disks, new
    * ports and a new key. Returns once an epoch has begun that includes them.
    *
-   * @param living the index of a running member
+   * @param liveIndex the index of a running member
    */
-  public void replaceMember(int side, int index, int living, Protection protection)
+  public void replaceMember(int side, int index, int liveIndex, Protection protection)
       throws IOException {
     Side before = side(side);
     ChainNode member =
-        EtcdChain.replace(this, before.id(), before.chainNodeOf(index), before.chainNodeOf(living));
+        EtcdChain.replace(
+            this, before.id(), before.chainNodeOf(index), before.chainNodeOf(liveIndex));
     NodeFiles files = new NodeFiles(folder, new SecureRandom());
     ValidatorKeys keys = ValidatorKeys.generate(files.random());
     Node node = files.plan(before, index, BigInteger.ONE, keys, FreePorts.pick(2));
@@ -246,11 +247,11 @@ public final class LocalNetwork implements AutoCloseable {
     NetworkFolder.deleteTree(folder.node(node.name()));
     files.write(after, state().others(after), node, keys, protection);
     restartNode(side, index);
-    try (LedgerDesk desk = after.openLedger(living)) {
+    try (LedgerDesk client = after.openLedger(liveIndex)) {
       await(
           "an epoch with the new " + node.name(),
           () ->
-              desk.validators().read().entries().stream()
+              client.validators().read().entries().stream()
                   .anyMatch(entry -> entry.endpoint().equals(node.endpoint().toString())));
     }
   }
@@ -368,7 +369,7 @@ public final class LocalNetwork implements AutoCloseable {
       }
       started.values().forEach(process -> all.put(process.pid(), process));
     }
-    NetworkStop.stop(state(), List.copyOf(all.values()));
+    NetworkShutdown.stop(state(), List.copyOf(all.values()));
     http.close();
   }
 }

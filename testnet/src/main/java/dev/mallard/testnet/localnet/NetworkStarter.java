@@ -43,13 +43,13 @@ public final class NetworkStarter {
   /**
    * Starts the whole network and waits until every node is ready.
    *
-   * @param onBegun receives the network before its first process starts, so that a shutdown hook
+   * @param onCreated receives the network before its first process starts, so that a shutdown hook
    *     can stop it
    */
   public static LocalNetwork start(
-      NetworkPlan plan, Progress progress, Consumer<LocalNetwork> onBegun) throws IOException {
+      NetworkPlan plan, Progress progress, Consumer<LocalNetwork> onCreated) throws IOException {
     NetworkStarter starter = new NetworkStarter(plan, progress);
-    onBegun.accept(starter.network);
+    onCreated.accept(starter.network);
     try {
       starter.run();
       return starter.network;
@@ -60,29 +60,29 @@ public final class NetworkStarter {
   }
 
   private void run() throws IOException {
-    refuseSecond();
-    refuseForeign();
+    requireNoRunningNetwork();
+    requireEmptyFolder();
     plan.folder().create();
     chains.addAll(new ChainStarter(plan, network, progress).run());
     prepareValidators();
     deploy();
-    writeForUsers();
+    writeUserFiles();
     writeNodeFolders();
     BridgeNodeStarter nodes = new BridgeNodeStarter(network, progress);
     // A ledger's nodes start first because they begin its first epoch. All other nodes need their
     // chains to be connected before they start.
-    Map<Boolean, List<Side>> isEarly =
+    Map<Boolean, List<Side>> sidesByEarlyStart =
         network.state().sides().stream()
             .collect(Collectors.partitioningBy(side -> !side.hasContracts() && !side.isComet()));
-    nodes.start(isEarly.getOrDefault(true, List.of()));
+    nodes.start(sidesByEarlyStart.getOrDefault(true, List.of()));
     new LedgerSetup(network).connect();
-    nodes.start(isEarly.getOrDefault(false, List.of()));
+    nodes.start(sidesByEarlyStart.getOrDefault(false, List.of()));
     nodes.awaitReady();
     network.saveReady();
   }
 
   /** Refuses a folder that holds unrelated files, which removing the network could delete. */
-  private void refuseForeign() throws IOException {
+  private void requireEmptyFolder() throws IOException {
     if (!plan.folder().isAbsentOrEmpty()) {
       throw new StartFailedException(
           "the folder "
@@ -91,7 +91,7 @@ public final class NetworkStarter {
     }
   }
 
-  private void refuseSecond() throws IOException {
+  private void requireNoRunningNetwork() throws IOException {
     Optional<NetworkState> old = NetworkStateFile.read(plan.folder());
     if (old.isEmpty()) {
       return;
@@ -131,33 +131,33 @@ public final class NetworkStarter {
   }
 
   private void deploy() throws IOException {
-    List<Deployment> places = new ArrayList<>();
+    List<Deployment> deployments = new ArrayList<>();
     try {
       for (int side = 0; side < chains.size(); side++) {
         if (chains.get(side) instanceof ContractChain chain) {
           List<Deployment.Member> members = validators.get(side);
           chain.fund(members.stream().map(member -> member.keys().address()).toList());
-          places.add(new Deployment(chain, chain.client(), members));
+          deployments.add(new Deployment(chain, chain.client(), members));
         }
       }
-      if (places.isEmpty()) {
+      if (deployments.isEmpty()) {
         return;
       }
-      boolean isHandedOver = places.size() == chains.size();
-      var contracts = new BridgeSetup(progress, plan.notice()).deploy(places, isHandedOver);
-      for (int i = 0; i < places.size(); i++) {
-        int side = chains.indexOf(places.get(i).chain());
+      boolean isHandedOver = deployments.size() == chains.size();
+      var contracts = new BridgeSetup(progress, plan.notice()).deploy(deployments, isHandedOver);
+      for (int i = 0; i < deployments.size(); i++) {
+        int side = chains.indexOf(deployments.get(i).chain());
         network.saveSide(side, network.state().sides().get(side).withContracts(contracts.get(i)));
-        places.get(i).chain().startClock();
+        deployments.get(i).chain().startClock();
       }
-    } catch (StartFailedException explained) {
-      throw explained;
+    } catch (StartFailedException startFailure) {
+      throw startFailure;
     } catch (IOException e) {
       String logs = "the chains' logs are in " + plan.folder().logs();
       throw new StartFailedException(
           "deploying the contracts failed: " + e.getMessage() + "; " + logs, e);
     } finally {
-      places.forEach(place -> place.client().close());
+      deployments.forEach(deployment -> deployment.client().close());
     }
   }
 
@@ -181,7 +181,7 @@ public final class NetworkStarter {
   }
 
   /** Writes the files that user commands need: the chain files and the key of a funded account. */
-  private void writeForUsers() throws IOException {
+  private void writeUserFiles() throws IOException {
     NetworkFolder folder = plan.folder();
     for (Side side : network.state().sides()) {
       if (side.hasContracts()) {

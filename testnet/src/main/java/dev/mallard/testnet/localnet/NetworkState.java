@@ -77,7 +77,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
 
     /** Returns whether this is a CometBFT chain without contracts. */
     public boolean isComet() {
-      return ChainFamily.COMETBFT.has(chainId);
+      return ChainFamily.COMETBFT.containsChainId(chainId);
     }
 
     /** Returns the validators' initial stakes, in index order. */
@@ -120,7 +120,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       if (validator >= chainNodes.size()) {
         return false;
       }
-      return ChainFamily.AVALANCHE.has(chainId)
+      return ChainFamily.AVALANCHE.containsChainId(chainId)
           ? validator + chainNodes.size() >= nodes.size()
           : chainNodeOf(validator).home().isPresent();
     }
@@ -249,8 +249,8 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
      * Returns this chain's wrapped tokens for the native and ERC-20 tokens of the given origin
      * chain.
      */
-    public Wrapped wrappedOf(Side home) {
-      return Objects.requireNonNull(wrapped.get(home.chainId()));
+    public Wrapped wrappedOf(Side origin) {
+      return Objects.requireNonNull(wrapped.get(origin.chainId()));
     }
   }
 

@@ -56,28 +56,28 @@ public final class NodeConfigText {
             port = %d
             """,
             local.chainId(),
-            source(local, local.chainNodeOf(validator)),
+            chainSettings(local, local.chainNodeOf(validator)),
             peerPort,
             peerPort,
             restPort)
-        + (chainFiles.isEmpty() ? "" : ofDapps(chainFiles))
-        + (ChainFamily.ETH.has(local.chainId())
+        + (chainFiles.isEmpty() ? "" : dappSettings(chainFiles))
+        + (ChainFamily.ETH.containsChainId(local.chainId())
             ? "\n[delivery]\nwait-seconds-max = " + EthChain.WAIT_SECONDS_MAX + "\n"
             : "")
         + remotes.stream().map(NodeConfigText::of).collect(Collectors.joining());
   }
 
   /** Returns the keys that tell the node how to read its own chain. */
-  private static String source(NetworkState.Side local, NetworkState.ChainNode beside)
+  private static String chainSettings(NetworkState.Side local, NetworkState.ChainNode chainNode)
       throws IOException {
     if (local.isComet()) {
       return "abci-urls = [\""
-          + beside.rpcUrl()
+          + chainNode.rpcUrl()
           + "\"]\ntrusted-block = \""
-          + CometChain.run(beside, "head")
+          + CometChain.run(chainNode, "head")
           + '"';
     }
-    NetworkState.Contracts here = local.deployed();
+    NetworkState.Contracts contracts = local.deployed();
     return String.format(
         Locale.ROOT,
         """
@@ -89,20 +89,20 @@ public final class NodeConfigText {
         bridge = "%s"
         deployment-block = %d\
         """,
-        beside.rpcUrl(),
-        beside.webSocketUrl(),
-        here.outbox(),
-        here.inbox(),
-        here.registry(),
-        here.bridge(),
-        here.deploymentBlock());
+        chainNode.rpcUrl(),
+        chainNode.webSocketUrl(),
+        contracts.outbox(),
+        contracts.inbox(),
+        contracts.registry(),
+        contracts.bridge(),
+        contracts.deploymentBlock());
   }
 
   /**
    * Returns the API keys for dapps. All origins are allowed, because a dapp's development server
    * has another origin than the node.
    */
-  private static String ofDapps(List<Path> chainFiles) {
+  private static String dappSettings(List<Path> chainFiles) {
     return chainFiles.stream()
         .map(file -> '"' + file.toString().replace("\\", "\\\\") + '"')
         .collect(Collectors.joining(", ", "allowed-origins = [\"*\"]\nchain-files = [", "]\n"));
@@ -122,7 +122,7 @@ public final class NodeConfigText {
           remote.chain().id(),
           remote.chain().nodes().stream().map(NetworkState.Node::endpoint).toList());
     }
-    NetworkState.Contracts there = remote.chain().deployed();
+    NetworkState.Contracts contracts = remote.chain().deployed();
     return String.format(
         Locale.ROOT,
         """
@@ -134,8 +134,8 @@ public final class NodeConfigText {
         contacts = ["%s"]
         """,
         remote.chain().chainId(),
-        there.inbox(),
-        there.bridge(),
+        contracts.inbox(),
+        contracts.bridge(),
         remote.contact());
   }
 }

@@ -46,8 +46,8 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
     save(node, keys);
     List<NodeConfigText.Remote> remotes = new ArrayList<>();
     for (Side other : others) {
-      Node told = other.nodes().get(contact % other.nodes().size());
-      remotes.add(new NodeConfigText.Remote(other, told.endpoint()));
+      Node contactNode = other.nodes().get(contact % other.nodes().size());
+      remotes.add(new NodeConfigText.Remote(other, contactNode.endpoint()));
     }
     List<Path> chainFiles =
         side.hasContracts()
@@ -66,7 +66,7 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
   /** Writes the folder of a ledger's node by running {@code mallard ledger init}. */
   void write(Side side, List<Side> others, Node node, ValidatorKeys keys, Protection protection)
       throws IOException {
-    Stream<String> own =
+    Stream<String> arguments =
         Stream.of(
             "ledger",
             "init",
@@ -77,11 +77,12 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
             "--listen-host=127.0.0.1",
             "--api-port=" + node.restPort(),
             "--dir=" + save(node, keys));
-    CommandResult.mallard(Stream.concat(own, others.stream().map(this::remote)).toArray())
+    CommandResult.mallard(
+            Stream.concat(arguments, others.stream().map(this::remoteOption)).toArray())
         .orThrow();
   }
 
-  private String remote(Side other) {
+  private String remoteOption(Side other) {
     return other.hasContracts()
         ? "--remote=" + folder.chainFile(other.chainId())
         : other.nodes().stream()

@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 record Partition(Path file) {
   private static final String NAME = "partition";
-  private static final long FOR_EVER = Long.MAX_VALUE;
+  private static final long NO_EXPIRY = Long.MAX_VALUE;
 
   static Partition in(Path nodeFolder) {
     return new Partition(nodeFolder.resolve(NAME));
@@ -21,7 +21,7 @@ record Partition(Path file) {
 
   /** Begins a partition that lasts until {@link #end} is called. */
   void begin() throws IOException {
-    write(FOR_EVER);
+    write(NO_EXPIRY);
   }
 
   /** Begins a partition that expires after the given time. */
@@ -38,7 +38,7 @@ record Partition(Path file) {
     Files.deleteIfExists(file);
   }
 
-  boolean isInForce() throws IOException {
+  boolean isActive() throws IOException {
     if (!Files.exists(file)) {
       return false;
     }
@@ -46,8 +46,8 @@ record Partition(Path file) {
       return System.currentTimeMillis() < Long.parseLong(Files.readString(file).strip());
     } catch (NoSuchFileException ended) {
       return false;
-    } catch (NumberFormatException notOurs) {
-      throw new IOException(file + " holds no time; remove it", notOurs);
+    } catch (NumberFormatException malformed) {
+      throw new IOException(file + " holds no time; remove it", malformed);
     }
   }
 }

@@ -17,11 +17,11 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerSwitch {
   private static final Logger LOG = LoggerFactory.getLogger(PeerSwitch.class);
-  private static final Duration LOOK = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final Partition partition;
   private final ChannelGroup sockets = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-  private volatile boolean isCut;
+  private volatile boolean isPartitioned;
 
   private PeerSwitch(Partition partition) {
     this.partition = partition;
@@ -30,7 +30,7 @@ final class PeerSwitch {
   /** Returns a switch that polls the partition file for the rest of the process's life. */
   static PeerSwitch watching(Partition partition) throws IOException {
     PeerSwitch peers = new PeerSwitch(partition);
-    peers.look();
+    peers.poll();
     Thread.ofPlatform().daemon().name("peer-switch").start(peers::run);
     return peers;
   }
@@ -41,7 +41,7 @@ final class PeerSwitch {
    */
   void onSocket(Channel socket) {
     sockets.add(socket);
-    if (isCut) {
+    if (isPartitioned) {
       var _ = socket.close();
     }
   }
@@ -49,21 +49,21 @@ final class PeerSwitch {
   private void run() {
     try {
       while (!Thread.currentThread().isInterrupted()) {
-        LockSupport.parkNanos(LOOK.toNanos());
-        look();
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        poll();
       }
     } catch (IOException e) {
       LOG.error("this node can't be cut off from its peers, or healed, any more", e);
     }
   }
 
-  private void look() throws IOException {
-    boolean isInForce = partition.isInForce();
-    if (isInForce == isCut) {
+  private void poll() throws IOException {
+    boolean isPartitionActive = partition.isActive();
+    if (isPartitionActive == isPartitioned) {
       return;
     }
-    isCut = isInForce;
-    if (isCut) {
+    isPartitioned = isPartitionActive;
+    if (isPartitioned) {
       LOG.info("cut off from all peers, as `mallard testnet partition` asked");
       var _ = sockets.close();
     } else {

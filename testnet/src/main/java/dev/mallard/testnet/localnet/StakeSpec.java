@@ -27,7 +27,7 @@ public record StakeSpec(List<List<BigInteger>> chains) {
   }
 
   /** Returns the default stakes for the given number of chains, in command-line form. */
-  public static String usual(int chains) {
+  public static String defaults(int chains) {
     List<String> stakes = new ArrayList<>();
     for (int i = 0; i < chains; i++) {
       stakes.add(DEFAULTS.get(Math.min(i, DEFAULTS.size() - 1)));
@@ -54,7 +54,7 @@ public record StakeSpec(List<List<BigInteger>> chains) {
               + ", and there are "
               + chains
               + "; write "
-              + usual(chains));
+              + defaults(chains));
     }
     return new StakeSpec(Stream.of(parts).map(StakeSpec::chain).toList());
   }
@@ -65,7 +65,7 @@ public record StakeSpec(List<List<BigInteger>> chains) {
       String trimmed = item.trim();
       if (!trimmed.matches("[0-9]{1,30}")) {
         throw new IllegalArgumentException(
-            "--stakes: '" + item + "' is no stake; write whole numbers, as in " + usual(2));
+            "--stakes: '" + item + "' is no stake; write whole numbers, as in " + defaults(2));
       }
       BigInteger stake = new BigInteger(trimmed);
       if (stake.signum() == 0 || stake.bitLength() > STAKE_BITS_MAX) {

@@ -35,7 +35,7 @@ public final class StakingModule {
   private static final long GAS = 1_000_000;
 
   /** The offset, in hex digits, of the stake in the module's response to {@code validator}. */
-  private static final int TOKENS_FROM = 2 + 5 * 64;
+  private static final int TOKENS_OFFSET = 2 + 5 * 64;
 
   private final ChainClient chain;
   private final Path home;
@@ -74,36 +74,40 @@ public final class StakingModule {
 
   /** Returns the wei bonded to the validator, or 0 if the validator does not exist yet. */
   public BigInteger bonded() throws IOException {
-    Function question = new Function("validator", List.of(account()), List.of());
-    String answer = chain.call(STAKING, FunctionEncoder.encode(question));
-    return new BigInteger(answer.substring(TOKENS_FROM, TOKENS_FROM + 64), 16);
+    Function query = new Function("validator", List.of(account()), List.of());
+    String response = chain.call(STAKING, FunctionEncoder.encode(query));
+    return new BigInteger(response.substring(TOKENS_OFFSET, TOKENS_OFFSET + 64), 16);
   }
 
   /**
    * Delegates or undelegates so that exactly {@code wei} is bonded, creating the validator if
    * necessary.
    */
-  public void hold(BigInteger wei) throws IOException {
-    BigInteger more = wei.subtract(bonded());
-    if (more.equals(wei)) {
+  public void setBonded(BigInteger wei) throws IOException {
+    BigInteger delta = wei.subtract(bonded());
+    if (delta.equals(wei)) {
       create(wei);
-    } else if (more.signum() > 0) {
-      delegate(more);
-    } else if (more.signum() < 0) {
-      undelegate(more.negate());
+    } else if (delta.signum() > 0) {
+      delegate(delta);
+    } else if (delta.signum() < 0) {
+      undelegate(delta.negate());
     }
   }
 
   /** Bonds more of the operator's native tokens to its validator. */
   public void delegate(BigInteger wei) throws IOException {
-    send(new Function("delegate", List.of(account(), name(), new Uint256(wei)), List.of()));
+    send(
+        new Function(
+            "delegate", List.of(account(), validatorAddress(), new Uint256(wei)), List.of()));
   }
 
   /**
    * Undelegates part of the operator's stake, which is released after the chain's unbonding period.
    */
   public void undelegate(BigInteger wei) throws IOException {
-    send(new Function("undelegate", List.of(account(), name(), new Uint256(wei)), List.of()));
+    send(
+        new Function(
+            "undelegate", List.of(account(), validatorAddress(), new Uint256(wei)), List.of()));
   }
 
   private void create(BigInteger wei) throws IOException {
@@ -138,14 +142,14 @@ public final class StakingModule {
   }
 
   /** Returns the validator's Bech32 operator address, by which the module identifies it. */
-  private Utf8String name() throws IOException {
-    Function question =
+  private Utf8String validatorAddress() throws IOException {
+    Function query =
         new Function(
             "hexToBech32",
             List.of(account(), new Utf8String("cosmosvaloper")),
             List.of(new TypeReference<Utf8String>() {}));
-    String answer = chain.call(BECH32, FunctionEncoder.encode(question));
+    String response = chain.call(BECH32, FunctionEncoder.encode(query));
     return (Utf8String)
-        FunctionReturnDecoder.decode(answer, question.getOutputParameters()).getFirst();
+        FunctionReturnDecoder.decode(response, query.getOutputParameters()).getFirst();
   }
 }

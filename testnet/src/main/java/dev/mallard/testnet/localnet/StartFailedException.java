@@ -20,10 +20,10 @@ public final class StartFailedException extends IOException {
   /**
    * Returns an exception that quotes the end of a process's log.
    *
-   * @param what the failure, phrased to follow the process's name, as in "chain-7 …"
+   * @param problem the failure, phrased to follow the process's name, as in "chain-7 …"
    */
-  static StartFailedException of(NetworkState.Running process, String what) {
+  static StartFailedException of(NetworkState.Running process, String problem) {
     String log = "its log is " + process.log() + ", which ends:\n" + process.logTail();
-    return new StartFailedException(process.name() + " " + what + "; " + log);
+    return new StartFailedException(process.name() + " " + problem + "; " + log);
   }
 }

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * seeds.
  */
 public final class Shrinker {
-  private static final int SEEDS_EACH = 3;
+  private static final int SEEDS_PER_PROPOSAL = 3;
 
   private final Function<SimPlan, Optional<Violation>> run;
   private final int runsMax;
@@ -66,7 +66,7 @@ public final class Shrinker {
 
   private Shrunk shrink(Shrunk first) {
     Shrunk smallest = first;
-    tell("", smallest);
+    reportProgress("", smallest);
     boolean hasChanged = true;
     while (hasChanged) {
       SimPlan before = smallest.plan();
@@ -84,14 +84,14 @@ public final class Shrinker {
    */
   private Shrunk reduce(Shrunk start, Reduction reduction) {
     Shrunk smallest = start;
-    List<SimPlan> proposals = reduction.of(smallest.plan());
+    List<SimPlan> proposals = reduction.candidates(smallest.plan());
     int at = 0;
     while (at < proposals.size() && runs < runsMax) {
       Optional<Shrunk> smaller = attempt(proposals.get(at), smallest);
       if (smaller.isPresent()) {
         smallest = smaller.get();
-        proposals = reduction.of(smallest.plan());
-        tell(reduction.name().toLowerCase(Locale.ROOT) + ", ", smallest);
+        proposals = reduction.candidates(smallest.plan());
+        reportProgress(reduction.name().toLowerCase(Locale.ROOT) + ", ", smallest);
       } else {
         at++;
       }
@@ -100,10 +100,10 @@ public final class Shrinker {
   }
 
   private Optional<Shrunk> attempt(SimPlan proposal, Shrunk smallest) {
-    if (proposal.equals(smallest.plan()) || !PlanRules.objection(proposal).isEmpty()) {
+    if (proposal.equals(smallest.plan()) || !PlanRules.validationError(proposal).isEmpty()) {
       return Optional.empty();
     }
-    for (int i = 0; i < SEEDS_EACH && runs < runsMax; i++) {
+    for (int i = 0; i < SEEDS_PER_PROPOSAL && runs < runsMax; i++) {
       long seed = i == 0 ? proposal.seed() : i;
       SimPlan candidate = proposal.with(draft -> draft.seed = seed);
       runs++;
@@ -115,16 +115,16 @@ public final class Shrinker {
     return Optional.empty();
   }
 
-  private void tell(String what, Shrunk now) {
-    SimPlan plan = now.plan();
+  private void reportProgress(String prefix, Shrunk current) {
+    SimPlan plan = current.plan();
     progress.accept(
         String.format(
             Locale.ROOT,
             "run %d: %s[%s] with %d + %d replicas, %d faults, %d Byzantine, %d transfers a side, healed"
                 + " at %d ms",
-            now.runs(),
-            what,
-            now.violation().clause(),
+            current.runs(),
+            prefix,
+            current.violation().clause(),
             plan.table(0).size(),
             plan.table(1).size(),
             plan.faults().size(),

@@ -6,9 +6,9 @@ import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Coverage;
 import dev.mallard.testnet.sim.spec.Violation;
 import dev.mallard.testnet.sim.trace.Trace;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.Checker;
 import dev.mallard.testnet.sim.world.Mutant;
-import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.Run;
 import dev.mallard.testnet.sim.world.World;
 import java.util.ArrayList;
@@ -56,19 +56,20 @@ public final class Simulation {
    *
    * @throws Violation if not everything was delivered
    */
-  public static <C extends Checker> C watch(SimPlan plan, Function<Pair, C> watch) {
-    List<C> made = new ArrayList<>();
+  public static <C extends Checker> C runWithChecker(
+      SimPlan plan, Function<ChainPair, C> newChecker) {
+    List<C> checkers = new ArrayList<>();
     World world =
         new World(
             plan,
             Mutant.NONE,
             false,
             pair -> {
-              made.add(watch.apply(pair));
-              return List.copyOf(made);
+              checkers.add(newChecker.apply(pair));
+              return List.copyOf(checkers);
             });
     new Run(world).toEnd();
-    return made.getFirst();
+    return checkers.getFirst();
   }
 
   /**
@@ -88,7 +89,7 @@ public final class Simulation {
       wrapped.initCause(bug);
       violation = Optional.of(wrapped);
     }
-    List<Pair> pairs = world.pairs;
+    List<ChainPair> pairs = world.pairs;
     return new Result(
         plan,
         violation,
@@ -97,6 +98,6 @@ public final class Simulation {
         pairs.stream().mapToLong(pair -> pair.bundles(0).count() + pair.bundles(1).count()).sum(),
         world.time.now(),
         world.coverage,
-        pairs.stream().map(Pair::trace).toList());
+        pairs.stream().map(ChainPair::trace).toList());
   }
 }

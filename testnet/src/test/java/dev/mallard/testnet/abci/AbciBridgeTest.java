@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigReading;
+import dev.mallard.config.ConfigResult;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
@@ -32,7 +32,8 @@ final class AbciBridgeTest {
   private final Map<Path, MallardNode> nodes = new HashMap<>();
 
   @Test
-  void messagesGoBothWaysWhileAValidatorDiesAndPowersChange(@TempDir Path folder) throws Exception {
+  void messagesFlowBothWaysWhileAValidatorCrashesAndVotingPowersChange(@TempDir Path folder)
+      throws Exception {
     try (AbciChain one = new AbciChain(2_001, "40,35,25", "300ms", folder);
         AbciChain other = new AbciChain(2_002, "70,30", "300ms", folder)) {
       one.start(0, 1, 2);
@@ -55,17 +56,17 @@ final class AbciBridgeTest {
       vote(one, "power", one.home(2).resolve("member.json").toString(), "100");
       exchange(one, other, "it is needed");
       await(one, other, link -> link.required("confirmed").longValue() == 3);
-      StakeTable present = one.connector(one.url(2)).read().table();
-      assertEquals(180, present.total().units().intValue());
-      assertEquals(present, other.connector(other.url(0)).remoteStakeTable(one.id(), new Epoch(3)));
+      StakeTable current = one.connector(one.url(2)).read().table();
+      assertEquals(180, current.total().units().intValue());
+      assertEquals(current, other.connector(other.url(0)).remoteStakeTable(one.id(), new Epoch(3)));
     } finally {
       nodes.values().forEach(MallardNode::close);
     }
   }
 
-  private static void vote(AbciChain chain, String... words) {
-    chain.run(1, words);
-    chain.run(0, words);
+  private static void vote(AbciChain chain, String... arguments) {
+    chain.run(1, arguments);
+    chain.run(0, arguments);
   }
 
   /**
@@ -93,13 +94,12 @@ final class AbciBridgeTest {
   private static void await(AbciChain from, AbciChain to, Predicate<JsonNode> condition) {
     String key = "link/" + to.id().value();
     assertTrue(
-        Await.until(
-            AbciChain.PATIENCE, Duration.ofMillis(400), () -> condition.test(from.get(key))),
+        Await.until(AbciChain.TIMEOUT, Duration.ofMillis(400), () -> condition.test(from.get(key))),
         () -> from.get(key).toString());
   }
 
-  private void startNodes(AbciChain chain, AbciChain other, int... which) throws IOException {
-    for (int node : which) {
+  private void startNodes(AbciChain chain, AbciChain other, int... indices) throws IOException {
+    for (int node : indices) {
       String text =
           String.format(
               Locale.ROOT,
@@ -132,9 +132,9 @@ final class AbciBridgeTest {
               chain.port(node) + 3);
       Path file = Files.writeString(chain.home(node).resolve("node.toml"), text);
       switch (ConfigFile.read(file, Map.of(), Map.of())) {
-        case ConfigReading.Sound(var config, _) ->
+        case ConfigResult.Valid(var config, _) ->
             nodes.put(chain.home(node), MallardNode.start(config));
-        case ConfigReading.Unsound(var mistakes) -> throw new AssertionError(mistakes);
+        case ConfigResult.Invalid(var errors) -> throw new AssertionError(errors);
       }
     }
   }

@@ -37,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
  * docs/COMETBFT.md describes.
  */
 final class AbciChain implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofMinutes(2);
+  static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int PORTS_PER_NODE = 10;
 
   private final RsmId id;
@@ -54,7 +54,7 @@ final class AbciChain implements AutoCloseable {
     this.folder = parent.resolve("chain-" + id);
     this.program =
         GoProgram.ofCheckout(CometChain.PROGRAM)
-            .ready(System.out::println, process -> {})
+            .ensureBuilt(System.out::println, process -> {})
             .toString();
     this.basePort = FreePorts.range(PORTS_PER_NODE * powers.split(",", -1).length);
     run(
@@ -101,7 +101,7 @@ final class AbciChain implements AutoCloseable {
     for (int node : nodes) {
       ChildProcess process = processes.get(node);
       assertTrue(
-          Await.until(PATIENCE, Duration.ofMillis(300), () -> attempt(node, "head").isDone()),
+          Await.until(TIMEOUT, Duration.ofMillis(300), () -> tryRun(node, "head").isSuccess()),
           process::logTail);
     }
   }
@@ -115,18 +115,18 @@ final class AbciChain implements AutoCloseable {
    * Runs a command with the given validator's key and RPC, asserts that it succeeds, and returns
    * its output.
    */
-  String run(int node, String... words) {
-    CommandResult errand = attempt(node, words);
-    assertTrue(errand.isDone(), errand::output);
-    return errand.output();
+  String run(int node, String... arguments) {
+    CommandResult result = tryRun(node, arguments);
+    assertTrue(result.isSuccess(), result::output);
+    return result.output();
   }
 
-  private CommandResult attempt(int node, String... words) {
+  private CommandResult tryRun(int node, String... arguments) {
     List<String> command =
         new ArrayList<>(
             List.of(
                 program, "--rpc=" + url(node), "--key=" + home(node).resolve("bridge-key.hex")));
-    command.addAll(List.of(words));
+    command.addAll(List.of(arguments));
     return CommandResult.run(command);
   }
 
@@ -136,9 +136,9 @@ final class AbciChain implements AutoCloseable {
 
   void send(RsmId to, List<String> texts) {
     // The deadline is the largest unsigned value, which Java represents as a negative number.
-    Stream<String> words =
+    Stream<String> arguments =
         Stream.of("send", "--chain=" + to.value(), "--deadline=" + Long.toUnsignedString(-1));
-    run(0, Stream.concat(words, texts.stream()).toArray(String[]::new));
+    run(0, Stream.concat(arguments, texts.stream()).toArray(String[]::new));
   }
 
   /**
@@ -146,7 +146,7 @@ final class AbciChain implements AutoCloseable {
    */
   void awaitProven() throws Exception {
     long height = get("height").longValue();
-    Eventually.is("the next block", PATIENCE, () -> get("height").longValue() > height);
+    Eventually.is("the next block", TIMEOUT, () -> get("height").longValue() > height);
   }
 
   AbciConnector connector(URI... urls) {

@@ -68,12 +68,12 @@ final class AbciKitTest extends VerifyingConnectorKit {
   }
 
   @Test
-  void theRulesHoldInTheirOwnTests() {
+  void goTestsOfTheChainPass() {
     String sources =
         Checkout.find("testnet/src/main/" + CometChain.PROGRAM.folder()).orElseThrow().toString();
     CommandResult tests =
         CommandResult.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
-    assertTrue(tests.isDone(), tests::output);
+    assertTrue(tests.isSuccess(), tests::output);
   }
 
   @Test
@@ -89,59 +89,65 @@ final class AbciKitTest extends VerifyingConnectorKit {
   }
 
   @Test
-  void noLieIsBelievedAndOneHonestRpcIsEnough() throws Exception {
+  void forgedResponsesAreRejectedAndOneHonestRpcIsEnough() throws Exception {
     link.send(2);
     OutboxCursor start = link.connect().start(link.outgoing());
     List<BlockEntries> sent = read(link.connect(), start).blocks();
     String oldState = running.get("block/1").required("before").stringValue().substring(2);
-    Map<String, LyingRpc.Lie> lies =
+    Map<String, TamperingRpcProxy.Interceptor> faults =
         Map.of(
             "another payload",
-                (path, truth) -> inProofs(truth.at(path), "68656c6c6f", "6576696c21"),
+                (path, upstream) ->
+                    replaceInProofs(upstream.fetch(path), "68656c6c6f", "6576696c21"),
             "nothing was sent",
-                (path, truth) -> inProofs(truth.at(path), "\"sent\":2", "\"sent\":0"),
+                (path, honestRpc) ->
+                    replaceInProofs(honestRpc.fetch(path), "\"sent\":2", "\"sent\":0"),
             "another key's proof",
-                (path, truth) -> truth.at(path.replaceAll("(out/\\d+)/2", "$1/1")),
+                (path, truth) -> truth.fetch(path.replaceAll("(out/\\d+)/2", "$1/1")),
             "an old state",
-                (path, truth) -> truth.at(path.replaceAll("data=.*", "data=0x" + oldState)),
-            "no proof", (path, truth) -> truth.at(path.replace("prove=true", "prove=false")),
+                (path, truth) -> truth.fetch(path.replaceAll("data=.*", "data=0x" + oldState)),
+            "no proof", (path, truth) -> truth.fetch(path.replace("prove=true", "prove=false")),
             "null for a node",
-                (path, truth) -> truth.at(path).replaceAll("\"data\":\"[^\"]+\"", "\"data\":null"),
+                (path, truth) ->
+                    truth.fetch(path).replaceAll("\"data\":\"[^\"]+\"", "\"data\":null"),
             "null for a height",
-                (path, truth) -> truth.at(path).replaceAll("height\":\"\\d+\"", "height\":null"),
+                (path, truth) -> truth.fetch(path).replaceAll("height\":\"\\d+\"", "height\":null"),
             "null for a hash",
                 (path, truth) ->
-                    truth.at(path).replaceAll("app_hash\":\"\\w+\"", "app_hash\":null"),
+                    truth.fetch(path).replaceAll("app_hash\":\"\\w+\"", "app_hash\":null"),
             "another app hash",
-                (path, truth) -> truth.at(path).replaceAll("(?<=app_hash\":\")\\w+", oldState),
+                (path, truth) -> truth.fetch(path).replaceAll("(?<=app_hash\":\")\\w+", oldState),
             "more power",
-                (path, truth) -> truth.at(path).replace("voting_power\":\"", "voting_power\":\"9"));
-    for (var lie : lies.entrySet()) {
-      link.rpc().tell(lie.getValue());
+                (path, truth) ->
+                    truth.fetch(path).replace("voting_power\":\"", "voting_power\":\"9"));
+    for (var fault : faults.entrySet()) {
+      link.rpc().setInterceptor(fault.getValue());
       assertThrows(
           ChainUnavailableException.class,
           () -> read(running.connector(link.rpc().url()), start),
-          lie.getKey());
-      assertEquals(sent, read(withHonestRpc(), start).blocks(), lie.getKey());
+          fault.getKey());
+      assertEquals(sent, read(withHonestRpc(), start).blocks(), fault.getKey());
     }
   }
 
   @Test
-  void anRpcThatSwallowsDeliveriesAndHidesBlocksStopsNobody() throws Exception {
-    DeliverySubmitter deceived = link.connect().submitter(link.outgoing().reverse());
-    LyingRpc.Lie swallow =
-        (path, truth) ->
-            path.equals("/") ? "{\"result\":{\"code\":0,\"log\":\"\"}}" : truth.at(path);
-    link.rpc().tell(swallow);
-    Submission.Sent lost = new Submissions(deceived).sent(link.delivery(1, 1));
+  void rpcThatDropsDeliveriesAndHidesBlocksDoesNotPreventDelivery() throws Exception {
+    DeliverySubmitter submitter = link.connect().submitter(link.outgoing().reverse());
+    TamperingRpcProxy.Interceptor dropTransactions =
+        (path, upstream) ->
+            path.equals("/") ? "{\"result\":{\"code\":0,\"log\":\"\"}}" : upstream.fetch(path);
+    link.rpc().setInterceptor(dropTransactions);
+    Submission.Sent lost = new Submissions(submitter).sent(link.delivery(1, 1));
     Eventually.is(
         "dropped",
-        AbciChain.PATIENCE,
-        () -> deceived.check(lost) instanceof SubmissionStatus.Dropped);
+        AbciChain.TIMEOUT,
+        () -> submitter.check(lost) instanceof SubmissionStatus.Dropped);
 
     link.rpc()
-        .tell((path, truth) ->
-            swallow.answer(path, truth).replaceAll("(?<=latest_block_height\":\")\\d+", "1"));
+        .setInterceptor((path, honestRpc) ->
+            dropTransactions
+                .respond(path, honestRpc)
+                .replaceAll("(?<=latest_block_height\":\")\\d+", "1"));
     assertTrue(
         new Submissions(withHonestRpc().submitter(link.outgoing().reverse()))
             .mined(link.delivery(1, 1))
@@ -152,21 +158,21 @@ final class AbciKitTest extends VerifyingConnectorKit {
    * A validator can sign in such a way that CometBFT counts its vote but the light client does not.
    */
   @Test
-  void tooFewVotesForTheNewestBlockStopNobody() throws Exception {
+  void fallsBackToAnEarlierBlockIfTheNewestHasTooFewVotes() throws Exception {
     AbciConnector reader = link.connect();
     long height = running.get("height").longValue();
     link.rpc()
-        .tell((path, truth) ->
+        .setInterceptor((path, upstream) ->
             path.equals("/commit?height=" + height)
-                ? truth.at(path).replace("block_id_flag\":2", "block_id_flag\":1")
-                : truth
-                    .at(path)
+                ? upstream.fetch(path).replace("block_id_flag\":2", "block_id_flag\":1")
+                : upstream
+                    .fetch(path)
                     .replaceAll("(?<=latest_block_height\":\")\\d+", String.valueOf(height)));
     assertEquals(height - 2, reader.heads().finalized().ref().number());
   }
 
   @Test
-  void aTableMayNameTheLastOfAllTimes() throws Exception {
+  void validatorSetMayHaveTheMaximumExpiryTime() throws Exception {
     AbciConnector reader = link.connect();
     InboxState inbox = reader.inbox(link.outgoing().reverse(), reader.heads().latest().ref());
     assertTrue(
@@ -183,13 +189,14 @@ final class AbciKitTest extends VerifyingConnectorKit {
         reader.readOutbox(link.outgoing(), from, reader.heads().finalized(), 1);
   }
 
-  private static String inProofs(String answer, String truth, String lie) {
-    return NODE.matcher(answer)
+  private static String replaceInProofs(String response, String original, String replacement) {
+    return NODE.matcher(response)
         .replaceAll(found -> {
           String node =
               new String(Base64.getDecoder().decode(found.group()), StandardCharsets.ISO_8859_1);
           return Base64.getEncoder()
-              .encodeToString(node.replace(truth, lie).getBytes(StandardCharsets.ISO_8859_1));
+              .encodeToString(
+                  node.replace(original, replacement).getBytes(StandardCharsets.ISO_8859_1));
         });
   }
 }

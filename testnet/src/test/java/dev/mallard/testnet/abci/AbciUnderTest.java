@@ -15,16 +15,16 @@ import java.util.Collections;
 final class AbciUnderTest implements VerifyingChain {
   private final AbciChain chain;
   private final RsmId other;
-  private final LyingRpc rpc;
+  private final TamperingRpcProxy rpc;
 
   AbciUnderTest(AbciChain chain, RsmId other) throws IOException {
     this.chain = chain;
     this.other = other;
     chain.run(0, "connect", remote().firstSet().toHexString(), "--chain=" + other.value());
-    this.rpc = new LyingRpc(chain.url(0));
+    this.rpc = new TamperingRpcProxy(chain.url(0));
   }
 
-  LyingRpc rpc() {
+  TamperingRpcProxy rpc() {
     return rpc;
   }
 
@@ -56,14 +56,14 @@ final class AbciUnderTest implements VerifyingChain {
 
   @Override
   public void disconnect() {
-    rpc.tell((path, truth) -> {
+    rpc.setInterceptor((path, upstream) -> {
       throw new IOException("cut");
     });
   }
 
   @Override
   public void reconnect() {
-    rpc.tell((path, truth) -> truth.at(path));
+    rpc.setInterceptor((path, upstream) -> upstream.fetch(path));
   }
 
   @Override

@@ -75,28 +75,29 @@ final class AuditCommandTest {
   void findsItsChainsAsOtherCommandsDo(@TempDir Path folder) throws IOException {
     String first = Files.copy(a.path, folder.resolve("a.toml")).toString();
     String second = Files.copy(b.path, folder.resolve("b.toml")).toString();
-    Typed.assertSays(Typed.run("audit", "--dir", folder.toString()), a.file().id().toString());
-    Typed.run("audit", "--chain", first, "--chain", second);
-    assertEquals(2, Typed.execute("audit", first));
-    assertEquals(2, Typed.execute("audit", first, second, "--chain", first));
+    TestCli.assertContains(
+        TestCli.run("audit", "--dir", folder.toString()), a.file().id().toString());
+    TestCli.run("audit", "--chain", first, "--chain", second);
+    assertEquals(2, TestCli.execute("audit", first));
+    assertEquals(2, TestCli.execute("audit", first, second, "--chain", first));
   }
 
   @Test
-  void everyKindInFlightBalancesInBothDirections() throws Exception {
+  void everyKindOfInFlightAmountBalancesInBothDirections() throws Exception {
     bridge.transfer(a, 100_000, HOLDER);
-    bridge.transferInVain(a, 300);
+    bridge.transferToRejectingRecipient(a, 300);
     assertBalanced(Map.of("transfers", "100300"));
 
     bridge.relay(a);
     a.rpc.order("anvil_setCode", REFUND_TO, "0xfe"); // This code makes the refund run out of gas.
     bridge.relay(b);
     a.rpc.order("anvil_setCode", REFUND_TO, "0x");
-    bridge.limit(a);
-    bridge.limit(b);
+    bridge.limitPayouts(a);
+    bridge.limitPayouts(b);
     bridge.transfer(b, 7_000, HOLDER);
     bridge.relay(b);
     bridge.transfer(a, 5_000, HOLDER);
-    bridge.transferInVain(a, 40);
+    bridge.transferToRejectingRecipient(a, 40);
     bridge.relay(a);
     bridge.transfer(b, 2, HOLDER);
     JsonObject token =
@@ -108,7 +109,7 @@ final class AuditCommandTest {
     assertEquals("7000", origin.getString("delayed"));
     assertEquals("105340", origin.getString("balance"));
     assertEquals("1", origin.getJsonObject("limit").getString("capacity"));
-    assertSays(0, "failed refunds, kept for a retry", "every token is fully backed");
+    assertAuditPrints(0, "failed refunds, kept for a retry", "every token is fully backed");
 
     bridge.sendWithGas(a, a.inbox(), a.inbox().retry(b.id, bridge.sent(b).getFirst()));
     assertBalanced(Map.of("transfers", "2", "refunds", "40", "delayed", "5000"));
@@ -117,7 +118,7 @@ final class AuditCommandTest {
   @Test
   void aCancelledTransferAndItsCancelledRefundStayBackedUntilTheyAreClaimed() throws Exception {
     Map<String, String> claimable = Map.of("claims", "5000");
-    bridge.limit(b);
+    bridge.limitPayouts(b);
     bridge.transfer(a, 5_000, HOLDER);
     bridge.relay(a);
     b.send(b.bridge(), b.bridge().cancel(ONE));
@@ -125,7 +126,7 @@ final class AuditCommandTest {
     bridge.relay(b);
     assertBalanced(claimable);
 
-    bridge.limit(a);
+    bridge.limitPayouts(a);
     bridge.claim(a, 1);
     assertEquals("5000", assertBalanced(Map.of()).getJsonObject("origin").getString("delayed"));
     a.send(a.bridge(), a.bridge().cancel(ONE));
@@ -138,16 +139,17 @@ final class AuditCommandTest {
 
   @Test
   void aForgedPayoutIsAMismatchUntilARewindVoidsIt() throws Exception {
-    bridge.limit(b);
+    bridge.limitPayouts(b);
     bridge.transfer(a, 5_000, HOLDER);
     bridge.transfer(a, 600, HOLDER);
     List<Inbox.Entry> entries = List.of(bridge.sent(a).getFirst(), bridge.forged(a, 2, 9_000));
     bridge.deliver(a, entries);
     assertEquals("-8400", token(bridge.audit()).getString("difference"));
-    assertSays(1, "as after a forged payout", "are not those that chain 31451 sent", "DIFFERS");
+    assertAuditPrints(
+        1, "as after a forged payout", "are not those that chain 31451 sent", "DIFFERS");
 
     b.send(b.outbox(), b.outbox().announceReplacement(a.id));
-    b.pass(Duration.ofHours(25));
+    b.advanceTime(Duration.ofHours(25));
     b.send(b.inbox(), b.inbox().reanchor(a.id, a.registry().tableUpdate(ONE).send(), ZERO, ZERO));
     assertEquals(1, governance(b).of(Kind.REWIND).size());
     b.send(b.inbox(), b.inbox().unwind(a.id, new byte[32], bridge.hashes(a, entries)));
@@ -165,7 +167,7 @@ final class AuditCommandTest {
     bridge.relay(a);
     bridge.deliver(a, List.of(bridge.forged(a, 2, 1)));
     a.rpc.order("anvil_setBalance", a.file().bridge().toHex(), "0x0");
-    assertSays(1, "a forgery, unless the source's RPC", "the TokenBridge holds 0, and owes");
+    assertAuditPrints(1, "a forgery, unless the source's RPC", "the TokenBridge holds 0, and owes");
   }
 
   @Test
@@ -177,29 +179,29 @@ final class AuditCommandTest {
     a.rpc.order("anvil_mine", 30);
     AtomicInteger lag = new AtomicInteger(4);
     try (DialectProxy proxy = new DialectProxy(a.file().rpc())) {
-      proxy.speak(
+      proxy.setRules(
           List.of(
               call ->
                   call.is("eth_getBlockByNumber")
                           && call.params().contains("latest")
                           && lag.getAndDecrement() > 0
-                      ? call.ask("eth_getBlockByNumber", stale, false)
+                      ? call.request("eth_getBlockByNumber", stale, false)
                       : null,
               call ->
                   call.logBlock("toBlock") - call.logBlock("fromBlock") >= 10
                       ? DialectProxy.error(-32005, "block range is too wide")
                       : null));
       Path file = temp.resolve("a.toml");
-      Files.writeString(file, a.file().at(URI.create(proxy.url())).toToml());
-      String json = Typed.run("audit", file.toString(), b.path.toString(), "--json");
+      Files.writeString(file, a.file().withRpc(URI.create(proxy.url())).toToml());
+      String json = TestCli.run("audit", file.toString(), b.path.toString(), "--json");
       assertEquals(Map.of("transfers", "600"), inFlight(token(new JsonObject(json))));
       assertTrue(lag.get() < 0, "the audit waited for the lagging RPC");
 
       for (Event lost : List.of(Outbox.SENT_EVENT, Outbox.WRITERSSET_EVENT)) {
         String topic = EventEncoder.encode(lost);
         JsonObject none = JsonObject.of("result", List.of());
-        proxy.speak(List.of(call -> call.json().encode().contains(topic) ? none : null));
-        assertEquals(69, Typed.execute("audit", file.toString(), b.path.toString()));
+        proxy.setRules(List.of(call -> call.json().encode().contains(topic) ? none : null));
+        assertEquals(69, TestCli.execute("audit", file.toString(), b.path.toString()));
       }
     }
   }
@@ -209,7 +211,7 @@ final class AuditCommandTest {
     assertEquals(List.of(), governance(a).notices());
     a.send(a.outbox(), a.outbox().announceReplacement(b.id));
     a.send(a.bridge(), a.bridge().setPaused(b.id, true));
-    CouncilClient.handOver(a.end()).open().carryOut(step -> {});
+    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
     propose(1);
     Instant ready =
         Instant.ofEpochSecond(a.outbox().replacementOf(b.id).send().component2().longValueExact());
@@ -219,7 +221,7 @@ final class AuditCommandTest {
         List.of(Kind.REPLACEMENT, Kind.PAUSE, Kind.PROPOSAL),
         read.notices().stream().map(Governance.Notice::kind).toList());
     assertEquals(Optional.of(ready), read.notices().getFirst().time());
-    assertSays(
+    assertAuditPrints(
         0,
         "can replace the validator set of chain 31452 from " + ready,
         "the TokenBridge is paused for chain 31452 until",
@@ -233,7 +235,7 @@ final class AuditCommandTest {
     List<Governance.Notice> bounded = governance(a).of(Kind.PROPOSAL);
     assertEquals(33, bounded.size());
     assertTrue(bounded.getLast().text().contains("proposal 2 and older ones are not read"));
-    a.pass(Duration.ofDays(40));
+    a.advanceTime(Duration.ofDays(40));
     assertEquals(
         List.of(Kind.LAPSED, Kind.EXPIRY),
         governance(a).notices().stream().map(Governance.Notice::kind).toList());
@@ -243,11 +245,12 @@ final class AuditCommandTest {
   void version1IsAuditedWithWarningsAndItsCancelDestroysATransfer(@TempDir Path temp)
       throws Exception {
     try (AuditedBridge old = new AuditedBridge(temp, 1)) {
-      old.limit(old.b);
+      old.limitPayouts(old.b);
       old.transfer(old.a, 5_000, HOLDER);
       old.relay(old.a);
-      String said = Typed.run(old.command());
-      assertTrue(said.contains("in version 1.0, the administrator can take locked tokens"), said);
+      String output = TestCli.run(old.auditCommand());
+      assertTrue(
+          output.contains("in version 1.0, the administrator can take locked tokens"), output);
       old.a.send(old.a.inbox(), old.a.inbox().setPaused(old.b.id, true));
       assertEquals(
           List.of(Kind.PAUSE, Kind.WEAKNESS),
@@ -262,13 +265,13 @@ final class AuditCommandTest {
   }
 
   @Test
-  void whatCannotBeReadHasNoVerdict(@TempDir Path temp) throws IOException {
+  void givesNoVerdictIfAChainCannotBeRead(@TempDir Path temp) throws IOException {
     String first = a.path.toString();
     Path file = temp.resolve("b.toml");
-    assertEquals(69, Typed.execute("audit", first, file.toString()));
-    Files.writeString(file, b.file().at(a.file().rpc()).toToml());
-    assertEquals(69, Typed.execute("audit", first, file.toString()));
-    assertEquals(2, Typed.execute("audit", first, first));
+    assertEquals(69, TestCli.execute("audit", first, file.toString()));
+    Files.writeString(file, b.file().withRpc(a.file().rpc()).toToml());
+    assertEquals(69, TestCli.execute("audit", first, file.toString()));
+    assertEquals(2, TestCli.execute("audit", first, first));
   }
 
   private void propose(int count) throws Exception {
@@ -313,12 +316,12 @@ final class AuditCommandTest {
     return token(report);
   }
 
-  private void assertSays(int exitCode, String... parts) {
+  private void assertAuditPrints(int exitCode, String... parts) {
     StringWriter out = new StringWriter();
     int code =
-        MallardTestnet.commandLineFor(bridge.command())
+        MallardTestnet.commandLineFor(bridge.auditCommand())
             .setOut(new PrintWriter(out))
-            .execute(bridge.command());
+            .execute(bridge.auditCommand());
     assertEquals(exitCode, code, out::toString);
     for (String part : parts) {
       assertTrue(out.toString().contains(part), () -> part + " is not in\n" + out);

@@ -58,7 +58,7 @@ final class AuditedBridge implements AutoCloseable {
         List<String> connect = new ArrayList<>(List.of("connect", "--key", chain.key, "--yes"));
         connect.addAll(List.of(a.path.toString(), b.path.toString()));
         connect.addAll(connectOptions);
-        Typed.run(connect.toArray(String[]::new));
+        TestCli.run(connect.toArray(String[]::new));
       }
     } catch (Exception | AssertionError failed) {
       close();
@@ -107,12 +107,12 @@ final class AuditedBridge implements AutoCloseable {
   /**
    * Sends a transfer that fails on the other chain, because its recipient is that chain's Inbox.
    */
-  void transferInVain(SetupChain from, long amount) throws Exception {
+  void transferToRejectingRecipient(SetupChain from, long amount) throws Exception {
     transfer(from, amount, other(from).file().inbox().toHex());
   }
 
   /** Sets a rate limit on the given chain that delays every payout of more than one base unit. */
-  void limit(SetupChain on) throws Exception {
+  void limitPayouts(SetupChain on) throws Exception {
     BigInteger one = BigInteger.ONE;
     on.send(on.bridge(), on.bridge().setLimit(token(on), other(on).id, one, one));
   }
@@ -296,7 +296,7 @@ final class AuditedBridge implements AutoCloseable {
             on.admin(), to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall(), GAS));
   }
 
-  String[] command(String... options) {
+  String[] auditCommand(String... options) {
     List<String> all = new ArrayList<>(List.of("audit", a.path.toString(), b.path.toString()));
     all.addAll(List.of(options));
     return all.toArray(String[]::new);
@@ -304,7 +304,7 @@ final class AuditedBridge implements AutoCloseable {
 
   /** Runs {@code mallard audit --json} and returns the report, whatever the exit code. */
   JsonObject audit() {
-    return new JsonObject(Typed.output(command("--json")));
+    return new JsonObject(TestCli.output(auditCommand("--json")));
   }
 
   @Override

@@ -107,7 +107,7 @@ final class BareDeployment {
     chain.awaitReceipt(anvil.ask("eth_sendTransaction", transaction));
   }
 
-  void pass(Duration time) throws IOException {
+  void advanceTime(Duration time) throws IOException {
     anvil.order("evm_increaseTime", time.toSeconds());
     anvil.order("anvil_mine", 1);
   }
@@ -131,7 +131,7 @@ final class BareDeployment {
 
   /** A node's folder, with a newly generated bridge key. */
   record Home(Path folder, String key) {
-    static Home make(Path parent) throws IOException {
+    static Home create(Path parent) throws IOException {
       Path folder = Files.createTempDirectory(parent, "node");
       BridgeKey key =
           new NodeFolder(folder, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
@@ -139,7 +139,7 @@ final class BareDeployment {
     }
 
     /** Writes the node's configuration and chain files, replacing any existing ones. */
-    Home serving(ChainFile local, ChainFile remote) throws IOException {
+    Home configure(ChainFile local, ChainFile remote) throws IOException {
       NodeFolder node = new NodeFolder(folder, new SecureRandom());
       for (ChainFile file : List.of(local, remote)) {
         Files.writeString(folder.resolve("chain-" + file.id() + ".toml"), file.toToml());

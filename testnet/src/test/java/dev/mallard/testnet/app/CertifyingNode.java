@@ -61,7 +61,7 @@ final class CertifyingNode implements NodeView, AutoCloseable {
   private final int port;
 
   /** Applied to each bundle before it is served, so that a test can drop or alter bundles. */
-  volatile Function<CertifiedBundle, Optional<CertifiedBundle>> serving = Optional::of;
+  volatile Function<CertifiedBundle, Optional<CertifiedBundle>> bundleFilter = Optional::of;
 
   /** The quack frontier that the node reports. */
   volatile long quacked;
@@ -106,7 +106,7 @@ final class CertifyingNode implements NodeView, AutoCloseable {
         .skip(sequence - 1)
         .findFirst()
         .map(bundle -> certify(bundle, sides.getLast()))
-        .flatMap(serving);
+        .flatMap(bundleFilter);
   }
 
   private static List<BuiltBundle> build(StreamId stream, Side source) {
@@ -134,15 +134,15 @@ final class CertifyingNode implements NodeView, AutoCloseable {
       throw new UncheckedIOException(failure);
     }
     List<BlockEntries> blocks = new ArrayList<>();
-    entries.forEach((number, some) ->
+    entries.forEach((number, blockEntries) ->
         blocks.add(
             new BlockEntries(
                 new BlockHead(
                     new BlockRef(number, Objects.requireNonNull(hashes.get(number))),
                     Hash32.ZERO,
                     0),
-                some,
-                Collections.nCopies(some.size(), Hash32.ZERO))));
+                blockEntries,
+                Collections.nCopies(blockEntries.size(), Hash32.ZERO))));
     return new BundleBuilder(stream, Epoch.FIRST, BundleLimits.V1, new KeccakAccumulator())
         .build(0, Hash32.ZERO, blocks);
   }
@@ -157,21 +157,21 @@ final class CertifyingNode implements NodeView, AutoCloseable {
    * header is genuine.
    */
   static Certificate certificate(BundleHeader header, Side destination) {
-    Attestation said = Attestations.of(header);
+    Attestation attestation = Attestations.of(header);
     try {
       byte[] digest =
           destination
               .inbox()
               .attestationDigest(
-                  BigInteger.valueOf(said.stream().source().value()),
-                  BigInteger.valueOf(said.epoch().number()),
-                  BigInteger.valueOf(said.sequence()),
-                  BigInteger.valueOf(said.count()),
-                  said.acc().toBytes(),
-                  said.header().toBytes())
+                  BigInteger.valueOf(attestation.stream().source().value()),
+                  BigInteger.valueOf(attestation.epoch().number()),
+                  BigInteger.valueOf(attestation.sequence()),
+                  BigInteger.valueOf(attestation.count()),
+                  attestation.acc().toBytes(),
+                  attestation.header().toBytes())
               .send();
       Signature signature = HolderBridge.VALIDATOR.sign(Hash32.of(digest));
-      return new Certificate(said, BitSet.valueOf(new long[] {1}), List.of(signature));
+      return new Certificate(attestation, BitSet.valueOf(new long[] {1}), List.of(signature));
     } catch (Exception failure) { // The web3j call declares Exception.
       throw new IllegalStateException(failure);
     }

@@ -40,7 +40,7 @@ import org.web3j.utils.Numeric;
  * cancelled ([DLV-6]).
  */
 @Tag("system")
-final class ClaimCommandTest extends HolderScene {
+final class ClaimCommandTest extends HolderTestBase {
   private static final String NEXT = "mallard deliver (\\S+)";
 
   private void pause(Side side, Side other, boolean isPaused) throws IOException {
@@ -61,7 +61,7 @@ final class ClaimCommandTest extends HolderScene {
    */
   private String cancelledTransfer(int amount) throws Exception {
     String id = v2.transfer("--amount " + amount);
-    v2.deliver(id).is(0);
+    v2.deliver(id).expect(0);
     cancelLast(v2.b);
     return id;
   }
@@ -71,51 +71,53 @@ final class ClaimCommandTest extends HolderScene {
     pause(v2.b, v2.a, true);
     String first = cancelledTransfer(1);
     String second = cancelledTransfer(2);
-    v2.deliver(v2.run("claim " + first).is(0, "no open claim").find(NEXT)).is(0);
+    v2.deliver(v2.run("claim " + first).expect(0, "no open claim").find(NEXT)).expect(0);
 
-    v2.run("claim --dry-run").is(0, "refund " + first, "refund " + second);
+    v2.run("claim --dry-run").expect(0, "refund " + first, "refund " + second);
     assertEquals(tokens(3), escrow());
-    v2.run("claim " + second).is(0, second + " is refunded to " + address(HOLDER));
+    v2.run("claim " + second).expect(0, second + " is refunded to " + address(HOLDER));
     assertEquals(tokens(1), escrow());
     // A paused Inbox does not block claims.
     chains.a.asAdmin(v2.a.inbox(), v2.a.inbox().setPaused(chains.b.id, true));
-    v2.run("claim").is(0, first + " is refunded");
+    v2.run("claim").expect(0, first + " is refunded");
     assertEquals(BigInteger.ZERO, escrow());
-    v2.run("claim").is(0, "no open claim");
+    v2.run("claim").expect(0, "no open claim");
   }
 
   @Test
-  void sendsACancellationThatHadNoRoom() throws Exception {
+  void sendsACancellationThatTheRateLimitDeferred() throws Exception {
     pause(v2.b, v2.a, true);
     String id = v2.transfer("--amount 1");
-    v2.deliver(id).is(0);
+    v2.deliver(id).expect(0);
     useUpGovernanceRate();
     cancelLast(v2.b);
-    v2.run("claim " + id).is(1, "too many cancellations");
-    Typed.run(v2.reading("audit")); // The audit counts the pending refund, so it finds no mismatch.
+    v2.run("claim " + id).expect(1, "too many cancellations");
+    TestCli.run(
+        v2.readOnlyCommand(
+            "audit")); // The audit counts the pending refund, so it finds no mismatch.
 
-    chains.b.pass(Duration.ofHours(2));
-    claimWhileSentLogsFail().is(1, "not all deferred cancellations on chain 72 were checked");
-    v2.run("claim").is(0, "report the cancelled payout of " + id);
-    v2.deliver(v2.b.last(v2.a)).is(0);
-    v2.run("claim " + id).is(0, id + " is refunded");
+    chains.b.advanceTime(Duration.ofHours(2));
+    claimWhileSentLogsFail().expect(1, "not all deferred cancellations on chain 72 were checked");
+    v2.run("claim").expect(0, "report the cancelled payout of " + id);
+    v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
+    v2.run("claim " + id).expect(0, id + " is refunded");
   }
 
   /** Runs {@code claim} through an RPC of chain A that refuses searches for sent entries. */
   private HolderChains.Result claimWhileSentLogsFail() throws Exception {
     String topic = EventEncoder.encode(Outbox.SENT_EVENT);
     try (DialectProxy proxy = new DialectProxy(chains.a.anvil.rpcUrl())) {
-      proxy.speak(
+      proxy.setRules(
           List.of(DialectRules.http(call -> call.params().encode().contains(topic), 403, "no")));
       List<String> files = new ArrayList<>();
-      for (String argument : v2.reading()) {
-        files.add(argument.endsWith(".toml") ? behind(proxy, argument) : argument);
+      for (String argument : v2.readOnlyCommand()) {
+        files.add(argument.endsWith(".toml") ? proxiedChainFile(proxy, argument) : argument);
       }
       return chains.run("claim", files);
     }
   }
 
-  private String behind(DialectProxy proxy, String file) throws IOException {
+  private String proxiedChainFile(DialectProxy proxy, String file) throws IOException {
     String text =
         Files.readString(Path.of(file))
             .replace(chains.a.anvil.rpcUrl().toString(), proxy.url().toString());
@@ -152,28 +154,28 @@ final class ClaimCommandTest extends HolderScene {
 
   @Test
   void wrappedTokensReturnDuringAProlongedPause() throws Exception {
-    v2.deliver(v2.transfer("--amount 2")).is(0);
-    String home =
+    v2.deliver(v2.transfer("--amount 2")).expect(0);
+    String returnTransfer =
         "transfer --from " + chains.b.id + " --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE);
     pause(v2.b, v2.a, true);
-    v2.run(home).is(1, "Nothing may leave");
+    v2.run(returnTransfer).expect(1, "Nothing may leave");
 
-    chains.b.pass(Duration.ofDays(6));
+    chains.b.advanceTime(Duration.ofDays(6));
     chains.b.asAdmin(v2.b.bridge(), v2.b.bridge().prolongPause(chains.a.id));
-    chains.b.pass(Duration.ofDays(2));
-    v2.run(home).is(0);
-    assertEquals(tokens(1), wrapped(v2));
+    chains.b.advanceTime(Duration.ofDays(2));
+    v2.run(returnTransfer).expect(0);
+    assertEquals(tokens(1), wrappedBalance(v2));
   }
 
   @Test
   void provesAnOldEntryInSteps() throws Exception {
     pause(v2.b, v2.a, true);
     String id = cancelledTransfer(1);
-    v2.deliver(v2.b.last(v2.a)).is(0);
+    v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
     sendMany(1_030);
     BigInteger nonce = chains.a.nonce(HOLDER);
 
-    v2.run("claim " + id).is(0, "in up to 3 transactions", "is refunded");
+    v2.run("claim " + id).expect(0, "in up to 3 transactions", "is refunded");
 
     assertEquals(nonce.add(BigInteger.valueOf(4)), chains.a.nonce(HOLDER));
     assertEquals(BigInteger.ZERO, escrow());
@@ -221,41 +223,41 @@ final class ClaimCommandTest extends HolderScene {
   @Test
   void recoversACancelledRefundInTwoSteps() throws Exception {
     String id = v2.transfer("--amount 1 --deadline 3600");
-    chains.b.pass(Duration.ofHours(3));
-    String answer = v2.deliver(id).is(0, "expired").find(NEXT);
+    chains.b.advanceTime(Duration.ofHours(3));
+    String responseId = v2.deliver(id).expect(0, "expired").find(NEXT);
     pause(v2.a, v2.b, true);
-    v2.deliver(answer).is(0);
+    v2.deliver(responseId).expect(0);
     cancelLast(v2.a);
     pause(v2.a, v2.b, false);
 
     v2.deliver(
             v2.run("claim " + id)
-                .is(0, "confirm the cancelled refund", "opens on chain 72")
+                .expect(0, "confirm the cancelled refund", "opens on chain 72")
                 .find(NEXT))
-        .is(0);
-    String again = v2.run("claim " + id).is(0, "confirm a refund to chain 71").find(NEXT);
+        .expect(0);
+    String resentId = v2.run("claim " + id).expect(0, "confirm a refund to chain 71").find(NEXT);
     assertEquals(tokens(1), escrow());
     BigInteger before = chains.a.client.balance(v2.a.bridge().getContractAddress());
-    v2.deliver(again).is(0);
+    v2.deliver(resentId).expect(0);
 
     assertEquals(BigInteger.ZERO, escrow());
     assertEquals(
         before.subtract(tokens(1)), chains.a.client.balance(v2.a.bridge().getContractAddress()));
-    v2.run("claim " + id).is(0, "no open claim");
+    v2.run("claim " + id).expect(0, "no open claim");
   }
 
   @Test
   void reportsAndLeavesTheClaimOfAForgedTransfer() throws Exception {
     String id = v2.transfer("--amount 1");
     pause(v2.b, v2.a, true);
-    v2.node.serving = bundle -> Optional.of(forged(bundle));
-    v2.deliver(id).is(0);
-    v2.node.serving = Optional::of;
+    v2.node.bundleFilter = bundle -> Optional.of(forged(bundle));
+    v2.deliver(id).expect(0);
+    v2.node.bundleFilter = Optional::of;
     cancelLast(v2.b);
-    v2.deliver(v2.b.last(v2.a)).is(0);
+    v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
     BigInteger nonce = chains.a.nonce(HOLDER);
 
-    v2.run("claim").is(0, "its payout was forged");
+    v2.run("claim").expect(0, "its payout was forged");
 
     assertEquals(nonce, chains.a.nonce(HOLDER));
     assertEquals(tokens(1), escrow());
@@ -289,22 +291,22 @@ final class ClaimCommandTest extends HolderScene {
         limited, limited.setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
     bridge.transfer("--amount 2");
     String others = bridge.transfer("--amount 1 --recipient " + address(OTHER));
-    bridge.deliver(others).is(0);
-    bridge.run("claim").is(0, "Payout 1 on chain 72 cannot be released yet");
+    bridge.deliver(others).expect(0);
+    bridge.run("claim").expect(0, "Payout 1 on chain 72 cannot be released yet");
 
-    chains.b.pass(Duration.ofDays(7));
-    bridge.run("claim").is(0, "release payout 1");
-    assertEquals(tokens(2), wrapped(bridge));
+    chains.b.advanceTime(Duration.ofDays(7));
+    bridge.run("claim").expect(0, "release payout 1");
+    assertEquals(tokens(2), wrappedBalance(bridge));
     assertEquals(BigInteger.ZERO, chains.b.balance(token, OTHER));
-    bridge.run("claim " + others).is(0, "release payout 2");
+    bridge.run("claim " + others).expect(0, "release payout 2");
     assertEquals(tokens(1), chains.b.balance(token, OTHER));
   }
 
   @Test
-  void aWrongIdGetsASentence() throws Exception {
-    v2.run("claim 71-72-9").is(1, "has not been sent");
-    v2.run("claim 71-73-1").is(1, "give the file of chain 73");
+  void invalidIdGetsAClearErrorMessage() throws Exception {
+    v2.run("claim 71-72-9").expect(1, "has not been sent");
+    v2.run("claim 71-73-1").expect(1, "give the file of chain 73");
     pause(v2.a, v2.b, true);
-    v2.run("claim " + v2.a.last(v2.b)).is(1, "is no token transfer");
+    v2.run("claim " + v2.a.lastMessageId(v2.b)).expect(1, "is no token transfer");
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.JsonReport.assertHas;
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -45,10 +45,10 @@ final class CommandTreeTest {
   private static final Set<String> RENDERING =
       Set.of("bench show", "bench compare", "bench parts", "gas");
 
-  private static Stream<CommandLine> below(CommandLine command) {
+  private static Stream<CommandLine> descendants(CommandLine command) {
     return command.getSubcommands().values().stream()
         .distinct()
-        .flatMap(child -> Stream.concat(Stream.of(child), below(child)));
+        .flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
   }
 
   private static String name(CommandLine command) {
@@ -58,7 +58,7 @@ final class CommandTreeTest {
   @Test
   void everyCommandThatReportsHasJson() {
     List<String> lacking =
-        below(MallardTestnet.commandLine())
+        descendants(MallardTestnet.commandLine())
             .filter(command -> command.getSubcommands().isEmpty())
             .filter(command -> command.getCommandSpec().findOption("--json") == null)
             .map(CommandTreeTest::name)
@@ -68,26 +68,27 @@ final class CommandTreeTest {
   }
 
   @Test
-  void helpReachesEveryDepth() {
-    assertEquals(Typed.run("--help"), Typed.run("help"));
-    assertEquals(Typed.run("validator", "join", "--help"), Typed.run("help", "validator", "join"));
-    assertEquals(Typed.run("run", "--help"), Typed.run("help", "node"));
-    assertEquals(2, Typed.execute("help", "validator", "jion"));
-    assertSays(
-        Typed.output("help", "validator", "jion"),
+  void helpCommandWorksForNestedSubcommands() {
+    assertEquals(TestCli.run("--help"), TestCli.run("help"));
+    assertEquals(
+        TestCli.run("validator", "join", "--help"), TestCli.run("help", "validator", "join"));
+    assertEquals(TestCli.run("run", "--help"), TestCli.run("help", "node"));
+    assertEquals(2, TestCli.execute("help", "validator", "jion"));
+    assertContains(
+        TestCli.output("help", "validator", "jion"),
         "has no command 'jion'",
         "See mallard validator --help");
   }
 
   @Test
-  void aSubcommandTellsTheVersion() {
-    assertSays(Typed.run("key", "new", "--version"), Typed.run("--version"), "mallard ");
+  void subcommandPrintsTheVersion() {
+    assertContains(TestCli.run("key", "new", "--version"), TestCli.run("--version"), "mallard ");
   }
 
   @Test
   void bashCompletesCommandsAndOptions(@TempDir Path folder) throws Exception {
-    Files.writeString(folder.resolve("completion"), Typed.run("completion"));
-    String typing =
+    Files.writeString(folder.resolve("completion"), TestCli.run("completion"));
+    String script =
         """
         source ./completion
         tab() {
@@ -100,7 +101,7 @@ final class CommandTreeTest {
         tab mallard validator fees --inc
         """;
     Process bash =
-        new ProcessBuilder("bash", "-c", typing)
+        new ProcessBuilder("bash", "-c", script)
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .start();
@@ -110,7 +111,7 @@ final class CommandTreeTest {
   }
 
   @Test
-  void aPrivateKeyOnTheCommandLineIsNotRepeated() {
+  void privateKeyOnTheCommandLineIsNotEchoed() {
     String key = "0x" + "4c".repeat(32);
     for (String line :
         List.of(
@@ -121,18 +122,18 @@ final class CommandTreeTest {
             "key show KEY",
             "pause --key KEY")) {
       String[] arguments = line.replace("KEY", key).split(" ", -1);
-      assertEquals(2, Typed.execute(arguments), line);
-      assertFalse(Typed.output(arguments).contains("4c4c"), line);
+      assertEquals(2, TestCli.execute(arguments), line);
+      assertFalse(TestCli.output(arguments).contains("4c4c"), line);
     }
   }
 
   @Test
   void aSubcommandThatPrintsThroughItsParentSendsNoEscapeCode(@TempDir Path folder) {
-    assertSays(Typed.run("key", "new", folder + "/a\033[2J.json"), "a?[2J.json");
+    assertContains(TestCli.run("key", "new", folder + "/a\033[2J.json"), "a?[2J.json");
   }
 
   @Test
-  void initRefusesWhatWouldNotRun(@TempDir Path folder) {
+  void ledgerInitRejectsInvalidNetworkOptions(@TempDir Path folder) {
     String init =
         "ledger init file:/none --id 1 --remote 2@b:1 --dir " + folder + " --endpoint a:7001 ";
     Map.of(
@@ -140,8 +141,8 @@ final class CommandTreeTest {
             "--api-port 7001", "the port of --endpoint too",
             "--listen-host a\"b", "no host name or IP address",
             "--listen-host 10.0.0.1:7001", "without brackets and port")
-        .forEach(
-            (option, cause) -> assertSays(Typed.output((init + option).split(" ", -1)), cause));
+        .forEach((option, cause) ->
+            assertContains(TestCli.output((init + option).split(" ", -1)), cause));
     assertFalse(Files.exists(folder.resolve("node.toml")));
   }
 
@@ -149,25 +150,27 @@ final class CommandTreeTest {
   void aLedgerReportsAndRefusesBadInput(@TempDir Path folder) {
     String ledger = folder.resolve("ledger").toUri().toString();
     String member = "--member=0x" + "11".repeat(20) + "@a:1";
-    assertSays(Typed.output("ledger", "members", ledger, "--id=9", member, member + "0"), "twice");
-    assertSays(
-        Typed.output("ledger", "members", "file:log", "--id=9", member), "the absolute path");
+    assertContains(
+        TestCli.output("ledger", "members", ledger, "--id=9", member, member + "0"), "twice");
+    assertContains(
+        TestCli.output("ledger", "members", "file:log", "--id=9", member), "the absolute path");
     Path other = folder.resolve("other");
-    assertSays(
-        Typed.run("ledger", "members", "file://localhost.localdomain" + other, "--id=9", member),
+    assertContains(
+        TestCli.run("ledger", "members", "file://localhost.localdomain" + other, "--id=9", member),
         "warning: the host",
         "the local file " + other);
     assertTrue(Files.exists(other));
-    assertSays(
-        Typed.output("ledger", "status", "http://127.0.0.1:99999/a/"), "an etcd member's address");
-    Typed.run("ledger", "members", ledger, "--id=9", member);
+    assertContains(
+        TestCli.output("ledger", "status", "http://127.0.0.1:99999/a/"),
+        "an etcd member's address");
+    TestCli.run("ledger", "members", ledger, "--id=9", member);
     assertHas(
         JsonReport.of(0, "ledger", "status", ledger),
         "/ok=true",
         "/chains/0/chain=9",
         "/chains/0/nodes=1");
-    JsonNode halfAway = JsonReport.of(1, "mirror", "status", ledger, ledger + "2");
-    assertHas(halfAway, "/ok=false", "/chains/0/chain=9");
-    assertEquals(1, halfAway.path("errors").size());
+    JsonNode partlyUnreachable = JsonReport.of(1, "mirror", "status", ledger, ledger + "2");
+    assertHas(partlyUnreachable, "/ok=false", "/chains/0/chain=9");
+    assertEquals(1, partlyUnreachable.path("errors").size());
   }
 }

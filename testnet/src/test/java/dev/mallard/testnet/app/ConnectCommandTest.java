@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ConnectCommandTest {
   private static final String CONNECTED = "The chains are connected";
-  private static final String NOWHERE = BridgeAddress.ZERO.toHex();
+  private static final String ZERO_ADDRESS = BridgeAddress.ZERO.toHex();
 
   private Path folder = Path.of("");
   private SetupChain a;
@@ -85,19 +85,19 @@ final class ConnectCommandTest {
       throws Exception {
     a.deploy(versionA);
     b.deploy(versionB);
-    assertEquals(1, Typed.execute(connect(a)), "the other chain has no epoch yet");
-    String told = Typed.run(connect(b, "--hand-over"));
-    assertTrue(told.contains("Chain 31432 waits for chain 31431"), told);
-    assertEquals(NOWHERE, b.bridge().peers(a.id).send(), "no deposit is possible yet");
-    assertTrue(b.end().isAdmin(), "the administrator can still finish");
+    assertEquals(1, TestCli.execute(connect(a)), "the other chain has no epoch yet");
+    String output = TestCli.run(connect(b, "--hand-over"));
+    assertTrue(output.contains("Chain 31432 waits for chain 31431"), output);
+    assertEquals(ZERO_ADDRESS, b.bridge().peers(a.id).send(), "no deposit is possible yet");
+    assertTrue(b.chainEnd().isAdmin(), "the administrator can still finish");
 
     a.endEpoch();
     for (int run = 3; run <= runs; run++) {
-      assertFalse(told.contains(CONNECTED), told);
-      told = Typed.run(connect(run % 2 == 1 ? a : b));
+      assertFalse(output.contains(CONNECTED), output);
+      output = TestCli.run(connect(run % 2 == 1 ? a : b));
     }
 
-    assertTrue(told.contains(CONNECTED), told);
+    assertTrue(output.contains(CONNECTED), output);
     for (List<SetupChain> pair : List.of(List.of(a, b), List.of(b, a))) {
       SetupChain from = pair.getFirst();
       SetupChain to = pair.getLast();
@@ -106,13 +106,13 @@ final class ConnectCommandTest {
       assertEquals(to.file().bridge().toHex(), from.bridge().peers(to.id).send());
     }
     if (versionA == 2) {
-      String named = versionB == 2 ? b.file().outbox().toHex() : NOWHERE;
+      String named = versionB == 2 ? b.file().outbox().toHex() : ZERO_ADDRESS;
       assertEquals(named, a.outbox().outboxAt(b.id).send());
       assertEquals(b.file().inbox().toHex(), a.outbox().inboxAt(b.id).send());
     }
     assertEquals(List.of(), details(Severity.ERROR));
     assertEquals(List.of(), details(Severity.INCOMPLETE));
-    assertEquals(versionA + versionB < 4, told.contains("Warning: contracts of chain"), told);
+    assertEquals(versionA + versionB < 4, output.contains("Warning: contracts of chain"), output);
   }
 
   @ParameterizedTest
@@ -147,34 +147,34 @@ final class ConnectCommandTest {
   void aDryRunShowsTheWarningsAndTheGatewayLinkOfTheRealRun() throws Exception {
     a.beginVersion20(4);
     a.deploy(2);
-    Typed.run("gateway", "deploy", a.path.toString(), "--key", a.key, "--yes");
+    TestCli.run("gateway", "deploy", a.path.toString(), "--key", a.key, "--yes");
     b.deploy(2);
     String[] expected = {
       "Warning: contracts of chain 31431: in version 2.0, ",
       "link the gateway permanently with " + Eip55.checksummed(b.file().gateway().orElseThrow())
     };
-    String early = Typed.run(connect(a, "--dry-run"));
-    Typed.assertSays(early, expected);
-    Typed.assertSays(early, "set a rate limit for each token in both directions");
+    String early = TestCli.run(connect(a, "--dry-run"));
+    TestCli.assertContains(early, expected);
+    TestCli.assertContains(early, "set a rate limit for each token in both directions");
 
     activate(a);
     activate(b);
     long block = a.client.latestBlock();
-    String plan = Typed.run(connect(a, "--dry-run"));
-    Typed.assertSays(plan, expected);
+    String plan = TestCli.run(connect(a, "--dry-run"));
+    TestCli.assertContains(plan, expected);
     assertFalse(plan.contains("on chain 31432, link"), "only its administrator links that gateway");
     assertEquals(block, a.client.latestBlock());
 
-    Typed.run(connect(a));
-    Typed.run(connect(b));
-    Typed.assertSays(Typed.run(connect(a)), expected);
+    TestCli.run(connect(a));
+    TestCli.run(connect(b));
+    TestCli.assertContains(TestCli.run(connect(a)), expected);
   }
 
   @Test
-  void anotherDeploymentIsNotTakenForTheOneThatWasOpened() throws Exception {
+  void rejectsADeploymentOtherThanTheOneThatWasOpened() throws Exception {
     a.deploy(2);
     b.deploy(2);
-    assertEquals(1, Typed.execute(connect(a)));
+    assertEquals(1, TestCli.execute(connect(a)));
     String opened = b.file().inbox().toHex();
     b.reset();
     b.deploy(2);
@@ -190,14 +190,14 @@ final class ConnectCommandTest {
     activate(b);
     b.send(b.inbox(), b.inbox().addSource(a.id, a.registry().tableUpdate(BigInteger.ONE).send()));
 
-    Typed.run(connect(a));
-    assertTrue(Typed.run(connect(b)).contains(CONNECTED));
-    assertEquals(NOWHERE, a.outbox().outboxAt(b.id).send());
+    TestCli.run(connect(a));
+    assertTrue(TestCli.run(connect(b)).contains(CONNECTED));
+    assertEquals(ZERO_ADDRESS, a.outbox().outboxAt(b.id).send());
     assertHas(Severity.WARNING, "a forgery cannot be slashed yet");
   }
 
   @Test
-  void aSetThatIsNotTheSourcesOrHasExpiredGetsNoBridge() throws Exception {
+  void bindsNoBridgeIfTheTrustedSetIsWrongOrExpired() throws Exception {
     a.deploy(1);
     b.deploy(1);
     activate(a);
@@ -207,15 +207,15 @@ final class ConnectCommandTest {
     assertRefused("", "", "is not in the source's registry");
 
     b.send(b.inbox(), b.inbox().addSource(a.id, a.registry().tableUpdate(BigInteger.ONE).send()));
-    b.pass(Duration.ofDays(31));
-    String told = Typed.run(connect(a));
-    assertTrue(told.contains("epoch 1 has expired"), told);
-    assertEquals(NOWHERE, a.bridge().peers(b.id).send());
+    b.advanceTime(Duration.ofDays(31));
+    String output = TestCli.run(connect(a));
+    assertTrue(output.contains("epoch 1 has expired"), output);
+    assertEquals(ZERO_ADDRESS, a.bridge().peers(b.id).send());
   }
 
   @ParameterizedTest
   @ValueSource(longs = {-29, 365})
-  void theTrueKeysWithAFalseExpiryAreNotTheSourcesSet(long days) throws Exception {
+  void rejectsASetWithCorrectKeysButAWrongExpiry(long days) throws Exception {
     openBoth();
     byte[] set = a.registry().tableUpdate(BigInteger.ONE).send();
     ByteBuffer fields = ByteBuffer.wrap(set);
@@ -229,9 +229,9 @@ final class ConnectCommandTest {
   }
 
   @Test
-  void aSetThatTheInboxCutShortIsTheSources() throws Exception {
+  void acceptsASetWhoseTrustingPeriodTheInboxShortened() throws Exception {
     openBoth();
-    Typed.run(connect(b));
+    TestCli.run(connect(b));
     a.endEpoch(); // This puts chain A's clock a week ahead of chain B's.
     a.deliverFirst(b);
 
@@ -257,14 +257,14 @@ final class ConnectCommandTest {
     activate(a);
     activate(b);
     long block = a.client.latestBlock();
-    String plan = Typed.run(connect(a, "--dry-run"));
+    String plan = TestCli.run(connect(a, "--dry-run"));
     assertTrue(plan.contains("open the stream") && plan.contains("set the price"), plan);
     assertEquals(block, a.client.latestBlock());
     Path config = node();
     assertChecked(config, "FAIL  stream 31431-31432: the Inbox has no validator set");
 
     for (SetupChain turn : List.of(a, b, a, b)) {
-      Typed.run(connect(turn));
+      TestCli.run(connect(turn));
     }
     assertChecked(config, "ok    stream 31431-31432: the Inbox's validator set of epoch 1");
     assertChecked(config, "WARN  contracts of chain 31431: a remote validator set is replaced");
@@ -290,7 +290,7 @@ final class ConnectCommandTest {
     activate(a);
     activate(b);
     for (SetupChain turn : List.of(a, b, a)) {
-      Typed.run(connect(turn));
+      TestCli.run(connect(turn));
     }
     String beforeTheEntry = a.rpc.ask("evm_snapshot");
     a.endEpoch();
@@ -302,7 +302,7 @@ final class ConnectCommandTest {
     a.rpc.order("evm_revert", beforeTheEntry);
     assertHas(Severity.ERROR, "the Inbox took 1 entries, and the Outbox sent 0");
     assertHas(Severity.ERROR, "epoch 2 is not in the source's registry");
-    a.pass(Duration.ofHours(1));
+    a.advanceTime(Duration.ofHours(1));
     a.endEpoch();
     assertHas(Severity.ERROR, "accumulator after 1 entries is not the source's");
   }
@@ -311,9 +311,9 @@ final class ConnectCommandTest {
   void chainsThatUseDifferentDigestsAreAnError() throws Exception {
     a.deploy(2);
     b.deploy(2);
-    assertEquals(1, Typed.execute(connect(a)));
+    assertEquals(1, TestCli.execute(connect(a)));
     activate(b);
-    b.send(b.outbox(), b.outbox().open(a.id, NOWHERE, a.file().inbox().toHex()));
+    b.send(b.outbox(), b.outbox().open(a.id, ZERO_ADDRESS, a.file().inbox().toHex()));
 
     assertRefused("", "", "chain 31431 uses the digest of version 2, and the other that of 1");
   }
@@ -322,12 +322,12 @@ final class ConnectCommandTest {
   void aLedgerTrustsTheSetWithWhichTheStreamBegins() throws Exception {
     a.deploy(2);
     String ledger = folder.resolve("ledger").toUri().toString();
-    Typed.run(
+    TestCli.run(
         "ledger", "members", ledger, "--id=9", "--member=" + a.admin().address() + "@127.0.0.1:1");
     Path file =
-        Files.writeString(folder.resolve("9.toml"), Typed.run("ledger", "describe", ledger));
-    Typed.assertSays(
-        Typed.run(
+        Files.writeString(folder.resolve("9.toml"), TestCli.run("ledger", "describe", ledger));
+    TestCli.assertContains(
+        TestCli.run(
             "connect",
             a.path.toString(),
             file.toString(),
@@ -337,11 +337,11 @@ final class ConnectCommandTest {
             "--yes"),
         "warning: --coin-value has no effect for a ledger");
     BigInteger id = BigInteger.valueOf(9);
-    assertEquals(NOWHERE, a.outbox().outboxAt(id).send());
+    assertEquals(ZERO_ADDRESS, a.outbox().outboxAt(id).send());
     assertEquals(new RsmId(9).asAddress().toHex(), a.outbox().inboxAt(id).send());
 
     a.endEpoch();
-    Typed.run("ledger", "connect", ledger, a.path.toString());
+    TestCli.run("ledger", "connect", ledger, a.path.toString());
     try (LedgerDesk desk =
         new LedgerDesk(new RsmId(9), Ledgers.open(URI.create(ledger)), InstantSource.system())) {
       assertEquals(1, desk.link(a.file().id()).believed().epoch().number());
@@ -356,7 +356,7 @@ final class ConnectCommandTest {
   }
 
   private static void activate(SetupChain chain) throws IOException {
-    FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+    FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
   }
 
   /**
@@ -367,9 +367,9 @@ final class ConnectCommandTest {
     String text = Files.readString(b.path);
     Files.writeString(b.path, text.replace(right, wrong));
     long block = a.client.latestBlock();
-    String told = Typed.output(connect(a));
-    assertTrue(told.contains(reason), told);
-    assertEquals(block, a.client.latestBlock(), told);
+    String output = TestCli.output(connect(a));
+    assertTrue(output.contains(reason), output);
+    assertEquals(block, a.client.latestBlock(), output);
     Files.writeString(b.path, text);
   }
 
@@ -389,7 +389,7 @@ final class ConnectCommandTest {
     Path home = Files.createDirectory(folder.resolve("node"));
     ValidatorKeys.generate(new SecureRandom()).save(home, new SecureRandom());
     List<Integer> ports = FreePorts.pick(2);
-    Typed.run(
+    TestCli.run(
         "init",
         "--chain=" + a.path,
         "--remote=" + b.path,
@@ -400,7 +400,7 @@ final class ConnectCommandTest {
   }
 
   private static void assertChecked(Path config, String line) {
-    String told = Typed.output("check", "--live", "--config=" + config);
-    assertTrue(told.contains(line), told);
+    String output = TestCli.output("check", "--live", "--config=" + config);
+    assertTrue(output.contains(line), output);
   }
 }

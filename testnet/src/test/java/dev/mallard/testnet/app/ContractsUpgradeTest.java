@@ -43,7 +43,8 @@ import org.web3j.abi.datatypes.Address;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 final class ContractsUpgradeTest {
-  private static final String WEAK = "has version 2.0 contracts: where the price is near zero";
+  private static final String VERSION_2_0_WARNING =
+      "has version 2.0 contracts: where the price is near zero";
 
   @AutoClose private HolderChains chains;
   @AutoClose private HolderBridge old;
@@ -72,33 +73,36 @@ final class ContractsUpgradeTest {
 
   @Test
   void version20IsServedAndFlagged() throws Exception {
-    String id = old.run("transfer --amount 1").is(0, WEAK, "mallard migrate").find("sent (\\S+)");
-    old.deliver(id).is(0, "executed");
-    assertFalse(current.run("transfer --amount 1").is(0).text().contains("has version"));
+    String id =
+        old.run("transfer --amount 1")
+            .expect(0, VERSION_2_0_WARNING, "mallard migrate")
+            .find("sent (\\S+)");
+    old.deliver(id).expect(0, "executed");
+    assertFalse(current.run("transfer --amount 1").expect(0).text().contains("has version"));
 
-    String audit = Typed.run(old.reading("audit"));
+    String audit = TestCli.run(old.readOnlyCommand("audit"));
     String check =
         DeploymentCheck.run(new DeployedChain(ChainFile.read(old.a.file()), chains.a.client))
             .toString();
     assertFalse(VERSION_2_0.weaknesses().isEmpty());
     for (String weakness : VERSION_2_0.weaknesses()) {
-      Typed.assertSays(audit, weakness);
-      Typed.assertSays(check, "in version 2.0, " + weakness);
+      TestCli.assertContains(audit, weakness);
+      TestCli.assertContains(check, "in version 2.0, " + weakness);
     }
-    Typed.run(old.reading("recover", "status"));
+    TestCli.run(old.readOnlyCommand("recover", "status"));
   }
 
   @Test
   void aVersion20AnnouncementNeverLapses() throws Exception {
     announce(old.a, old.b);
-    chains.a.pass(Duration.ofDays(45));
-    String audit = Typed.output(old.reading("audit"));
+    chains.a.advanceTime(Duration.ofDays(45));
+    String audit = TestCli.output(old.readOnlyCommand("audit"));
     assertTrue(audit.contains("at any time since") && !audit.contains("lapsed at"), audit);
   }
 
   @Test
   void holdersMigrateThroughTheMigratorOfRelease020() throws Exception {
-    old.deliver(old.transfer("--amount 10")).is(0);
+    old.deliver(old.transfer("--amount 10")).expect(0);
     String migrator =
         chains.a.client.deploy(
             Wallet.open(chains.a.client, OTHER),
@@ -109,11 +113,11 @@ final class ContractsUpgradeTest {
     List<String> files = new ArrayList<>(old.files("--chain"));
     files.addAll(current.files("--successor"));
 
-    Result migrated = chains.run("migrate --migrator " + migrator, files).is(0);
-    old.deliver(old.b.last(old.a)).is(0, "executed");
-    current.deliver(current.a.last(current.b)).is(0, "executed");
+    Result migrated = chains.run("migrate --migrator " + migrator, files).expect(0);
+    old.deliver(old.b.lastMessageId(old.a)).expect(0, "executed");
+    current.deliver(current.a.lastMessageId(current.b)).expect(0, "executed");
 
-    assertFalse(migrated.text().contains(WEAK), migrated.text());
+    assertFalse(migrated.text().contains(VERSION_2_0_WARNING), migrated.text());
     BigInteger fee = chains.a.client.balance(current.a.outbox().getContractAddress());
     assertEquals(tokens(10).subtract(fee), wrapped(current.b, current.a));
     assertEquals(BigInteger.ZERO, old.a.bridge().escrowed(NATIVE, chains.b.id).send());
@@ -125,11 +129,13 @@ final class ContractsUpgradeTest {
 
   @Test
   void migrateRefusesASuccessorWithOlderContracts() throws Exception {
-    current.deliver(current.transfer("--amount 10")).is(0);
+    current.deliver(current.transfer("--amount 10")).expect(0);
     List<String> swapped = new ArrayList<>(current.files("--chain"));
     swapped.addAll(old.files("--successor"));
 
-    chains.run("migrate", swapped).is(1, "the successor has older contracts than the old bridge");
+    chains
+        .run("migrate", swapped)
+        .expect(1, "the successor has older contracts than the old bridge");
     assertEquals(tokens(10), wrapped(current.b, current.a));
   }
 
@@ -137,43 +143,48 @@ final class ContractsUpgradeTest {
   void transfersAndRefundsCrossBetweenVersionsInBothDirections() throws Exception {
     // The deadline is in seconds from the wall clock, which does not advance with the chains.
     long deadline = 7_200;
-    for (List<Side> way : List.of(List.of(mixed.a, mixed.b), List.of(mixed.b, mixed.a))) {
-      Side origin = way.getFirst();
-      Side other = way.getLast();
-      mixed.deliver(mixed.transfer("--amount 10 --from " + origin.chain().id)).is(0, "executed");
+    for (List<Side> direction : List.of(List.of(mixed.a, mixed.b), List.of(mixed.b, mixed.a))) {
+      Side origin = direction.getFirst();
+      Side other = direction.getLast();
+      mixed
+          .deliver(mixed.transfer("--amount 10 --from " + origin.chain().id))
+          .expect(0, "executed");
       assertEquals(tokens(10), wrapped(other, origin));
 
-      String late = mixed.transfer(exit(other, origin) + " --amount 4 --deadline " + deadline);
+      String late =
+          mixed.transfer(returnOptions(other, origin) + " --amount 4 --deadline " + deadline);
       assertEquals(tokens(6), wrapped(other, origin));
-      chains.a.pass(Duration.ofHours(4));
-      chains.b.pass(Duration.ofHours(4));
+      chains.a.advanceTime(Duration.ofHours(4));
+      chains.b.advanceTime(Duration.ofHours(4));
       deadline += Duration.ofHours(4).toSeconds();
-      mixed.deliver(late).is(0, "expired");
-      mixed.deliver(origin.last(other)).is(0);
+      mixed.deliver(late).expect(0, "expired");
+      mixed.deliver(origin.lastMessageId(other)).expect(0);
       assertEquals(tokens(10), wrapped(other, origin));
     }
-    Typed.run(mixed.reading("audit"));
+    TestCli.run(mixed.readOnlyCommand("audit"));
   }
 
   @Test
   void anAnnouncementBetweenVersionsClosesDepositsOnlyOnItsOwnChain() throws Exception {
     announce(mixed.b, mixed.a);
-    mixed.deliver(mixed.b.last(mixed.a)).is(0, "no message or transfer is affected");
-    Typed.assertSays(
-        Typed.run(mixed.reading("message", mixed.b.last(mixed.a))),
+    mixed.deliver(mixed.b.lastMessageId(mixed.a)).expect(0, "no message or transfer is affected");
+    TestCli.assertContains(
+        TestCli.run(mixed.readOnlyCommand("message", mixed.b.lastMessageId(mixed.a))),
         "no message or transfer is affected");
-    Typed.run(mixed.reading("audit"));
-    Typed.run(mixed.reading("recover", "status"));
-    mixed.run("transfer --amount 1 --from 72").is(1, "takes no deposits");
-    Result deposit = mixed.run("transfer --amount 1 --from 71").is(0, "chain 72 has announced");
-    mixed.deliver(deposit.find("sent (\\S+)")).is(0, "executed");
+    TestCli.run(mixed.readOnlyCommand("audit"));
+    TestCli.run(mixed.readOnlyCommand("recover", "status"));
+    mixed.run("transfer --amount 1 --from 72").expect(1, "takes no deposits");
+    Result deposit = mixed.run("transfer --amount 1 --from 71").expect(0, "chain 72 has announced");
+    mixed.deliver(deposit.find("sent (\\S+)")).expect(0, "executed");
 
     chains.b.asAdmin(mixed.b.outbox(), mixed.b.outbox().withdrawReplacement(chains.a.id));
     announce(mixed.a, mixed.b);
-    mixed.run("transfer --amount 1 --from 71").is(1, "takes no deposits");
-    deposit = mixed.run("transfer --amount 1 --from 72").is(0, "chain 71 has announced");
-    mixed.deliver(deposit.find("sent (\\S+)")).is(0, "executed");
-    mixed.deliver(mixed.transfer(exit(mixed.b, mixed.a) + " --amount 1")).is(0, "executed");
+    mixed.run("transfer --amount 1 --from 71").expect(1, "takes no deposits");
+    deposit = mixed.run("transfer --amount 1 --from 72").expect(0, "chain 71 has announced");
+    mixed.deliver(deposit.find("sent (\\S+)")).expect(0, "executed");
+    mixed
+        .deliver(mixed.transfer(returnOptions(mixed.b, mixed.a) + " --amount 1"))
+        .expect(0, "executed");
   }
 
   private static void announce(Side on, Side other) throws IOException {
@@ -183,7 +194,7 @@ final class ContractsUpgradeTest {
   /**
    * Returns the options of a transfer that sends wrapped native tokens back to their origin chain.
    */
-  private static String exit(Side holder, Side origin) throws Exception {
+  private static String returnOptions(Side holder, Side origin) throws Exception {
     return "--from " + holder.chain().id + " --token " + holder.wrapped(origin, NATIVE);
   }
 

@@ -23,13 +23,13 @@ final class CouncilCommandsTest {
   @TempDir private Path temp = Path.of("");
 
   @Test
-  void twoThirdsDecideAndTheNextOneCarriesItOut() throws IOException {
+  void twoThirdsApproveAProposalAndALaterApprovalExecutesIt() throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 91, 30, 30, 30, 30)) {
-      network.sayAwake();
+      network.sendHeartbeats();
       assertTrue(council(network, 0, "show").contains("Nothing was proposed"));
-      String slip = refused(network, 0, "propose", "Inbox.setGuardian", "0xaa");
-      assertTrue(slip.contains("'0xaa' is no address"), slip);
-      String unknown = refused(network, 0, "propose", "Inbox.steal", GUARDIAN);
+      String badAddress = runFailing(network, 0, "propose", "Inbox.setGuardian", "0xaa");
+      assertTrue(badAddress.contains("'0xaa' is no address"), badAddress);
+      String unknown = runFailing(network, 0, "propose", "Inbox.steal", GUARDIAN);
       assertTrue(unknown.contains("Inbox.renewTable"), unknown);
       council(network, 0, "propose", "Inbox.setGuardian", GUARDIAN);
       council(network, 1, "approve", "1");
@@ -43,15 +43,15 @@ final class CouncilCommandsTest {
           JsonReport.of(0, arguments(network, 0, "show", "1")),
           "/number=1",
           "/approvers/1/percent=25.0");
-      assertTrue(refused(network, 0, "approve", "9").contains("there is no proposal 9"));
+      assertTrue(runFailing(network, 0, "approve", "9").contains("there is no proposal 9"));
       council(network, 2, "approve", "1");
       assertTrue(council(network, 0, "show").contains("waits until"));
-      network.pass(0, Duration.ofSeconds(11));
+      network.advanceTime(0, Duration.ofSeconds(11));
       String ready = council(network, 0, "show");
       assertTrue(ready.contains("Inbox.setGuardian " + GUARDIAN) && ready.contains("ready"), ready);
       assertTrue(council(network, 3, "approve", "1").contains("carry out"));
       assertTrue(council(network, 0, "show").contains("done"));
-      assertTrue(refused(network, 3, "approve", "1").contains("is done already"));
+      assertTrue(runFailing(network, 3, "approve", "1").contains("is done already"));
       String early = council(network, 3, "propose", "Inbox.renewTable", "92");
       assertTrue(early.contains("would fail now: no replacement of the validator set"), early);
       assertTrue(council(network, 0, "show").contains("Inbox.renewTable 92"));
@@ -59,21 +59,21 @@ final class CouncilCommandsTest {
     }
   }
 
-  private static String council(NodelessNetwork network, int validator, String... typed) {
-    return Typed.run(arguments(network, validator, typed));
+  private static String council(NodelessNetwork network, int validator, String... subcommand) {
+    return TestCli.run(arguments(network, validator, subcommand));
   }
 
-  private static String refused(NodelessNetwork network, int validator, String... typed) {
-    String[] arguments = arguments(network, validator, typed);
-    assertNotEquals(0, Typed.execute(arguments));
-    return Typed.output(arguments);
+  private static String runFailing(NodelessNetwork network, int validator, String... subcommand) {
+    String[] arguments = arguments(network, validator, subcommand);
+    assertNotEquals(0, TestCli.execute(arguments));
+    return TestCli.output(arguments);
   }
 
-  private static String[] arguments(NodelessNetwork network, int validator, String... typed) {
+  private static String[] arguments(NodelessNetwork network, int validator, String... subcommand) {
     List<String> all = new ArrayList<>(List.of("council"));
-    all.addAll(List.of(typed));
+    all.addAll(List.of(subcommand));
     all.addAll(List.of("--dir", network.folder().root().toString()));
-    if (!typed[0].equals("show")) {
+    if (!subcommand[0].equals("show")) {
       Path home = network.folder().node("node-91-" + validator);
       all.addAll(List.of("--key", home.resolve("bridge-key.json").toString(), "--yes"));
     }

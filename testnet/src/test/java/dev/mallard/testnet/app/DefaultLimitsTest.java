@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.NATIVE;
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -59,8 +59,8 @@ final class DefaultLimitsTest {
     folder = temp;
     a = new SetupChain(temp, 71, 0);
     b = new SetupChain(temp, 72, 1);
-    first = Typed.account(temp, "first", VALIDATORS.getFirst());
-    second = Typed.account(temp, "second", VALIDATORS.getLast());
+    first = TestCli.account(temp, "first", VALIDATORS.getFirst());
+    second = TestCli.account(temp, "second", VALIDATORS.getLast());
     a.deploy(1);
     b.deploy(2);
     listed = token("LISTED", 5_400_000);
@@ -71,11 +71,11 @@ final class DefaultLimitsTest {
       BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
       b.rpc.order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
       new Registration(b.file().registry(), b.admin(), key.address())
-          .joining(key, new Endpoint("127.0.0.1", account), HolderChains.tokens(10))
-          .carryOut(step -> {});
+          .planJoin(key, new Endpoint("127.0.0.1", account), HolderChains.tokens(10))
+          .execute(step -> {});
     }
     for (SetupChain chain : List.of(a, b)) {
-      FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
     }
   }
 
@@ -95,18 +95,18 @@ final class DefaultLimitsTest {
   }
 
   @Test
-  void eachAdministratorLimitsWhatArrivesOnItsChainBeforeTheHandOver() throws Exception {
-    assertSays(
-        Typed.run(connecting(b.key, " --dry-run")),
+  void eachAdministratorLimitsIncomingTransfersBeforeTheHandOver() throws Exception {
+    assertContains(
+        TestCli.run(connectCommand(b.key, " --dry-run")),
         "limit arrivals of LISTED from chain 71 to 50000 LISTED at once, refilled in 24 hours",
         "(the default: about 1 % of its supply; see --limit)",
         "limit returns of C72 from chain 71 to 1000 C72 at once");
-    String told = "";
+    String output = "";
     for (SetupChain turn : List.of(b, a, b, a)) {
-      told += Typed.run(connecting(turn.key, " --hand-over"));
+      output += TestCli.run(connectCommand(turn.key, " --hand-over"));
     }
-    assertSays(told, "The chains are connected");
-    assertFalse(a.end().isAdmin() || b.end().isAdmin(), told);
+    assertContains(output, "The chains are connected");
+    assertFalse(a.chainEnd().isAdmin() || b.chainEnd().isAdmin(), output);
     assertEquals(List.of("50000", "50000"), capacities(a, listed));
     assertEquals(List.of("1000", "1000"), capacities(a, NATIVE));
     assertEquals(List.of("1000", "1000"), capacities(b, NATIVE));
@@ -116,7 +116,7 @@ final class DefaultLimitsTest {
 
   @Test
   void flagsChooseEachTokensLimit() throws Exception {
-    assertSays(
+    assertContains(
         connect(" --limit 72 --limit listed=none --limit native:72=7.2 --limit-refill-hours 2"),
         "to 72 C71 at once, refilled in 2 hours",
         "set NO rate limit on returns of LISTED from chain 72");
@@ -142,12 +142,12 @@ final class DefaultLimitsTest {
   }
 
   @Test
-  void goingWithoutIsStatedRememberedAndFlaggedByTheAudit() throws Exception {
-    assertSays(connect(" --no-limit"), "set NO rate limit on arrivals of LISTED from chain 71");
-    assertSays(
-        assertSendsNothing(connecting(a.key, "")),
+  void choosingNoLimitIsReportedRememberedAndFlaggedByTheAudit() throws Exception {
+    assertContains(connect(" --no-limit"), "set NO rate limit on arrivals of LISTED from chain 71");
+    assertContains(
+        assertSendsNothing(connectCommand(a.key, "")),
         "Warning: chain 71 has no rate limit on returns of LISTED from chain 72, as its");
-    assertSendsNothing(connecting(b.key, ""));
+    assertSendsNothing(connectCommand(b.key, ""));
 
     JsonObject report = audit();
     assertTrue(report.getBoolean("ok"));
@@ -160,8 +160,9 @@ final class DefaultLimitsTest {
                     "symbol", "LISTED", "origin", 71, "address", listed, "from", 72, "to", 71)),
         report::encode);
     String warning = "LISTED of chain 71 has no rate limit from chain 71 to chain 72";
-    assertSays(report.getJsonArray("warnings").encode(), warning);
-    assertSays(Typed.run("audit", a.path.toString(), b.path.toString()), "Warning: " + warning);
+    assertContains(report.getJsonArray("warnings").encode(), warning);
+    assertContains(
+        TestCli.run("audit", a.path.toString(), b.path.toString()), "Warning: " + warning);
   }
 
   @Test
@@ -170,12 +171,12 @@ final class DefaultLimitsTest {
     run("token limit LISTED --capacity 5 --from 72", a.key);
     run("token limit LISTED --none", b.key);
     for (SetupChain turn : List.of(a, b)) {
-      assertSendsNothing(connecting(turn.key, ""));
-      assertSays(
-          assertSendsNothing(connecting(turn.key, " --no-limit")),
+      assertSendsNothing(connectCommand(turn.key, ""));
+      assertContains(
+          assertSendsNothing(connectCommand(turn.key, " --no-limit")),
           "5 LISTED at once, refilled by about 5 LISTED a day");
-      assertSays(
-          assertSendsNothing(words("token add " + listed + " --limit 9", turn.key)),
+      assertContains(
+          assertSendsNothing(arguments("token add " + listed + " --limit 9", turn.key)),
           "chain 71 keeps its limit on returns of LISTED from chain 72, 5 LISTED at once",
           "chain 72 has no rate limit on arrivals of LISTED");
     }
@@ -192,11 +193,11 @@ final class DefaultLimitsTest {
             EventEncoder.encode(TokenBridge.LIMITSET_EVENT));
     try (DialectProxy proxy = new DialectProxy(a.file().rpc())) {
       JsonObject none = JsonObject.of("result", List.of());
-      proxy.speak(
+      proxy.setRules(
           List.of(call -> pruned.stream().anyMatch(call.json().encode()::contains) ? none : null));
       Path file = folder.resolve("pruned.toml");
-      Files.writeString(file, a.file().at(URI.create(proxy.url())).toToml());
-      assertSays(
+      Files.writeString(file, a.file().withRpc(URI.create(proxy.url())).toToml());
+      assertContains(
           assertSendsNothing(
               "connect", file.toString(), b.path.toString(), "--key", a.key, "--yes"),
           "None is proposed",
@@ -211,19 +212,20 @@ final class DefaultLimitsTest {
     b.send(
         b.bridge(),
         b.bridge().registerWrapped(a.id, later, "LATER", "LATER", BigInteger.valueOf(18)));
-    assertSays(
-        assertSendsNothing(words("token add " + later, first)),
+    assertContains(
+        assertSendsNothing(arguments("token add " + later, first)),
         "The token is registered. Its rate limits are not all set yet.");
 
-    JsonObject report = TokenFixtures.json(0, String.join(" ", words("token add " + later, first)));
+    JsonObject report =
+        TokenFixtures.json(0, String.join(" ", arguments("token add " + later, first)));
     assertEquals(
         List.of(true, false),
         List.of(report.getBoolean("isComplete"), report.getBoolean("hasAllSteps")));
 
-    assertSays(run("token add " + later, a.key), "Still to do on chain 72: limit arrivals");
+    assertContains(run("token add " + later, a.key), "Still to do on chain 72: limit arrivals");
     assertEquals(List.of("0", "200"), capacities(a, later));
     assertTrue(
-        TokenFixtures.json(0, String.join(" ", words("token add " + later, b.key)))
+        TokenFixtures.json(0, String.join(" ", arguments("token add " + later, b.key)))
             .getBoolean("hasAllSteps"));
     assertEquals(List.of("200", "200"), capacities(a, later));
   }
@@ -235,9 +237,10 @@ final class DefaultLimitsTest {
     b.send(
         b.bridge(),
         b.bridge().registerWrapped(a.id, later, "LATER", "LATER", BigInteger.valueOf(18)));
-    Typed.run(words("transfer --amount 1 --from 71 --token " + later, a.key));
+    TestCli.run(arguments("transfer --amount 1 --from 71 --token " + later, a.key));
 
-    assertSays(assertSendsNothing(words("token add " + later, a.key)), "The token is in use");
+    assertContains(
+        assertSendsNothing(arguments("token add " + later, a.key)), "The token is in use");
     run("token add " + later + " --limit 7", a.key);
     assertEquals(List.of("0", "7"), capacities(a, later));
   }
@@ -245,45 +248,45 @@ final class DefaultLimitsTest {
   @Test
   void aCouncilDecidesOnATokenAndItsLimitInOneRoundWhileTheSupplyGrows() throws Exception {
     connect("");
-    CouncilClient.handOver(b.end()).open().carryOut(step -> {});
+    CouncilClient.handOver(b.chainEnd()).remaining().execute(step -> {});
     String add = "token add " + later;
     run(add, a.key);
-    assertSays(run(add, first), "propose to the council: limit arrivals of LATER");
+    assertContains(run(add, first), "propose to the council: limit arrivals of LATER");
     TokenFixtures.mint(a.client, later, a.admin().address(), HolderChains.tokens(1));
-    assertSays(
+    assertContains(
         run(add, second), "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
-    b.pass(Duration.ofDays(1));
-    assertSays(run(add, b.key), "carry out proposal 1", "carry out proposal 2");
+    b.advanceTime(Duration.ofDays(1));
+    assertContains(run(add, b.key), "carry out proposal 1", "carry out proposal 2");
     assertEquals(List.of("200", "200"), capacities(a, later));
-    assertSendsNothing(words(add, first));
+    assertSendsNothing(arguments(add, first));
   }
 
   @Test
   void aCouncilsOpenLimitProposalIsStillRecognisedAfterADeposit() throws Exception {
     connect("");
-    CouncilClient.handOver(b.end()).open().carryOut(step -> {});
+    CouncilClient.handOver(b.chainEnd()).remaining().execute(step -> {});
     String add = "token add " + later;
     run(add, a.key);
     run(add, first);
     run("council approve 1 --at 72", second);
-    b.pass(Duration.ofDays(1));
-    assertSays(run(add, b.key), "carry out proposal 1");
+    b.advanceTime(Duration.ofDays(1));
+    assertContains(run(add, b.key), "carry out proposal 1");
     run("transfer --amount 1 --from 71 --token " + later, a.key);
 
-    String told = run(add, second);
-    assertSays(told, "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
-    assertFalse(told.contains("The token is in use"), told);
+    String output = run(add, second);
+    assertContains(output, "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
+    assertFalse(output.contains("The token is in use"), output);
   }
 
   @Test
   void aCouncilsLimitWaitsForItsToken() throws Exception {
     connect("");
-    CouncilClient.handOver(b.end()).open().carryOut(step -> {});
+    CouncilClient.handOver(b.chainEnd()).remaining().execute(step -> {});
     String add = "token add " + later + " --limit 30";
     run(add, first);
     run("council approve 2 --at 72", second);
-    b.pass(Duration.ofDays(1));
-    assertSays(assertSendsNothing(words(add, first)), "proposal 1 has");
+    b.advanceTime(Duration.ofDays(1));
+    assertContains(assertSendsNothing(arguments(add, first)), "proposal 1 has");
   }
 
   private String token(String symbol, int supply) throws IOException {
@@ -294,26 +297,26 @@ final class DefaultLimitsTest {
     return token;
   }
 
-  private String[] connecting(String key, String flags) {
+  private String[] connectCommand(String key, String flags) {
     return ("connect " + a.path + " " + b.path + " --yes --key " + key + flags).split(" ", -1);
   }
 
   private String connect(String flags) {
-    StringBuilder told = new StringBuilder();
+    StringBuilder output = new StringBuilder();
     for (SetupChain turn : List.of(b, a, b, a)) {
-      told.append(Typed.run(connecting(turn.key, flags)));
+      output.append(TestCli.run(connectCommand(turn.key, flags)));
     }
-    assertSays(told.toString(), "The chains are connected");
-    return told.toString();
+    assertContains(output.toString(), "The chains are connected");
+    return output.toString();
   }
 
-  private String[] words(String command, String key) {
+  private String[] arguments(String command, String key) {
     return (command + " --chain " + a.path + " --chain " + b.path + " --yes --key " + key)
         .split(" ", -1);
   }
 
   private String run(String command, String key) {
-    return Typed.run(words(command, key));
+    return TestCli.run(arguments(command, key));
   }
 
   private JsonObject audit() {
@@ -324,17 +327,17 @@ final class DefaultLimitsTest {
     return a.client.latestBlock() + b.client.latestBlock();
   }
 
-  private String assertSendsNothing(String... words) throws IOException {
+  private String assertSendsNothing(String... arguments) throws IOException {
     long before = blocks();
-    String told = Typed.run(words);
-    assertEquals(before, blocks(), told);
-    return told;
+    String output = TestCli.run(arguments);
+    assertEquals(before, blocks(), output);
+    return output;
   }
 
   private void assertUsageError(String flags, String reason) throws IOException {
     long before = blocks();
-    assertSays(Typed.output(connecting(b.key, flags)), reason);
-    assertEquals(2, Typed.execute(connecting(b.key, flags)));
+    assertContains(TestCli.output(connectCommand(b.key, flags)), reason);
+    assertEquals(2, TestCli.execute(connectCommand(b.key, flags)));
     assertEquals(before, blocks());
   }
 

@@ -18,9 +18,9 @@ import dev.mallard.client.NodeApi;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.SelfDelivery;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.HolderChains.Result;
@@ -43,31 +43,31 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests {@code mallard deliver}, and the warnings and errors that {@code mallard transfer} prints
  * before it sends.
  */
-final class DeliverCommandTest extends HolderScene {
+final class DeliverCommandTest extends HolderTestBase {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void deliversUpToTheMessageAcrossAChangeOfTheValidatorSet(int major) throws Exception {
     HolderBridge bridge = version(major);
     bridge.transfer("--amount 1");
-    chains.a.pass(Duration.ofDays(2));
+    chains.a.advanceTime(Duration.ofDays(2));
     StakeRegistry registry = bridge.a.registry();
     chains.a.send(5, registry, BigInteger.ZERO, registry.awake());
     chains.a.asAdmin(registry, registry.endEpoch());
     String id = bridge.transfer("--amount 2");
     bridge.transfer("--amount 4");
 
-    bridge.deliver(id + " --dry-run").is(0, "messages 1 to 3 from chain 71 in 2 transactions");
+    bridge.deliver(id + " --dry-run").expect(0, "messages 1 to 3 from chain 71 in 2 transactions");
     assertEquals(0, bridge.b.delivered(bridge.a));
-    Result done = bridge.deliver(id).is(0, "message 71-72-3 is delivered: executed");
+    Result done = bridge.deliver(id).expect(0, "message 71-72-3 is delivered: executed");
 
-    assertEquals(tokens(3), wrapped(bridge));
-    assertEquals(bridge.b.last(bridge.a), done.find("mallard deliver (\\S+)"));
-    bridge.run("deliver " + id).is(0, "was already delivered");
+    assertEquals(tokens(3), wrappedBalance(bridge));
+    assertEquals(bridge.b.lastMessageId(bridge.a), done.find("mallard deliver (\\S+)"));
+    bridge.run("deliver " + id).expect(0, "was already delivered");
     assertEquals(BigInteger.TWO, chains.b.nonce(HOLDER));
   }
 
   @Test
-  void splitsWhatExceedsTheGasOfATransactionAndNeedsNoSourceChain() throws Exception {
+  void splitsADeliveryAboveTheGasLimitAndNeedsNoSourceChain() throws Exception {
     Outbox outbox = v2.a.outbox();
     for (int i = 0; i < 20; i++) {
       chains.a.send(
@@ -86,35 +86,35 @@ final class DeliverCommandTest extends HolderScene {
 
     chains
         .run("deliver 71-72-20 --node " + v2.node.url(), List.of("--chain", v2.b.file().toString()))
-        .is(0);
+        .expect(0);
 
     assertEquals(20, v2.b.delivered(v2.a));
     assertTrue(chains.b.nonce(HOLDER).intValue() > 1);
   }
 
   @Test
-  void passesOverNodesThatAreOfflineOrServeOtherEntries() throws Exception {
+  void skipsNodesThatAreOfflineOrServeOtherEntries() throws Exception {
     String id = v2.transfer("--amount 1");
     v1.transfer("--amount 5");
     String offline = " --node http://127.0.0.1:" + FreePorts.pick(1).getFirst();
     String useless = "deliver " + id + offline + " --node " + v1.node.url();
 
-    v2.run(useless).is(1, "does not answer", "serves bundles that the Inbox refuses");
+    v2.run(useless).expect(1, "does not answer", "serves bundles that the Inbox refuses");
     assertEquals(BigInteger.ZERO, chains.b.nonce(HOLDER));
 
-    v2.run(useless + " --node " + v2.node.url()).is(0);
-    assertEquals(tokens(1), wrapped(v2));
+    v2.run(useless + " --node " + v2.node.url()).expect(0);
+    assertEquals(tokens(1), wrappedBalance(v2));
   }
 
   @Test
   void refusesEntriesThatDoNotMatchTheirHeader() throws Exception {
     String id = v2.transfer("--amount 1");
-    v2.node.serving =
+    v2.node.bundleFilter =
         bundle ->
             Optional.of(
                 new CertifiedBundle(
                     bundle.header(), new EncodedEntries(Bytes.of(1, 2)), bundle.proof()));
-    v2.deliver(id).is(1, "does not begin with message " + id);
+    v2.deliver(id).expect(1, "does not begin with message " + id);
   }
 
   @Test
@@ -122,7 +122,8 @@ final class DeliverCommandTest extends HolderScene {
     String id = v2.transfer("--amount 1");
     try (HttpClient http = NodeApi.newHttpClient()) {
       ChainClient chain = chains.b.client;
-      ChainEnd end = new ChainEnd(ChainFile.read(v2.b.file()), chain, Wallet.open(chain, OTHER));
+      WritableChain end =
+          new WritableChain(ChainFile.read(v2.b.file()), chain, Wallet.open(chain, OTHER));
       NodeApi node = new NodeApi(v2.node.url(), http);
       AtomicInteger requests = new AtomicInteger();
       BundleSource overtaken =
@@ -136,17 +137,17 @@ final class DeliverCommandTest extends HolderScene {
             public BundlePage bundles(StreamId stream, long from) throws IOException {
               if (requests.incrementAndGet() == 2) {
                 // The first request only served to plan the delivery.
-                v2.deliver(id).is(0);
+                v2.deliver(id).expect(0);
               }
               return node.bundles(stream, from);
             }
           };
 
       new SelfDelivery(end, MessageId.parse(id).orElseThrow(), List.of(overtaken))
-          .work()
-          .carryOut(step -> {});
+          .plan()
+          .execute(step -> {});
     }
-    assertEquals(tokens(1), wrapped(v2));
+    assertEquals(tokens(1), wrappedBalance(v2));
     assertEquals(BigInteger.ONE, chains.b.nonce(HOLDER));
     assertEquals(BigInteger.ZERO, chains.b.nonce(OTHER));
   }
@@ -155,29 +156,29 @@ final class DeliverCommandTest extends HolderScene {
   void saysWhyItCannotDeliverAndSendsNothing() throws Exception {
     v2.transfer("--amount 1");
     String id = v2.transfer("--amount 1");
-    v2.deliver("71-72-3").is(1, "has not been sent");
-    v2.deliver("71-73-1").is(1, "give the file of chain 73");
-    v2.deliver("seven").is(2, "is no message id");
-    v2.run("deliver " + id).is(1, "--node URL");
-    v2.run("deliver " + id + " --node localhost").is(2, "it takes a URL like");
+    v2.deliver("71-72-3").expect(1, "has not been sent");
+    v2.deliver("71-73-1").expect(1, "give the file of chain 73");
+    v2.deliver("seven").expect(2, "is no message id");
+    v2.run("deliver " + id).expect(1, "--node URL");
+    v2.run("deliver " + id + " --node localhost").expect(2, "it takes a URL like");
 
-    v2.node.serving = bundle -> Optional.of(bundle).filter(one -> one.sequence() == 1);
-    v2.deliver(id).is(1, "has no certificate for message " + id + " yet");
+    v2.node.bundleFilter = bundle -> Optional.of(bundle).filter(one -> one.sequence() == 1);
+    v2.deliver(id).expect(1, "has no certificate for message " + id + " yet");
     v2.node.quacked = 2;
-    v2.deliver(id).is(1, "has pruned message " + id);
+    v2.deliver(id).expect(1, "has pruned message " + id);
 
     chains.b.asAdmin(v2.b.inbox(), v2.b.inbox().setPaused(chains.a.id, true));
-    v2.deliver(id).is(1, "is paused for chain 71");
-    chains.b.pass(Duration.ofDays(31));
-    v2.deliver(id).is(1, "the validator set of chain 71 expired on chain 72");
+    v2.deliver(id).expect(1, "is paused for chain 71");
+    chains.b.advanceTime(Duration.ofDays(31));
+    v2.deliver(id).expect(1, "the validator set of chain 71 expired on chain 72");
     assertEquals(BigInteger.ZERO, chains.b.nonce(HOLDER));
   }
 
   @Test
   void aTransferWarnsOnceOfVersion1() {
-    String old = v1.run("transfer --dry-run").is(0).text();
+    String old = v1.run("transfer --dry-run").expect(0).text();
     assertEquals(1, old.lines().filter(line -> line.contains("version 1 contracts")).count(), old);
-    assertFalse(v2.run("transfer --dry-run").is(0).text().contains("version 1"));
+    assertFalse(v2.run("transfer --dry-run").expect(0).text().contains("version 1"));
   }
 
   @ParameterizedTest
@@ -185,9 +186,9 @@ final class DeliverCommandTest extends HolderScene {
   void aDepositTowardsAnExpiredSetIsRefusedEvenIfTheOtherChainIsOffline(int major)
       throws Exception {
     HolderBridge bridge = version(major);
-    chains.a.pass(Duration.ofDays(31));
+    chains.a.advanceTime(Duration.ofDays(31));
     String refusal = "The validator set of chain 72 expired on chain 71";
-    bridge.run("transfer").is(1, refusal, "Deposit nothing");
+    bridge.run("transfer").expect(1, refusal, "Deposit nothing");
 
     String offline =
         Files.readString(bridge.b.file())
@@ -197,20 +198,20 @@ final class DeliverCommandTest extends HolderScene {
     Path file = Files.writeString(chains.folder.resolve("offline.toml"), offline);
     chains
         .run("transfer", List.of("--chain", bridge.a.file().toString(), "--chain", file.toString()))
-        .is(1, refusal);
+        .expect(1, refusal);
     assertEquals(BigInteger.ZERO, chains.a.nonce(HOLDER));
   }
 
   @Test
-  void anAnnouncedReplacementStopsDepositsButNotTheExit() throws Exception {
-    v2.deliver(v2.transfer("--amount 1")).is(0);
+  void announcedReplacementStopsDepositsButNotReturns() throws Exception {
+    v2.deliver(v2.transfer("--amount 1")).expect(0);
     chains.b.asAdmin(v2.b.outbox(), v2.b.outbox().announceReplacement(chains.a.id));
-    v2.run("transfer").is(1, "administrator of chain 72 has announced", "takes no deposits");
+    v2.run("transfer").expect(1, "administrator of chain 72 has announced", "takes no deposits");
 
     chains.a.asAdmin(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
-    v2.run("transfer").is(1, "administrator of chain 71 has announced", "takes no deposits");
+    v2.run("transfer").expect(1, "administrator of chain 71 has announced", "takes no deposits");
     v2.run("transfer --from 72 --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE))
-        .is(0, "administrator of chain 71 has announced", "sent 72-71-");
-    assertEquals(BigInteger.ZERO, wrapped(v2));
+        .expect(0, "administrator of chain 71 has announced", "sent 72-71-");
+    assertEquals(BigInteger.ZERO, wrappedBalance(v2));
   }
 }

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 final class DeliverWithoutValidatorsTest {
   @Test
-  void aSourceNodeSuppliesWhatTheHolderDelivers(@TempDir Path temp) throws IOException {
+  void holderDeliversBundlesFetchedFromASourceNode(@TempDir Path temp) throws IOException {
     String dir = temp.resolve("net").toString();
     try {
-      Typed.run("testnet", "up", "--stakes", "1/1", "--dir", dir);
-      Typed.run("transfer", "--amount", "1", "--wait", "--dir", dir);
+      TestCli.run("testnet", "up", "--stakes", "1/1", "--dir", dir);
+      TestCli.run("transfer", "--amount", "1", "--wait", "--dir", dir);
       LocalNetwork network = LocalNetwork.view(new NetworkFolder(Path.of(dir)));
       StreamId stream = StreamId.parse("31337-31338");
       NodeApi source = network.api(network.state().sides().getFirst().nodes().getFirst());
@@ -39,22 +39,22 @@ final class DeliverWithoutValidatorsTest {
 
       network.killNode(1, 0);
       assertFalse(destination.isLive());
-      String sent = Typed.run("transfer", "--amount", "2", "--dir", dir);
+      String sent = TestCli.run("transfer", "--amount", "2", "--dir", dir);
       String id = sent.substring(sent.lastIndexOf(' ') + 1).strip();
       assertTrue(
           Await.until(
               Duration.ofMinutes(2),
               () ->
-                  Typed.execute("deliver", id, "--node", source.url(), "--dry-run", "--dir", dir)
+                  TestCli.execute("deliver", id, "--node", source.url(), "--dry-run", "--dir", dir)
                       == 0));
-      String delivered = Typed.run("deliver", id, "--dir", dir);
+      String delivered = TestCli.run("deliver", id, "--dir", dir);
 
       assertTrue(delivered.contains("message " + id + " is delivered: executed"), delivered);
-      try (TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
-        assertEquals(HolderChains.tokens(3), desk.supplies().getFirst().wrapped());
+      try (TokenBridgeClient client = TokenBridgeClient.open(network.state())) {
+        assertEquals(HolderChains.tokens(3), client.supplies().getFirst().wrapped());
       }
     } finally {
-      Typed.run("testnet", "down", "--dir", dir);
+      TestCli.run("testnet", "down", "--dir", dir);
     }
   }
 }

@@ -46,7 +46,7 @@ final class DemoTest {
   }
 
   @AfterEach
-  void stopWhatATestLeft() throws IOException {
+  void stopRemainingNetworks() throws IOException {
     try (var folders = Files.newDirectoryStream(temp)) {
       for (Path folder : folders) {
         run(0, "testnet", "down", "--dir", folder.toString());
@@ -60,7 +60,7 @@ final class DemoTest {
   @Tag("G-5")
   @Tag("DLV-2")
   @Tag("DLV-4")
-  void valueCrossesWhileNodesAreKilled() throws IOException {
+  void transfersCompleteWhileNodesAreKilled() throws IOException {
     Path dir = temp.resolve("demo");
     Path json = temp.resolve("demo.json");
     run(
@@ -105,7 +105,7 @@ final class DemoTest {
   }
 
   @Test
-  void twoNetworksLiveSideBySideAndAreWorkedWithFromOutside() throws IOException {
+  void twoNetworksRunSideBySideAndAreControlledByCommands() throws IOException {
     List<String> dirs = List.of(temp.resolve("a").toString(), temp.resolve("b").toString());
     for (String dir : dirs) {
       run(0, "testnet", "up", "--stakes", "1/1", "--dir", dir);
@@ -115,8 +115,8 @@ final class DemoTest {
       String sent = run(0, "transfer", "--amount", "7", "--wait", "--dir", dir);
       Matcher id = Pattern.compile("sent (31337-31338-1)\\R").matcher(sent);
       assertTrue(id.find(), sent);
-      String life = run(0, "message", id.group(1), "--dir", dir);
-      assertTrue(life.contains("message 31337-31338-1: executed"), life);
+      String messageStatus = run(0, "message", id.group(1), "--dir", dir);
+      assertTrue(messageStatus.contains("message 31337-31338-1: executed"), messageStatus);
       assertHas(
           JsonReport.of(0, "message", id.group(1), "--dir", dir),
           "/state='executed'",
@@ -125,9 +125,9 @@ final class DemoTest {
           run(1, "testnet", "up", "--dir", dir).contains("testnet down"),
           "a second one is refused");
     }
-    expire(dirs.getLast());
+    assertTransferExpires(dirs.getLast());
 
-    harm(dirs.getFirst());
+    injectFaults(dirs.getFirst());
     for (String dir : dirs) {
       assertTrue(run(0, "testnet", "down", "--dir", dir).contains("stopped 4 processes"));
       assertFalse(Files.exists(Path.of(dir)));
@@ -138,7 +138,7 @@ final class DemoTest {
    * Asserts that a transfer expires if the destination's only node is down until its deadline has
    * passed.
    */
-  private static void expire(String dir) {
+  private static void assertTransferExpires(String dir) {
     run(0, "testnet", "kill", "node-31337-0", "--dir", dir);
     String sent =
         run(
@@ -163,7 +163,7 @@ final class DemoTest {
    * Kills, restarts, halts and resumes a network's processes by the names that its status shows,
    * and checks what the commands report.
    */
-  private static void harm(String dir) {
+  private static void injectFaults(String dir) {
     assertTrue(run(0, "testnet", "status", "--dir", dir).contains("chain-31337"));
     run(0, "testnet", "kill", "node-31337-0", "--dir", dir);
     String status = run(1, "testnet", "status", "--dir", dir);

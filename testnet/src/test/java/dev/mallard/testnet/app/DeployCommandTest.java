@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Council;
 import dev.mallard.evm.admin.FirstEpoch;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
 import dev.mallard.evm.deploy.ConnectionComparison.Severity;
 import dev.mallard.evm.deploy.ContractDeployment;
@@ -63,11 +63,11 @@ final class DeployCommandTest {
 
   @Test
   void thePlanShowsTheDefaultsAndTheyCauseNoWarning() throws Exception {
-    String plan = Typed.run(chain.deployCommand("--dry-run"));
+    String plan = TestCli.run(chain.deployCommand("--dry-run"));
     assertTrue(plan.contains("a notice of 30 days.") && plan.contains("in 7 days;"), plan);
     assertFalse(plan.contains("test networks") || Files.exists(chain.path), plan);
 
-    Typed.run(chain.deployCommand());
+    TestCli.run(chain.deployCommand());
     assertEquals(chain.file().bridge().toHex(), chain.outbox().bridge().send());
     assertEquals(List.of(), warnings());
   }
@@ -77,15 +77,15 @@ final class DeployCommandTest {
     String[] options = {
       "--admission=council", "--notice-days=0.5", "--stake-floor=3", "--growth-days=0"
     };
-    String plan = Typed.run(chain.deployCommand(options));
+    String plan = TestCli.run(chain.deployCommand(options));
     assertTrue(plan.contains("43200 s (for test networks only)"), plan);
     assertTrue(plan.contains("no cap (for test networks only)"), plan);
     assertTrue(plan.contains("only admitted owners"), plan);
     assertEquals(2, warnings().size(), warnings().toString());
 
     long block = chain.client.latestBlock();
-    Typed.run(chain.deployCommand(options));
-    Typed.run(chain.deployCommand());
+    TestCli.run(chain.deployCommand(options));
+    TestCli.run(chain.deployCommand());
     assertEquals(block, chain.client.latestBlock(), "nothing is sent again, or reset");
     assertEquals(BigInteger.valueOf(43_200), chain.outbox().noticeSeconds().send());
     assertEquals(new BigInteger("3000000000000000000"), chain.registry().stakeFloor().send());
@@ -98,7 +98,7 @@ final class DeployCommandTest {
     Duration week = Duration.ofDays(7);
     RegistryRules rules =
         new RegistryRules(
-            RegistryRules.StakePlace.REGISTRY,
+            RegistryRules.StakeLocation.REGISTRY,
             BigInteger.ONE,
             10,
             Duration.ofSeconds(5),
@@ -110,21 +110,22 @@ final class DeployCommandTest {
         chain.outbox(),
         chain.outbox().setWriters(chain.file().inbox().toHex(), chain.file().registry().toHex()));
 
-    String told = warnings().toString();
-    assertTrue(told.contains("council decisions wait only 5 s (for test networks only)"), told);
-    assertTrue(told.contains("slashable for only 1 day (for test networks only)"), told);
+    String output = warnings().toString();
+    assertTrue(output.contains("council decisions wait only 5 s (for test networks only)"), output);
+    assertTrue(output.contains("slashable for only 1 day (for test networks only)"), output);
   }
 
   @Test
   void noFirstEpochBeginsBelowTheFloor() throws Exception {
     chain.deploy(2, "--stake-floor=3");
     String refusal =
-        assertThrows(IOException.class, () -> FirstEpoch.look(chain.end(), Set.of())).getMessage();
+        assertThrows(IOException.class, () -> FirstEpoch.read(chain.chainEnd(), Set.of()))
+            .getMessage();
     assertTrue(refusal.contains("stake of 1, below its floor of 3"), refusal);
 
-    Typed.run(chain.deployCommand("--stake-floor=1"));
-    FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
-    assertTrue(chain.end().hasEpoch());
+    TestCli.run(chain.deployCommand("--stake-floor=1"));
+    FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
+    assertTrue(chain.chainEnd().hasEpoch());
   }
 
   @ParameterizedTest
@@ -137,7 +138,7 @@ final class DeployCommandTest {
         "--growth-days=8 --stake=staking-module"
       })
   void aBadValueIsRefusedBeforeAnythingIsWritten(String options) {
-    assertEquals(2, Typed.execute(chain.deployCommand(options.split(" ", -1))));
+    assertEquals(2, TestCli.execute(chain.deployCommand(options.split(" ", -1))));
     assertFalse(Files.exists(chain.path));
   }
 
@@ -146,10 +147,10 @@ final class DeployCommandTest {
   void anInterruptedDeploymentFinishesAtTheSameAddresses(int stepsDone) throws Exception {
     ChainFile begun = chain.plan();
     for (Step step : steps(begun).subList(0, stepsDone)) {
-      step.act().carryOut();
+      step.task().execute();
     }
 
-    Typed.run(chain.deployCommand());
+    TestCli.run(chain.deployCommand());
     assertEquals(begun.bridge(), chain.file().bridge());
     assertEquals(List.of(), warnings());
   }
@@ -157,47 +158,47 @@ final class DeployCommandTest {
   @Test
   void aBridgeThatTheOutboxDoesNotNameIsAWarningUntilDeployIsRepeated() throws Exception {
     for (Step step : steps(chain.plan())) {
-      if (!step.what().contains("which TokenBridge")) {
-        step.act().carryOut();
+      if (!step.description().contains("which TokenBridge")) {
+        step.task().execute();
       }
     }
     assertTrue(warnings().getFirst().contains("does not name the TokenBridge"));
 
-    Typed.run(chain.deployCommand());
+    TestCli.run(chain.deployCommand());
     assertEquals(List.of(), warnings());
   }
 
   @Test
-  void theEarlierReleasesContractsAreFinishedIfAllAreThere() throws Exception {
+  void version1DeploymentIsCompletedIfAllContractsExist() throws Exception {
     chain.beginVersion1(4);
     ChainFile begun = chain.file();
-    String refusal = Typed.output(chain.deployCommand("--admission=council"));
+    String refusal = TestCli.output(chain.deployCommand("--admission=council"));
     assertTrue(refusal.contains("these contracts are version 1"), refusal);
 
-    Typed.run(chain.deployCommand());
+    TestCli.run(chain.deployCommand());
     assertEquals(begun.outbox(), chain.file().outbox());
     assertEquals(ContractsVersion.UNVERSIONED.weaknesses().size(), warnings().size());
   }
 
   @Test
-  void theEarlierReleasesDeploymentBeginsAgainIfAContractIsMissing() throws Exception {
+  void version1DeploymentRestartsIfAContractIsMissing() throws Exception {
     chain.beginVersion1(2);
     ChainFile begun = chain.file();
 
-    String told = Typed.run(chain.deployCommand());
-    assertTrue(told.contains("begins again"), told);
+    String output = TestCli.run(chain.deployCommand());
+    assertTrue(output.contains("begins again"), output);
     assertNotEquals(begun.outbox(), chain.file().outbox());
     assertEquals(List.of(), warnings());
   }
 
   @Test
-  void version20IsFinishedOnlyIfAllOfItsContractsAreThere() throws Exception {
+  void version20DeploymentIsCompletedOnlyIfAllContractsExist() throws Exception {
     chain.beginVersion20(1);
-    assertTrue(Typed.run(chain.deployCommand()).contains("begins again"));
+    assertTrue(TestCli.run(chain.deployCommand()).contains("begins again"));
     assertEquals(ContractsVersion.CURRENT, chain.deployed().version());
 
     chain.beginVersion20(4);
-    Typed.run(chain.deployCommand());
+    TestCli.run(chain.deployCommand());
     assertEquals(ReleasedContracts.VERSION_2_0.weaknesses().size(), warnings().size());
     assertEquals(ReleasedContracts.VERSION_2_0, chain.deployed().version());
   }
@@ -207,24 +208,25 @@ final class DeployCommandTest {
     chain.beginVersion20(3);
     ChainFile begun = chain.file();
     new Registration(begun.registry(), chain.admin(), chain.validator.address())
-        .joining(chain.validator, new Endpoint("127.0.0.1", 1), BigInteger.TEN)
-        .carryOut(step -> {});
+        .planJoin(chain.validator, new Endpoint("127.0.0.1", 1), BigInteger.TEN)
+        .execute(step -> {});
     assertEquals(BigInteger.TEN, chain.client.balance(begun.registry().toHex()));
     String text = Files.readString(chain.path);
     long block = chain.client.latestBlock();
 
-    Typed.assertSays(Typed.refused(chain.deployCommand()), "deploy again with another file");
+    TestCli.assertContains(
+        TestCli.runFailing(chain.deployCommand()), "deploy again with another file");
     assertEquals(text, Files.readString(chain.path));
     assertEquals(block, chain.client.latestBlock());
   }
 
   @Test
   void theCouncilOfAnotherRegistryIsAnError() throws Exception {
-    Typed.run(chain.deployCommand());
+    TestCli.run(chain.deployCommand());
     Address other = new Address(chain.file().registry().toHex());
     String council = chain.client.deploy(chain.admin(), Council.BINARY, List.of(other));
     chain.reset();
-    Typed.run(chain.deployCommand());
+    TestCli.run(chain.deployCommand());
     chain.send(chain.bridge(), chain.bridge().setAdmin(council));
 
     Finding finding = DeploymentCheck.run(chain.deployed()).getFirst();
@@ -234,10 +236,13 @@ final class DeployCommandTest {
 
   private List<Step> steps(ChainFile file) throws IOException {
     Wallet admin = chain.admin();
-    RegistryRules rules = RegistryRules.usual(BigInteger.ONE);
+    RegistryRules rules = RegistryRules.defaults(BigInteger.ONE);
     return new ContractDeployment(
-            new ChainEnd(file, chain.client, admin), admin.address(), rules, Safeguards.DEFAULT)
-        .work()
+            new WritableChain(file, chain.client, admin),
+            admin.address(),
+            rules,
+            Safeguards.DEFAULT)
+        .transactionPlan()
         .steps();
   }
 

@@ -30,9 +30,9 @@ final class DeployOptionsTest {
       })
   void aTypoIsAUsageError(String option, String cause) {
     String[] command = {"deploy", "--rpc=http://127.0.0.1:1", "--out=none.toml", option};
-    assertEquals(2, Typed.execute(command));
-    Typed.assertSays(Typed.output(command), cause);
-    assertFalse(Typed.output(command).contains("secret"));
+    assertEquals(2, TestCli.execute(command));
+    TestCli.assertContains(TestCli.output(command), cause);
+    assertFalse(TestCli.output(command).contains("secret"));
   }
 
   @Test
@@ -41,22 +41,23 @@ final class DeployOptionsTest {
     try (SetupChain chain = new SetupChain(folder, 31_470, 0)) {
       String[] first =
           chain.deployCommand("--guardian=" + GUARDIAN, "--bond-min=2.5", "--name=One");
-      String open = first[1].substring("--rpc=".length());
+      String publicUrl = first[1].substring("--rpc=".length());
       first[1] = first[1].replace("//", "//user:hunter2@");
-      String told = Typed.run(first);
-      Typed.assertSays(
-          told, "guardian is " + GUARDIAN, "at least 2.5 each", "trusting period is 30");
-      assertFalse((told + Files.readString(chain.path)).contains("hunter2"));
-      assertEquals(open, chain.file().publicRpc().toString());
+      String output = TestCli.run(first);
+      TestCli.assertContains(
+          output, "guardian is " + GUARDIAN, "at least 2.5 each", "trusting period is 30");
+      assertFalse((output + Files.readString(chain.path)).contains("hunter2"));
+      assertEquals(publicUrl, chain.file().publicRpc().toString());
       assertEquals("user:hunter2", chain.file().rpc().getUserInfo());
 
-      Typed.assertSays(Typed.refused(chain.deployCommand("--bond-min=3")), "least bond of 2.5");
-      Typed.assertSays(
-          Typed.refused(chain.deployCommand("--guardian=0x" + "11".repeat(20))),
+      TestCli.assertContains(
+          TestCli.runFailing(chain.deployCommand("--bond-min=3")), "least bond of 2.5");
+      TestCli.assertContains(
+          TestCli.runFailing(chain.deployCommand("--guardian=0x" + "11".repeat(20))),
           "with the guardian");
 
       BridgeAddress token = BridgeAddress.fromHex("0x" + "55".repeat(20));
-      Typed.run(chain.deployCommand("--token=" + token, "--native-symbol=ONE"));
+      TestCli.run(chain.deployCommand("--token=" + token, "--native-symbol=ONE"));
       assertEquals(List.of(token), chain.file().tokens());
       assertEquals("One", chain.file().name());
       assertEquals("ONE", chain.file().listing().nativeSymbol().orElseThrow());

@@ -9,7 +9,7 @@ import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigReading;
+import dev.mallard.config.ConfigResult;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.message.MessageTracker;
@@ -64,14 +64,14 @@ final class DialectBridge implements AutoCloseable {
 
   DialectBridge(Path folder) throws IOException {
     this.folder = folder;
-    this.key = Typed.account(folder, "admin", 0);
+    this.key = TestCli.account(folder, "admin", 0);
   }
 
   void startChains(List<String> flagsOfB, List<Rule> dialect) throws Exception {
     chains.add(AnvilProcess.start(folder, FIRST_ID + A, List.of()));
     chains.add(AnvilProcess.start(folder, FIRST_ID + B, flagsOfB));
     proxy = new DialectProxy(chains.get(B).url());
-    proxy.speak(dialect);
+    proxy.setRules(dialect);
     ports = FreePorts.pick(4);
     mine(B, 1);
   }
@@ -92,7 +92,7 @@ final class DialectBridge implements AutoCloseable {
    * Returns the arguments with the options added that pay with the administrator's key and skip the
    * confirmation.
    */
-  String[] paid(Object... arguments) {
+  String[] withAdminKey(Object... arguments) {
     return Stream.concat(Stream.of(arguments), Stream.of("--key", key, "--yes"))
         .map(Object::toString)
         .toArray(String[]::new);
@@ -102,14 +102,14 @@ final class DialectBridge implements AutoCloseable {
     Stream<Object> command =
         Stream.of(
             "deploy", "--rpc", side == A ? chains.get(A).url() : proxy.url(), "--out", file(side));
-    return paid(Stream.concat(command, Stream.of(flags)).toArray());
+    return withAdminKey(Stream.concat(command, Stream.of(flags)).toArray());
   }
 
   void init(int side) throws IOException {
     Path home = config(side).getParent();
     BridgeKey _ =
         new NodeFolder(home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
-    Typed.run(
+    TestCli.run(
         "init",
         "--dir=" + home,
         "--chain=" + file(side),
@@ -120,21 +120,21 @@ final class DialectBridge implements AutoCloseable {
   }
 
   String[] join(int side) {
-    return paid("validator", "join", "--config", config(side), "--bond=40", "--fund=500");
+    return withAdminKey("validator", "join", "--config", config(side), "--bond=40", "--fund=500");
   }
 
   String[] connect() {
-    return paid("connect", file(A), file(B));
+    return withAdminKey("connect", file(A), file(B));
   }
 
   void setUp() throws IOException {
-    Typed.run(deploy(B));
-    Typed.run(deploy(A));
+    TestCli.run(deploy(B));
+    TestCli.run(deploy(A));
     for (int side = A; side <= B; side++) {
       init(side);
-      Typed.run(join(side));
+      TestCli.run(join(side));
     }
-    Typed.run(connect());
+    TestCli.run(connect());
     var _ = miner.scheduleWithFixedDelay(this::mineEmptyBlocks, 0, 500, TimeUnit.MILLISECONDS);
     start(A, Map.of());
     start(B, Map.of());
@@ -160,11 +160,11 @@ final class DialectBridge implements AutoCloseable {
   }
 
   void start(int side, Map<String, String> settings) throws IOException {
-    ConfigReading read =
+    ConfigResult read =
         ConfigFile.read(config(side), Map.of("MALLARD_CHAIN_POLL_MILLIS", "200"), settings);
     nodes[side] =
         MallardNode.start(
-            assertInstanceOf(ConfigReading.Sound.class, read, read::toString).config());
+            assertInstanceOf(ConfigResult.Valid.class, read, read::toString).config());
   }
 
   void stop(int side) {
@@ -179,7 +179,7 @@ final class DialectBridge implements AutoCloseable {
   }
 
   String[] transfer(int from, boolean isAwaited) {
-    return paid(
+    return withAdminKey(
         "transfer", "--chain", file(from), "--chain", file(1 - from), "--wait=" + isAwaited);
   }
 
@@ -242,19 +242,27 @@ final class DialectBridge implements AutoCloseable {
   void await(Await.Condition condition) {
     assertTrue(
         Await.until(TIMEOUT, Duration.ofMillis(200), condition),
-        () -> count(A) + " " + count(B) + "\nA: " + api(A).unready() + "\nB: " + api(B).unready());
+        () ->
+            count(A)
+                + " "
+                + count(B)
+                + "\nA: "
+                + api(A).notReadyReason()
+                + "\nB: "
+                + api(B).notReadyReason());
   }
 
   private MessageTracker.Count count(int from) {
-    try (MessageTracker records = MessageTracker.open(direct(from), direct(1 - from))) {
+    try (MessageTracker records =
+        MessageTracker.open(unproxiedChainFile(from), unproxiedChainFile(1 - from))) {
       return records.count();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
-  private ChainFile direct(int side) throws IOException {
-    return ChainFile.read(file(side)).at(chains.get(side).url());
+  private ChainFile unproxiedChainFile(int side) throws IOException {
+    return ChainFile.read(file(side)).withRpc(chains.get(side).url());
   }
 
   @Override

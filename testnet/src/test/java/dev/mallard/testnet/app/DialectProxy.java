@@ -28,7 +28,7 @@ import org.web3j.crypto.transaction.type.Transaction1559;
  */
 final class DialectProxy implements AutoCloseable {
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-  private final AtomicReference<RuntimeException> bug = new AtomicReference<>();
+  private final AtomicReference<RuntimeException> ruleFailure = new AtomicReference<>();
   private final HttpEndpoint anvil;
   private final HttpServer server;
   private volatile List<Rule> rules = List.of();
@@ -65,14 +65,14 @@ final class DialectProxy implements AutoCloseable {
       return new JsonObject(Buffer.buffer(anvil.post(json.toBuffer().getBytes())));
     }
 
-    JsonObject ask(String method, Object... params) throws IOException {
+    JsonObject request(String method, Object... params) throws IOException {
       return new Call(
               json.copy().put("method", method).put("params", JsonArray.of(params)), 1, anvil)
           .forward();
     }
 
     long latestBlock() throws IOException {
-      return Long.decode(ask("eth_blockNumber").getString("result"));
+      return Long.decode(request("eth_blockNumber").getString("result"));
     }
 
     /**
@@ -83,22 +83,22 @@ final class DialectProxy implements AutoCloseable {
       return is("eth_getLogs") ? Long.decode(params().getJsonObject(0).getString(bound, "-1")) : -1;
     }
 
-    boolean sends(Predicate<Sent> fits) {
+    boolean sends(Predicate<SentTransaction> matches) {
       if (!is("eth_sendRawTransaction")) {
         return false;
       }
       RawTransaction raw = TransactionDecoder.decode(params().getString(0));
       int bytes = params().getString(0).length() / 2 - 1;
       long gas = raw.getGasLimit().longValueExact();
-      return fits.test(
+      return matches.test(
           raw.getTransaction() instanceof Transaction1559 typed
-              ? new Sent(
+              ? new SentTransaction(
                   true,
                   bytes,
                   gas,
                   typed.getMaxPriorityFeePerGas().longValueExact(),
                   typed.getMaxFeePerGas().longValueExact())
-              : new Sent(
+              : new SentTransaction(
                   false,
                   bytes,
                   gas,
@@ -111,7 +111,7 @@ final class DialectProxy implements AutoCloseable {
    * The properties of a submitted transaction that rules can test. The tip and the fee cap are in
    * wei per gas.
    */
-  record Sent(boolean isTyped, int bytes, long gas, long tip, long feeCap) {}
+  record SentTransaction(boolean isTyped, int bytes, long gas, long tip, long feeCap) {}
 
   DialectProxy(URI target) throws IOException {
     anvil = new HttpEndpoint(target, Duration.ofMinutes(1), 1 << 26);
@@ -129,7 +129,7 @@ final class DialectProxy implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  void speak(List<Rule> dialect) {
+  void setRules(List<Rule> dialect) {
     rules = dialect;
   }
 
@@ -142,7 +142,7 @@ final class DialectProxy implements AutoCloseable {
       status = refusal.status;
       body = refusal.getMessage();
     } catch (RuntimeException failed) {
-      bug.set(failed);
+      ruleFailure.set(failed);
       throw failed;
     }
     try (exchange) {
@@ -178,8 +178,8 @@ final class DialectProxy implements AutoCloseable {
   public void close() {
     server.stop(0);
     executor.shutdownNow();
-    if (bug.get() != null) {
-      throw new AssertionError("a rule failed", bug.get());
+    if (ruleFailure.get() != null) {
+      throw new AssertionError("a rule failed", ruleFailure.get());
     }
   }
 }

@@ -4,7 +4,7 @@ import static dev.mallard.testnet.app.DialectProxy.error;
 
 import dev.mallard.testnet.app.DialectProxy.HttpRefusal;
 import dev.mallard.testnet.app.DialectProxy.Rule;
-import dev.mallard.testnet.app.DialectProxy.Sent;
+import dev.mallard.testnet.app.DialectProxy.SentTransaction;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -47,14 +47,14 @@ final class DialectRules {
             : null;
   }
 
-  static Rule refuses(Predicate<Sent> which, String message) {
-    return call -> call.sends(which) ? error(-32000, message) : null;
+  static Rule refuses(Predicate<SentTransaction> matches, String message) {
+    return call -> call.sends(matches) ? error(-32000, message) : null;
   }
 
   /** Returns a rule that rejects the whole HTTP request if one of its calls matches. */
-  static Rule http(Predicate<DialectProxy.Call> which, int status, String body) {
+  static Rule http(Predicate<DialectProxy.Call> matches, int status, String body) {
     return call -> {
-      if (which.test(call)) {
+      if (matches.test(call)) {
         throw new HttpRefusal(status, body);
       }
       return null;
@@ -102,7 +102,7 @@ final class DialectRules {
       if (finalized.get() == null) {
         finalized.compareAndSet(
             null,
-            call.ask("eth_getBlockByNumber", hex(call.latestBlock() - lag), false)
+            call.request("eth_getBlockByNumber", hex(call.latestBlock() - lag), false)
                 .getJsonObject("result"));
       }
       JsonObject block = finalized.get();

@@ -42,7 +42,7 @@ final class DialectTest {
   }
 
   record Dialect(String name, List<Rule> rules, List<String> anvilFlags, Scenario scenario) {
-    Dialect on(String... flags) {
+    Dialect withAnvilFlags(String... flags) {
       return new Dialect(name, rules, List.of(flags), scenario);
     }
 
@@ -72,16 +72,16 @@ final class DialectTest {
                 lacks("eth_maxPriorityFeePerGas"),
                 result("eth_gasPrice", "0x0"),
                 header("baseFeePerGas", null),
-                refuses(DialectProxy.Sent::isTyped, "transaction type not supported"),
+                refuses(DialectProxy.SentTransaction::isTyped, "transaction type not supported"),
                 refuses(sent -> sent.feeCap() > 0, "Gas price not 0"))
-            .on("--hardfork=berlin", "--gas-price=0", "--base-fee=0")
+            .withAnvilFlags("--hardfork=berlin", "--gas-price=0", "--base-fee=0")
             .then(bridge -> bridge.sendHeavy(9, 10_000, 8_192)),
-        dialect("London EVM").on("--hardfork=london"),
-        dialect("Shanghai EVM").on("--hardfork=shanghai"),
+        dialect("London EVM").withAnvilFlags("--hardfork=london"),
+        dialect("Shanghai EVM").withAnvilFlags("--hardfork=shanghai"),
         dialect(
                 "subnet-evm: blocks of 8M gas",
                 refuses(sent -> sent.gas() > 8_000_000, "exceeds block gas limit"))
-            .on("--gas-limit=8000000")
+            .withAnvilFlags("--gas-limit=8000000")
             .then(bridge -> bridge.sendHeavy(4, 1_880_000, 1)),
         dialect("subnet-evm: blocks on demand", header("blockGasCost", "0x0"))
             .then(DialectTest::idleAndOneOutage),
@@ -100,12 +100,12 @@ final class DialectTest {
                 header("baseFeePerGas", "0x0"),
                 result("eth_maxPriorityFeePerGas", hex(GWEI / 20)),
                 refuses(sent -> sent.tip() > GWEI / 10, "this test refuses overpayment"))
-            .on("--base-fee=0", "--disable-min-priority-fee"),
+            .withAnvilFlags("--base-fee=0", "--disable-min-priority-fee"),
         dialect("geth: pruned history", keepsLogsOf(128)).then(DialectTest::lostDisk),
         dialect("geth: pruned state while finality lags").then(DialectTest::restartWithoutState),
         dialect("hosted: 429", http(every(40, "eth_"), 429, "Too Many Requests")),
         dialect("hosted: range cap as HTTP 413", http(rangeOver(20), 413, "upgrade your plan"))
-            .then(DialectTest::longAbsence),
+            .then(DialectTest::longDowntime),
         dialect(
             "hosted: batch cap",
             http(
@@ -123,12 +123,12 @@ final class DialectTest {
     try (DialectBridge bridge = new DialectBridge(folder)) {
       bridge.startChains(dialect.anvilFlags(), dialect.rules());
       bridge.setUp();
-      Typed.run(bridge.transfer(B, false));
-      Typed.run(bridge.transfer(A, false));
+      TestCli.run(bridge.transfer(B, false));
+      TestCli.run(bridge.transfer(A, false));
       bridge.awaitSettled();
       dialect.scenario().run(bridge);
       bridge.awaitSettled();
-      bridge.await(() -> Typed.execute("check", "--live", "--config=" + bridge.config(B)) == 0);
+      bridge.await(() -> TestCli.execute("check", "--live", "--config=" + bridge.config(B)) == 0);
     }
   }
 
@@ -138,18 +138,19 @@ final class DialectTest {
     bridge.start(B, Map.of());
     bridge
         .proxy()
-        .speak(
+        .setRules(
             List.of(
                 header("blockGasCost", "0x0"),
                 http(every(Integer.MAX_VALUE, "eth_sendRawTransaction"), 503, "unavailable")));
-    Typed.run(bridge.transfer(A, false));
+    TestCli.run(bridge.transfer(A, false));
   }
 
   private static void feeBound(DialectBridge bridge) throws IOException {
     bridge.stop(B);
     bridge.start(B, Map.of("chain.fee-wei-max", "100000000000"));
-    Typed.run(bridge.transfer(A, false));
-    bridge.await(() -> bridge.api(B).unready().contains("exceeds fee-wei-max = 100000000000"));
+    TestCli.run(bridge.transfer(A, false));
+    bridge.await(
+        () -> bridge.api(B).notReadyReason().contains("exceeds fee-wei-max = 100000000000"));
     bridge.stop(B);
     bridge.start(B, Map.of());
   }
@@ -158,31 +159,31 @@ final class DialectTest {
     bridge.stop(B);
     bridge.mine(B, 140);
     bridge.start(B, Map.of("data-folder", "new-disk"));
-    Typed.run(bridge.transfer(B, false));
+    TestCli.run(bridge.transfer(B, false));
   }
 
   private static void restartWithoutState(DialectBridge bridge) throws IOException {
     bridge.stop(B);
     bridge.mine(B, 140);
-    bridge.proxy().speak(List.of(DialectRules.finalityStuckOnPrunedState(130)));
+    bridge.proxy().setRules(List.of(DialectRules.finalityStuckOnPrunedState(130)));
     bridge.start(B, Map.of());
-    Typed.run(bridge.transfer(A, true));
-    bridge.await(() -> bridge.api(B).unready().contains("signs no new bundle"));
-    bridge.proxy().speak(List.of());
+    TestCli.run(bridge.transfer(A, true));
+    bridge.await(() -> bridge.api(B).notReadyReason().contains("signs no new bundle"));
+    bridge.proxy().setRules(List.of());
   }
 
-  private static void longAbsence(DialectBridge bridge) throws IOException {
+  private static void longDowntime(DialectBridge bridge) throws IOException {
     bridge.stop(B);
     bridge.mine(B, 100);
-    Typed.run(bridge.transfer(B, false));
+    TestCli.run(bridge.transfer(B, false));
     bridge.start(B, Map.of());
-    Typed.run(bridge.transfer(A, true));
+    TestCli.run(bridge.transfer(A, true));
   }
 
   private static void paysOnce(DialectBridge bridge) throws IOException {
     long before = bridge.transactionsOnB();
-    String told = Typed.run(bridge.transfer(B, true));
-    assertTrue(told.matches("(?s).*sending transaction 0x[0-9a-f]{64}.*executed.*"), told);
+    String output = TestCli.run(bridge.transfer(B, true));
+    assertTrue(output.matches("(?s).*sending transaction 0x[0-9a-f]{64}.*executed.*"), output);
     assertEquals(before + 1, bridge.transactionsOnB());
   }
 }

@@ -63,16 +63,16 @@ final class DirectCallsTest {
   @Test
   void onVersion1AForgeryIsFoundAndSlashedOnlyAfterTheFirstEpoch() throws Exception {
     deploy(1);
-    Typed.run("connect", a.path.toString(), b.path.toString(), "--key", a.key, "--yes");
+    TestCli.run("connect", a.path.toString(), b.path.toString(), "--key", a.key, "--yes");
     assertRefused("council call Outbox.announceReplacement 96", "needs contracts version 2");
     run("transfer --amount 1 --from 95");
     run("council call TokenBridge.setPaused 96 true");
     run("council call Inbox.setPaused 96 true");
     run("council call Inbox.prolongPause 96");
     run("council call Inbox.setPaused 96 false");
-    try (RecoveryChain home = new RecoveryChain(a.path);
+    try (RecoveryChain origin = new RecoveryChain(a.path);
         RecoveryChain source = new RecoveryChain(b.path)) {
-      Forger forger = new Forger(source, home, List.of(b.validator));
+      Forger forger = new Forger(source, origin, List.of(b.validator));
       forger.deliver(List.of(forger.payout(1, coins(1))), 1);
       assertRefused("recover status", "forged payout 1");
       assertRefused("recover report", "cannot slash this forgery");
@@ -82,7 +82,7 @@ final class DirectCallsTest {
       b.endEpoch();
       byte[] table = b.registry().tableUpdate(BigInteger.TWO).send();
       forger.deliver(List.of(forger.validatorSet(2, table)), 2);
-      Forger relay = new Forger(home, source, List.of(a.validator));
+      Forger relay = new Forger(origin, source, List.of(a.validator));
       relay.deliver(relay.pending(), 2);
       assertTrue(run("recover report").contains("done: slash " + b.validator.address().toHex()));
       assertTrue(run("recover report").contains("Chain 96 to chain 95: no signer to slash"));
@@ -92,21 +92,21 @@ final class DirectCallsTest {
   private void deploy(int version) throws Exception {
     for (SetupChain chain : List.of(a, b)) {
       chain.deploy(version);
-      FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
     }
   }
 
   private String run(String command) {
-    return Typed.run(words(command));
+    return TestCli.run(arguments(command));
   }
 
   private void assertRefused(String command, String reason) {
-    assertNotEquals(0, Typed.execute(words(command)), command);
-    String told = Typed.output(words(command));
-    assertTrue(told.contains(reason), told);
+    assertNotEquals(0, TestCli.execute(arguments(command)), command);
+    String output = TestCli.output(arguments(command));
+    assertTrue(output.contains(reason), output);
   }
 
-  private String[] words(String command) {
+  private String[] arguments(String command) {
     String key = command.equals("recover status") ? "" : " --yes --key " + a.key;
     return (command + key + " --chain " + a.path + " --chain " + b.path).split(" ", -1);
   }

@@ -25,7 +25,7 @@ import java.util.List;
  * the packages that the build produces.
  */
 final class DocExamples {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   /** A script that does the work of {@code npm install} without network access. */
   private static final String INSTALL =
@@ -78,9 +78,9 @@ final class DocExamples {
     assertTrue(followed.contains(" executed\n") && followed.contains(" receipt\n"), followed);
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classPath = System.getProperty("java.class.path");
-    String told = run(java, "-cp", classPath, follow.toString(), node, refused);
-    assertTrue(told.contains("failed"), told);
-    askEverything(refused);
+    String output = run(java, "-cp", classPath, follow.toString(), node, refused);
+    assertTrue(output.contains("failed"), output);
+    exerciseJavaClient(refused);
     runOpenZeppelinsContracts();
   }
 
@@ -89,7 +89,7 @@ final class DocExamples {
    * connect} set up.
    */
   private void runOpenZeppelinsContracts() throws IOException {
-    Typed.assertSays(
+    TestCli.assertContains(
         run("node", "standard.mjs", chains.get(0), chains.get(1))
             .replaceAll(" on (chain )?[0-9]+", ""),
         "ERC-20: 70 GOLD, 30 (",
@@ -102,28 +102,29 @@ final class DocExamples {
    * Checks that the Java client, which is generated from the OpenAPI document, can parse a real
    * node's responses.
    */
-  private void askEverything(String message) throws ApiException {
+  private void exerciseJavaClient(String message) throws ApiException {
     ApiClient client = new ApiClient();
     client.updateBaseUri(node);
-    NodeApi about = new NodeApi(client);
-    long chain = about.status().getChain().getId();
-    String stream = about.streams().getStreams().getFirst().getId();
-    assertEquals(stream, about.stream(stream).getId());
-    assertEquals(2, about.peers().getSides().size());
+    NodeApi nodeApi = new NodeApi(client);
+    long chain = nodeApi.status().getChain().getId();
+    String stream = nodeApi.streams().getStreams().getFirst().getId();
+    assertEquals(stream, nodeApi.stream(stream).getId());
+    assertEquals(2, nodeApi.peers().getSides().size());
     MessagesApi messages = new MessagesApi(client);
     String sender = messages.message(message, null).getTransfer().getSender();
     assertEquals(message, messages.transfers(sender, 1L, null).getTransfers().getFirst().getId());
     assertEquals(1, messages.messages(null, null, null, null, 1L, null).getMessages().size());
     BridgeApi bridge = new BridgeApi(client);
-    DeployedChain there =
+    DeployedChain remote =
         bridge.deployment().getChains().stream()
             .filter(one -> one.getId() != chain)
             .findFirst()
             .orElseThrow();
-    String contract = there.getBridge();
+    String contract = remote.getBridge();
     String fee =
         bridge
-            .quote(chain, there.getId(), null, null, null, contract, null, null, 100_000L, null, 5L)
+            .quote(
+                chain, remote.getId(), null, null, null, contract, null, null, 100_000L, null, 5L)
             .getFee();
     assertTrue(fee.matches("[1-9][0-9]*"), fee);
     assertTrue(new OperationsApi(client).live().getLive());
@@ -133,7 +134,7 @@ final class DocExamples {
     Path log = folder.resolve("log");
     Files.deleteIfExists(log);
     try (ChildProcess example = ChildProcess.start("example", List.of(command), folder, log)) {
-      assertTrue(Await.until(PATIENCE, () -> !example.isAlive()), example::logTail);
+      assertTrue(Await.until(TIMEOUT, () -> !example.isAlive()), example::logTail);
       return Files.readString(log);
     }
   }

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -75,12 +75,13 @@ final class EscrowCoverTest {
             """),
         connections.getJsonObject(0).getJsonObject("comparison"));
     assertEquals(0.25, connections.getJsonObject(1).getJsonObject("comparison").getDouble("rate"));
-    assertEquals(connections, new JsonArray(Json.write(ofNode(a.file(), b.file()).connections())));
-    assertFalse(Typed.run(bridge.command()).contains("can be slashed for it"));
+    assertEquals(
+        connections, new JsonArray(Json.write(nodeOverview(a.file(), b.file()).connections())));
+    assertFalse(TestCli.run(bridge.auditCommand()).contains("can be slashed for it"));
 
     bridge.transfer(a, TENTH, HOLDER);
-    assertSays(
-        Typed.run(bridge.command()),
+    assertContains(
+        TestCli.run(bridge.auditCommand()),
         "0.2 C31451: worth 0.8 native tokens of chain 31452, MORE than the slashable stake",
         "at a rate of 4 (from the administrators' message prices, not a market",
         "Warning: the native token's escrow on chain 31451 is worth 0.8");
@@ -89,19 +90,19 @@ final class EscrowCoverTest {
   @Test
   void theUserMayGiveTheRate() throws Exception {
     bridge.transfer(a, TENTH, HOLDER);
-    assertSays(
-        Typed.run(bridge.command("--coin-value=400")),
+    assertContains(
+        TestCli.run(bridge.auditCommand("--coin-value=400")),
         "worth 40 native tokens of chain 31452",
         "at a rate of 400 (from --coin-value)",
         "at a rate of 0.0025 (from --coin-value)");
-    assertEquals(2, Typed.execute(bridge.command("--coin-value=0")));
+    assertEquals(2, TestCli.execute(bridge.auditCommand("--coin-value=0")));
   }
 
   @Test
   void anErc20TokenIsNotCompared(@TempDir Path temp) throws Exception {
     String usdt = TokenFixtures.deploy(temp, a.client, "Tether");
     for (SetupChain turn : List.of(a, b)) {
-      Typed.run(
+      TestCli.run(
           "token",
           "add",
           usdt,
@@ -110,18 +111,19 @@ final class EscrowCoverTest {
           "--key=" + turn.key,
           "--yes");
     }
-    assertSays(Typed.run(bridge.command()), "0 USDT: not compared, no exchange rate is known");
+    assertContains(
+        TestCli.run(bridge.auditCommand()), "0 USDT: not compared, no exchange rate is known");
   }
 
   @Test
   void freeMessagesGiveNoRate(@TempDir Path temp) throws Exception {
     String text = auditWith(temp, b.outbox().priceBounds(a.id), 1, 0, 0);
-    assertSays(text, "C31451: not compared", "C31452: not compared", "slashable stake: 0.666");
+    assertContains(text, "C31451: not compared", "C31452: not compared", "slashable stake: 0.666");
   }
 
   @Test
   void slashedStakeCannotBeLostAgain(@TempDir Path temp) throws Exception {
-    assertSays(
+    assertContains(
         auditWith(temp, b.registry().slashed(), 5 * TENTH),
         "slashable stake: 0.166666666666666667 native tokens of chain 31452");
   }
@@ -129,7 +131,7 @@ final class EscrowCoverTest {
   @Test
   void aStakingModulesStakeIsNotSlashable(@TempDir Path temp) throws Exception {
     bridge.transfer(a, 1, HOLDER);
-    assertSays(
+    assertContains(
         auditWith(temp, b.registry().stakeModule(), 0x800),
         "slashable stake: none, because a staking module holds the stake",
         "Warning: no stake of chain 31452 can be slashed for the escrow on chain 31451");
@@ -141,8 +143,8 @@ final class EscrowCoverTest {
     assertEquals(
         QUORUM,
         bridge.audit().getJsonArray("connections").getJsonObject(0).getString("slashableStake"));
-    a.pass(Duration.ofDays(31));
-    EscrowCover expired = ofNode(a.file(), b.file()).connections().getFirst();
+    a.advanceTime(Duration.ofDays(31));
+    EscrowCover expired = nodeOverview(a.file(), b.file()).connections().getFirst();
     assertEquals(Basis.NO_TRUSTED_SET, expired.basis());
     assertEquals(Optional.empty(), expired.slashableStake());
   }
@@ -150,7 +152,8 @@ final class EscrowCoverTest {
   @Test
   void version1SlashesNothingInTheFirstEpoch(@TempDir Path temp) throws Exception {
     try (AuditedBridge old = new AuditedBridge(temp, 1)) {
-      assertSays(Typed.run(old.command()), "slashable stake: none until the other chain has");
+      assertContains(
+          TestCli.run(old.auditCommand()), "slashable stake: none until the other chain has");
       old.b.endEpoch();
       old.relay(old.b);
       old.relay(old.a);
@@ -160,16 +163,17 @@ final class EscrowCoverTest {
   }
 
   @Test
-  void aNodeTellsALedgerFromAChainWithoutAFile(@TempDir Path temp) throws Exception {
+  void nodeDistinguishesALedgerFromAChainWithoutAFile(@TempDir Path temp) throws Exception {
     String ledger = temp.resolve("ledger").toUri().toString();
-    Typed.run("ledger", "members", ledger, "--id=9", "--member=" + HOLDER + "@127.0.0.1:1");
-    Path file = Files.writeString(temp.resolve("9.toml"), Typed.run("ledger", "describe", ledger));
-    assertSays(
-        Typed.run(
+    TestCli.run("ledger", "members", ledger, "--id=9", "--member=" + HOLDER + "@127.0.0.1:1");
+    Path file =
+        Files.writeString(temp.resolve("9.toml"), TestCli.run("ledger", "describe", ledger));
+    assertContains(
+        TestCli.run(
             "connect", a.path.toString(), file.toString(), "--limit=5", "--key", a.key, "--yes"),
         "warning: --limit has no effect for a ledger");
 
-    List<EscrowCover> covers = ofNode(a.file()).connections();
+    List<EscrowCover> covers = nodeOverview(a.file()).connections();
     assertEquals(
         List.of(Basis.UNKNOWN, Basis.LEDGER), covers.stream().map(EscrowCover::basis).toList());
     assertEquals(Optional.of(BigInteger.ZERO), covers.getLast().slashableStake());
@@ -178,12 +182,13 @@ final class EscrowCoverTest {
   @Test
   void anUnreachableChainLeavesTheOverviewIncomplete() throws Exception {
     URI down = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
-    assertEquals(new EscrowCover.Overview(List.of(), false), ofNode(a.file(), b.file().at(down)));
+    assertEquals(
+        new EscrowCover.Overview(List.of(), false), nodeOverview(a.file(), b.file().withRpc(down)));
   }
 
-  private static EscrowCover.Overview ofNode(ChainFile... files) {
-    try (QuoteService guide = QuoteService.open(List.of(files))) {
-      return guide.escrow();
+  private static EscrowCover.Overview nodeOverview(ChainFile... files) {
+    try (QuoteService service = QuoteService.open(List.of(files))) {
+      return service.escrow();
     }
   }
 
@@ -200,10 +205,10 @@ final class EscrowCoverTest {
     JsonObject response = JsonObject.of("result", result.toString());
     String data = '"' + view.encodeFunctionCall() + '"';
     try (DialectProxy proxy = new DialectProxy(b.file().rpc())) {
-      proxy.speak(List.of(call -> call.json().encode().contains(data) ? response : null));
+      proxy.setRules(List.of(call -> call.json().encode().contains(data) ? response : null));
       Path file = folder.resolve("b.toml");
-      Files.writeString(file, b.file().at(URI.create(proxy.url())).toToml());
-      return Typed.run("audit", a.path.toString(), file.toString());
+      Files.writeString(file, b.file().withRpc(URI.create(proxy.url())).toToml());
+      return TestCli.run("audit", a.path.toString(), file.toString());
     }
   }
 }

@@ -26,9 +26,9 @@ final class EtcdDemoTest {
         "etcd,evm",
         "cometbft,evm --stakes 3,1/1"
       })
-  void everyCheckHoldsAndNothingIsLeft(String chains, @TempDir Path temp) {
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said);
+  void everyCheckPassesAndTheFolderIsRemoved(String chains, @TempDir Path temp) {
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output);
     Path folder = temp.resolve("network");
     List<String> arguments =
         new ArrayList<>(List.of("demo", "--dir", folder.toString(), "--chains"));
@@ -38,8 +38,9 @@ final class EtcdDemoTest {
             .setOut(out)
             .setErr(out)
             .execute(arguments.toArray(String[]::new));
-    assertEquals(0, code, said::toString);
-    assertTrue(said.toString().contains("nothing lost, nothing twice, order kept"), said::toString);
+    assertEquals(0, code, output::toString);
+    assertTrue(
+        output.toString().contains("nothing lost, nothing twice, order kept"), output::toString);
     assertFalse(Files.exists(folder));
   }
 }

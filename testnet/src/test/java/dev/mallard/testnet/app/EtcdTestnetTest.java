@@ -28,15 +28,15 @@ final class EtcdTestnetTest {
   @TempDir private Path temp = Path.of("");
 
   @AfterEach
-  void stopWhatIsLeft() {
+  void stopNetwork() {
     onNetwork(0, "testnet down");
   }
 
   @Test
-  void aMirrorSurvivesTheFaultsThatOtherNetworksTake() throws IOException {
+  void mirrorSurvivesKillsRestartsAndHalts() throws IOException {
     String up = onNetwork(0, "testnet up --chains etcd,etcd --members 1");
-    List<String> etcdctl = found(up, "(\\S+ ctl \\S+) put KEY VALUE");
-    run(0, found(up, "\\./mallard (mirror start .*)").getFirst());
+    List<String> etcdctl = findAll(up, "(\\S+ ctl \\S+) put KEY VALUE");
+    run(0, findAll(up, "\\./mallard (mirror start .*)").getFirst());
     assertIsMirrored(etcdctl, "before");
     assertTrue(onNetwork(0, "message 1-2-1").contains("executed"));
 
@@ -87,13 +87,13 @@ final class EtcdTestnetTest {
   }
 
   private static String run(int expected, String command) {
-    StringWriter said = new StringWriter();
-    assertEquals(expected, execute(command, said), () -> command + ": " + said);
-    return said.toString();
+    StringWriter output = new StringWriter();
+    assertEquals(expected, execute(command, output), () -> command + ": " + output);
+    return output.toString();
   }
 
-  private static int execute(String command, StringWriter said) {
-    PrintWriter out = new PrintWriter(said);
+  private static int execute(String command, StringWriter output) {
+    PrintWriter out = new PrintWriter(output);
     String[] arguments = words(command).toArray(String[]::new);
     return MallardTestnet.commandLineFor(arguments).setOut(out).setErr(out).execute(arguments);
   }
@@ -102,7 +102,7 @@ final class EtcdTestnetTest {
     return List.of(command.split(" ", -1));
   }
 
-  private static List<String> found(String text, String pattern) {
+  private static List<String> findAll(String text, String pattern) {
     return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).toList();
   }
 }

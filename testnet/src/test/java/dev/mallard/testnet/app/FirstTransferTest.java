@@ -31,29 +31,29 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the README's first transfer, between two chains with one node process each. */
 final class FirstTransferTest {
   @Test
-  void itArrivesOnce(@TempDir Path temp) throws IOException {
+  void transferArrivesExactlyOnce(@TempDir Path temp) throws IOException {
     String dir = temp.resolve("net").toString();
     try {
-      Typed.run("testnet", "up", "--stakes", "1/1", "--dir", dir);
-      String sent = Typed.run("transfer", "--amount", "1", "--wait", "--dir", dir);
+      TestCli.run("testnet", "up", "--stakes", "1/1", "--dir", dir);
+      String sent = TestCli.run("transfer", "--amount", "1", "--wait", "--dir", dir);
       assertTrue(sent.contains("sent 31337-31338-1"), sent);
 
       NetworkState state = LocalNetwork.view(new NetworkFolder(Path.of(dir))).state();
-      try (TokenBridgeClient desk = TokenBridgeClient.open(state)) {
-        assertARepeatedDeliveryLosesTheRace(desk, state.sides().getLast());
-        SupplyEvidence nativeToken = desk.supplies().getFirst();
+      try (TokenBridgeClient client = TokenBridgeClient.open(state)) {
+        assertARepeatedDeliveryLosesTheRace(client, state.sides().getLast());
+        SupplyEvidence nativeToken = client.supplies().getFirst();
         assertEquals(BigInteger.TEN.pow(18), nativeToken.locked());
         assertEquals(BigInteger.TEN.pow(18), nativeToken.wrapped());
       }
       NetworkFolder folder = new NetworkFolder(Path.of(dir));
-      Typed.run("audit", folder.chainFile(31337).toString(), folder.chainFile(31338).toString());
-      String audit = Typed.run("audit", "--dir", dir);
+      TestCli.run("audit", folder.chainFile(31337).toString(), folder.chainFile(31338).toString());
+      String audit = TestCli.run("audit", "--dir", dir);
       assertFalse(audit.contains("ot checked"), audit);
-      Typed.assertSays(Typed.run("price", "--dir", dir), "recent deliveries: 1,");
-      Typed.run("gateway", "status", "--dir", dir);
+      TestCli.assertContains(TestCli.run("price", "--dir", dir), "recent deliveries: 1,");
+      TestCli.run("gateway", "status", "--dir", dir);
       assertTheNodeReadsBothChainsGovernance(state.sides().getFirst().nodes().getFirst());
     } finally {
-      Typed.run("testnet", "down", "--dir", dir);
+      TestCli.run("testnet", "down", "--dir", dir);
     }
   }
 
@@ -71,17 +71,17 @@ final class FirstTransferTest {
   }
 
   private static void assertARepeatedDeliveryLosesTheRace(
-      TokenBridgeClient desk, NetworkState.Side there) throws IOException {
-    try (ChainClient chain = ChainClient.open(there.chainId(), there.rpcUrl())) {
-      StreamId stream = desk.streams().getFirst();
-      String won = desk.deliveries(stream).getFirst().hash();
+      TokenBridgeClient client, NetworkState.Side destination) throws IOException {
+    try (ChainClient chain = ChainClient.open(destination.chainId(), destination.rpcUrl())) {
+      StreamId stream = client.streams().getFirst();
+      String won = client.deliveries(stream).getFirst().hash();
       var winner = chain.web3j().ethGetTransactionByHash(won).send().getResult();
       Wallet rival = Wallet.open(chain, NetworkPlan.USER);
       String lost = chain.send(rival, winner.getTo(), BigInteger.ZERO, winner.getInput(), 500_000);
       assertThrows(IOException.class, () -> chain.awaitReceipt(lost));
 
       StreamEvidence seen =
-          new StreamEvidence(stream, List.of(), desk.deliveries(stream), List.of());
+          new StreamEvidence(stream, List.of(), client.deliveries(stream), List.of());
       assertEquals(List.of(lost), seen.lostRaces().stream().map(race -> race.hash()).toList());
     }
   }

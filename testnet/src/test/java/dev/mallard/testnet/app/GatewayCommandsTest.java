@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -62,7 +62,7 @@ final class GatewayCommandsTest {
   void start(@TempDir Path folder) throws Exception {
     a = new SetupChain(folder, 31451, 0);
     b = new SetupChain(folder, 31452, 1);
-    user = Typed.account(folder, "user", USER);
+    user = TestCli.account(folder, "user", USER);
     for (SetupChain chain : List.of(a, b)) {
       chain.rpc.order("anvil_setBalance", USER_ADDRESS, "0xde0b6b3a7640000");
     }
@@ -77,45 +77,46 @@ final class GatewayCommandsTest {
   @Test
   void connectLinksTheGatewaysOfDeployAndCreditPays() throws Exception {
     deploy(2);
-    assertSays(Typed.refused(onBoth("status")), "incomplete", "`mallard connect`");
-    assertSays(Typed.refused(link(a.key)), "has not connected chain");
-    assertSays(connect(), LINKED);
-    assertSays(Typed.run(link(a.key, "--seal")), "done: seal", "31452 can be sealed only by");
+    assertContains(TestCli.runFailing(onBoth("status")), "incomplete", "`mallard connect`");
+    assertContains(TestCli.runFailing(link(a.key)), "has not connected chain");
+    assertContains(connect(), LINKED);
+    assertContains(TestCli.run(link(a.key, "--seal")), "done: seal", "31452 can be sealed only by");
     assertTrue(gatewayIn(status(), 0).getBoolean("sealed"));
     assertEquals(b.admin().address(), gatewayIn(status(), 1).getString("admin"));
 
     String own = "--app=" + USER_ADDRESS;
-    assertSays(Typed.refused(asUser("deposit", "--app", RECIPIENT, "--amount=1")), "no contract");
-    assertSays(Typed.refused(asUser("withdraw", own)), "has no credit");
-    assertSays(Typed.run(asUser("deposit", own, "--amount=0.5")), "credit is now 0.5");
-    assertSays(Typed.refused(asUser("withdraw", own, "--at=31452")), "has no credit");
+    assertContains(
+        TestCli.runFailing(asUser("deposit", "--app", RECIPIENT, "--amount=1")), "no contract");
+    assertContains(TestCli.runFailing(asUser("withdraw", own)), "has no credit");
+    assertContains(TestCli.run(asUser("deposit", own, "--amount=0.5")), "credit is now 0.5");
+    assertContains(TestCli.runFailing(asUser("withdraw", own, "--at=31452")), "has no credit");
     String paid = send();
     assertEquals(BigInteger.ONE, a.outbox().stream(b.id).send().component1());
     BigInteger fee = gateway(a).quote(b.id, BigInteger.valueOf(300_000), BigInteger.ONE).send();
     assertEquals(
         new BigInteger("500000000000000000").subtract(fee).toString(),
         gatewayIn(status(own, "--account", USER_ADDRESS), 0).getString("credit"));
-    assertSays(Typed.refused(asUser("pay", paid)), "waits for its fee");
-    assertSays(Typed.run(asUser("withdraw", own)), "credit is now 0 ");
+    assertContains(TestCli.runFailing(asUser("pay", paid)), "waits for its fee");
+    assertContains(TestCli.run(asUser("withdraw", own)), "credit is now 0 ");
     assertEquals(BigInteger.ZERO, a.client.balance(gateway(a).getContractAddress()));
-    assertSays(Typed.run(asUser("pay", send())), "sent 31451-31452-2");
+    assertContains(TestCli.run(asUser("pay", send())), "sent 31451-31452-2");
   }
 
   @Test
   void aNewDeploymentConnectsToVersion20AndLinksTheGatewayOfItsRelease() throws Exception {
-    rewind();
+    resetChains();
     a.beginVersion20(4);
     for (SetupChain chain : List.of(a, b)) {
       chain.deploy(2);
-      FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
     }
     assertEquals(ReleasedContracts.VERSION_2_0, a.deployed().version());
     installReleased(ReleasedContracts.istanbulBinaryOf20(Gateway.class));
     assertTrue(GatewayContract.find(a.deployed()).isPresent());
     installReleased(ReleasedContracts.binary(ReleasedContracts.VERSION_2_0, Gateway.class));
 
-    assertSays(connect("--hand-over"), LINKED);
-    assertSays(Typed.run(asUser("pay", send())), "sent 31451-31452-1");
+    assertContains(connect("--hand-over"), LINKED);
+    assertContains(TestCli.run(asUser("pay", send())), "sent 31451-31452-1");
   }
 
   /** Deploys a gateway on chain A as release 0.2.0 does, and names it in the chain file. */
@@ -137,41 +138,42 @@ final class GatewayCommandsTest {
     for (SetupChain chain : List.of(a, b)) {
       Files.writeString(chain.path, Files.readString(chain.path).replaceAll("(?m)^gateway.*$", ""));
     }
-    assertSays(Typed.run(a.deployCommand()), "has no ERC-7786 gateway");
-    assertSays(connect("--hand-over"), "`mallard gateway deploy FILE`");
-    assertFalse(a.end().isAdmin() || b.end().isAdmin());
-    assertSays(Typed.run(install(a, "--dry-run")), "Permanent: the gateway's administrator is");
+    assertContains(TestCli.run(a.deployCommand()), "has no ERC-7786 gateway");
+    assertContains(connect("--hand-over"), "`mallard gateway deploy FILE`");
+    assertFalse(a.chainEnd().isAdmin() || b.chainEnd().isAdmin());
+    assertContains(
+        TestCli.run(install(a, "--dry-run")), "Permanent: the gateway's administrator is");
     assertTrue(a.file().gateway().isEmpty());
-    Typed.run(install(a));
-    Typed.run(install(b));
-    assertSays(Typed.run(install(b)), "already");
-    assertSays(Typed.refused(link(a.key)), "is not linked yet: its administrator");
-    assertSays(Typed.run(link(user)), LINKED);
+    TestCli.run(install(a));
+    TestCli.run(install(b));
+    assertContains(TestCli.run(install(b)), "already");
+    assertContains(TestCli.runFailing(link(a.key)), "is not linked yet: its administrator");
+    assertContains(TestCli.run(link(user)), LINKED);
 
     String transaction = send();
     JsonObject unpaid = gatewayIn(status(), 0).getJsonArray("unpaid").getJsonObject(0);
     assertEquals(transaction, unpaid.getString("transaction"));
     assertTrue(gatewayIn(status("--app", a.admin().address()), 0).getJsonArray("unpaid").isEmpty());
-    assertSays(Typed.run(asUser("pay", unpaid.getString("sendId"))), "sent 31451-31452-1");
-    assertSays(Typed.refused(asUser("retry", "31451-31452-1")), "has not arrived");
+    assertContains(TestCli.run(asUser("pay", unpaid.getString("sendId"))), "sent 31451-31452-1");
+    assertContains(TestCli.runFailing(asUser("retry", "31451-31452-1")), "has not arrived");
     a.deliverFirst(b);
-    assertSays(Typed.run(onBoth("status")), "can't be called", "gateway retry 31451-31452-1");
-    assertSays(
+    assertContains(TestCli.run(onBoth("status")), "can't be called", "gateway retry 31451-31452-1");
+    assertContains(
         message(), "failed in the gateway", "can't be called", "gateway retry 31451-31452-1");
     JsonObject stored = new JsonObject(message("--json"));
     assertEquals("executed", stored.getString("state"));
     assertEquals(
         "mallard gateway retry 31451-31452-1",
         stored.getJsonObject("gatewayFailure").getString("retry"));
-    assertSays(Typed.refused(asUser("retry", "31451-31452-1")), "would fail again");
+    assertContains(TestCli.runFailing(asUser("retry", "31451-31452-1")), "would fail again");
     b.rpc.order("anvil_setCode", RECIPIENT, ACCEPTING_CODE);
     b.send(b.inbox(), b.inbox().setPaused(a.id, true));
-    assertSays(Typed.refused(asUser("retry", "31451-31452-1")), "paused");
+    assertContains(TestCli.runFailing(asUser("retry", "31451-31452-1")), "paused");
     b.send(b.inbox(), b.inbox().setPaused(a.id, false));
-    assertSays(Typed.run(asUser("retry", "31451-31452-1")), "done: retry");
+    assertContains(TestCli.run(asUser("retry", "31451-31452-1")), "done: retry");
     assertTrue(gatewayIn(status(), 1).getJsonArray("failed").isEmpty());
-    assertSays(Typed.refused(asUser("retry", "31451-31452-1")), "it has run");
-    assertSays(message(), "31451-31452-1: executed");
+    assertContains(TestCli.runFailing(asUser("retry", "31451-31452-1")), "it has run");
+    assertContains(message(), "31451-31452-1: executed");
     assertFalse(message("--json").contains("gateway"));
   }
 
@@ -188,28 +190,28 @@ final class GatewayCommandsTest {
             .getCode();
     b.rpc.order("anvil_setCode", RECIPIENT, code);
     genuine.withGateway(BridgeAddress.fromHex(RECIPIENT)).write(b.path);
-    assertSays(connect(), "The chains are connected", "Warning: no application may use");
+    assertContains(connect(), "The chains are connected", "Warning: no application may use");
     for (BridgeAddress wrong :
         List.of(
             BridgeAddress.fromHex(RECIPIENT),
             genuine.outbox(),
             BridgeAddress.fromHex(USER_ADDRESS))) {
       genuine.withGateway(wrong).write(b.path);
-      assertSays(Typed.refused(link(a.key)), "is not this release's gateway");
+      assertContains(TestCli.runFailing(link(a.key)), "is not this release's gateway");
     }
-    assertSays(
-        Typed.refused(asUser("deposit", "--app", RECIPIENT, "--amount=1", "--at=31452")),
+    assertContains(
+        TestCli.runFailing(asUser("deposit", "--app", RECIPIENT, "--amount=1", "--at=31452")),
         "is not this release's gateway");
 
     genuine.write(b.path);
     b.send(gateway(b), gateway(b).link(a.id, USER_ADDRESS));
-    assertSays(Typed.refused(link(a.key)), "links are permanent");
-    assertSays(Typed.refused(onBoth("status", "--json")), "\"broken\"");
+    assertContains(TestCli.runFailing(link(a.key)), "links are permanent");
+    assertContains(TestCli.runFailing(onBoth("status", "--json")), "\"broken\"");
     assertEquals(BridgeAddress.ZERO.toHex(), gateway(a).links(b.id).send());
-    Typed.run(install(b, "--replace"));
+    TestCli.run(install(b, "--replace"));
     assertNotEquals(genuine.gateway(), b.file().gateway());
-    assertSays(Typed.run(link(a.key)), "the gateway of chain 31452 is not linked yet");
-    assertSays(Typed.run(link(user)), LINKED);
+    assertContains(TestCli.run(link(a.key)), "the gateway of chain 31452 is not linked yet");
+    assertContains(TestCli.run(link(user)), LINKED);
   }
 
   @ParameterizedTest
@@ -223,11 +225,11 @@ final class GatewayCommandsTest {
         "deposit --amount=1 --app=0xee"
       })
   void aBadValueIsAUsageError(String line) {
-    assertEquals(2, Typed.execute(("gateway " + line).split(" ", -1)));
+    assertEquals(2, TestCli.execute(("gateway " + line).split(" ", -1)));
   }
 
   /** Returns both chains to their state before any deployment. */
-  private void rewind() throws IOException {
+  private void resetChains() throws IOException {
     if (!snapshots.isEmpty()) {
       a.rpc.order("evm_revert", snapshots.getFirst());
       b.rpc.order("evm_revert", snapshots.getLast());
@@ -241,10 +243,10 @@ final class GatewayCommandsTest {
    * Resets both chains, so that they have no earlier logs, then deploys and starts the first epoch.
    */
   private void deploy(int version) throws Exception {
-    rewind();
+    resetChains();
     for (SetupChain chain : List.of(a, b)) {
       chain.deploy(version);
-      FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
     }
   }
 
@@ -253,11 +255,11 @@ final class GatewayCommandsTest {
    * output of the last run.
    */
   private String connect(String... options) throws IOException {
-    String told = "";
+    String output = "";
     for (SetupChain turn : List.of(a, b, a, b)) {
-      if (turn.end().isAdmin()) {
-        told =
-            Typed.run(
+      if (turn.chainEnd().isAdmin()) {
+        output =
+            TestCli.run(
                 with(
                     options,
                     "connect",
@@ -268,7 +270,7 @@ final class GatewayCommandsTest {
                     "--yes"));
       }
     }
-    return told;
+    return output;
   }
 
   /**
@@ -294,12 +296,12 @@ final class GatewayCommandsTest {
   }
 
   private String message(String... options) {
-    return Typed.run(
+    return TestCli.run(
         with(options, "message", "31451-31452-1", "--chain=" + a.path, "--chain=" + b.path));
   }
 
   private JsonObject status(String... options) {
-    return new JsonObject(Typed.run(with(options, onBoth("status", "--json"))));
+    return new JsonObject(TestCli.run(with(options, onBoth("status", "--json"))));
   }
 
   private static JsonObject gatewayIn(JsonObject status, int index) {

@@ -63,7 +63,7 @@ final class HolderBridge implements AutoCloseable {
     }
 
     /** Returns the message id of the last entry that this side has sent to the other. */
-    String last(Side to) throws Exception {
+    String lastMessageId(Side to) throws Exception {
       return chain.id
           + "-"
           + to.chain().id
@@ -84,14 +84,15 @@ final class HolderBridge implements AutoCloseable {
     this.b = deploy(chains.b, onB);
     connect(a, b, onA, weiPerGas);
     connect(b, a, onB, weiPerGas);
-    carry(NATIVE);
+    registerToken(NATIVE);
     this.node = new CertifyingNode(a, b);
   }
 
   private Side deploy(Chain chain, ContractsVersion version) throws Exception {
     ChainClient client = chain.client;
     Wallet admin = Wallet.open(client, HolderChains.ADMIN);
-    ChainFile file = ContractDeployment.plan(client, chain.anvil.rpcUrl(), admin, List.of());
+    ChainFile file =
+        ContractDeployment.predictChainFile(client, chain.anvil.rpcUrl(), admin, List.of());
     Address guardian = new Address(admin.address());
     Address outbox =
         new Address(client.deploy(admin, binary(version, Outbox.class), List.of(guardian)));
@@ -125,35 +126,39 @@ final class HolderBridge implements AutoCloseable {
       chain.asAdmin(side.outbox(), side.outbox().setBridge(bridge));
     }
     new Registration(file.registry(), Wallet.open(client, HolderChains.ADMIN), VALIDATOR.address())
-        .joining(VALIDATOR, new Endpoint("127.0.0.1", 700), BigInteger.TEN)
-        .carryOut(step -> {});
+        .planJoin(VALIDATOR, new Endpoint("127.0.0.1", 700), BigInteger.TEN)
+        .execute(step -> {});
     chain.asAdmin(side.registry(), side.registry().activate(BigInteger.ONE, BigInteger.TEN));
     return side;
   }
 
-  private static void connect(Side here, Side there, ContractsVersion version, BigInteger weiPerGas)
-      throws Exception {
-    Chain chain = here.chain();
-    BigInteger other = there.chain().id;
+  private static void connect(
+      Side local, Side remote, ContractsVersion version, BigInteger weiPerGas) throws Exception {
+    Chain chain = local.chain();
+    BigInteger other = remote.chain().id;
     if (version.protectsHolders()) {
       chain.asAdmin(
-          here.outbox(),
-          here.outbox()
+          local.outbox(),
+          local
+              .outbox()
               .open(
-                  other, there.outbox().getContractAddress(), there.inbox().getContractAddress()));
+                  other,
+                  remote.outbox().getContractAddress(),
+                  remote.inbox().getContractAddress()));
     }
-    byte[] set = there.registry().tableUpdate(BigInteger.ONE).send();
-    chain.asAdmin(here.inbox(), here.inbox().addSource(other, set));
+    byte[] set = remote.registry().tableUpdate(BigInteger.ONE).send();
+    chain.asAdmin(local.inbox(), local.inbox().addSource(other, set));
     chain.asAdmin(
-        here.outbox(),
-        here.outbox()
-            .setPrice(other, weiPerGas, here.outbox().messageGasFor(BigInteger.TWO).send()));
+        local.outbox(),
+        local
+            .outbox()
+            .setPrice(other, weiPerGas, local.outbox().messageGasFor(BigInteger.TWO).send()));
     chain.asAdmin(
-        here.bridge(), here.bridge().bindPeer(other, there.bridge().getContractAddress()));
+        local.bridge(), local.bridge().bindPeer(other, remote.bridge().getContractAddress()));
   }
 
   /** Registers a token of chain A, and its wrapped token on chain B. */
-  void carry(String token) throws IOException {
+  void registerToken(String token) throws IOException {
     chains.a.asAdmin(a.bridge(), a.bridge().registerHome(token));
     chains.b.asAdmin(
         b.bridge(),
@@ -166,7 +171,7 @@ final class HolderBridge implements AutoCloseable {
   }
 
   /** Returns the arguments for a read-only command on this bridge, which needs no key. */
-  String[] reading(String... command) {
+  String[] readOnlyCommand(String... command) {
     return Stream.concat(Stream.of(command), files("--chain").stream()).toArray(String[]::new);
   }
 
@@ -177,7 +182,7 @@ final class HolderBridge implements AutoCloseable {
 
   /** Runs {@code mallard transfer}, asserts that it succeeds, and returns the message id. */
   String transfer(String options) {
-    return run("transfer " + options).is(0).find("sent ([0-9-]+)");
+    return run("transfer " + options).expect(0).find("sent ([0-9-]+)");
   }
 
   /** Runs {@code mallard deliver} against this bridge's node. */

@@ -80,7 +80,7 @@ final class HolderChains implements AutoCloseable {
       return client.nonce(address(account));
     }
 
-    void pass(Duration time) throws IOException {
+    void advanceTime(Duration time) throws IOException {
       rpc.order("evm_increaseTime", time.toSeconds());
       rpc.order("anvil_mine", 1);
     }
@@ -92,7 +92,7 @@ final class HolderChains implements AutoCloseable {
      * Asserts that the exit code is {@code expected} and that the output contains all {@code
      * parts}.
      */
-    Result is(int expected, String... parts) {
+    Result expect(int expected, String... parts) {
       assertEquals(expected, code, text);
       for (String part : parts) {
         assertTrue(text.contains(part), () -> "no '" + part + "' in:\n" + text);
@@ -110,7 +110,7 @@ final class HolderChains implements AutoCloseable {
 
   HolderChains(Path folder) throws IOException {
     this.folder = folder;
-    this.key = Typed.account(folder, "holder", HOLDER);
+    this.key = TestCli.account(folder, "holder", HOLDER);
     List<Integer> ports = FreePorts.pick(2);
     this.a = new Chain(71, ports.getFirst(), folder);
     try {

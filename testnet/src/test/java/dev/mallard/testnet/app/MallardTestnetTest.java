@@ -59,7 +59,7 @@ final class MallardTestnetTest {
   }
 
   @Test
-  void wrongArgumentsAreNamedBeforeAnythingStarts() {
+  void invalidArgumentsAreReportedBeforeAnythingStarts() {
     assertEquals(2, run("demo", "--stakes", "1,2"));
     assertTrue(
         err.toString().contains("--stakes '1,2' has the stakes of 1 chain, and there are 2"),
@@ -100,7 +100,7 @@ final class MallardTestnetTest {
           bench etcd --keys 10,0                   | --keys 0 is not between
           bench etcd --part snapshot --seconds 2   | --seconds has no meaning
           """)
-  void wrongArgumentsForEtcdAreNamedBeforeAnythingStarts(String command, String message) {
+  void invalidEtcdArgumentsAreReportedBeforeAnythingStarts(String command, String message) {
     assertEquals(2, run(command.split(" ", -1)));
     assertTrue(err.toString().contains(message), err::toString);
   }

@@ -31,7 +31,7 @@ import org.web3j.abi.datatypes.Utf8String;
  * Tests {@code mallard migrate} from the version 1 contracts (release 1b2c32ae) to the current
  * ones.
  */
-final class MigrateCommandTest extends HolderScene {
+final class MigrateCommandTest extends HolderTestBase {
   private static final String MIGRATOR = "deploy a Migrator at (\\S+)";
 
   private Result migrate(String options) {
@@ -41,8 +41,8 @@ final class MigrateCommandTest extends HolderScene {
   }
 
   private void deliverBothLegs() throws Exception {
-    v1.deliver(v1.b.last(v1.a)).is(0, "executed");
-    v2.deliver(v2.a.last(v2.b)).is(0, "executed");
+    v1.deliver(v1.b.lastMessageId(v1.a)).expect(0, "executed");
+    v2.deliver(v2.a.lastMessageId(v2.b)).expect(0, "executed");
   }
 
   /**
@@ -58,16 +58,16 @@ final class MigrateCommandTest extends HolderScene {
             List.of(new Utf8String("Test"), new Utf8String("T")));
     TestToken contract = chains.a.token(token);
     chains.a.send(OTHER, contract, BigInteger.ZERO, contract.mint(address(HOLDER), tokens(10)));
-    v1.carry(token);
-    v1.deliver(v1.transfer("--amount 10 --token " + token)).is(0);
+    v1.registerToken(token);
+    v1.deliver(v1.transfer("--amount 10 --token " + token)).expect(0);
     return token;
   }
 
   @Test
   void movesTheNativeTokenAndWaitsForIt() throws Exception {
-    v1.deliver(v1.transfer("--amount 10")).is(0);
-    migrate("--dry-run").is(0, "On chain 72, 10 of token", "deploy a Migrator");
-    assertEquals(tokens(10), wrapped(v1));
+    v1.deliver(v1.transfer("--amount 10")).expect(0);
+    migrate("--dry-run").expect(0, "On chain 72, 10 of token", "deploy a Migrator");
+    assertEquals(tokens(10), wrappedBalance(v1));
 
     Result waited;
     try (ExecutorService holder = Executors.newSingleThreadExecutor()) {
@@ -77,16 +77,16 @@ final class MigrateCommandTest extends HolderScene {
       waited = running.get();
     }
 
-    waited.is(0, "sent 71-72-1 through the successor");
+    waited.expect(0, "sent 71-72-1 through the successor");
     BigInteger fee = chains.a.client.balance(v2.a.outbox().getContractAddress());
-    assertEquals(tokens(10).subtract(fee), wrapped(v2));
-    assertEquals(wrapped(v2), v2.a.bridge().escrowed(NATIVE, chains.b.id).send());
+    assertEquals(tokens(10).subtract(fee), wrappedBalance(v2));
+    assertEquals(wrappedBalance(v2), v2.a.bridge().escrowed(NATIVE, chains.b.id).send());
     assertEquals(BigInteger.ZERO, v1.a.bridge().escrowed(NATIVE, chains.b.id).send());
   }
 
   private boolean isBurnt() {
     try {
-      return wrapped(v1).signum() == 0;
+      return wrappedBalance(v1).signum() == 0;
     } catch (Exception failure) { // The web3j call declares Exception.
       throw new IllegalStateException(failure);
     }
@@ -95,41 +95,42 @@ final class MigrateCommandTest extends HolderScene {
   @Test
   void movesAnErc20TokenThroughOneMigratorAndReturnsTheUnusedFee() throws Exception {
     String token = erc20();
-    migrate("--token " + token).is(1, "the successor does not carry token " + token);
-    v2.carry(token);
+    migrate("--token " + token).expect(1, "the successor does not carry token " + token);
+    v2.registerToken(token);
     String old = v1.b.wrapped(v1.a, token);
     String next = v2.b.wrapped(v2.a, token);
 
-    String migrator = migrate("--amount 4 --token " + token).is(0, "--withdraw").find(MIGRATOR);
+    String migrator = migrate("--amount 4 --token " + token).expect(0, "--withdraw").find(MIGRATOR);
     deliverBothLegs();
-    migrate("--token " + old + " --migrator " + migrator + " --recipient " + address(OTHER)).is(0);
+    migrate("--token " + old + " --migrator " + migrator + " --recipient " + address(OTHER))
+        .expect(0);
     deliverBothLegs();
 
     assertEquals(BigInteger.ZERO, chains.b.balance(old, HOLDER));
     assertEquals(tokens(4), chains.b.balance(next, HOLDER));
     assertEquals(tokens(6), chains.b.balance(next, OTHER));
     assertEquals(1, chains.a.client.balance(migrator).signum());
-    migrate("--withdraw --from 72 --migrator " + migrator).is(0, "withdraw");
+    migrate("--withdraw --from 72 --migrator " + migrator).expect(0, "withdraw");
     assertEquals(BigInteger.ZERO, chains.a.client.balance(migrator));
   }
 
   @Test
   void theOldBridgeRefundsIfTheSuccessorStopsTakingDeposits() throws Exception {
-    v1.deliver(v1.transfer("--amount 10")).is(0);
-    String id = migrate("").is(0).find("sent (\\S+)");
+    v1.deliver(v1.transfer("--amount 10")).expect(0);
+    String id = migrate("").expect(0).find("sent (\\S+)");
     chains.a.asAdmin(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
 
-    v1.deliver(v1.deliver(id).is(0, "failed").find("mallard deliver (\\S+)")).is(0);
+    v1.deliver(v1.deliver(id).expect(0, "failed").find("mallard deliver (\\S+)")).expect(0);
 
-    assertEquals(tokens(10), wrapped(v1));
-    migrate("").is(1, "Successor: The administrator of chain 71 has announced");
-    assertEquals(tokens(10), wrapped(v1));
+    assertEquals(tokens(10), wrappedBalance(v1));
+    migrate("").expect(1, "Successor: The administrator of chain 71 has announced");
+    assertEquals(tokens(10), wrappedBalance(v1));
   }
 
   @Test
   void verifiesBeforeItSends() throws Exception {
-    migrate("").is(1, "holds none");
-    v1.deliver(v1.transfer("--amount 1")).is(0);
+    migrate("").expect(1, "holds none");
+    v1.deliver(v1.transfer("--amount 1")).expect(0);
     ChainClient chain = chains.a.client;
     Address old = new Address(v1.a.bridge().getContractAddress());
     String misdirected =
@@ -137,14 +138,16 @@ final class MigrateCommandTest extends HolderScene {
             Wallet.open(chain, OTHER), Migrator.BINARY, List.of(old, new Address(address(OTHER))));
     List<BigInteger> nonces = List.of(chains.a.nonce(HOLDER), chains.b.nonce(HOLDER));
 
-    migrate("--migrator " + misdirected).is(1, "is not this release's Migrator");
-    migrate("--migrator " + address(OTHER)).is(1, "is not this release's Migrator");
-    migrate("--amount 2").is(1, "holds only 1 of");
-    migrate("--amount 0.000000001").is(1, "does not cover the successor's fee");
-    migrate("--from 73").is(2, "none of the successor's chains");
-    migrate("--withdraw").is(2, "needs --migrator and --from");
-    v1.run("migrate " + String.join(" ", v1.files("--successor"))).is(1, "names the old bridge");
-    v2.run("migrate " + String.join(" ", v1.files("--successor"))).is(1, "no version 2 contracts");
+    migrate("--migrator " + misdirected).expect(1, "is not this release's Migrator");
+    migrate("--migrator " + address(OTHER)).expect(1, "is not this release's Migrator");
+    migrate("--amount 2").expect(1, "holds only 1 of");
+    migrate("--amount 0.000000001").expect(1, "does not cover the successor's fee");
+    migrate("--from 73").expect(2, "none of the successor's chains");
+    migrate("--withdraw").expect(2, "needs --migrator and --from");
+    v1.run("migrate " + String.join(" ", v1.files("--successor")))
+        .expect(1, "names the old bridge");
+    v2.run("migrate " + String.join(" ", v1.files("--successor")))
+        .expect(1, "no version 2 contracts");
     String stray =
         Files.readString(v2.b.file())
             .replaceAll("(?i)" + v2.b.bridge().getContractAddress(), address(OTHER));
@@ -161,7 +164,7 @@ final class MigrateCommandTest extends HolderScene {
                 v2.a.file().toString(),
                 "--successor",
                 file.toString()))
-        .is(1, "is not connected to");
+        .expect(1, "is not connected to");
 
     assertEquals(nonces, List.of(chains.a.nonce(HOLDER), chains.b.nonce(HOLDER)));
   }

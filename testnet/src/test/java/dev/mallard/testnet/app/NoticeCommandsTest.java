@@ -5,7 +5,7 @@ import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.address;
 import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -44,7 +44,7 @@ final class NoticeCommandsTest {
   void deposit(@TempDir Path temp) throws Exception {
     chains = new HolderChains(temp);
     bridge = new HolderBridge(chains, CURRENT, CURRENT, BigInteger.ZERO);
-    bridge.deliver(bridge.transfer("--amount 10")).is(0);
+    bridge.deliver(bridge.transfer("--amount 10")).expect(0);
     chains.save();
   }
 
@@ -56,58 +56,60 @@ final class NoticeCommandsTest {
   @Test
   void aNoticeOnTheOtherChainRefusesDepositsUntilItsEndArrives() throws Exception {
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
-    bridge.run("transfer --amount 1").is(1, "chain 72 has announced", "takes no deposits");
-    bridge.deliver(bridge.b.last(bridge.a)).is(0, "executed");
+    bridge.run("transfer --amount 1").expect(1, "chain 72 has announced", "takes no deposits");
+    bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0, "executed");
 
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().withdrawReplacement(chains.a.id));
-    bridge.run("transfer --amount 1").is(1, "chain 72 has announced", "still stands");
-    assertSays(Typed.run(bridge.reading("audit")), "so the bridge takes no deposits");
+    bridge.run("transfer --amount 1").expect(1, "chain 72 has announced", "still stands");
+    assertContains(TestCli.run(bridge.readOnlyCommand("audit")), "so the bridge takes no deposits");
 
-    bridge.deliver(bridge.b.last(bridge.a)).is(0, "executed");
-    bridge.run("transfer --amount 1").is(0);
+    bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0, "executed");
+    bridge.run("transfer --amount 1").expect(0);
   }
 
   @Test
   void anyAccountWithdrawsALapsedAnnouncement() throws Exception {
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
-    chains.b.pass(Duration.ofDays(43));
-    bridge.run(WITHDRAWAL).is(1, "is not the administrator");
-    assertFalse(Typed.output(bridge.reading("audit")).contains("lapsed"));
+    chains.b.advanceTime(Duration.ofDays(43));
+    bridge.run(WITHDRAWAL).expect(1, "is not the administrator");
+    assertFalse(TestCli.output(bridge.readOnlyCommand("audit")).contains("lapsed"));
 
-    chains.b.pass(Duration.ofDays(2));
-    assertSays(Typed.output(bridge.reading("audit")), "of chain 71 lapsed at", WITHDRAWAL);
-    assertSays(Typed.run(bridge.reading("recover", "status")), "lapsed at", WITHDRAWAL);
-    bridge.run("transfer --amount 1").is(1, "lapsed at", WITHDRAWAL);
-    bridge.run("council call Inbox.renewTable 71 --at 72").is(1, "start the notice again");
+    chains.b.advanceTime(Duration.ofDays(2));
+    assertContains(
+        TestCli.output(bridge.readOnlyCommand("audit")), "of chain 71 lapsed at", WITHDRAWAL);
+    assertContains(
+        TestCli.run(bridge.readOnlyCommand("recover", "status")), "lapsed at", WITHDRAWAL);
+    bridge.run("transfer --amount 1").expect(1, "lapsed at", WITHDRAWAL);
+    bridge.run("council call Inbox.renewTable 71 --at 72").expect(1, "start the notice again");
 
-    bridge.run(WITHDRAWAL).is(0);
+    bridge.run(WITHDRAWAL).expect(0);
     assertFalse(bridge.b.outbox().isUnderNotice(chains.a.id).send());
   }
 
   @Test
   void theOtherChainsNoticeStaysTrueAfterALapse() throws Exception {
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
-    bridge.deliver(bridge.b.last(bridge.a)).is(0, "executed");
-    chains.b.pass(Duration.ofDays(45));
-    assertSays(
-        Typed.output(bridge.reading("audit")).replaceAll("\\s+", " "),
+    bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0, "executed");
+    chains.b.advanceTime(Duration.ofDays(45));
+    assertContains(
+        TestCli.output(bridge.readOnlyCommand("audit")).replaceAll("\\s+", " "),
         "of chain 71 lapsed at",
         "only chain 72 shows whether the announcement still stands: if so, holders",
         "if it has lapsed, deposits stay closed until any account withdraws it on chain 72");
   }
 
   @Test
-  void aHolderWithoutNativeTokensLeavesAtTheLowestPrice() throws Exception {
+  void holderWithoutNativeTokensExitsAtTheLowestPrice() throws Exception {
     BigInteger gas = bridge.b.outbox().LONE_GAS().send();
-    chains.b.pass(Duration.ofDays(1));
+    chains.b.advanceTime(Duration.ofDays(1));
     chains.b.asAdmin(
         bridge.b.outbox(), bridge.b.outbox().setPrice(chains.a.id, BigInteger.ONE, gas));
     assertEquals(1, quoteExit().price().orElseThrow().value().signum());
     chains.a.asAdmin(bridge.a.outbox(), bridge.a.outbox().announceReplacement(chains.b.id));
-    bridge.deliver(bridge.a.last(bridge.b)).is(0, "executed");
+    bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0, "executed");
     chains.b.rpc.order("anvil_setBalance", address(HOLDER), "0x0");
     chains.b.rpc.order("anvil_setNextBlockBaseFeePerGas", "0x0");
-    chains.b.pass(Duration.ZERO);
+    chains.b.advanceTime(Duration.ZERO);
 
     Quote quote = quoteExit();
     assertEquals(BigInteger.ZERO, quote.price().orElseThrow().value());
@@ -122,9 +124,9 @@ final class NoticeCommandsTest {
             .run(
                 "transfer --amount 10 --from 72 --token " + bridge.b.wrapped(bridge.a, NATIVE),
                 List.of("--chain", bridge.a.file().toString(), "--chain", free.toString()))
-            .is(0)
+            .expect(0)
             .find("sent (\\S+)");
-    bridge.deliver(id).is(0, "executed");
+    bridge.deliver(id).expect(0, "executed");
     assertEquals(BigInteger.ZERO, bridge.a.bridge().escrowed(NATIVE, chains.b.id).send());
   }
 
@@ -139,7 +141,7 @@ final class NoticeCommandsTest {
     BridgeAddress token = BridgeAddress.fromHex(bridge.b.wrapped(bridge.a, NATIVE));
     var exit = new TransferRequest(token, tokens(10), holder, 0, 0, Bytes.EMPTY);
     try (QuoteService service = QuoteService.open(List.of(from, to))) {
-      return service.quote(exit.asked(holder, from.id(), to.id()));
+      return service.quote(exit.toQuoteRequest(holder, from.id(), to.id()));
     }
   }
 }

@@ -26,16 +26,16 @@ final class PageTest {
 
   @Test
   void tokensMoveInABrowser() throws Exception {
-    Path web = withBrowser();
+    Path web = prepareBrowser();
     try {
       // The second chain needs two validators, so that it can lose half of them.
-      Typed.run("testnet", "up", "--stakes", "1/1,1", "--dir", network());
+      TestCli.run("testnet", "up", "--stakes", "1/1,1", "--dir", network());
       Map<String, String> real =
           Map.of("MALLARD_NETWORK", network(), "MALLARD_COMMAND", mallard().encode());
       assertEquals(0, run(web, real, "npm", "test"), this::log);
       assertEquals(0, run(web, real, "npm", "run", "test:accounts"), this::log);
     } finally {
-      Typed.run("testnet", "down", "--dir", network());
+      TestCli.run("testnet", "down", "--dir", network());
     }
   }
 
@@ -44,14 +44,14 @@ final class PageTest {
    * such as forged transfers.
    */
   @Test
-  void everyCaseHoldsAgainstAFakeNode() throws Exception {
-    Path web = withBrowser();
+  void everyCasePassesAgainstAFakeNode() throws Exception {
+    Path web = prepareBrowser();
     String[] command = {"node", "--test", "--test-reporter=tap", "test/page.test.mjs"};
     assertEquals(0, run(web, Map.of(), command), this::log);
     assertTrue(log().contains("# skipped 0"), this::log);
   }
 
-  private Path withBrowser() throws IOException, InterruptedException {
+  private Path prepareBrowser() throws IOException, InterruptedException {
     Path web = Checkout.find("bridge-node/src/main/web").orElseThrow();
     if (!Files.exists(web.resolve("node_modules/playwright-core"))) {
       assertEquals(0, run(web, Map.of(), "npm", "ci", "--ignore-scripts"), this::log);
@@ -91,8 +91,8 @@ final class PageTest {
   private String log() {
     try {
       return Files.readString(temp.resolve("log")).strip();
-    } catch (IOException gone) {
-      return gone.toString();
+    } catch (IOException unreadable) {
+      return unreadable.toString();
     }
   }
 }

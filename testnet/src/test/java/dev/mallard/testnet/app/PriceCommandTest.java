@@ -2,7 +2,7 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
 import static dev.mallard.testnet.app.JsonReport.assertHas;
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -61,14 +61,14 @@ final class PriceCommandTest {
   private AuditedBridge bridge;
   private SetupChain a;
   private SetupChain b;
-  private Price first;
+  private Price initialPrice;
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
     bridge = new AuditedBridge(temp, 2);
     a = bridge.a;
     b = bridge.b;
-    first = price(a);
+    initialPrice = price(a);
   }
 
   @BeforeEach
@@ -82,9 +82,9 @@ final class PriceCommandTest {
   }
 
   @Test
-  void itMeasuresDeliveriesAndAssumesNoRate() throws Exception {
-    assertSays(
-        Typed.run(command("")), "no recent delivery carried a message", "only if one native");
+  void measuresDeliveriesAndAssumesNoExchangeRate() throws Exception {
+    assertContains(
+        TestCli.run(command("")), "no recent delivery carried a message", "only if one native");
     bridge.transfer(a, 100, HOLDER);
     bridge.transfer(a, 200, HOLDER);
     bridge.relayByValidator(a);
@@ -124,23 +124,26 @@ final class PriceCommandTest {
     bridge.relayByValidator(a);
     raiseGas(b, 12);
     String options = "--coin-value 1 --from " + a.id;
-    assertSays(Typed.run(command(options)), "DOES NOT COVER deliveries if one native token");
-    assertSays(Typed.refused(set(options, a.key)), "no step is possible now");
+    assertContains(TestCli.run(command(options)), "DOES NOT COVER deliveries if one native token");
+    assertContains(TestCli.runFailing(set(options, a.key)), "no step is possible now");
     int steps = JsonReport.of(0, command(options)).at("/directions/0/schedule/steps").size();
     assertTrue(steps > 1);
     for (int step = 0; step < steps; step++) {
-      a.pass(Duration.ofDays(31));
-      Typed.run(set(options, a.key));
+      a.advanceTime(Duration.ofDays(31));
+      TestCli.run(set(options, a.key));
     }
-    assertSays(Typed.run(set(options, a.key)), "the price covers deliveries", "Nothing to change");
+    assertContains(
+        TestCli.run(set(options, a.key)), "the price covers deliveries", "Nothing to change");
   }
 
   @Test
   void aDryRunAndAnotherAccountChangeNothing() throws Exception {
-    String options = towards(times(2));
-    assertSays(Typed.run(set(options + " --dry-run", a.key)), "will", "set the price of messages");
-    assertSays(Typed.refused(set(options, b.key)), "neither an administrator nor a validator");
-    assertEquals(first, price(a));
+    String options = targetOptions(times(2));
+    assertContains(
+        TestCli.run(set(options + " --dry-run", a.key)), "will", "set the price of messages");
+    assertContains(
+        TestCli.runFailing(set(options, b.key)), "neither an administrator nor a validator");
+    assertEquals(initialPrice, price(a));
     assertHas(JsonReport.of(0, set(options, a.key)), "/calls/0/state='done'");
     assertEquals(times(2), price(a));
   }
@@ -158,21 +161,22 @@ final class PriceCommandTest {
             "--message-gas 4294967296",
             "--from " + a.id + " --wei-per-gas -1",
             "--from " + a.id + " --wei-per-gas " + BigInteger.TWO.pow(56))) {
-      assertEquals(2, Typed.execute(command(options)), options);
+      assertEquals(2, TestCli.execute(command(options)), options);
     }
-    assertEquals(2, Typed.execute("price", a.path.toString(), a.path.toString()));
+    assertEquals(2, TestCli.execute("price", a.path.toString(), a.path.toString()));
   }
 
   @Test
   void theContractAcceptsEachStepAtItsTimeAndNoEarlierOrFurther() throws Exception {
     bridge.transfer(a, 100, HOLDER);
-    BigInteger wei = first.weiPerGas();
+    BigInteger wei = initialPrice.weiPerGas();
     for (Price wanted :
         List.of(
             new Price(wei.multiply(BigInteger.valueOf(45)), 1_500_001),
-            new Price(wei.divide(BigInteger.valueOf(33)), first.messageGas()),
-            new Price(BigInteger.TEN.pow(9), 10 * first.messageGas()))) {
-      JsonNode schedule = JsonReport.of(0, command(towards(wanted))).at("/directions/0/schedule");
+            new Price(wei.divide(BigInteger.valueOf(33)), initialPrice.messageGas()),
+            new Price(BigInteger.TEN.pow(9), 10 * initialPrice.messageGas()))) {
+      JsonNode schedule =
+          JsonReport.of(0, command(targetOptions(wanted))).at("/directions/0/schedule");
       assertHas(schedule, "/isReachable=true");
       for (JsonNode step : schedule.get("steps")) {
         Price before = price(a);
@@ -200,56 +204,66 @@ final class PriceCommandTest {
       }
       assertEquals(wanted, price(a));
     }
-    Price beyond = new Price(BigInteger.TEN.pow(9), 11 * first.messageGas());
+    Price beyond = new Price(BigInteger.TEN.pow(9), 11 * initialPrice.messageGas());
     assertHas(
-        JsonReport.of(0, command(towards(beyond))), "/directions/0/schedule/isReachable=false");
+        JsonReport.of(0, command(targetOptions(beyond))),
+        "/directions/0/schedule/isReachable=false");
   }
 
   @Test
   void aMoveOfTheRangeIsANoticeForThirtyDaysButAFirstPriceIsNot() throws Exception {
     assertEquals(List.of(), priceNotices(a.file().rpc()));
-    riseToTheEdge();
+    raisePriceToTopOfRange();
     assertEquals(List.of(), priceNotices(a.file().rpc()));
-    assertSays(Typed.refused(set(towards(times(20)), a.key)), "moves the range");
-    a.pass(Duration.ofDays(30));
-    assertSays(Typed.run(set(towards(times(20)), a.key)), "which moves the price range");
-    a.pass(DAY);
-    Typed.run(set(towards(times(15)), a.key));
+    assertContains(TestCli.runFailing(set(targetOptions(times(20)), a.key)), "moves the range");
+    a.advanceTime(Duration.ofDays(30));
+    assertContains(
+        TestCli.run(set(targetOptions(times(20)), a.key)), "which moves the price range");
+    a.advanceTime(DAY);
+    TestCli.run(set(targetOptions(times(15)), a.key));
 
     String range = times(20).weiPerGas() + " wei per gas";
     assertEquals(List.of(Kind.PRICE_RANGE), priceNotices(a.file().rpc()));
-    assertSays(Typed.output(bridge.command()), "PRICE: the price range", " moved at ", range);
-    a.pass(Duration.ofDays(30));
+    assertContains(
+        TestCli.output(bridge.auditCommand()), "PRICE: the price range", " moved at ", range);
+    a.advanceTime(Duration.ofDays(30));
     assertEquals(List.of(), priceNotices(a.file().rpc()));
   }
 
   @Test
-  void aPauseHoldsTheRange() throws Exception {
-    riseToTheEdge();
-    a.pass(Duration.ofDays(30));
+  void pausePreventsMovingTheRange() throws Exception {
+    raisePriceToTopOfRange();
+    a.advanceTime(Duration.ofDays(30));
     a.send(a.outbox(), a.outbox().setPaused(b.id, true));
-    assertSays(Typed.refused(set(towards(times(20)), a.key)), "A pause or a cancellation holds");
+    assertContains(
+        TestCli.runFailing(set(targetOptions(times(20)), a.key)),
+        "A pause or a cancellation holds");
   }
 
   @Test
   void anInflatedMessageGasIsANoticeUntilItIsRepaired() throws Exception {
     for (long factor : List.of(2L, 4L)) {
       assertEquals(List.of(), priceNotices(a.file().rpc()));
-      a.send(a.outbox(), setPrice(new Price(first.weiPerGas(), factor * first.messageGas())));
+      a.send(
+          a.outbox(),
+          setPrice(new Price(initialPrice.weiPerGas(), factor * initialPrice.messageGas())));
     }
     assertEquals(List.of(Kind.MESSAGE_GAS), priceNotices(a.file().rpc()));
-    assertSays(Typed.output(bridge.command()), "need about " + first.messageGas());
-    Typed.run(set("--from " + a.id + " --wei-per-gas " + first.weiPerGas(), a.key));
+    assertContains(
+        TestCli.output(bridge.auditCommand()), "need about " + initialPrice.messageGas());
+    TestCli.run(set("--from " + a.id + " --wei-per-gas " + initialPrice.weiPerGas(), a.key));
     assertEquals(List.of(), priceNotices(a.file().rpc()));
   }
 
   @Test
   void withoutLogsThePriceComesFromQuotes() throws Exception {
-    a.pass(Duration.ofDays(31));
-    a.send(a.outbox(), setPrice(new Price(first.weiPerGas(), 2 * first.messageGas())));
-    a.send(a.outbox(), setPrice(new Price(first.weiPerGas(), 3 * first.messageGas())));
+    a.advanceTime(Duration.ofDays(31));
+    a.send(
+        a.outbox(), setPrice(new Price(initialPrice.weiPerGas(), 2 * initialPrice.messageGas())));
+    a.send(
+        a.outbox(), setPrice(new Price(initialPrice.weiPerGas(), 3 * initialPrice.messageGas())));
     try (DialectProxy proxy = new DialectProxy(a.file().rpc())) {
-      proxy.speak(List.of(DialectRules.result("eth_getLogs", List.of())));
+      proxy.setRules(List.of(DialectRules.result("eth_getLogs", List.of())));
       assertEquals(List.of(Kind.MESSAGE_GAS), priceNotices(URI.create(proxy.url())));
     }
   }
@@ -257,7 +271,9 @@ final class PriceCommandTest {
   @Test
   void aFailedLogSearchKeepsTheLastNotices() throws Exception {
     for (long factor : List.of(2L, 4L)) {
-      a.send(a.outbox(), setPrice(new Price(first.weiPerGas(), factor * first.messageGas())));
+      a.send(
+          a.outbox(),
+          setPrice(new Price(initialPrice.weiPerGas(), factor * initialPrice.messageGas())));
     }
     try (DialectProxy proxy = new DialectProxy(a.file().rpc());
         ChainClient client = ChainClient.connect(URI.create(proxy.url()))) {
@@ -268,13 +284,13 @@ final class PriceCommandTest {
       List<Governance.Notice> last = notices.read(source, remote, now);
       assertEquals(List.of(Kind.MESSAGE_GAS), last.stream().map(Governance.Notice::kind).toList());
 
-      proxy.speak(List.of(DialectRules.lacks("eth_getLogs")));
+      proxy.setRules(List.of(DialectRules.lacks("eth_getLogs")));
       Instant afterExpiry = now.plus(Duration.ofHours(2));
       assertEquals(last, notices.read(source, remote, afterExpiry));
       assertEquals(last, notices.read(source, remote, afterExpiry.plus(DAY)));
       // A reader without an earlier result cannot distinguish the first price from a move of the
       // range.
-      assertSays(
+      assertContains(
           new PriceNotices().read(source, remote, afterExpiry).toString(), "the RPC lacks the log");
     }
   }
@@ -290,7 +306,7 @@ final class PriceCommandTest {
   }
 
   @Test
-  void aNodeNotesALossAndReadsEachDeliveryOnce() throws Exception {
+  void nodeReportsUnprofitableDeliveriesAndReadsEachOnce() throws Exception {
     AtomicInteger receipts = new AtomicInteger();
     try (DialectProxy proxy = new DialectProxy(b.file().rpc());
         FeeSource fees =
@@ -298,7 +314,7 @@ final class PriceCommandTest {
                 a.file().id(),
                 Optional.of(source(a, a.file().rpc())),
                 source(b, URI.create(proxy.url())))) {
-      proxy.speak(
+      proxy.setRules(
           List.of(call -> {
             receipts.addAndGet(call.is("eth_getTransactionReceipt") ? 1 : 0);
             return call.forward();
@@ -316,10 +332,10 @@ final class PriceCommandTest {
       BigDecimal rate =
           new BigDecimal(price(b).weiPerGas())
               .divide(new BigDecimal(price(a).weiPerGas()), MathContext.DECIMAL64);
-      assertSays(
+      assertContains(
           loss.text(),
           "the last 2 deliveries",
-          "is worth " + Coverage.shown(rate) + " of chain " + b.id);
+          "is worth " + Coverage.formatRate(rate) + " of chain " + b.id);
       assertEquals(loss, fees.read());
       assertEquals(2, receipts.get());
 
@@ -330,8 +346,8 @@ final class PriceCommandTest {
   }
 
   @Test
-  void aCouncilProposesAndCarriesOut(@TempDir Path temp) throws Exception {
-    CouncilClient.handOver(a.end()).open().carryOut(step -> {});
+  void councilProposesAndExecutesAPriceChange(@TempDir Path temp) throws Exception {
+    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
     a.rpc.order("anvil_setBalance", a.validator.address().toHex(), "0xde0b6b3a7640000");
     Path password = Files.writeString(temp.resolve("validator.password"), "open sesame");
     String key =
@@ -339,13 +355,15 @@ final class PriceCommandTest {
                 temp.resolve("validator.json"),
                 BridgeKeystore.encrypt(a.validator, password, 1 << 12, new SecureRandom()))
             .toString();
-    String options = towards(times(2));
-    assertSays(Typed.refused(set(options, a.key)), "one of its validators runs this command");
-    assertSays(Typed.run(set(options, key)), "propose to the council", "--set " + options);
-    assertEquals(first, price(a));
-    assertSays(Typed.refused(set("--coin-value 4 --from " + a.id, key)), "proposal 1 on chain");
-    a.pass(Duration.ofDays(2));
-    assertSays(Typed.run(set(options, b.key)), "carry out proposal 1");
+    String options = targetOptions(times(2));
+    assertContains(
+        TestCli.runFailing(set(options, a.key)), "one of its validators runs this command");
+    assertContains(TestCli.run(set(options, key)), "propose to the council", "--set " + options);
+    assertEquals(initialPrice, price(a));
+    assertContains(
+        TestCli.runFailing(set("--coin-value 4 --from " + a.id, key)), "proposal 1 on chain");
+    a.advanceTime(Duration.ofDays(2));
+    assertContains(TestCli.run(set(options, b.key)), "carry out proposal 1");
     assertEquals(times(2), price(a));
   }
 
@@ -357,17 +375,17 @@ final class PriceCommandTest {
       Price price = price(old.a);
       String options = "--from " + old.a.id + " --key " + old.a.key + " --yes --set --wei-per-gas ";
       BigInteger beyond = price.weiPerGas().multiply(BigInteger.valueOf(11));
-      assertSays(
-          Typed.refused(command(old, options + beyond)),
+      assertContains(
+          TestCli.runFailing(command(old, options + beyond)),
           "earned by all validators together",
           "The closest price is " + price.weiPerGas().multiply(BigInteger.TEN));
-      old.a.pass(DAY);
-      Typed.run(command(old, options + price.weiPerGas().shiftLeft(2)));
+      old.a.advanceTime(DAY);
+      TestCli.run(command(old, options + price.weiPerGas().shiftLeft(2)));
       assertEquals(price.weiPerGas().shiftLeft(1), price(old.a).weiPerGas());
     }
   }
 
-  private void riseToTheEdge() throws IOException {
+  private void raisePriceToTopOfRange() throws IOException {
     for (long factor : List.of(2L, 4L, 8L, 10L)) {
       a.send(a.outbox(), setPrice(times(factor)));
     }
@@ -384,7 +402,7 @@ final class PriceCommandTest {
 
   private boolean isRefused(Price price) throws IOException {
     String data = setPrice(price).encodeFunctionCall();
-    return a.client.refusal(a.admin().address(), a.file().outbox().toHex(), data).isPresent();
+    return a.client.revertReason(a.admin().address(), a.file().outbox().toHex(), data).isPresent();
   }
 
   private static Price price(SetupChain on) throws IOException {
@@ -393,7 +411,8 @@ final class PriceCommandTest {
   }
 
   private Price times(long factor) {
-    return new Price(first.weiPerGas().multiply(BigInteger.valueOf(factor)), first.messageGas());
+    return new Price(
+        initialPrice.weiPerGas().multiply(BigInteger.valueOf(factor)), initialPrice.messageGas());
   }
 
   private GovernanceSource source(SetupChain on, URI rpc) throws IOException {
@@ -415,7 +434,7 @@ final class PriceCommandTest {
     }
   }
 
-  private String towards(Price price) {
+  private String targetOptions(Price price) {
     return ("--from " + a.id + " --wei-per-gas " + price.weiPerGas())
         + (" --message-gas " + price.messageGas());
   }

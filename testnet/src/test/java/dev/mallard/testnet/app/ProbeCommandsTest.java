@@ -46,9 +46,9 @@ final class ProbeCommandsTest {
 
   private void assertRefused(int exitCode, String reason, String... command) throws IOException {
     long before = bridge.transactionsOnB();
-    assertEquals(exitCode, Typed.execute(command));
-    String told = Typed.output(command);
-    assertTrue(told.contains(reason), told);
+    assertEquals(exitCode, TestCli.execute(command));
+    String output = TestCli.output(command);
+    assertTrue(output.contains(reason), output);
     assertEquals(before, bridge.transactionsOnB());
   }
 
@@ -68,7 +68,7 @@ final class ProbeCommandsTest {
             http(call -> call.batchSize() > 10, 400, "no"),
             http(rangeOver(10), 400, "no")));
     bridge.mine(B, 39);
-    String told = Typed.run(probe()).replaceAll(" +", " ");
+    String output = TestCli.run(probe()).replaceAll(" +", " ");
     for (String row :
         List.of(
             "(Odd [2J)",
@@ -78,7 +78,7 @@ final class ProbeCommandsTest {
             "batch-calls-max 8 ",
             "log-range-blocks-max 10 ",
             "can be bridged")) {
-      assertTrue(told.contains(row), row + " in " + told);
+      assertTrue(output.contains(row), row + " in " + output);
     }
   }
 
@@ -90,8 +90,8 @@ final class ProbeCommandsTest {
     assertRefused(1, "--finality instant", bridge.deploy(B));
     assertFalse(Files.exists(bridge.file(B)));
 
-    Typed.run(bridge.deploy(B, "--finality=instant", "--profile=tip-wei-min=7"));
-    Typed.run(bridge.deploy(A));
+    TestCli.run(bridge.deploy(B, "--finality=instant", "--profile=tip-wei-min=7"));
+    TestCli.run(bridge.deploy(A));
     assertEquals(
         Map.of(),
         ChainFile.read(bridge.file(A)).profile().settings(),
@@ -105,7 +105,7 @@ final class ProbeCommandsTest {
     assertRefused(1, "--finality instant", bridge.connect());
 
     // Only the probe detects finality from these headers; a running node would not.
-    bridge.proxy().speak(List.of(NO_FINALIZED_TAG, BFT_HEADERS));
+    bridge.proxy().setRules(List.of(NO_FINALIZED_TAG, BFT_HEADERS));
     assertRefused(1, "below [chain] in node.toml", bridge.join(B));
     assertRefused(1, "fails the probe", "check", "--live", "--config=" + bridge.config(B));
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the payout delays in quotes with the actual delays of both contracts versions. */
 @Tag("system")
-final class QuotedWaitTest extends HolderScene {
+final class QuotedWaitTest extends HolderTestBase {
   /** A refill rate of one token per 1,000 seconds, in base units per second. */
   private static final BigInteger PER_SECOND = BigInteger.TEN.pow(15);
 
@@ -33,11 +33,12 @@ final class QuotedWaitTest extends HolderScene {
   private void limit(HolderBridge bridge, BigInteger perSecond) throws Exception {
     // The chain's clock moves ahead, so that it determines the time instead of this machine's
     // clock.
-    chains.b.pass(Duration.ofHours(1));
-    TokenBridge there = bridge.b.bridge();
+    chains.b.advanceTime(Duration.ofHours(1));
+    TokenBridge destination = bridge.b.bridge();
     chains.b.asAdmin(
-        there,
-        there.setLimit(bridge.b.wrapped(bridge.a, NATIVE), chains.a.id, tokens(1), perSecond));
+        destination,
+        destination.setLimit(
+            bridge.b.wrapped(bridge.a, NATIVE), chains.a.id, tokens(1), perSecond));
   }
 
   private static long quotedSeconds(HolderBridge bridge, long amount) throws IOException {
@@ -63,11 +64,12 @@ final class QuotedWaitTest extends HolderScene {
   private Result sendAsQuoted(HolderBridge bridge, long amount) throws Exception {
     long before = ChainTime.newest(chains.b.client).longValueExact();
     long quoted = quotedSeconds(bridge, amount);
-    Result sent = bridge.run("transfer --amount " + amount).is(0);
-    bridge.deliver(sent.find("sent ([0-9-]+)")).is(0);
+    Result sent = bridge.run("transfer --amount " + amount).expect(0);
+    bridge.deliver(sent.find("sent ([0-9-]+)")).expect(0);
     long after = ChainTime.newest(chains.b.client).longValueExact();
-    TokenBridge there = bridge.b.bridge();
-    long readyAt = there.delayed(there.delayedCount().send()).send().component2().longValueExact();
+    TokenBridge destination = bridge.b.bridge();
+    long readyAt =
+        destination.delayed(destination.delayedCount().send()).send().component2().longValueExact();
     assertTrue(
         before + quoted <= readyAt && readyAt <= after + quoted,
         "quoted " + quoted + " s between " + before + " and " + after + "; ready at " + readyAt);
@@ -76,32 +78,32 @@ final class QuotedWaitTest extends HolderScene {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void theWaitIncludesThePayoutsThatAlreadyWait(int major) throws Exception {
+  void quotedWaitIncludesPayoutsThatAreAlreadyDelayed(int major) throws Exception {
     HolderBridge bridge = version(major);
     limit(bridge, PER_SECOND);
     assertEquals(0, quotedSeconds(bridge, 1));
-    sendAsQuoted(bridge, 11).is(0, "wait there for 167 minutes.");
-    chains.b.pass(Duration.ofMinutes(30));
-    sendAsQuoted(bridge, 1).is(0, "earlier transfers have used that up");
+    sendAsQuoted(bridge, 11).expect(0, "wait there for 167 minutes.");
+    chains.b.advanceTime(Duration.ofMinutes(30));
+    sendAsQuoted(bridge, 1).expect(0, "earlier transfers have used that up");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void theWaitIsAWeekAtMost(int major) throws Exception {
     limit(version(major), BigInteger.ONE);
-    sendAsQuoted(version(major), 2).is(0, "wait there for 10080 minutes.");
+    sendAsQuoted(version(major), 2).expect(0, "wait there for 10080 minutes.");
   }
 
   @Test
   void transferWarnsWhileAnEarlierMessageInItsDirectionIsOverdue() throws Exception {
     v2.transfer("--amount 1");
-    chains.a.pass(Duration.ofMinutes(10));
+    chains.a.advanceTime(Duration.ofMinutes(10));
     chains.a.rpc.order("anvil_mine", 8); // Mining these blocks finalizes a block with the new time.
     Result late = v2.run("transfer --amount 1");
-    late.is(
+    late.expect(
         0, "A message from chain 71 to chain 72 is overdue after ", "has not arrived on chain 72");
-    v2.deliver(late.find("sent ([0-9-]+)")).is(0);
-    String text = v2.run("transfer --amount 1").is(0).text();
+    v2.deliver(late.find("sent ([0-9-]+)")).expect(0);
+    String text = v2.run("transfer --amount 1").expect(0).text();
     assertFalse(text.contains("overdue"), text);
   }
 }

@@ -50,7 +50,7 @@ final class RecoverCommandsTest {
   private static final Duration DAY = Duration.ofDays(1);
 
   @AutoClose private NodelessNetwork network;
-  @AutoClose private RecoveryChain home;
+  @AutoClose private RecoveryChain origin;
   @AutoClose private RecoveryChain source;
   private Forger forger;
   private String admin;
@@ -60,44 +60,46 @@ final class RecoverCommandsTest {
   @BeforeAll
   void deposit(@TempDir Path temp) throws Exception {
     network = new NodelessNetwork(temp, 93, 30, 30);
-    network.sayAwake();
-    home = new RecoveryChain(network.folder(), 93);
+    network.sendHeartbeats();
+    origin = new RecoveryChain(network.folder(), 93);
     source = new RecoveryChain(network.folder(), 94);
-    forger = new Forger(source, home, List.of(source.key(0), source.key(1)));
-    admin = " --yes --key " + Typed.account(temp, "admin", 0);
-    holder = " --yes --key " + Typed.account(temp, "holder", 1);
+    forger = new Forger(source, origin, List.of(source.key(0), source.key(1)));
+    admin = " --yes --key " + TestCli.account(temp, "admin", 0);
+    holder = " --yes --key " + TestCli.account(temp, "holder", 1);
     run("transfer --amount 10 --from 93" + holder);
-    Forger relay = new Forger(home, source, List.of(home.key(0), home.key(1)));
+    Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 1);
     forger.deliver(forger.pending(), 1);
   }
 
   @BeforeEach
   void snapshot() throws Exception {
-    snapshots = List.of(home.rpc.ask("evm_snapshot"), source.rpc.ask("evm_snapshot"));
+    snapshots = List.of(origin.rpc.ask("evm_snapshot"), source.rpc.ask("evm_snapshot"));
   }
 
   @AfterEach
   void revert() throws Exception {
-    home.rpc.order("evm_revert", snapshots.getFirst());
+    origin.rpc.order("evm_revert", snapshots.getFirst());
     source.rpc.order("evm_revert", snapshots.getLast());
   }
 
   @Test
-  void aSoundBridgeNeedsNothing() {
-    assertSays(
+  void healthyBridgeNeedsNoRecovery() {
+    assertContains(
         run("recover status"),
         "Chain 93 to chain 94: the Inbox agrees",
         "Chain 94 to chain 93: the Inbox agrees");
-    assertSays(run("recover report" + holder), "Chain 94 to chain 93: no signer to slash");
-    assertSays(run("recover unwind" + holder), "Chain 94 to chain 93: nothing to unwind");
-    assertSays(refused("recover status --from 7"), "none of these chains receives from chain 7");
-    assertSays(refused("council propose Inbox.reanchor 94" + validator(0)), "nothing to rewind");
+    assertContains(run("recover report" + holder), "Chain 94 to chain 93: no signer to slash");
+    assertContains(run("recover unwind" + holder), "Chain 94 to chain 93: nothing to unwind");
+    assertContains(
+        runFailing("recover status --from 7"), "none of these chains receives from chain 7");
+    assertContains(
+        runFailing("council propose Inbox.reanchor 94" + validator(0)), "nothing to rewind");
   }
 
   @Test
   void anAdministratorWithAKeyRecoversAndOnlyForgedPayoutsAreCancelled() throws Exception {
-    takeBackTheRole();
+    restoreAdminRole();
     run("council call TokenBridge.setLimit " + NATIVE + " 94 1 1" + admin);
     redeem(3);
     List<Inbox.Entry> entries = new ArrayList<>(forger.pending());
@@ -106,8 +108,8 @@ final class RecoverCommandsTest {
     String first = forger.deliver(entries, 2, Forger::withWrappedOffset);
     forger.deliver(LongStream.rangeClosed(5, 140).mapToObj(forger::filler).toList(), 3);
 
-    String status = refused("recover status --from 94");
-    assertSays(
+    String status = runFailing("recover status --from 94");
+    assertContains(
         status,
         "DIVERGED",
         "last common delivery: count 1, sequence 1",
@@ -117,46 +119,46 @@ final class RecoverCommandsTest {
         "`mallard council call TokenBridge.setPaused 94 true --at 93`");
     assertFalse(status.contains("entry 2,") || status.contains("payout 1:"), status);
     assertHas(
-        JsonReport.of(1, words("recover status --from 94")),
+        JsonReport.of(1, arguments("recover status --from 94")),
         "/ok=false",
         "/streams/0/anchor/count=1",
         "/streams/0/forgedEntries/0/index=3",
         "/streams/0/forgedEntries/137/index=140",
         "/streams/0/forgedPayouts/0/amount='" + coins(2) + "'");
-    assertSays(refused("recover unwind --from 94" + holder), "no rewind has begun");
+    assertContains(runFailing("recover unwind --from 94" + holder), "no rewind has begun");
     run("council call TokenBridge.setPaused 94 true" + admin);
 
     run("recover report --dry-run" + holder);
     assertEquals(BigInteger.ZERO, source.registry.slashed().send());
     run("recover report" + holder);
     assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
-    assertSays(run("recover report --from 94" + holder), "no signer to slash");
-    assertSays(refused("recover status"), "call TokenBridge.cancelRange 94 2 3 --at 93");
+    assertContains(run("recover report --from 94" + holder), "no signer to slash");
+    assertContains(runFailing("recover status"), "call TokenBridge.cancelRange 94 2 3 --at 93");
     run("council call TokenBridge.cancelRange 94 2 2" + admin);
 
     run("council call Outbox.announceReplacement 94" + admin);
     run("council call TokenBridge.setPaused 94 false" + admin);
-    home.pass(DAY.multipliedBy(29));
-    source.pass(DAY.multipliedBy(29));
+    origin.advanceTime(DAY.multipliedBy(29));
+    source.advanceTime(DAY.multipliedBy(29));
     BridgeKey successor = newEpoch(5);
-    assertSays(refused("council call Inbox.reanchor 94" + admin), "would fail");
-    home.pass(DAY);
-    assertSays(run("council call Inbox.reanchor 94" + admin), "Inbox.reanchor 94 1 1");
+    assertContains(runFailing("council call Inbox.reanchor 94" + admin), "would fail");
+    origin.advanceTime(DAY);
+    assertContains(run("council call Inbox.reanchor 94" + admin), "Inbox.reanchor 94 1 1");
 
     unwindOneEntry();
-    assertSays(
+    assertContains(
         run("recover unwind --from 94" + holder),
         "done: unwind entries 12 to 139",
         "done: unwind entries 2 to 11",
         "done: cancel the void payout 3");
-    assertSays(run("recover unwind --from 94" + holder), "nothing to unwind");
-    assertEquals(coins(7), home.bridge.escrowed(NATIVE, source.id).send());
+    assertContains(run("recover unwind --from 94" + holder), "nothing to unwind");
+    assertEquals(coins(7), origin.bridge.escrowed(NATIVE, source.id).send());
 
-    Forger honest = new Forger(source, home, List.of(successor));
+    Forger honest = new Forger(source, origin, List.of(successor));
     honest.deliver(honest.pending(), 3);
-    home.send(account(5), home.bridge, home.bridge.release(BigInteger.ONE));
-    assertEquals(coins(3), home.client.balance(SAVINGS));
-    assertEquals(BigInteger.ZERO, home.client.balance(Forger.ACCOUNT));
+    origin.send(account(5), origin.bridge, origin.bridge.release(BigInteger.ONE));
+    assertEquals(coins(3), origin.client.balance(SAVINGS));
+    assertEquals(BigInteger.ZERO, origin.client.balance(Forger.ACCOUNT));
     run("recover status");
   }
 
@@ -166,20 +168,22 @@ final class RecoverCommandsTest {
    */
   private void unwindOneEntry() throws Exception {
     Forger.Step last = forger.lastEntry();
-    home.send(
+    origin.send(
         account(5),
-        home.inbox,
-        home.inbox.unwind(source.id, last.accBefore().toBytes(), List.of(last.hash().toBytes())));
+        origin.inbox,
+        origin.inbox.unwind(source.id, last.accBefore().toBytes(), List.of(last.hash().toBytes())));
   }
 
   @Test
-  void approversRefuseWhatTheChainsDoNotSay() throws Exception {
+  void approversRejectProposalsThatContradictTheChains() throws Exception {
     forger.deliver(List.of(forger.filler(2)), 2);
     redeem(1);
     redeem(1);
-    assertSays(refused("council propose Inbox.renewTable 94" + validator(0)), "use Inbox.reanchor");
-    assertSays(refused("council propose Inbox.reanchor 94" + validator(0)), "signed a forgery");
-    assertSays(
+    assertContains(
+        runFailing("council propose Inbox.renewTable 94" + validator(0)), "use Inbox.reanchor");
+    assertContains(
+        runFailing("council propose Inbox.reanchor 94" + validator(0)), "signed a forgery");
+    assertContains(
         run("recover report" + holder), "done: prove to the StakeRegistry that 94-93-2 was sent");
     BridgeKey successor = newEpoch(5);
     byte[] forgers = source.registry.tableUpdate(BigInteger.ONE).send();
@@ -187,16 +191,19 @@ final class RecoverCommandsTest {
     byte[] other = genuine.clone();
     other[other.length - 1]++;
 
-    assertSays(disapproved(reanchor(forgers, 1, 1)), "signed a forgery");
-    assertSays(disapproved(reanchor(other, 1, 1)), "names others than validate chain 94");
-    assertSays(disapproved(reanchor(genuine, 0, 0)), "but the chains give `Inbox.reanchor 94 1 1`");
-    assertSays(disapproved(reanchor(genuine, 1, 0)), "but the chains give `Inbox.reanchor 94 1 1`");
-    assertSays(disapproved(reanchor(genuine, 1, 1) + "00"), "arguments that cannot be checked");
+    assertContains(approvalError(reanchor(forgers, 1, 1)), "signed a forgery");
+    assertContains(approvalError(reanchor(other, 1, 1)), "names others than validate chain 94");
+    assertContains(
+        approvalError(reanchor(genuine, 0, 0)), "but the chains give `Inbox.reanchor 94 1 1`");
+    assertContains(
+        approvalError(reanchor(genuine, 1, 0)), "but the chains give `Inbox.reanchor 94 1 1`");
+    assertContains(
+        approvalError(reanchor(genuine, 1, 1) + "00"), "arguments that cannot be checked");
 
     run("council propose Inbox.reanchor 94" + validator(0));
     newEpoch(2);
     assertTrue(source.registry.isActive(successor.address().toHex()).send());
-    assertSays(run("council approve 6" + validator(1)), "done: agree to Inbox.reanchor 94 1 1");
+    assertContains(run("council approve 6" + validator(1)), "done: agree to Inbox.reanchor 94 1 1");
   }
 
   @Test
@@ -205,7 +212,7 @@ final class RecoverCommandsTest {
     for (int account = 2; account <= 3; account++) {
       var message =
           source.outbox.send(
-              home.id,
+              origin.id,
               SAVINGS,
               BigInteger.valueOf(50_000),
               BigInteger.ZERO,
@@ -215,7 +222,7 @@ final class RecoverCommandsTest {
       BigInteger fee =
           source
               .outbox
-              .quote(home.id, BigInteger.valueOf(50_000), BigInteger.ZERO, BigInteger.ONE)
+              .quote(origin.id, BigInteger.valueOf(50_000), BigInteger.ZERO, BigInteger.ONE)
               .send();
       source.client.send(
           Wallet.open(source.client, account),
@@ -228,9 +235,10 @@ final class RecoverCommandsTest {
     source.rpc.order("evm_setAutomine", true);
     forger.deliver(forger.pending(), 3);
 
-    String status = refused("recover status --from 94");
-    assertSays(status, "accepted: count 3, sequence 3", "count 1, sequence 1", "forged sequence");
-    assertSays(run("recover report --from 94" + holder), "no signer to slash");
+    String status = runFailing("recover status --from 94");
+    assertContains(
+        status, "accepted: count 3, sequence 3", "count 1, sequence 1", "forged sequence");
+    assertContains(run("recover report --from 94" + holder), "no signer to slash");
   }
 
   @Test
@@ -239,19 +247,19 @@ final class RecoverCommandsTest {
     ByteBuffer.wrap(table).putLong(1, 2);
     forger.deliver(List.of(forger.validatorSet(2, table)), 1_000);
 
-    assertSays(refused("recover status"), "forged validator set: epoch 2", "forged entry 2");
+    assertContains(runFailing("recover status"), "forged validator set: epoch 2", "forged entry 2");
     run("recover report" + holder);
     assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
   }
 
   @Test
-  void theAnswerToAForgedTransferIsNoRefund() throws Exception {
+  void responseToAForgedTransferIsNotCountedAsARefund() throws Exception {
     Inbox.Entry tooMuch = forger.payout(2, coins(11));
     forger.deliver(List.of(Forger.withFlags(tooMuch, OutboxEntry.RECEIPT)), 2);
-    String status = refused("recover status --from 94");
+    String status = runFailing("recover status --from 94");
     assertFalse(status.contains("refund"), status);
-    String audit = refused("audit");
-    assertSays(audit, "difference");
+    String audit = runFailing("audit");
+    assertContains(audit, "difference");
     assertFalse(audit.lines().anyMatch(line -> line.matches(" +difference +.*[1-9].*")), audit);
   }
 
@@ -272,69 +280,73 @@ final class RecoverCommandsTest {
                 genuine.payload)),
         2);
     String pause = "council call TokenBridge.setPaused 93 true --at 94";
-    assertSays(refused("recover status --from 94"), "in flight to chain 94: 1", pause);
+    assertContains(runFailing("recover status --from 94"), "in flight to chain 94: 1", pause);
 
     run(pause + admin);
-    Forger relay = new Forger(home, source, List.of(home.key(0), home.key(1)));
+    Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 3);
     run("recover report" + holder);
-    assertSays(
-        refused("recover status --from 94"),
+    assertContains(
+        runFailing("recover status --from 94"),
         "on chain 94, as a refund: forged payout 1: " + coins(3),
         "`mallard council propose TokenBridge.cancel 1 --at 94`");
   }
 
   @Test
-  void theCouncilIsToldWhatVersion2Refuses() throws Exception {
+  void councilCommandsExplainCallsThatVersion2Rejects() throws Exception {
     String propose = "council propose ";
-    assertSays(refused(propose + "Inbox.setAdmin " + SAVINGS + validator(0)), "give its role away");
-    assertSays(
-        refused(propose + "Inbox.prolongPause 94" + validator(0)), "TokenBridge.prolongPause");
-    assertSays(refused(propose + "Outbox.prolongPause 94" + validator(0)), "no role can prolong");
-    assertSays(
-        refused(propose + "Outbox.setBridge " + SAVINGS + validator(0)), "another TokenBridge");
-    assertSays(
-        refused(propose + "Outbox.open 94 " + SAVINGS + " " + SAVINGS + validator(0)),
+    assertContains(
+        runFailing(propose + "Inbox.setAdmin " + SAVINGS + validator(0)), "give its role away");
+    assertContains(
+        runFailing(propose + "Inbox.prolongPause 94" + validator(0)), "TokenBridge.prolongPause");
+    assertContains(
+        runFailing(propose + "Outbox.prolongPause 94" + validator(0)), "no role can prolong");
+    assertContains(
+        runFailing(propose + "Outbox.setBridge " + SAVINGS + validator(0)), "another TokenBridge");
+    assertContains(
+        runFailing(propose + "Outbox.open 94 " + SAVINGS + " " + SAVINGS + validator(0)),
         "the chains give `Outbox.open 94 " + source.outbox.getContractAddress());
-    assertSays(refused("council call Outbox.announceReplacement 94" + admin), "would fail");
+    assertContains(runFailing("council call Outbox.announceReplacement 94" + admin), "would fail");
     String offered = run("council show");
-    assertSays(offered, "Nothing was proposed", "Inbox.reanchor CHAIN [COUNT SEQUENCE]");
+    assertContains(offered, "Nothing was proposed", "Inbox.reanchor CHAIN [COUNT SEQUENCE]");
     assertFalse(offered.contains("setAdmin"), offered);
 
     run(propose + "StakeRegistry.admit " + SAVINGS + " true" + validator(0));
     run("council approve 1" + validator(1));
-    home.pass(DAY);
+    origin.advanceTime(DAY);
     run("council approve 1" + holder);
-    assertTrue(home.registry.isAdmitted(SAVINGS).send());
+    assertTrue(origin.registry.isAdmitted(SAVINGS).send());
   }
 
   @Test
   void aSetIsRenewedOnlyAfterTheNotice() throws Exception {
-    takeBackTheRole();
+    restoreAdminRole();
     run("council call Outbox.announceReplacement 94" + admin);
     run("council call Outbox.withdrawReplacement 94" + admin);
-    assertEquals(BigInteger.ZERO, home.outbox.replacementOf(source.id).send().component1());
+    assertEquals(BigInteger.ZERO, origin.outbox.replacementOf(source.id).send().component1());
     run("council call Outbox.announceReplacement 94" + admin);
-    home.pass(DAY.multipliedBy(31));
-    assertSays(refused("council call Inbox.renewTable 94" + admin), "epoch 1, which has expired");
-    source.pass(DAY.multipliedBy(31));
+    origin.advanceTime(DAY.multipliedBy(31));
+    assertContains(
+        runFailing("council call Inbox.renewTable 94" + admin), "epoch 1, which has expired");
+    source.advanceTime(DAY.multipliedBy(31));
     newEpoch(5);
     run("council call Inbox.renewTable 94" + admin);
-    assertEquals(BigInteger.TWO, home.inbox.stream(source.id).send().component3());
+    assertEquals(BigInteger.TWO, origin.inbox.stream(source.id).send().component3());
   }
 
   /**
    * Gives the administrator role back to test account 0 by impersonating the council, which only a
    * test chain allows.
    */
-  private void takeBackTheRole() throws Exception {
-    String council = home.outbox.admin().send();
-    String data = home.outbox.setAdmin(Wallet.testCredentials(0).getAddress()).encodeFunctionCall();
-    home.rpc.order("anvil_impersonateAccount", council);
-    home.rpc.order("anvil_setBalance", council, "0xde0b6b3a7640000");
-    for (var contract : List.of(home.outbox, home.inbox, home.bridge)) {
+  private void restoreAdminRole() throws Exception {
+    String council = origin.outbox.admin().send();
+    String data =
+        origin.outbox.setAdmin(Wallet.testCredentials(0).getAddress()).encodeFunctionCall();
+    origin.rpc.order("anvil_impersonateAccount", council);
+    origin.rpc.order("anvil_setBalance", council, "0xde0b6b3a7640000");
+    for (var contract : List.of(origin.outbox, origin.inbox, origin.bridge)) {
       var call = Map.of("from", council, "to", contract.getContractAddress(), "data", data);
-      home.client.awaitReceipt(home.rpc.ask("eth_sendTransaction", call));
+      origin.client.awaitReceipt(origin.rpc.ask("eth_sendTransaction", call));
     }
   }
 
@@ -346,13 +358,13 @@ final class RecoverCommandsTest {
     BridgeKey key = account(account);
     BridgeAddress registry = BridgeAddress.fromHex(source.registry.getContractAddress());
     new Registration(registry, Wallet.open(source.client, key), key.address())
-        .joining(key, new Endpoint("127.0.0.1", 700), BigInteger.valueOf(100))
-        .open()
-        .carryOut(step -> {});
-    source.pass(Duration.ofMinutes(1));
+        .planJoin(key, new Endpoint("127.0.0.1", 700), BigInteger.valueOf(100))
+        .remaining()
+        .execute(step -> {});
+    source.advanceTime(Duration.ofMinutes(1));
     source.send(key, source.registry, source.registry.awake());
     source.send(key, source.registry, source.registry.endEpoch());
-    source.pass(Duration.ZERO);
+    source.advanceTime(Duration.ZERO);
     return key;
   }
 
@@ -361,7 +373,7 @@ final class RecoverCommandsTest {
   }
 
   private void redeem(int amount) throws Exception {
-    String token = source.wrapped(home).getContractAddress();
+    String token = source.wrapped(origin).getContractAddress();
     run(
         "transfer --from 94 --token "
             + token
@@ -382,39 +394,39 @@ final class RecoverCommandsTest {
    * Submits a proposal directly to the council contract, asserts that {@code council approve}
    * rejects it, and returns the command's output.
    */
-  private String disapproved(String data) throws Exception {
+  private String approvalError(String data) throws Exception {
     Council council =
         Council.load(
-            home.outbox.admin().send(),
-            home.client.web3j(),
-            home.client.reader(),
+            origin.outbox.admin().send(),
+            origin.client.web3j(),
+            origin.client.reader(),
             new DefaultGasProvider());
     byte[] call = Numeric.hexStringToByteArray(data);
-    home.send(home.key(0), council, council.propose(home.inbox.getContractAddress(), call));
+    origin.send(origin.key(0), council, council.propose(origin.inbox.getContractAddress(), call));
     BigInteger id = council.count().send();
-    String answer = refused("council approve " + id + validator(1));
-    assertFalse(council.agrees(id, home.key(1).address().toHex()).send());
-    return answer;
+    String output = runFailing("council approve " + id + validator(1));
+    assertFalse(council.agrees(id, origin.key(1).address().toHex()).send());
+    return output;
   }
 
   private String validator(int index) {
-    return " --yes --key " + home.keystore(index);
+    return " --yes --key " + origin.keystore(index);
   }
 
   private String run(String command) {
-    return Typed.run(words(command));
+    return TestCli.run(arguments(command));
   }
 
-  private String refused(String command) {
-    assertNotEquals(0, Typed.execute(words(command)), command);
-    return Typed.output(words(command));
+  private String runFailing(String command) {
+    assertNotEquals(0, TestCli.execute(arguments(command)), command);
+    return TestCli.output(arguments(command));
   }
 
-  private String[] words(String command) {
+  private String[] arguments(String command) {
     return (command + " --dir " + network.folder().root()).split(" ", -1);
   }
 
-  private static void assertSays(String output, String... parts) {
+  private static void assertContains(String output, String... parts) {
     for (String part : parts) {
       assertTrue(output.contains(part), () -> "no '" + part + "' in:\n" + output);
     }

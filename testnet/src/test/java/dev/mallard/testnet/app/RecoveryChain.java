@@ -71,8 +71,8 @@ final class RecoveryChain implements AutoCloseable {
   }
 
   /** Returns this chain's wrapped token for another chain's native token. */
-  BridgedToken wrapped(RecoveryChain home) throws Exception {
-    String address = bridge.bridged(home.id, NATIVE).send();
+  BridgedToken wrapped(RecoveryChain origin) throws Exception {
+    String address = bridge.bridged(origin.id, NATIVE).send();
     return BridgedToken.load(address, client.web3j(), client.reader(), UNUSED);
   }
 
@@ -82,7 +82,7 @@ final class RecoveryChain implements AutoCloseable {
   }
 
   /** Advances the chain's clock, and mines enough blocks to finalize all earlier ones. */
-  void pass(Duration time) throws IOException {
+  void advanceTime(Duration time) throws IOException {
     rpc.order("evm_increaseTime", time.toSeconds());
     rpc.order("anvil_mine", 3);
   }

@@ -33,9 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 final class RecoveryTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration NOTICE = Duration.ofSeconds(4);
-  private static final int HOME = 0;
+  private static final int ORIGIN = 0;
   private static final int SOURCE = 1;
 
   /**
@@ -45,10 +45,10 @@ final class RecoveryTest {
   private static final String SAVINGS = "0x0000000000000000000000000000000000005afe";
 
   @AutoClose private LocalNetwork network;
-  @AutoClose private RecoveryChain home;
+  @AutoClose private RecoveryChain origin;
   @AutoClose private RecoveryChain source;
   private String guardian;
-  private String anybody;
+  private String thirdParty;
   private int proposals;
 
   @BeforeEach
@@ -57,51 +57,51 @@ final class RecoveryTest {
     network =
         NetworkStarter.start(
             NetworkPlan.of(folder, "1/1").withNotice(NOTICE), line -> {}, begun -> {});
-    home = new RecoveryChain(folder, network.state().sides().get(HOME).chainId());
+    origin = new RecoveryChain(folder, network.state().sides().get(ORIGIN).chainId());
     source = new RecoveryChain(folder, network.state().sides().get(SOURCE).chainId());
-    guardian = Typed.account(temp, "guardian", 0);
-    anybody = Typed.account(temp, "anybody", 3);
+    guardian = TestCli.account(temp, "guardian", 0);
+    thirdParty = TestCli.account(temp, "anybody", 3);
   }
 
   @Test
   void holdersRedeemEverythingAndTheForgerGetsNothing() throws Exception {
-    ChildProcess homeNode = network.process(HOME, 0);
+    ChildProcess originNode = network.process(ORIGIN, 0);
     int limit = propose(limit(5));
-    run("transfer --amount 10 --wait --from " + home.id);
-    carryOut(limit);
+    run("transfer --amount 10 --wait --from " + origin.id);
+    executeProposal(limit);
     await("the receipt is home", () -> accepted().signum() > 0 && accepted().equals(sent()));
 
     network.killNode(SOURCE, 0);
-    var genuine = home.inbox.stream(source.id).send();
-    Forger forger = new Forger(source, home, List.of(source.key(0)));
+    var genuine = origin.inbox.stream(source.id).send();
+    Forger forger = new Forger(source, origin, List.of(source.key(0)));
     forger.deliver(
         List.of(forger.payout(genuine.component1().longValueExact() + 1, coins(10))),
         genuine.component2().longValueExact() + 1);
     run(redemption(4));
-    assertEquals(BigInteger.ZERO, home.bridge.escrowed(NATIVE, source.id).send());
+    assertEquals(BigInteger.ZERO, origin.bridge.escrowed(NATIVE, source.id).send());
 
     stopTheForgery();
     replaceTheValidators();
     reanchor();
 
-    await("the stuck transfer is paid", () -> home.client.balance(SAVINGS).equals(coins(4)));
+    await("the stuck transfer is paid", () -> origin.client.balance(SAVINGS).equals(coins(4)));
     run(redemption(6) + " --wait");
-    assertEquals(coins(10), home.client.balance(SAVINGS));
-    String bridge = home.bridge.getContractAddress();
-    assertEquals(2, home.client.logs(bridge, TokenBridge.TRANSFERRELEASED_EVENT, 0).size());
-    assertEquals(BigInteger.ZERO, home.client.balance(bridge));
-    assertEquals(BigInteger.ZERO, source.wrapped(home).totalSupply().send());
-    assertEquals(BigInteger.ZERO, home.client.balance(Forger.ACCOUNT));
+    assertEquals(coins(10), origin.client.balance(SAVINGS));
+    String bridge = origin.bridge.getContractAddress();
+    assertEquals(2, origin.client.logs(bridge, TokenBridge.TRANSFERRELEASED_EVENT, 0).size());
+    assertEquals(BigInteger.ZERO, origin.client.balance(bridge));
+    assertEquals(BigInteger.ZERO, source.wrapped(origin).totalSupply().send());
+    assertEquals(BigInteger.ZERO, origin.client.balance(Forger.ACCOUNT));
 
-    run("transfer --amount 1 --wait --from " + home.id);
+    run("transfer --amount 1 --wait --from " + origin.id);
     String holder = Wallet.testCredentials(NetworkPlan.USER).getAddress();
-    assertEquals(coins(1), source.wrapped(home).balanceOf(holder).send());
-    assertTrue(homeNode.isAlive(), "the node at home ran throughout, on its data directory");
+    assertEquals(coins(1), source.wrapped(origin).balanceOf(holder).send());
+    assertTrue(originNode.isAlive(), "the node at home ran throughout, on its data directory");
     run("recover status");
     NetworkFolder folder = network.folder();
-    Typed.run(
+    TestCli.run(
         "audit",
-        folder.chainFile(home.id.longValueExact()).toString(),
+        folder.chainFile(origin.id.longValueExact()).toString(),
         folder.chainFile(source.id.longValueExact()).toString());
   }
 
@@ -111,26 +111,26 @@ final class RecoveryTest {
     int cancel = propose("TokenBridge.cancel 1");
     assertNext("mallard recover report");
     assertEquals(BigInteger.ONE, source.registry.epoch().send());
-    run("recover report --yes --key " + anybody);
+    run("recover report --yes --key " + thirdParty);
     assertTrue(source.registry.isSlashed(source.key(0).address().toHex()).send());
     assertNext("propose TokenBridge.cancel 1");
-    carryOut(cancel);
-    assertEquals(coins(10), home.bridge.escrowed(NATIVE, source.id).send());
+    executeProposal(cancel);
+    assertEquals(coins(10), origin.bridge.escrowed(NATIVE, source.id).send());
   }
 
   private void replaceTheValidators() throws Exception {
     assertNext("new validators bond");
     int announcement = propose("Outbox.announceReplacement " + source.id);
     NetworkState.Node node = network.addNode(SOURCE, BigInteger.TWO);
-    Typed.run(
+    TestCli.run(
         words(
             "validator join --bond 0.000000000000000002 --fund 10 --yes --key "
-                + anybody
+                + thirdParty
                 + " --config "
                 + node.config()));
     network.restartNode(SOURCE, node.index());
     await("the new node starts an epoch", () -> source.registry.isActive(node.key()).send());
-    carryOut(announcement);
+    executeProposal(announcement);
   }
 
   private void reanchor() throws Exception {
@@ -139,13 +139,14 @@ final class RecoveryTest {
     await("the notice passes", () -> status().contains("the notice has passed"));
     String reanchor = "council propose Inbox.reanchor " + source.id + asValidator();
     await(
-        "the new epoch is final", () -> Typed.execute(words(reanchor + " --dry-run" + dir())) == 0);
+        "the new epoch is final",
+        () -> TestCli.execute(words(reanchor + " --dry-run" + dir())) == 0);
     int anchor = propose("Inbox.reanchor " + source.id);
     int limit = propose(limit(10));
-    carryOut(anchor);
-    carryOut(limit);
+    executeProposal(anchor);
+    executeProposal(limit);
     assertNext("mallard recover unwind");
-    run("recover unwind --yes --key " + anybody);
+    run("recover unwind --yes --key " + thirdParty);
   }
 
   private String limit(int capacity) {
@@ -156,37 +157,37 @@ final class RecoveryTest {
     return "transfer --from "
         + source.id
         + " --token "
-        + source.wrapped(home).getContractAddress()
+        + source.wrapped(origin).getContractAddress()
         + " --recipient "
         + SAVINGS
         + " --amount "
         + amount;
   }
 
-  private int propose(String what) {
-    run("council propose " + what + asValidator());
+  private int propose(String call) {
+    run("council propose " + call + asValidator());
     return ++proposals;
   }
 
-  private void carryOut(int proposal) {
+  private void executeProposal(int proposal) {
     await("proposal " + proposal, () -> run("council show " + proposal).contains("ready:"));
-    run("council approve " + proposal + " --yes --key " + anybody);
+    run("council approve " + proposal + " --yes --key " + thirdParty);
   }
 
   private String asValidator() {
-    return " --yes --key " + home.keystore(0);
+    return " --yes --key " + origin.keystore(0);
   }
 
   private BigInteger accepted() throws Exception {
-    return home.inbox.stream(source.id).send().component1();
+    return origin.inbox.stream(source.id).send().component1();
   }
 
   private BigInteger sent() throws Exception {
-    return source.outbox.stream(home.id).send().component1();
+    return source.outbox.stream(origin.id).send().component1();
   }
 
   private String status() {
-    return Typed.output(words("recover status --from " + source.id + dir()));
+    return TestCli.output(words("recover status --from " + source.id + dir()));
   }
 
   private void assertNext(String step) {
@@ -196,7 +197,7 @@ final class RecoveryTest {
   }
 
   private String run(String command) {
-    return Typed.run(words(command + dir()));
+    return TestCli.run(words(command + dir()));
   }
 
   private String dir() {
@@ -207,10 +208,10 @@ final class RecoveryTest {
     return command.split(" ", -1);
   }
 
-  private void await(String what, Callable<Boolean> condition) {
+  private void await(String description, Callable<Boolean> condition) {
     assertTrue(
-        Await.until(PATIENCE, Duration.ofMillis(500), () -> holds(condition)),
-        () -> "waited in vain: " + what + "\n" + status() + logs());
+        Await.until(TIMEOUT, Duration.ofMillis(500), () -> holds(condition)),
+        () -> "waited in vain: " + description + "\n" + status() + logs());
   }
 
   private static boolean holds(Callable<Boolean> condition) {

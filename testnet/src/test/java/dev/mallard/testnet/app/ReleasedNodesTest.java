@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.callView;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -52,36 +52,36 @@ final class ReleasedNodesTest {
   void aNoticeArrivesAndAFreeBacklogIsReleased(@TempDir Path temp) throws Exception {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     String dir = "--dir=" + folder.root();
-    Typed.run("testnet", "up", "--stakes=1/1", dir);
+    TestCli.run("testnet", "up", "--stakes=1/1", dir);
     try (LocalNetwork network = LocalNetwork.view(folder)) {
       Side a = network.state().sides().getFirst();
       Side b = network.state().sides().getLast();
       network.killNode(0, 0);
       network.killNode(1, 0);
-      try (ChainClient here = a.client();
-          ChainClient there = b.client()) {
-        Outbox outbox = here.load(Outbox::load, a.deployed().outbox());
-        Outbox remote = there.load(Outbox::load, b.deployed().outbox());
+      try (ChainClient sourceClient = a.client();
+          ChainClient destinationClient = b.client()) {
+        Outbox outbox = sourceClient.load(Outbox::load, a.deployed().outbox());
+        Outbox remote = destinationClient.load(Outbox::load, b.deployed().outbox());
         BigInteger to = BigInteger.valueOf(b.chainId());
         EvmNode anvil = new EvmNode(URI.create(a.rpcUrl()));
         assertEquals(
             ContractsVersion.CURRENT,
-            ContractsVersion.read(here.web3j(), outbox.getContractAddress()));
+            ContractsVersion.read(sourceClient.web3j(), outbox.getContractAddress()));
 
-        announce(anvil, here, outbox, to);
-        fillASegmentForFree(anvil, here, outbox, to);
+        announce(anvil, sourceClient, outbox, to);
+        fillASegmentForFree(anvil, sourceClient, outbox, to);
         List<Integer> flags =
-            here.logs(outbox.getContractAddress(), Outbox.SENT_EVENT, 0).stream()
+            sourceClient.logs(outbox.getContractAddress(), Outbox.SENT_EVENT, 0).stream()
                 .map(log -> Outbox.getSentEventFromLog(log).flags.intValue())
                 .toList();
         assertEquals(OutboxEntry.SYSTEM | OutboxEntry.RECEIPT, flags.getLast());
-        assertEquals(ask(outbox.CALM_GAS()), ask(outbox.backlog(to)));
+        assertEquals(callView(outbox.CALM_GAS()), callView(outbox.backlog(to)));
 
         for (Node node : network.state().nodes()) {
           RELEASE.run("testnet", "restart", node.process().name(), dir);
         }
-        network.await("the receipt", () -> ask(outbox.backlog(to)).signum() == 0);
-        assertTrue(ask(remote.isUnderNotice(BigInteger.valueOf(a.chainId()))));
+        network.await("the receipt", () -> callView(outbox.backlog(to)).signum() == 0);
+        assertTrue(callView(remote.isUnderNotice(BigInteger.valueOf(a.chainId()))));
         for (Node node : network.state().nodes()) {
           network.await(node.name() + " is ready", () -> network.api(node).isReady());
         }
@@ -93,7 +93,7 @@ final class ReleasedNodesTest {
 
   private static void announce(EvmNode anvil, ChainClient chain, Outbox outbox, BigInteger to)
       throws IOException {
-    String council = ask(outbox.admin());
+    String council = callView(outbox.admin());
     String data = outbox.announceReplacement(to).encodeFunctionCall();
     anvil.order("anvil_impersonateAccount", council);
     anvil.order("anvil_setBalance", council, "0xde0b6b3a7640000");
@@ -110,8 +110,8 @@ final class ReleasedNodesTest {
       EvmNode anvil, ChainClient chain, Outbox outbox, BigInteger to) throws IOException {
     String address = outbox.getContractAddress();
     BigInteger mask = BigInteger.TWO.pow(HELD_AT).subtract(BigInteger.TWO.pow(PRICE_AT));
-    BigInteger price = ask(outbox.lowestPrice(to));
-    BigInteger free = ask(outbox.CALM_GAS()).shiftLeft(MESSAGE_GAS_AT);
+    BigInteger price = callView(outbox.lowestPrice(to));
+    BigInteger free = callView(outbox.CALM_GAS()).shiftLeft(MESSAGE_GAS_AT);
     for (int base = 0; base < SLOTS_MAX; base++) {
       String slot = Hash.sha3(String.format(Locale.ROOT, "0x%064x%064x", to, base));
       BigInteger word = Numeric.toBigInt(anvil.ask("eth_getStorageAt", address, slot, "latest"));

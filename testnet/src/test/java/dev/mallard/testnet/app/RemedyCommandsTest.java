@@ -38,33 +38,36 @@ import tools.jackson.databind.JsonNode;
  * versions.
  */
 @Tag("system")
-final class RemedyCommandsTest extends HolderScene {
-  private static final String REVERTS = "0x60006000fd";
+final class RemedyCommandsTest extends HolderTestBase {
+  private static final String REVERTING_CODE = "0x60006000fd";
 
   /** EVM code that increments its first storage slot on every call. */
-  private static final String COUNTS = "0x60016000540160005500";
+  private static final String COUNTING_CODE = "0x60016000540160005500";
 
   private static final String APP = "0x" + "a9".repeat(20);
 
-  private static String[] words(HolderBridge bridge, String line) {
+  private static String[] arguments(HolderBridge bridge, String line) {
     return Stream.concat(Stream.of(line.split(" ", -1)), bridge.files("--chain").stream())
         .toArray(String[]::new);
   }
 
-  private Result typed(String... words) {
+  private Result execute(String... arguments) {
     StringWriter out = new StringWriter();
     PrintWriter both = new PrintWriter(out);
-    int code = MallardTestnet.commandLineFor(words).setOut(both).setErr(both).execute(words);
+    int code =
+        MallardTestnet.commandLineFor(arguments).setOut(both).setErr(both).execute(arguments);
     return new Result(code, out.toString());
   }
 
   private String key(int account) throws IOException {
     Path key = chains.folder.resolve(account + ".json");
-    return Files.exists(key) ? key.toString() : Typed.account(chains.folder, "" + account, account);
+    return Files.exists(key)
+        ? key.toString()
+        : TestCli.account(chains.folder, "" + account, account);
   }
 
-  private Result as(int account, HolderBridge bridge, String line) throws IOException {
-    return typed(words(bridge, line + " --yes --key " + key(account)));
+  private Result runAs(int account, HolderBridge bridge, String line) throws IOException {
+    return execute(arguments(bridge, line + " --yes --key " + key(account)));
   }
 
   /**
@@ -86,73 +89,77 @@ final class RemedyCommandsTest extends HolderScene {
     String first = bridge.transfer("--amount 1.5 --recipient " + address(OTHER));
     bridge.transfer("--amount 2");
     String last = bridge.transfer("--amount 3");
-    as(ADMIN, bridge, "pause --at 72 --dry-run").is(0, "pause the TokenBridge for chain 71");
+    runAs(ADMIN, bridge, "pause --at 72 --dry-run").expect(0, "pause the TokenBridge for chain 71");
     assertEquals(List.of(false, false, false), paused(bridge.b, bridge.a));
-    as(ADMIN, bridge, "pause --at 72")
-        .is(0, "is paused for chain 71" + (major == 1 ? ", for at most" : " until 20"));
+    runAs(ADMIN, bridge, "pause --at 72")
+        .expect(0, "is paused for chain 71" + (major == 1 ? ", for at most" : " until 20"));
     assertEquals(List.of(true, false, false), paused(bridge.b, bridge.a));
     assertEquals(List.of(false, false, false), paused(bridge.a, bridge.b));
     BigInteger nonce = chains.b.nonce(ADMIN);
-    as(ADMIN, bridge, "pause --with 71").is(0, "is paused for chain 71");
+    runAs(ADMIN, bridge, "pause --with 71").expect(0, "is paused for chain 71");
     assertEquals(nonce, chains.b.nonce(ADMIN));
 
-    bridge.deliver(last).is(0);
+    bridge.deliver(last).expect(0);
     bridge
         .run("release " + first)
-        .is(1, "Payout 1 on chain 72 cannot be released yet: the bridge is paused");
+        .expect(1, "Payout 1 on chain 72 cannot be released yet: the bridge is paused");
     assertHas(
-        JsonReport.of(0, words(bridge, "release --list")),
+        JsonReport.of(0, arguments(bridge, "release --list")),
         "/payouts/0/amount='1500000000000000000'",
         "/payouts/0/recipient='" + address(OTHER) + "'",
         "/payouts/0/ready=false",
         "/payouts/2/number='3'");
-    as(ADMIN, bridge, "resume").is(0, "no pause to end on chain 71", "is not paused for chain 71");
-    typed(words(bridge, "release --list")).is(0, "from chain 71: 1.5 of token 0x", "  ready");
+    runAs(ADMIN, bridge, "resume")
+        .expect(0, "no pause to end on chain 71", "is not paused for chain 71");
+    execute(arguments(bridge, "release --list"))
+        .expect(0, "from chain 71: 1.5 of token 0x", "  ready");
 
-    bridge.run("release --dry-run").is(0, "release payout 3");
-    bridge.run("release " + last).is(0, "release payout 3");
-    assertEquals(tokens(3), wrapped(bridge));
-    bridge.run("release").is(0, "release payout 1 to " + address(OTHER), "release payout 2");
-    assertEquals(tokens(5), wrapped(bridge));
-    bridge.run("release").is(0, "No payout is waiting.");
-    bridge.run("release " + last).is(1, "was paid or cancelled");
-    as(ADMIN, bridge, "pause --at 72")
-        .is(1, "the last pause was too recent: the next may begin at 20");
+    bridge.run("release --dry-run").expect(0, "release payout 3");
+    bridge.run("release " + last).expect(0, "release payout 3");
+    assertEquals(tokens(3), wrappedBalance(bridge));
+    bridge.run("release").expect(0, "release payout 1 to " + address(OTHER), "release payout 2");
+    assertEquals(tokens(5), wrappedBalance(bridge));
+    bridge.run("release").expect(0, "No payout is waiting.");
+    bridge.run("release " + last).expect(1, "was paid or cancelled");
+    runAs(ADMIN, bridge, "pause --at 72")
+        .expect(1, "the last pause was too recent: the next may begin at 20");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void pausesEveryContractThatTheKeyGuards(int major) throws Exception {
     HolderBridge bridge = version(major);
-    bridge.run("pause").is(1, "the guardian of the TokenBridge of chain 71 is " + address(ADMIN));
+    bridge
+        .run("pause")
+        .expect(1, "the guardian of the TokenBridge of chain 71 is " + address(ADMIN));
     chains.b.asAdmin(
         bridge.b.inbox(), bridge.b.inbox().setGuardian(bridge.b.registry().getContractAddress()));
-    as(ADMIN, bridge, "pause --at 72 --contract inbox").is(1, "a contract: have it call");
-    as(ADMIN, bridge, "pause --contract Outbox,inbox,token-bridge")
-        .is(0, "Not paused for chain 71");
+    runAs(ADMIN, bridge, "pause --at 72 --contract inbox").expect(1, "a contract: have it call");
+    runAs(ADMIN, bridge, "pause --contract Outbox,inbox,token-bridge")
+        .expect(0, "Not paused for chain 71");
     assertEquals(List.of(true, true, true), paused(bridge.a, bridge.b));
     assertEquals(List.of(true, false, true), paused(bridge.b, bridge.a));
-    bridge.run("resume").is(1, "give its keystore");
-    as(ADMIN, bridge, "resume --contract Outbox").is(0);
+    bridge.run("resume").expect(1, "give its keystore");
+    runAs(ADMIN, bridge, "resume --contract Outbox").expect(0);
     assertEquals(List.of(true, true, false), paused(bridge.a, bridge.b));
   }
 
   @Test
   void aChainThatIsUnreachableDoesNotKeepTheOtherFromPausing() throws Exception {
-    Path away = chains.folder.resolve("away.toml");
+    Path unreachable = chains.folder.resolve("away.toml");
     ChainFile.read(v2.a.file())
-        .at(URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
-        .write(away);
-    typed(
+        .withRpc(URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
+        .write(unreachable);
+    execute(
             "pause",
             "--chain",
-            away.toString(),
+            unreachable.toString(),
             "--chain",
             v2.b.file().toString(),
             "--yes",
             "--key",
             key(ADMIN))
-        .is(1, "chain 71: no chain answers");
+        .expect(1, "chain 71: no chain answers");
     assertEquals(List.of(true, false, false), paused(v2.b, v2.a));
   }
 
@@ -164,25 +171,25 @@ final class RemedyCommandsTest extends HolderScene {
     chains.b.rpc.order("evm_setTime", now.minus(Duration.ofDays(100)).getEpochSecond());
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().setPaused(chains.a.id, true));
     chains.b.rpc.order("evm_setTime", now.getEpochSecond());
-    as(ADMIN, bridge, "pause --at 72 --contract Outbox").is(0, "the chain is idle");
-    chains.b.pass(Duration.ofDays(1));
+    runAs(ADMIN, bridge, "pause --at 72 --contract Outbox").expect(0, "the chain is idle");
+    chains.b.advanceTime(Duration.ofDays(1));
     assertEquals(List.of(false, false, true), paused(bridge.b, bridge.a));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void aRecipientRedirectsWhatARateLimitHeld(int major) throws Exception {
+  void recipientRedirectsAPayoutDelayedByARateLimit(int major) throws Exception {
     HolderBridge bridge = version(major);
     String token = bridge.b.wrapped(bridge.a, NATIVE);
     chains.b.asAdmin(
         bridge.b.bridge(),
         bridge.b.bridge().setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
-    bridge.deliver(bridge.transfer("--amount 2")).is(0);
-    bridge.run("release").is(0, "the rate limit holds it until 20");
-    chains.b.pass(Duration.ofDays(7));
+    bridge.deliver(bridge.transfer("--amount 2")).expect(0);
+    bridge.run("release").expect(0, "the rate limit holds it until 20");
+    chains.b.advanceTime(Duration.ofDays(7));
     String redirect = "release 1 --at 72 --to " + address(OTHER);
-    as(OTHER, bridge, redirect).is(1, "only its recipient may name another account");
-    bridge.run(redirect).is(0);
+    runAs(OTHER, bridge, redirect).expect(1, "only its recipient may name another account");
+    bridge.run(redirect).expect(0);
     assertEquals(tokens(2), chains.b.balance(token, OTHER));
   }
 
@@ -202,7 +209,7 @@ final class RemedyCommandsTest extends HolderScene {
             none,
             new byte[] {1, 2, 3},
             none));
-    return bridge.a.last(bridge.b);
+    return bridge.a.lastMessageId(bridge.b);
   }
 
   private static int calls(Side side, String contract) throws IOException {
@@ -214,72 +221,74 @@ final class RemedyCommandsTest extends HolderScene {
   @ValueSource(ints = {1, 2})
   void aKeptMessageRunsOnceItsRecipientWorks(int major) throws Exception {
     HolderBridge bridge = version(major);
-    chains.b.rpc.order("anvil_setCode", APP, REVERTS);
+    chains.b.rpc.order("anvil_setCode", APP, REVERTING_CODE);
     String kept = send(bridge, OutboxEntry.KEEP);
     String late = send(bridge, OutboxEntry.KEEP);
     String lost = send(bridge, 0);
-    bridge.run("retry " + kept).is(1, "has not been delivered");
-    bridge.deliver(lost).is(0, "failed");
+    bridge.run("retry " + kept).expect(1, "has not been delivered");
+    bridge.deliver(lost).expect(0, "failed");
     assertHas(
-        JsonReport.of(0, words(bridge, "message " + kept)),
+        JsonReport.of(0, arguments(bridge, "message " + kept)),
         "/outcome='failed'",
         "/stages/0/stage='sent'");
     BigInteger nonce = chains.b.nonce(HOLDER);
-    bridge.run("retry " + kept).is(1, "cannot be retried");
-    bridge.run("retry " + lost).is(1, "the Inbox has not kept it");
+    bridge.run("retry " + kept).expect(1, "cannot be retried");
+    bridge.run("retry " + lost).expect(1, "the Inbox has not kept it");
 
-    chains.b.rpc.order("anvil_setCode", APP, COUNTS);
-    bridge.run("retry --dry-run " + kept).is(0, "retry message " + kept);
+    chains.b.rpc.order("anvil_setCode", APP, COUNTING_CODE);
+    bridge.run("retry --dry-run " + kept).expect(0, "retry message " + kept);
     assertEquals(nonce, chains.b.nonce(HOLDER));
-    bridge.run("retry " + kept).is(0, "done: retry message");
-    bridge.run("retry " + kept).is(0, "nothing to retry");
+    bridge.run("retry " + kept).expect(0, "done: retry message");
+    bridge.run("retry " + kept).expect(0, "nothing to retry");
     assertEquals(1, calls(bridge.b, APP));
 
-    as(ADMIN, bridge, "pause --at 72 --contract Inbox").is(0);
-    bridge.run("retry " + late).is(1, "the bridge is paused");
-    chains.b.pass(Duration.ofDays(31));
-    bridge.run("retry " + late).is(1, "the Inbox kept it only until 20");
+    runAs(ADMIN, bridge, "pause --at 72 --contract Inbox").expect(0);
+    bridge.run("retry " + late).expect(1, "the bridge is paused");
+    chains.b.advanceTime(Duration.ofDays(31));
+    bridge.run("retry " + late).expect(1, "the Inbox kept it only until 20");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void aResponseThatWasNotTakenIsRetriedByItsMessagesId(int major) throws Exception {
+  void failedResponseIsRetriedByItsMessageId(int major) throws Exception {
     HolderBridge bridge = version(major);
-    chains.b.rpc.order("anvil_setCode", APP, COUNTS);
+    chains.b.rpc.order("anvil_setCode", APP, COUNTING_CODE);
     String id = send(bridge, OutboxEntry.RECEIPT | OutboxEntry.ANSWER);
-    chains.a.rpc.order("anvil_setCode", address(OTHER), REVERTS);
-    bridge.deliver(id).is(0, "executed");
-    bridge.deliver(bridge.b.last(bridge.a)).is(0);
-    bridge.run("retry " + id).is(1, "the response to " + id, "cannot be retried");
-    chains.a.rpc.order("anvil_setCode", address(OTHER), COUNTS);
-    bridge.run("retry " + id).is(0, "done: retry the response to " + id);
-    bridge.run("retry " + id).is(0, "nothing to retry");
+    chains.a.rpc.order("anvil_setCode", address(OTHER), REVERTING_CODE);
+    bridge.deliver(id).expect(0, "executed");
+    bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0);
+    bridge.run("retry " + id).expect(1, "the response to " + id, "cannot be retried");
+    chains.a.rpc.order("anvil_setCode", address(OTHER), COUNTING_CODE);
+    bridge.run("retry " + id).expect(0, "done: retry the response to " + id);
+    bridge.run("retry " + id).expect(0, "nothing to retry");
     assertEquals(1, calls(bridge.a, address(OTHER)));
   }
 
   @Test
   void aMessageToTheGatewayIsLeftToItsOwnRetry() throws Exception {
-    chains.b.rpc.order("anvil_setCode", APP, COUNTS);
+    chains.b.rpc.order("anvil_setCode", APP, COUNTING_CODE);
     String id = send(v2, 0);
-    v2.deliver(id).is(0, "executed");
+    v2.deliver(id).expect(0, "executed");
     Path file =
         Files.writeString(
             chains.folder.resolve("gateway.toml"),
             Files.readString(v2.b.file()) + "gateway = \"" + APP + "\"\n");
     chains
         .run("retry " + id, List.of("--chain", v2.a.file().toString(), "--chain", file.toString()))
-        .is(1, "mallard gateway retry " + id);
+        .expect(1, "mallard gateway retry " + id);
   }
 
   @Test
   void releasedCommandsTakeTheFirstOfTwoDeployments() throws Exception {
     String both = " --chain " + v2.a.file() + " --chain " + v1.a.file() + " --chain " + v2.b.file();
     String warning = v1.a.file() + " describes a second deployment on chain 71, and is ignored";
-    typed(("transfer --amount 1 --from 71 --to 72 --yes --key " + key(ADMIN) + both).split(" ", -1))
-        .is(0, warning, "sent 71-72-1");
-    assertHas(JsonReport.of(0, words(v2, "status")), "/streams/0/sent=1");
+    execute(
+            ("transfer --amount 1 --from 71 --to 72 --yes --key " + key(ADMIN) + both)
+                .split(" ", -1))
+        .expect(0, warning, "sent 71-72-1");
+    assertHas(JsonReport.of(0, arguments(v2, "status")), "/streams/0/sent=1");
     for (String line : List.of("status", "validator status", "council show", "message 71-72-1")) {
-      Typed.assertSays(Typed.output((line + both).split(" ", -1)), warning);
+      TestCli.assertContains(TestCli.output((line + both).split(" ", -1)), warning);
     }
   }
 
@@ -288,10 +297,10 @@ final class RemedyCommandsTest extends HolderScene {
     String one = "0x" + "b1".repeat(20);
     String two = "0x" + "b2".repeat(20);
     String send = "key send " + one + " " + two + " --amount 1.000001";
-    as(ADMIN, v2, send + " --dry-run").is(0, "send 1.000001 native tokens to 0x");
+    runAs(ADMIN, v2, send + " --dry-run").expect(0, "send 1.000001 native tokens to 0x");
     assertEquals(BigInteger.ZERO, chains.a.client.balance(one));
 
-    JsonNode report = JsonReport.of(0, words(v2, send + " --yes --key " + key(ADMIN)));
+    JsonNode report = JsonReport.of(0, arguments(v2, send + " --yes --key " + key(ADMIN)));
     assertHas(
         report,
         "/transfers/0/chain=71",
@@ -305,48 +314,48 @@ final class RemedyCommandsTest extends HolderScene {
     assertEquals(amount, chains.b.client.balance(one));
 
     String rpc = " --rpc " + ChainFile.read(v2.a.file()).rpc();
-    typed((send + rpc + " --yes --key " + key(ADMIN)).split(" ", -1)).is(0);
+    execute((send + rpc + " --yes --key " + key(ADMIN)).split(" ", -1)).expect(0);
     assertEquals(amount.shiftLeft(1), chains.a.client.balance(one));
     assertEquals(amount, chains.b.client.balance(one));
 
-    as(ADMIN, v2, send + rpc).is(1, "chain 71 is named twice");
-    as(ADMIN, v2, "key send " + one + " --amount 99999999999").is(1, "and needs about");
-    as(ADMIN, v2, "key send " + one + " " + v2.a.bridge().getContractAddress() + " --amount 1")
-        .is(1, "is a contract");
+    runAs(ADMIN, v2, send + rpc).expect(1, "chain 71 is named twice");
+    runAs(ADMIN, v2, "key send " + one + " --amount 99999999999").expect(1, "and needs about");
+    runAs(ADMIN, v2, "key send " + one + " " + v2.a.bridge().getContractAddress() + " --amount 1")
+        .expect(1, "is a contract");
     assertEquals(amount.shiftLeft(1), chains.a.client.balance(one));
   }
 
   @Test
-  void badInputGetsASentence() throws Exception {
-    as(ADMIN, v2, "pause --at 73").is(1, "--at 73 is none of the chains here: 71, 72");
-    as(ADMIN, v2, "pause --at 72 --with 73").is(1, "not connected to chain 73");
-    as(ADMIN, v2, "pause --at 72 --with 72").is(2, "the same chain");
-    as(ADMIN, v2, "pause --contract Registry").is(2, "write TokenBridge, Inbox or Outbox");
-    as(ADMIN, v2, "pause --chain " + v1.a.file()).is(1, "a second deployment on chain 71");
-    typed(words(v2, "pause --key " + key(ADMIN))).is(1, "add --yes");
+  void badInputGetsAClearErrorMessage() throws Exception {
+    runAs(ADMIN, v2, "pause --at 73").expect(1, "--at 73 is none of the chains here: 71, 72");
+    runAs(ADMIN, v2, "pause --at 72 --with 73").expect(1, "not connected to chain 73");
+    runAs(ADMIN, v2, "pause --at 72 --with 72").expect(2, "the same chain");
+    runAs(ADMIN, v2, "pause --contract Registry").expect(2, "write TokenBridge, Inbox or Outbox");
+    runAs(ADMIN, v2, "pause --chain " + v1.a.file()).expect(1, "a second deployment on chain 71");
+    execute(arguments(v2, "pause --key " + key(ADMIN))).expect(1, "add --yes");
     assertEquals(List.of(false, false, false), paused(v2.a, v2.b));
-    v2.run("release 1").is(2, "name one with --at");
-    v2.run("release one").is(2, "is no message id");
-    v2.run("release --to " + address(OTHER)).is(2, "--to needs a payout's number");
-    v2.run("release --json").is(2, "--json goes with --list");
-    v2.run("release --list").is(0, "--key has no effect with --list");
-    v2.run("retry 71-72-9").is(1, "has not been sent");
-    v2.run("retry 71-73-1").is(1, "give the file of chain 73");
+    v2.run("release 1").expect(2, "name one with --at");
+    v2.run("release one").expect(2, "is no message id");
+    v2.run("release --to " + address(OTHER)).expect(2, "--to needs a payout's number");
+    v2.run("release --json").expect(2, "--json goes with --list");
+    v2.run("release --list").expect(0, "--key has no effect with --list");
+    v2.run("retry 71-72-9").expect(1, "has not been sent");
+    v2.run("retry 71-73-1").expect(1, "give the file of chain 73");
 
     Path swapped = chains.folder.resolve("swapped.toml");
-    ChainFile.read(v2.a.file()).at(chains.b.anvil.rpcUrl()).write(swapped);
-    typed("release", "--list", "--chain", swapped.toString()).is(1, "serves chain 72");
+    ChainFile.read(v2.a.file()).withRpc(chains.b.anvil.rpcUrl()).write(swapped);
+    execute("release", "--list", "--chain", swapped.toString()).expect(1, "serves chain 72");
   }
 
   @Test
   void reportsOfTheChainsAreJson() throws Exception {
     v2.transfer("--amount 1");
-    JsonNode status = JsonReport.of(0, words(v2, "status --chain " + v2.a.file()));
+    JsonNode status = JsonReport.of(0, arguments(v2, "status --chain " + v2.a.file()));
     assertHas(status, "/streams/0/source=71", "/streams/0/inFlight=1", "/nodes=[]");
     assertEquals(2, status.path("streams").size(), "a copy of a chain's file is no third chain");
-    assertHas(JsonReport.of(1, words(v2, "message 71-72-9")), "/known=false");
+    assertHas(JsonReport.of(1, arguments(v2, "message 71-72-9")), "/known=false");
     assertHas(
-        JsonReport.of(0, words(v1, "validator status")),
+        JsonReport.of(0, arguments(v1, "validator status")),
         "/chains/1/chain=72",
         "/chains/1/contractsVersion='1.0'",
         "/chains/1/validators/0/stake='10'");

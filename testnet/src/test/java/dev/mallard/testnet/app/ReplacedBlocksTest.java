@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -79,7 +79,7 @@ final class ReplacedBlocksTest {
    */
   @ParameterizedTest
   @ValueSource(ints = {0, 2, 3})
-  void executedEntriesThatTheSourceLost(int others) throws Exception {
+  void detectsExecutedEntriesThatTheSourceLost(int others) throws Exception {
     String fork = a.rpc.ask("evm_snapshot");
     bridge.transfer(a, 100, HOLDER);
     bridge.transfer(a, 200, HOLDER);
@@ -90,17 +90,20 @@ final class ReplacedBlocksTest {
     }
 
     assertDepositIsRefused("a reorg of finalized blocks on chain " + a.id);
-    assertSays(Typed.refused(bridge.command()), "DIFFERS", "a reorg of finalized blocks");
+    assertContains(
+        TestCli.runFailing(bridge.auditCommand()), "DIFFERS", "a reorg of finalized blocks");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void theSameEntriesInOtherBlocks(int blocksLater) throws Exception {
+  void detectsTheSameEntriesInReplacedBlocks(int blocksLater) throws Exception {
     replaceTheBlockOfADeliveredTransfer(a, blocksLater);
 
     assertDepositIsRefused(OTHER_BLOCK);
-    assertSays(Typed.refused(bridge.command()), "MISMATCH: chain " + a.id, OTHER_BLOCK);
-    assertSays(Typed.refused(transfer(a, "--sender", HOLDER, "--recipient", HOLDER)), OTHER_BLOCK);
+    assertContains(
+        TestCli.runFailing(bridge.auditCommand()), "MISMATCH: chain " + a.id, OTHER_BLOCK);
+    assertContains(
+        TestCli.runFailing(transfer(a, "--sender", HOLDER, "--recipient", HOLDER)), OTHER_BLOCK);
   }
 
   @Test
@@ -108,10 +111,10 @@ final class ReplacedBlocksTest {
     replaceTheBlockOfADeliveredTransfer(a, 0);
 
     String[] back = transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b));
-    assertSays(Typed.run(back), OTHER_BLOCK, "sent " + b.id + "-" + a.id);
-    report(b, HALT);
-    assertSays(
-        Typed.refused(
+    assertContains(TestCli.run(back), OTHER_BLOCK, "sent " + b.id + "-" + a.id);
+    reportHalt(b, HALT);
+    assertContains(
+        TestCli.runFailing(
             transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b), "--node", nodeUrl())),
         HALT);
 
@@ -127,15 +130,15 @@ final class ReplacedBlocksTest {
 
     long block = b.rpc.blockNumber();
     String[] back = transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b));
-    assertSays(Typed.refused(back), OTHER_BLOCK, "The tokens may never arrive");
+    assertContains(TestCli.runFailing(back), OTHER_BLOCK, "The tokens may never arrive");
     assertEquals(block, b.rpc.blockNumber(), "no transaction was sent");
   }
 
   @Test
-  void aHaltThatIsNoReorgOnlyWarns() {
-    report(a, "the disk is full");
-    assertSays(Typed.run(deposit("--node", nodeUrl())), "the disk is full", "sent " + a.id);
-    assertSays(Typed.run(bridge.command("--node", nodeUrl())), "Warning: the node at");
+  void haltWithoutAReorgOnlyWarns() {
+    reportHalt(a, "the disk is full");
+    assertContains(TestCli.run(deposit("--node", nodeUrl())), "the disk is full", "sent " + a.id);
+    assertContains(TestCli.run(bridge.auditCommand("--node", nodeUrl())), "Warning: the node at");
   }
 
   @Test
@@ -143,30 +146,32 @@ final class ReplacedBlocksTest {
     String fork = a.rpc.ask("evm_snapshot");
     bridge.transfer(a, 100, HOLDER);
     a.rpc.order("evm_revert", fork);
-    assertSays(
-        Typed.run(bridge.command()), "Not checked: whether the bridge nodes of chain " + a.id);
+    assertContains(
+        TestCli.run(bridge.auditCommand()),
+        "Not checked: whether the bridge nodes of chain " + a.id);
 
-    report(a, HALT + "\u001b[2J");
+    reportHalt(a, HALT + "\u001b[2J");
     assertDepositIsRefused(HALT + "?[2J", "--node", nodeUrl());
-    assertSays(Typed.refused(bridge.command("--node", nodeUrl())), "MISMATCH", HALT);
+    assertContains(TestCli.runFailing(bridge.auditCommand("--node", nodeUrl())), "MISMATCH", HALT);
 
-    report(a, "");
-    assertFalse(Typed.run(bridge.command("--node", nodeUrl())).contains("nodes of chain " + a.id));
-    Typed.run(deposit("--node", nodeUrl()));
+    reportHalt(a, "");
+    assertFalse(
+        TestCli.run(bridge.auditCommand("--node", nodeUrl())).contains("nodes of chain " + a.id));
+    TestCli.run(deposit("--node", nodeUrl()));
 
     status = "<html>";
-    assertSays(Typed.run(deposit("--node", nodeUrl())), "returned no status");
-    assertSays(Typed.run(bridge.command("--node", nodeUrl())), "Warning: the node at");
+    assertContains(TestCli.run(deposit("--node", nodeUrl())), "returned no status");
+    assertContains(TestCli.run(bridge.auditCommand("--node", nodeUrl())), "Warning: the node at");
   }
 
   @Test
-  void anyCutOfABlockIsRecognized() throws Exception {
+  void anySplitOfABlockIntoBundlesIsRecognized() throws Exception {
     bridge.transfer(a, 100, HOLDER);
     bridge.sendInOneBlock(3);
     for (int entries = 1; entries <= 3; entries++) {
       String before = b.rpc.ask("evm_snapshot");
       bridge.relayAsNodesDo(a, entries);
-      assertFalse(Typed.run(bridge.command()).contains("not checked for a reorg"));
+      assertFalse(TestCli.run(bridge.auditCommand()).contains("not checked for a reorg"));
       b.rpc.order("evm_revert", before);
     }
   }
@@ -179,7 +184,7 @@ final class ReplacedBlocksTest {
     bridge.relayAsNodesDo(a, 1, Epoch.FIRST);
 
     assertEquals(2, b.inbox().stream(a.id).send().component3().intValueExact());
-    assertFalse(Typed.run(bridge.command()).contains("not checked for a reorg"));
+    assertFalse(TestCli.run(bridge.auditCommand()).contains("not checked for a reorg"));
   }
 
   @Test
@@ -187,13 +192,14 @@ final class ReplacedBlocksTest {
     bridge.transfer(a, 100, HOLDER);
     bridge.relayAsNodesDo(a, 1);
     try (DialectProxy proxy = new DialectProxy(b.file().rpc())) {
-      proxy.speak(List.of(DialectRules.lacks("eth_getTransactionByHash")));
+      proxy.setRules(List.of(DialectRules.lacks("eth_getTransactionByHash")));
       Path file = temp.resolve("b.toml");
-      Files.writeString(file, b.file().at(URI.create(proxy.url())).toToml());
+      Files.writeString(file, b.file().withRpc(URI.create(proxy.url())).toToml());
 
-      assertSays(Typed.run("audit", a.path.toString(), file.toString()), "not checked for a reorg");
-      assertSays(
-          Typed.run("transfer", "--chain=" + a.path, "--chain=" + file, "--key", a.key, "--yes"),
+      assertContains(
+          TestCli.run("audit", a.path.toString(), file.toString()), "not checked for a reorg");
+      assertContains(
+          TestCli.run("transfer", "--chain=" + a.path, "--chain=" + file, "--key", a.key, "--yes"),
           "not checked for a reorg");
     }
   }
@@ -203,7 +209,7 @@ final class ReplacedBlocksTest {
     String fork = from.rpc.ask("evm_snapshot");
     bridge.transfer(from, 100, HOLDER);
     bridge.relayAsNodesDo(from, 1);
-    Typed.run(bridge.command());
+    TestCli.run(bridge.auditCommand());
     var certified = from.rpc.block("latest").orElseThrow();
 
     from.rpc.order("evm_revert", fork);
@@ -219,7 +225,7 @@ final class ReplacedBlocksTest {
 
   private void assertDepositIsRefused(String reason, String... options) throws IOException {
     long block = a.rpc.blockNumber();
-    assertSays(Typed.refused(deposit(options)), reason);
+    assertContains(TestCli.runFailing(deposit(options)), reason);
     assertEquals(block, a.rpc.blockNumber(), "no transaction was sent");
   }
 
@@ -245,7 +251,7 @@ final class ReplacedBlocksTest {
    * Makes the fake node report the stream from {@code source} as halted for the given reason, or as
    * running if the reason is empty.
    */
-  private void report(SetupChain source, String halted) {
+  private void reportHalt(SetupChain source, String halted) {
     String id = source.id + "-" + bridge.other(source).id;
     JsonObject stream = JsonObject.of("id", id, "side", "source", "halted", halted);
     status = JsonObject.of("streams", List.of(stream)).encode();

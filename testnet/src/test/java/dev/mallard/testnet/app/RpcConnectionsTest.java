@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -46,7 +46,7 @@ final class RpcConnectionsTest {
   private static SetupChain chain;
   private static URI plain = URI.create("");
   private static CertificateAuthority ca;
-  private static TlsFront rpc;
+  private static TlsProxy rpc;
 
   @BeforeAll
   static void start() throws Exception {
@@ -56,10 +56,10 @@ final class RpcConnectionsTest {
     }
     Files.writeString(folder.resolve("hosts"), hosts);
     chain = new SetupChain(folder, 31441, 0);
-    Typed.run(chain.deployCommand());
+    TestCli.run(chain.deployCommand());
     plain = chain.file().rpc();
     ca = new CertificateAuthority(folder.resolve("ca"));
-    rpc = new TlsFront(ca, "rpc.test", plain);
+    rpc = new TlsProxy(ca, "rpc.test", plain);
   }
 
   @AfterAll
@@ -105,38 +105,39 @@ final class RpcConnectionsTest {
   }
 
   private static String probe(String host) {
-    return "probe --rpc https://" + rpc.at(host);
+    return "probe --rpc https://" + rpc.authority(host);
   }
 
   @Test
   void aCommandTrustsTheCaOfItsFlagOrVariable() throws Exception {
-    assertSays(run(1, probe("127.0.0.1")), "not trusted", "chain.rpc-ca-file or --rpc-ca-file");
+    assertContains(run(1, probe("127.0.0.1")), "not trusted", "chain.rpc-ca-file or --rpc-ca-file");
     run(0, probe("127.0.0.1") + " --rpc-ca-file=~/ca/ca.crt");
     run(0, probe("127.0.0.1"), Map.of("MALLARD_RPC_CA_FILE", "ca/ca.crt"));
-    assertSays(run(2, probe("127.0.0.1") + " --rpc-ca-file none.pem"), "none.pem does not exist");
+    assertContains(
+        run(2, probe("127.0.0.1") + " --rpc-ca-file none.pem"), "none.pem does not exist");
   }
 
   @Test
-  void theSecondAddressOfANameServes() throws Exception {
+  void fallsBackToTheSecondAddressOfAHostName() throws Exception {
     run(0, "probe --rpc http://rpc.test:" + plain.getPort());
-    try (TlsFront front = new TlsFront(ca, "rpc.test", plain)) {
-      run(0, "probe --rpc https://" + front.at("rpc.test") + CA);
+    try (TlsProxy front = new TlsProxy(ca, "rpc.test", plain)) {
+      run(0, "probe --rpc https://" + front.authority("rpc.test") + CA);
       assertEquals(Set.of("rpc.test"), front.serverNames);
       assertEquals(
-          List.of("host: " + front.at("rpc.test")),
+          List.of("host: " + front.authority("rpc.test")),
           front.headers.stream().filter(line -> line.startsWith("host:")).toList());
     }
-    assertSays(run(1, probe("rpc.test")), "not trusted");
+    assertContains(run(1, probe("rpc.test")), "not trusted");
   }
 
   @Test
   void theNameIsVerifiedEvenIfTheCertificateHasTheAddress() throws Exception {
-    assertSays(run(1, probe("other.test") + CA), "is for another host", "other.test");
+    assertContains(run(1, probe("other.test") + CA), "is for another host", "other.test");
   }
 
   @Test
   void anUnknownNameDoesNotResolve() throws Exception {
-    assertSays(run(1, probe("none.test")), "its host name does not resolve");
+    assertContains(run(1, probe("none.test")), "its host name does not resolve");
   }
 
   @Test
@@ -147,9 +148,11 @@ final class RpcConnectionsTest {
     String probe = probe("127.0.0.1");
     run(0, probe, TRUST_STORE + "=ca/ca.crt");
     run(0, probe, TRUST_STORE + "=trust.p12", TRUST_STORE + "Password=secret");
-    assertSays(run(1, probe, TRUST_STORE + "=trust.p12"), "needs javax.net.ssl.trustStorePassword");
-    assertSays(run(1, probe, TRUST_STORE + "=hosts"), "hosts is neither a PEM file nor a store");
-    assertSays(run(1, probe, TRUST_STORE + "=none"), "none is not a readable file");
+    assertContains(
+        run(1, probe, TRUST_STORE + "=trust.p12"), "needs javax.net.ssl.trustStorePassword");
+    assertContains(
+        run(1, probe, TRUST_STORE + "=hosts"), "hosts is neither a PEM file nor a store");
+    assertContains(run(1, probe, TRUST_STORE + "=none"), "none is not a readable file");
     run(0, "probe --rpc " + plain, TRUST_STORE + "=hosts");
   }
 
@@ -160,9 +163,9 @@ final class RpcConnectionsTest {
     store.setKeyEntry(
         "client", client.key(), "secret".toCharArray(), new Certificate[] {client.certificate()});
     save(store, "client.p12");
-    try (TlsFront front = new TlsFront(ca, "rpc.test", plain)) {
+    try (TlsProxy front = new TlsProxy(ca, "rpc.test", plain)) {
       front.requireClientCertificate();
-      String probe = "probe --rpc https://" + front.at("127.0.0.1") + CA;
+      String probe = "probe --rpc https://" + front.authority("127.0.0.1") + CA;
       run(1, probe);
       run(
           0,
@@ -189,8 +192,8 @@ final class RpcConnectionsTest {
    * the local chain's RPC.
    */
   private static Path init(String name) throws Exception {
-    String url = "https://" + rpc.at("rpc.test");
-    String own = chain.file().at(URI.create(url)).toToml();
+    String url = "https://" + rpc.authority("rpc.test");
+    String own = chain.file().withRpc(URI.create(url)).toToml();
     Files.writeString(folder.resolve("own.toml"), own);
     Files.writeString(folder.resolve("remote.toml"), own.replace("id = 31441", "id = 31442"));
     List<Integer> ports = FreePorts.pick(2);
@@ -204,17 +207,17 @@ final class RpcConnectionsTest {
   @Test
   void aNodeTrustsTheCaThatInitWasGiven() throws Exception {
     Path config = init("node");
-    assertSays(run(0, "validator status --config " + config), "Chain 31441");
+    assertContains(run(0, "validator status --config " + config), "Chain 31441");
     Path log = folder.resolve("node.log");
-    try (TlsFront socket = new TlsFront(ca, "ws.test", plain)) {
+    try (TlsProxy socket = new TlsProxy(ca, "ws.test", plain)) {
       String arguments = "run --config " + config + " --set chain.web-socket-url=wss://";
       runUntil(
-          arguments + socket.at("ws.test"),
+          arguments + socket.authority("ws.test"),
           log,
           () -> socket.headers.contains("upgrade: websocket"));
-      assertTrue(socket.headers.contains("host: " + socket.at("ws.test")));
+      assertTrue(socket.headers.contains("host: " + socket.authority("ws.test")));
       runUntil(
-          arguments + socket.at("other.test"),
+          arguments + socket.authority("other.test"),
           log,
           () -> Files.readString(log).contains("its TLS certificate is for another host"));
     }
@@ -239,8 +242,8 @@ final class RpcConnectionsTest {
     Path config = init("signed");
     CertificateAuthority signerCa = new CertificateAuthority(folder.resolve("signer-ca"));
     try (FakeSigner signer = new FakeSigner(Wallet.testKey(2), 0);
-        TlsFront front = new TlsFront(signerCa, "signer.test", signer.url());
-        TlsFront byRpcCa = new TlsFront(ca, "signer.test", signer.url())) {
+        TlsProxy front = new TlsProxy(signerCa, "signer.test", signer.url());
+        TlsProxy byRpcCa = new TlsProxy(ca, "signer.test", signer.url())) {
       Files.writeString(
           config,
           Files.readString(config)
@@ -248,11 +251,13 @@ final class RpcConnectionsTest {
                   "keystore = .*\npassword-file = .*",
                   "signer-key = \"" + signer.publicKey() + '"'));
       String check = "check --live --config " + config + " --set identity.signer=https://";
-      assertSays(
-          run(1, check + byRpcCa.at("signer.test")), "not trusted", "identity.signer-ca-file");
+      assertContains(
+          run(1, check + byRpcCa.authority("signer.test")),
+          "not trusted",
+          "identity.signer-ca-file");
       assertEquals(0, signer.signatures());
       String own = " --set identity.signer-ca-file=" + signerCa.file();
-      assertSays(run(1, check + front.at("signer.test") + own), "ok    bridge key");
+      assertContains(run(1, check + front.authority("signer.test") + own), "ok    bridge key");
       assertTrue(signer.signatures() > 0);
     }
   }

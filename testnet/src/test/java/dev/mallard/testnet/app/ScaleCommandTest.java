@@ -68,7 +68,7 @@ final class ScaleCommandTest {
   }
 
   @Test
-  void aNetworkThatNoMachineCarriesIsRefused() {
+  void networkTooLargeForAnyMachineIsRejected() {
     assertEquals(ExitCode.FAILED, run("--validators 1000 --remotes 31"));
     assertTrue(err.toString().contains("32,000 nodes"), err.toString());
   }

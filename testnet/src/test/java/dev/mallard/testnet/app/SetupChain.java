@@ -8,10 +8,10 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.validator.Registration;
@@ -50,7 +50,7 @@ final class SetupChain implements AutoCloseable {
     this.id = BigInteger.valueOf(id);
     this.account = account;
     this.path = folder.resolve(id + ".toml");
-    this.key = Typed.account(folder, "admin" + id, account);
+    this.key = TestCli.account(folder, "admin" + id, account);
     int port = FreePorts.pick(1).getFirst();
     this.anvil = AnvilChain.start(new RsmId(id), port, 0, 2, folder);
     this.rpc = new EvmNode(anvil.rpcUrl());
@@ -74,16 +74,17 @@ final class SetupChain implements AutoCloseable {
     if (version == 1) {
       beginVersion1(4);
     }
-    Typed.run(deployCommand(options));
+    TestCli.run(deployCommand(options));
     new Registration(file().registry(), admin(), validator.address())
-        .joining(validator, new Endpoint("127.0.0.1", 1), BigInteger.TEN.pow(18))
-        .open()
-        .carryOut(step -> {});
+        .planJoin(validator, new Endpoint("127.0.0.1", 1), BigInteger.TEN.pow(18))
+        .remaining()
+        .execute(step -> {});
   }
 
   /** Plans the next deployment and writes its chain file. */
   ChainFile plan() throws IOException {
-    ChainFile file = ContractDeployment.plan(client, anvil.rpcUrl(), admin(), List.of());
+    ChainFile file =
+        ContractDeployment.predictChainFile(client, anvil.rpcUrl(), admin(), List.of());
     Files.writeString(path, file.toToml());
     return file;
   }
@@ -94,7 +95,7 @@ final class SetupChain implements AutoCloseable {
    */
   void beginVersion1(int contracts) throws IOException {
     ReleasedContracts.deploy(
-        1, plan(), client, admin(), RegistryRules.usual(BigInteger.ONE), contracts);
+        1, plan(), client, admin(), RegistryRules.defaults(BigInteger.ONE), contracts);
   }
 
   /**
@@ -102,7 +103,7 @@ final class SetupChain implements AutoCloseable {
    * 0.2.0 would.
    */
   void beginVersion20(int contracts) throws IOException {
-    RegistryRules rules = RegistryRules.usual(BigInteger.ONE);
+    RegistryRules rules = RegistryRules.defaults(BigInteger.ONE);
     ReleasedContracts.deploy(
         ReleasedContracts.VERSION_2_0, plan(), client, admin(), rules, contracts);
   }
@@ -119,8 +120,8 @@ final class SetupChain implements AutoCloseable {
     return new DeployedChain(file(), client);
   }
 
-  ChainEnd end() throws IOException {
-    return new ChainEnd(file(), client, admin());
+  WritableChain chainEnd() throws IOException {
+    return new WritableChain(file(), client, admin());
   }
 
   /** Sends a transaction as the administrator. */
@@ -128,13 +129,13 @@ final class SetupChain implements AutoCloseable {
     client.transact(admin(), to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
   }
 
-  void pass(Duration time) throws IOException {
+  void advanceTime(Duration time) throws IOException {
     rpc.order("evm_increaseTime", time.toSeconds());
     rpc.order("anvil_mine", 1);
   }
 
   void endEpoch() throws IOException {
-    pass(Duration.ofDays(7).plusMinutes(1));
+    advanceTime(Duration.ofDays(7).plusMinutes(1));
     rpc.order("anvil_setBalance", validator.address().toHex(), "0xde0b6b3a7640000");
     String awake = registry().awake().encodeFunctionCall();
     client.transact(

@@ -7,7 +7,7 @@ import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigReading;
+import dev.mallard.config.ConfigResult;
 import dev.mallard.node.MallardNode;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 final class SetupCommandsTest {
   private static final int VALIDATORS = 2;
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir private Path folder = Path.of("");
   private final List<AnvilChain> chains = new ArrayList<>();
@@ -60,19 +60,19 @@ final class SetupCommandsTest {
     List<Integer> ports = FreePorts.pick(2 + 4 * VALIDATORS);
     chains.add(chain(31401, ports.get(0)));
     chains.add(chain(31402, ports.get(1)));
-    String admin = Typed.account(folder, "admin", 0);
-    String owner = Typed.account(folder, "owner", 1);
+    String admin = TestCli.account(folder, "admin", 0);
+    String owner = TestCli.account(folder, "owner", 1);
     List<String> files = List.of(path("a.toml"), path("b.toml"));
     for (int side = 0; side < 2; side++) {
       String rpc = chains.get(side).rpcUrl().toString();
-      Typed.run("deploy", "--rpc", rpc, "--key", admin, "--out", files.get(side), "--yes");
+      TestCli.run("deploy", "--rpc", rpc, "--key", admin, "--out", files.get(side), "--yes");
     }
     List<Path> configs = new ArrayList<>();
     for (int node = 0; node < 2 * VALIDATORS; node++) {
       int side = node % 2;
       Path home = home(node);
       Path config = home.resolve("node.toml");
-      Typed.run(
+      TestCli.run(
           "init",
           "--chain",
           files.get(side),
@@ -91,18 +91,19 @@ final class SetupCommandsTest {
         handOver(home, config);
       }
       String join = config.toString();
-      String told =
-          Typed.run("validator", "join", "--config", join, "--bond", "40", "--key", owner, "--yes");
-      assertTrue(told.contains(address + " validates from the first epoch on"), told);
-      Typed.assertSays(told, ", and bond 40 native tokens", "send it some");
+      String output =
+          TestCli.run(
+              "validator", "join", "--config", join, "--bond", "40", "--key", owner, "--yes");
+      assertTrue(output.contains(address + " validates from the first epoch on"), output);
+      TestCli.assertContains(output, ", and bond 40 native tokens", "send it some");
       String funded =
-          Typed.run(
+          TestCli.run(
               "validator", "join", "--config", join, "--fund", "2.5", "--key", owner, "--yes");
-      Typed.assertSays(funded, "send 2.5 native tokens to", "which has 2.5 native tokens");
+      TestCli.assertContains(funded, "send 2.5 native tokens to", "which has 2.5 native tokens");
       configs.add(config);
     }
     String connected =
-        Typed.run(
+        TestCli.run(
             "connect", files.get(0), files.get(1), "--coin-value", "2", "--key", admin, "--yes");
     assertTrue(connected.contains("50 %  127.0.0.1:" + ports.get(2)), connected);
     assertTrue(connected.contains("set the price of messages to chain 31402: 0.0"), connected);
@@ -113,11 +114,12 @@ final class SetupCommandsTest {
     for (Path config : configs) {
       assertTrue(
           Await.until(
-              PATIENCE, () -> Typed.execute("check", "--live", "--config", config.toString()) == 0),
-          () -> Typed.output("check", "--live", "--config", config.toString()));
+              TIMEOUT,
+              () -> TestCli.execute("check", "--live", "--config", config.toString()) == 0),
+          () -> TestCli.output("check", "--live", "--config", config.toString()));
     }
     String sent =
-        Typed.run(
+        TestCli.run(
             "transfer",
             "--chain",
             files.get(0),
@@ -130,31 +132,39 @@ final class SetupCommandsTest {
             "--yes",
             "--wait");
     assertTrue(sent.contains("executed"), sent);
-    showWhereItIs(files, configs.getFirst());
+    assertTransferIsReported(files, configs.getFirst());
     int apiPort = ports.get(2 + 2 * VALIDATORS);
     new DocExamples(folder.resolve("my-dapp"), files, "http://127.0.0.1:" + apiPort).runAll();
-    loseASigner(apiPort, files, owner);
+    assertRecoversFromSignerOutage(apiPort, files, owner);
   }
 
   /**
    * Checks that {@code message} and {@code status} report the transfer, both from the chains alone
    * and from a node.
    */
-  private static void showWhereItIs(List<String> files, Path config) {
-    String here = files.get(0);
-    String there = files.get(1);
-    String told = Typed.run("message", "31401-31402-1", "--chain", here, "--chain", there);
-    assertTrue(told.contains("executed") && told.contains("chain 31402, block"), told);
-    String node = Typed.run("message", "31401-31402-1", "--config", config.toString());
+  private static void assertTransferIsReported(List<String> files, Path config) {
+    String sourceFile = files.get(0);
+    String destinationFile = files.get(1);
+    String output =
+        TestCli.run("message", "31401-31402-1", "--chain", sourceFile, "--chain", destinationFile);
+    assertTrue(output.contains("executed") && output.contains("chain 31402, block"), output);
+    String node = TestCli.run("message", "31401-31402-1", "--config", config.toString());
     assertTrue(node.contains("quacked"), node);
     String status =
-        Typed.run("status", "--chain", here, "--chain", there, "--config", config.toString());
+        TestCli.run(
+            "status",
+            "--chain",
+            sourceFile,
+            "--chain",
+            destinationFile,
+            "--config",
+            config.toString());
     assertTrue(status.contains("on their way") && status.contains("READY"), status);
   }
 
   private static MallardNode node(Path config) throws IOException {
-    ConfigReading read = ConfigFile.read(config, Map.of(), Map.of());
-    return MallardNode.start(((ConfigReading.Sound) read).config());
+    ConfigResult read = ConfigFile.read(config, Map.of(), Map.of());
+    return MallardNode.start(((ConfigResult.Valid) read).config());
   }
 
   /**
@@ -207,18 +217,21 @@ final class SetupCommandsTest {
    * Stops a signer, and checks that a transfer sent during the outage arrives once the signer is
    * back.
    */
-  private void loseASigner(int apiPort, List<String> files, String key) throws IOException {
+  private void assertRecoversFromSignerOutage(int apiPort, List<String> files, String key)
+      throws IOException {
     NodeApi node = new NodeApi("http://127.0.0.1:" + apiPort, NodeApi.newHttpClient());
     FakeSigner signer = signers.getFirst();
     signer.close();
-    assertTrue(Await.until(PATIENCE, () -> node.unready().contains("signer: ")), node::unready);
+    assertTrue(
+        Await.until(TIMEOUT, () -> node.notReadyReason().contains("signer: ")),
+        node::notReadyReason);
     List<String> transfer = new ArrayList<>(List.of("transfer", "--key", key, "--yes"));
     files.forEach(file -> transfer.addAll(List.of("--chain", file)));
-    Typed.run(transfer.toArray(String[]::new));
-    signers.add(signer.again());
+    TestCli.run(transfer.toArray(String[]::new));
+    signers.add(signer.restart());
     transfer.add("--wait");
-    assertTrue(Typed.run(transfer.toArray(String[]::new)).contains("executed"));
-    assertTrue(Await.until(PATIENCE, node::isReady), node::unready);
+    assertTrue(TestCli.run(transfer.toArray(String[]::new)).contains("executed"));
+    assertTrue(Await.until(TIMEOUT, node::isReady), node::notReadyReason);
   }
 
   /**
@@ -229,11 +242,11 @@ final class SetupCommandsTest {
     String[] again = {
       "connect", files.get(0), files.get(1), "--key", admin, "--hand-over", "--yes"
     };
-    String handed = Typed.run(again);
+    String handed = TestCli.run(again);
     assertTrue(handed.contains("let the validators administer the Outbox"), handed);
-    String over = Typed.output(again);
+    String over = TestCli.output(again);
     assertTrue(over.contains("see `mallard council`"), over);
-    String council = Typed.run("council", "show", "--chain", files.get(0));
+    String council = TestCli.run("council", "show", "--chain", files.get(0));
     assertTrue(council.contains("Nothing was proposed"), council);
   }
 }

@@ -25,7 +25,7 @@ class SimCommandTest {
   }
 
   @Test
-  void seedsThatHoldExitWithZeroAndSayWhatWasExercised(@TempDir Path folder) throws Exception {
+  void passingSeedsExitWithZeroAndPrintASummary(@TempDir Path folder) throws Exception {
     Path json = folder.resolve("runs.json");
     assertEquals(0, run("sim", "--seeds", "3", "--from", "5", "--json", json.toString()));
     assertTrue(out.toString().contains("3 seeds (5 to 7)"), out.toString());
@@ -33,7 +33,7 @@ class SimCommandTest {
   }
 
   @Test
-  void aPlantedFaultExitsWithOneAndTellsItsStory(@TempDir Path folder) throws Exception {
+  void mutantExitsWithOneAndPrintsItsTrace(@TempDir Path folder) throws Exception {
     Path svg = folder.resolve("run.svg");
     int code =
         run(
@@ -81,7 +81,7 @@ class SimCommandTest {
   }
 
   @Test
-  void aTableThatIsNotSoundIsRefusedWithItsNumbers() {
+  void unsoundValidatorSetIsRejectedWithItsNumbers() {
     assertEquals(2, run("sim", "--seeds", "1", "--stakes", "1,1,1/4", "--models", "1:1/bft"));
     assertTrue(err.toString().contains("2u + r + 1 = 4"), err.toString());
     assertTrue(err.toString().contains("got 3"), err.toString());
@@ -101,7 +101,7 @@ class SimCommandTest {
   }
 
   @Test
-  void aFileThatIsNoneIsRefusedBeforeTheWork(@TempDir Path folder) throws Exception {
+  void unusableFileIsRejectedBeforeTheRun(@TempDir Path folder) throws Exception {
     assertEquals(2, run("sim", "--plan", folder.toString()));
     assertEquals(2, run("sim", "--seeds", "5", "--json", folder.toString()));
     assertEquals(2, run("demo", "--json", folder.toString()));

@@ -13,7 +13,7 @@ final class StakeCommandTest {
   @TempDir private Path temp = Path.of("");
 
   private String stake(String node, String amount) {
-    return Typed.run("testnet", "stake", node, amount, "--dir", dir());
+    return TestCli.run("testnet", "stake", node, amount, "--dir", dir());
   }
 
   private String dir() {
@@ -23,18 +23,18 @@ final class StakeCommandTest {
   @Test
   void stakeCountsFromTheNextEpochOn() throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 83, 30, 30, 30, 30)) {
-      network.sayAwake();
+      network.sendHeartbeats();
       assertTrue(stake("node-83-1", "45").contains("has a stake of 45"));
       assertTrue(status().contains("grows to 45"), status());
       assertTrue(stake("node-83-2", "0").contains("leaves"));
       assertTrue(status().contains("leaves"), status());
-      assertEquals(1, Typed.execute("testnet", "stake", "node-83-9", "1", "--dir", dir()));
-      String unknown = Typed.output("testnet", "stake", "node-83-9", "1", "--dir", dir());
+      assertEquals(1, TestCli.execute("testnet", "stake", "node-83-9", "1", "--dir", dir()));
+      String unknown = TestCli.output("testnet", "stake", "node-83-9", "1", "--dir", dir());
       assertTrue(unknown.contains("it has node-83-0, node-83-1"), unknown);
     }
   }
 
   private String status() {
-    return Typed.run("validator", "status", "--dir", dir());
+    return TestCli.run("validator", "status", "--dir", dir());
   }
 }

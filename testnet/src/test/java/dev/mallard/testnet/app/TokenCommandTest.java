@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -53,7 +53,7 @@ final class TokenCommandTest {
   private String ancient;
   private String first;
   private String second;
-  private String connected = "";
+  private String connectOutput = "";
   private List<String> snapshots = List.of();
 
   @BeforeAll
@@ -61,8 +61,8 @@ final class TokenCommandTest {
     folder = temp;
     a = new SetupChain(temp, 61, 0);
     b = new SetupChain(temp, 62, 1);
-    first = Typed.account(temp, "first", VALIDATORS.getFirst());
-    second = Typed.account(temp, "second", VALIDATORS.getLast());
+    first = TestCli.account(temp, "first", VALIDATORS.getFirst());
+    second = TestCli.account(temp, "second", VALIDATORS.getLast());
     a.deploy(1);
     b.deploy(2);
     usdt = TokenFixtures.deploy(temp, a.client, "Tether");
@@ -76,19 +76,19 @@ final class TokenCommandTest {
       BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
       b.rpc.order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
       new Registration(b.file().registry(), b.admin(), key.address())
-          .joining(key, new Endpoint("127.0.0.1", account), HolderChains.tokens(10))
-          .carryOut(step -> {});
+          .planJoin(key, new Endpoint("127.0.0.1", account), HolderChains.tokens(10))
+          .execute(step -> {});
     }
     for (SetupChain chain : List.of(a, b)) {
-      FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
     }
     for (SetupChain turn : List.of(b, a, b, a)) {
-      connected += Typed.run(connecting(turn));
+      connectOutput += TestCli.run(connectCommand(turn));
     }
-    assertSays(connected, "The chains are connected");
+    assertContains(connectOutput, "The chains are connected");
   }
 
-  private String[] connecting(SetupChain admin) {
+  private String[] connectCommand(SetupChain admin) {
     return new String[] {
       "connect", a.path.toString(), b.path.toString(), "--key", admin.key, "--yes"
     };
@@ -113,12 +113,12 @@ final class TokenCommandTest {
     return command + " --chain " + a.path + " --chain " + b.path;
   }
 
-  private String[] words(String command, String key) {
+  private String[] arguments(String command, String key) {
     return line(command + " --yes --key " + key).split(" ", -1);
   }
 
   private String run(String command, String key) {
-    return Typed.run(words(command, key));
+    return TestCli.run(arguments(command, key));
   }
 
   /**
@@ -127,10 +127,10 @@ final class TokenCommandTest {
   private void assertRefused(int code, String command, String key, String reason)
       throws IOException {
     long blocks = a.client.latestBlock() + b.client.latestBlock();
-    String told = Typed.output(words(command, key));
-    assertSays(told, reason);
-    assertEquals(code, Typed.execute(words(command, key)), told);
-    assertEquals(blocks, a.client.latestBlock() + b.client.latestBlock(), told);
+    String output = TestCli.output(arguments(command, key));
+    assertContains(output, reason);
+    assertEquals(code, TestCli.execute(arguments(command, key)), output);
+    assertEquals(blocks, a.client.latestBlock() + b.client.latestBlock(), output);
   }
 
   private String wrapped(String token) throws Exception {
@@ -151,53 +151,53 @@ final class TokenCommandTest {
   }
 
   private void handOver() throws IOException {
-    CouncilClient.handOver(b.end()).open().carryOut(step -> {});
+    CouncilClient.handOver(b.chainEnd()).remaining().execute(step -> {});
   }
 
   @Test
   void connectShowsWhatItMakesPermanentAndWarnsOfAPlaceholder() throws Exception {
     assertWrapped(maker, "Maker", "MKR", 18);
     assertWrapped(NATIVE, "Duck Coin", "DUCK", 18);
-    assertSays(
-        connected,
+    assertContains(
+        connectOutput,
         "of Pond (chain 61), permanently with name \"Maker\", symbol \"MKR\", 18 decimals",
         "permanently with name \"Duck Coin\", symbol \"DUCK\", 18 decimals",
         "bind the TokenBridge " + a.file().bridge().toHex(),
         " DUCK for one with 100000 of gas (",
         " wei per gas",
         "Warning: the file of chain 62 has no native-symbol, so its native token will permanently be called C62");
-    assertFalse(connected.contains("C61"), connected);
+    assertFalse(connectOutput.contains("C61"), connectOutput);
   }
 
   @Test
   void aTokenWithoutMetadataIsRegisteredOnlyWithGivenValues() throws Exception {
     String file = Files.readString(a.path);
     Files.writeString(a.path, file.replace(maker, ancient));
-    String told = Typed.refused(connecting(b));
+    String output = TestCli.runFailing(connectCommand(b));
     Files.writeString(a.path, file);
-    assertSays(told, "reports no name or symbol or decimals", "mallard token add");
+    assertContains(output, "reports no name or symbol or decimals", "mallard token add");
     String add = "token add " + ancient;
     assertRefused(1, add + " --symbol OLD", b.key, "give --name and --decimals");
 
-    assertSays(
+    assertContains(
         run(add + " --name Old --symbol OLD --decimals 2", b.key),
         "2 decimals (not from the token: name, symbol, decimals)");
     assertRefused(1, add + " --decimals 3", a.key, "permanently has 2 decimals");
-    assertSays(run(add, a.key), "The token is registered");
+    assertContains(run(add, a.key), "The token is registered");
     assertWrapped(ancient, "Old", "OLD", 2);
   }
 
   @Test
   void twoAdministratorsAddATokenInTurn() throws Exception {
     String add = "token add " + usdt;
-    assertSays(run(add + " --dry-run", b.key), TETHER);
+    assertContains(run(add + " --dry-run", b.key), TETHER);
     assertEquals(NATIVE, wrapped(usdt));
     assertRefused(1, add, first, "neither an administrator nor a validator");
 
-    assertSays(run(add, b.key), "Next: its administrator " + a.admin().address());
+    assertContains(run(add, b.key), "Next: its administrator " + a.admin().address());
     assertWrapped(usdt, "Tether USD", "USDT", 6);
     assertFalse(a.bridge().isHome(usdt).send());
-    assertSays(run(add, a.key), "The token is registered");
+    assertContains(run(add, a.key), "The token is registered");
     assertTrue(a.bridge().isHome(usdt).send());
     assertRefused(0, add, first, "The token is registered");
 
@@ -239,8 +239,8 @@ final class TokenCommandTest {
     assertRefused(1, "token add " + usdt, a.key, "has 18 decimals, but the original has 6");
 
     a.send(a.bridge(), a.bridge().registerHome(usdt));
-    assertSays(
-        Typed.run(line("token list").split(" ", -1)),
+    assertContains(
+        TestCli.run(line("token list").split(" ", -1)),
         "USDT: " + TETHER,
         "Warning: the wrapped token on chain 62 has 18 decimals, but the original has 6");
   }
@@ -249,31 +249,31 @@ final class TokenCommandTest {
   void afterTheHandOverTheValidatorsRepeatTheSameCommand() throws Exception {
     handOver();
     String add = "token add " + usdt;
-    assertSays(run(add, a.key), "one of its validators runs this command");
-    assertSays(run(add, first), "propose to the council: create the wrapped token", TETHER);
+    assertContains(run(add, a.key), "one of its validators runs this command");
+    assertContains(run(add, first), "propose to the council: create the wrapped token", TETHER);
     assertRefused(0, add, first, "more validators run this command");
-    assertSays(run(add, second), "approve proposal 1: ", TETHER);
+    assertContains(run(add, second), "approve proposal 1: ", TETHER);
     JsonObject step =
-        TokenFixtures.json(1, String.join(" ", words(add, b.key)))
+        TokenFixtures.json(1, String.join(" ", arguments(add, b.key)))
             .getJsonArray("steps")
             .getJsonObject(0);
     assertEquals("approved", step.getString("state"));
     assertEquals(1, step.getInteger("proposal"));
 
-    b.pass(Duration.ofDays(1));
-    assertSays(run(add, b.key), "carry out proposal 1", "The token is registered");
+    b.advanceTime(Duration.ofDays(1));
+    assertContains(run(add, b.key), "carry out proposal 1", "The token is registered");
     assertWrapped(usdt, "Tether USD", "USDT", 6);
 
     String limit = "token limit USDT --capacity 864";
     run(limit, first);
     run(limit, second);
-    b.pass(Duration.ofDays(1));
-    assertSays(run(limit, first), "carry out proposal 3", "The limit is set");
+    b.advanceTime(Duration.ofDays(1));
+    assertContains(run(limit, first), "carry out proposal 3", "The limit is set");
     assertLimit(b, wrapped(usdt), a, 864_000_000, 10_000);
   }
 
   @Test
-  void theCouncilNeitherProposesNorApprovesNorCarriesOutAMismatch() throws Exception {
+  void councilNeitherProposesNorApprovesNorExecutesAMismatch() throws Exception {
     handOver();
     String propose = "council propose --at 62 TokenBridge.registerWrapped 61 ";
     assertRefused(1, propose + usdt + " Tether USDT 18", first, "gives 18 decimals");
@@ -298,17 +298,17 @@ final class TokenCommandTest {
     assertRefused(1, "council approve 1 --at 62", second, "without a name");
     asValidator(
         VALIDATORS.getLast(), council, council.approve(BigInteger.ONE, true).encodeFunctionCall());
-    b.pass(Duration.ofDays(1));
+    b.advanceTime(Duration.ofDays(1));
     assertRefused(1, "council approve 1 --at 62", second, "without a name");
-    assertSays(run("token add " + usdt, first), "proposal 2 has");
+    assertContains(run("token add " + usdt, first), "proposal 2 has");
   }
 
   @Test
   void theCouncilIsWarnedWithoutTheOriginsFile() throws Exception {
     handOver();
     String call = "council propose TokenBridge.registerWrapped 61 " + usdt + " Tether USDT 6";
-    assertSays(
-        Typed.run((call + " --yes --chain " + b.path + " --key " + first).split(" ", -1)),
+    assertContains(
+        TestCli.run((call + " --yes --chain " + b.path + " --key " + first).split(" ", -1)),
         "warning: this call is permanent, and was not verified");
   }
 
@@ -316,14 +316,14 @@ final class TokenCommandTest {
   void theCouncilMayRenameAWrappedTokenAndIsWarnedAtEachStep() throws Exception {
     handOver();
     String renamed = " permanently gives the symbol \"USDT.e\"";
-    assertSays(
+    assertContains(
         run(
             "council propose --at 62 TokenBridge.registerWrapped 61 " + usdt + " Bridged USDT.e 6",
             first),
         "warning: this call" + renamed);
-    assertSays(run("council approve 1 --at 62", second), "warning: proposal 1" + renamed);
-    b.pass(Duration.ofDays(1));
-    assertSays(run("council approve 1 --at 62", second), "warning: proposal 1" + renamed);
+    assertContains(run("council approve 1 --at 62", second), "warning: proposal 1" + renamed);
+    b.advanceTime(Duration.ofDays(1));
+    assertContains(run("council approve 1 --at 62", second), "warning: proposal 1" + renamed);
     assertWrapped(usdt, "Bridged", "USDT.e", 6);
   }
 
@@ -344,7 +344,7 @@ final class TokenCommandTest {
   @Test
   void aLimitIsGivenInWholeTokensForOneDirection() throws Exception {
     addUsdt();
-    assertSays(
+    assertContains(
         run("token limit usdt --capacity 1000.5 --per-day 100", b.key),
         "from Pond (chain 61) to 1000.5 USDT at once, refilled by 99.9648 USDT a day");
     run("token limit " + wrapped(usdt) + " --from 62 --capacity 8.64", a.key);
@@ -352,9 +352,9 @@ final class TokenCommandTest {
     assertLimit(b, wrapped(usdt), a, 1_000_500_000, 1_157);
     assertLimit(a, usdt, b, 8_640_000, 100);
     assertLimit(b, wrapped(NATIVE), a, 864_000_000_000_000_000L, 10_000_000_000_000L);
-    JsonObject there = listed(usdt).getJsonArray("wrapped").getJsonObject(0);
-    assertEquals("1000500000", there.getJsonObject("limit").getString("capacity"));
-    assertEquals("100", there.getJsonObject("returnLimit").getString("perSecond"));
+    JsonObject wrappedEntry = listed(usdt).getJsonArray("wrapped").getJsonObject(0);
+    assertEquals("1000500000", wrappedEntry.getJsonObject("limit").getString("capacity"));
+    assertEquals("100", wrappedEntry.getJsonObject("returnLimit").getString("perSecond"));
 
     assertRefused(2, "token limit USDT", b.key, "give either --capacity");
     assertRefused(2, "token limit USDT --none --per-day 1", b.key, "give either --capacity");
@@ -369,7 +369,7 @@ final class TokenCommandTest {
   }
 
   @Test
-  void aSymbolThatTwoTokensShareNamesNeither() throws Exception {
+  void symbolSharedByTwoTokensIsRejectedAsAmbiguous() throws Exception {
     addUsdt();
     String twin = TokenFixtures.deploy(folder, a.client, "Tether");
     run("token add " + twin, b.key);

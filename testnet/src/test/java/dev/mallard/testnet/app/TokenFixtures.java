@@ -84,10 +84,10 @@ final class TokenFixtures {
   static JsonObject json(int exitCode, String line) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    String[] words = (line + " --json").split(" ", -1);
-    CommandLine command = Mallard.commandLineFor(words);
+    String[] arguments = (line + " --json").split(" ", -1);
+    CommandLine command = Mallard.commandLineFor(arguments);
     command.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
-    assertEquals(exitCode, command.execute(words), () -> out + "\n" + err);
+    assertEquals(exitCode, command.execute(arguments), () -> out + "\n" + err);
     return new JsonObject(out.toString());
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -30,11 +30,11 @@ final class TokenOnNodesTest {
   private static final Duration POLL = Duration.ofSeconds(3);
 
   @Test
-  void nodesListQuoteAndCarryItWithoutARestart(@TempDir Path temp) throws Exception {
+  void nodesListQuoteAndTransferANewTokenWithoutARestart(@TempDir Path temp) throws Exception {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     String dir = folder.root().toString();
     try {
-      Typed.run("testnet", "up", "--stakes", "1/1", "--dir", dir);
+      TestCli.run("testnet", "up", "--stakes", "1/1", "--dir", dir);
       NetworkState state = LocalNetwork.view(folder).state();
       NetworkState.Side origin = state.sides().getFirst();
       String node = state.sides().getLast().nodes().getFirst().restUrl();
@@ -47,32 +47,33 @@ final class TokenOnNodesTest {
       JsonObject before = get(node + "/v1/deployment");
       assertFalse(before.encode().contains(usdt));
       JsonObject first = before.getJsonArray("chains").getJsonObject(0);
-      assertSays(first.getString("name"), "Anvil ");
-      assertSays(first.getJsonObject("nativeToken").encode(), "\"symbol\":\"ETH", "Test Ether");
+      assertContains(first.getString("name"), "Anvil ");
+      assertContains(first.getJsonObject("nativeToken").encode(), "\"symbol\":\"ETH", "Test Ether");
 
       for (NetworkState.Side side : state.sides()) {
         Path home = folder.node(side.nodes().getFirst().process().name());
-        Typed.run(adding(usdt, home.resolve("bridge-key.json"), dir));
+        TestCli.run(addTokenCommand(usdt, home.resolve("bridge-key.json"), dir));
       }
-      String[] again = adding(usdt, folder.userKey(), dir);
+      String[] again = addTokenCommand(usdt, folder.userKey(), dir);
       assertTrue(
-          Await.until(TIMEOUT, POLL, () -> Typed.output(again).contains("The token is registered")),
-          () -> Typed.output(again));
+          Await.until(
+              TIMEOUT, POLL, () -> TestCli.output(again).contains("The token is registered")),
+          () -> TestCli.output(again));
 
       assertTrue(Await.until(TIMEOUT, POLL, () -> isListed(node, usdt)));
       JsonObject quote = get(node + "/v1/quote?from=31337&to=31338&amount=1&token=" + usdt);
       assertEquals(31338, quote.getJsonObject("arrives").getInteger("chain"));
-      assertSays(
-          Typed.run("transfer", "--token", "USDT", "--amount", "100", "--wait", "--dir", dir),
+      assertContains(
+          TestCli.run("transfer", "--token", "USDT", "--amount", "100", "--wait", "--dir", dir),
           " ETHA;",
           "send 100 USDT",
           "on Anvil B (chain 31338)");
     } finally {
-      Typed.run("testnet", "down", "--dir", dir);
+      TestCli.run("testnet", "down", "--dir", dir);
     }
   }
 
-  private static String[] adding(String token, Path key, String dir) {
+  private static String[] addTokenCommand(String token, Path key, String dir) {
     return new String[] {
       "token", "add", token, "--from=31337", "--key=" + key, "--yes", "--dir=" + dir
     };

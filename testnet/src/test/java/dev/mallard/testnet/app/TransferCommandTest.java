@@ -5,7 +5,7 @@ import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.app.HolderChains.address;
 import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,7 +44,7 @@ import org.web3j.utils.Numeric;
 
 /** Tests {@code mallard transfer} with unusual tokens, smart accounts and delayed payouts. */
 @Tag("system")
-final class TransferCommandTest extends HolderScene {
+final class TransferCommandTest extends HolderTestBase {
   private static final String HASH = "(?s).*sending transaction (0x[0-9a-f]+)";
   private static final String DELEGATED = "0x00000000000000000000000000000000000d0d0d";
 
@@ -52,14 +52,15 @@ final class TransferCommandTest extends HolderScene {
    * Deploys a token on chain A, mints plenty for the holder, registers the token on both chains,
    * and returns its address.
    */
-  private String carried(HolderBridge bridge, String name, String holder, int decimals)
-      throws Exception {
+  private String deployRegisteredToken(
+      HolderBridge bridge, String name, String holder, int decimals) throws Exception {
     String token = TokenFixtures.deploy(chains.folder, chains.a.client, name);
     TokenFixtures.mint(chains.a.client, token, holder, tokens(100));
-    TokenBridge there = bridge.b.bridge();
+    TokenBridge destination = bridge.b.bridge();
     chains.a.asAdmin(bridge.a.bridge(), bridge.a.bridge().registerHome(token));
     chains.b.asAdmin(
-        there, there.registerWrapped(chains.a.id, token, name, "W", BigInteger.valueOf(decimals)));
+        destination,
+        destination.registerWrapped(chains.a.id, token, name, "W", BigInteger.valueOf(decimals)));
     return token;
   }
 
@@ -71,28 +72,28 @@ final class TransferCommandTest extends HolderScene {
   @CsvSource({"Tether, 6, true", "Uni, 18, false", "Ancient, 2, true"})
   void approvesTheExactAmountAndResetsAnAllowanceOnlyWhereNeeded(
       String name, int decimals, boolean needsReset) throws Exception {
-    String token = carried(v2, name, address(HOLDER), decimals);
+    String token = deployRegisteredToken(v2, name, address(HOLDER), decimals);
     TestToken contract = chains.a.token(token);
     String bridge = v2.a.bridge().getContractAddress();
     String transfer = "transfer --amount 1.5 --token " + token;
 
-    assertFalse(v2.run(transfer).is(0, "approve exactly ").text().contains("reset"));
+    assertFalse(v2.run(transfer).expect(0, "approve exactly ").text().contains("reset"));
     assertEquals(BigInteger.ZERO, contract.allowance(address(HOLDER), bridge).send());
     chains.a.send(HOLDER, contract, BigInteger.ZERO, contract.approve(bridge, BigInteger.ONE));
-    assertEquals(needsReset, v2.run(transfer).is(0).text().contains("reset"));
+    assertEquals(needsReset, v2.run(transfer).expect(0).text().contains("reset"));
     assertEquals(BigInteger.ZERO, contract.allowance(address(HOLDER), bridge).send());
 
-    v2.deliver(v2.a.last(v2.b)).is(0);
+    v2.deliver(v2.a.lastMessageId(v2.b)).expect(0);
     String wrapped = v2.b.wrapped(v2.a, token);
     BigInteger three = BigInteger.TEN.pow(decimals).multiply(BigInteger.valueOf(3));
     assertEquals(three, chains.b.balance(wrapped, HOLDER));
     String back = v2.transfer("--from 72 --amount 3 --token " + wrapped);
-    v2.deliver(back).is(0);
+    v2.deliver(back).expect(0);
     assertEquals(tokens(100), chains.a.balance(token, HOLDER));
   }
 
   /** Encodes the calls that the command printed as one call of {@code SmartAccount.execute}. */
-  private static String execute(JsonArray printed) {
+  private static String encodeExecute(JsonArray printed) {
     List<JsonObject> calls = printed.stream().map(JsonObject.class::cast).toList();
     var to = calls.stream().map(call -> new Address(call.getString("to"))).toList();
     var value =
@@ -121,51 +122,52 @@ final class TransferCommandTest extends HolderScene {
     String account = TokenFixtures.deploy(chains.folder, chain, "SmartAccount");
     String entryPoint = TokenFixtures.deploy(chains.folder, chain, "SmartAccount");
     chains.a.rpc.order("anvil_setCode", DELEGATED, "0xef0100" + account.substring(2));
-    String token = carried(bridge, "Tether", account, 6);
+    String token = deployRegisteredToken(bridge, "Tether", account, 6);
     TokenFixtures.mint(chain, token, DELEGATED, tokens(1));
     JsonArray bundle = new JsonArray();
     for (String sender : List.of(account, DELEGATED)) {
-      String asked =
+      String command =
           line(
               bridge,
               "--token USDT --amount 2 --recipient " + address(OTHER) + " --sender " + sender);
-      JsonObject poor = TokenFixtures.json(1, asked);
-      assertSays(poor.getJsonArray("warnings").encode(), "\"balance\"");
-      assertTrue(poor.getJsonArray("calls").isEmpty());
+      JsonObject unfunded = TokenFixtures.json(1, command);
+      assertContains(unfunded.getJsonArray("warnings").encode(), "\"balance\"");
+      assertTrue(unfunded.getJsonArray("calls").isEmpty());
       // The sender gets twice the fee, and nothing for gas.
-      BigInteger reserve = new BigInteger(poor.getString("fee")).shiftLeft(1);
+      BigInteger reserve = new BigInteger(unfunded.getString("fee")).shiftLeft(1);
       chains.a.rpc.order("anvil_setBalance", sender, Numeric.encodeQuantity(reserve));
-      JsonArray calls = TokenFixtures.json(0, asked).getJsonArray("calls");
-      assertSays(Typed.run(asked.split(" ", -1)), calls.getJsonObject(1).getString("data"));
-      bundle.add(new JsonObject().put("to", sender).put("value", "0").put("data", execute(calls)));
+      JsonArray calls = TokenFixtures.json(0, command).getJsonArray("calls");
+      assertContains(TestCli.run(command.split(" ", -1)), calls.getJsonObject(1).getString("data"));
+      bundle.add(
+          new JsonObject().put("to", sender).put("value", "0").put("data", encodeExecute(calls)));
     }
     String hash =
         chain
-            .transact(Wallet.open(chain, OTHER), entryPoint, BigInteger.ZERO, execute(bundle))
+            .transact(Wallet.open(chain, OTHER), entryPoint, BigInteger.ZERO, encodeExecute(bundle))
             .getTransactionHash();
 
     String follow = line(bridge, "--follow " + hash);
     assertEquals(2, TokenFixtures.json(0, follow).getJsonArray("transfers").size());
-    bridge.deliver(bridge.a.last(bridge.b)).is(0);
+    bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
     JsonArray own =
         TokenFixtures.json(0, follow + " --wait --sender " + DELEGATED).getJsonArray("transfers");
     assertEquals(1, own.size());
-    assertEquals(bridge.a.last(bridge.b), own.getJsonObject(0).getString("id"));
+    assertEquals(bridge.a.lastMessageId(bridge.b), own.getJsonObject(0).getString("id"));
     assertEquals("arrived", own.getJsonObject(0).getString("state"));
     assertEquals(
         BigInteger.valueOf(4_000_000), chains.b.balance(bridge.b.wrapped(bridge.a, token), OTHER));
-    assertSays(
-        Typed.refused(line(version(3 - major), "--follow " + hash).split(" ", -1)),
+    assertContains(
+        TestCli.runFailing(line(version(3 - major), "--follow " + hash).split(" ", -1)),
         "sent nothing over this bridge");
   }
 
   @Test
-  void aDelegatedAccountCanBeCalledAndIsNoContractOtherwise() throws Exception {
+  void delegatedAccountCanBeCalledButIsNotFlaggedAsAContract() throws Exception {
     chains.b.rpc.order("anvil_setCode", DELEGATED, "0xef0100" + address(OTHER).substring(2));
-    String plain = v2.run("transfer --dry-run --recipient " + DELEGATED).is(0).text();
+    String plain = v2.run("transfer --dry-run --recipient " + DELEGATED).expect(0).text();
     assertFalse(plain.contains("is a contract"), plain);
-    v2.run("transfer --dry-run --data 0x01 --recipient " + DELEGATED).is(0);
-    v2.run("transfer --dry-run --data 0x01").is(1, "There is no contract at");
+    v2.run("transfer --dry-run --data 0x01 --recipient " + DELEGATED).expect(0);
+    v2.run("transfer --dry-run --data 0x01").expect(1, "There is no contract at");
   }
 
   @Test
@@ -179,11 +181,11 @@ final class TransferCommandTest extends HolderScene {
             List.of(sender + " --key k.json", "--key has no meaning"),
             List.of(unknown + " --amount 1", "--amount has no meaning"),
             List.of("--follow 0x12", "no transaction hash"))) {
-      String[] words = line(v2, wrong.getFirst()).split(" ", -1);
-      assertEquals(2, Typed.execute(words), wrong::toString);
-      assertSays(Typed.output(words), wrong.getLast());
+      String[] arguments = line(v2, wrong.getFirst()).split(" ", -1);
+      assertEquals(2, TestCli.execute(arguments), wrong::toString);
+      assertContains(TestCli.output(arguments), wrong.getLast());
     }
-    assertSays(Typed.refused(line(v2, unknown).split(" ", -1)), "no chain here has mined");
+    assertContains(TestCli.runFailing(line(v2, unknown).split(" ", -1)), "no chain here has mined");
   }
 
   private static void pause(Side side, Side other, boolean isPaused) throws IOException {
@@ -215,33 +217,34 @@ final class TransferCommandTest extends HolderScene {
       Future<Result> running =
           holder.submit(() -> bridge.run("transfer --amount 1 --wait --timeout 120"));
       assertTrue(Await.until(Duration.ofMinutes(2), () -> running.isDone() || isLocked(bridge)));
-      bridge.deliver(bridge.a.last(bridge.b)).is(0);
+      bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
       waited = running.get();
     }
-    String hash = waited.is(1, "until the pause ends", "mallard release 71-72-").find(HASH);
-    assertEquals(BigInteger.ZERO, wrapped(bridge));
+    String hash = waited.expect(1, "until the pause ends", "mallard release 71-72-").find(HASH);
+    assertEquals(BigInteger.ZERO, wrappedBalance(bridge));
 
     pause(bridge.b, bridge.a, false);
     assertEquals("delayed", state(bridge, 1, hash));
-    bridge.run(waited.find("mallard (release \\S+)")).is(0);
+    bridge.run(waited.find("mallard (release \\S+)")).expect(0);
     assertEquals("arrived", state(bridge, 0, hash));
-    assertEquals(tokens(1), wrapped(bridge));
+    assertEquals(tokens(1), wrappedBalance(bridge));
   }
 
   @Test
   void waitingFailsBehindARateLimitAndAfterACancellation() throws Exception {
-    TokenBridge there = v2.b.bridge();
+    TokenBridge destination = v2.b.bridge();
     chains.b.asAdmin(
-        there, there.setLimit(v2.b.wrapped(v2.a, NATIVE), chains.a.id, tokens(1), BigInteger.ONE));
-    String within = v2.run("transfer --amount 1").is(0).find(HASH);
-    String beyond = v2.run("transfer --amount 1").is(0).find(HASH);
-    v2.deliver(v2.a.last(v2.b)).is(0);
+        destination,
+        destination.setLimit(v2.b.wrapped(v2.a, NATIVE), chains.a.id, tokens(1), BigInteger.ONE));
+    String within = v2.run("transfer --amount 1").expect(0).find(HASH);
+    String beyond = v2.run("transfer --amount 1").expect(0).find(HASH);
+    v2.deliver(v2.a.lastMessageId(v2.b)).expect(0);
 
     assertEquals("arrived", state(v2, 0, within));
-    assertSays(
-        Typed.refused(line(v2, "--wait --follow " + beyond).split(" ", -1)),
+    assertContains(
+        TestCli.runFailing(line(v2, "--wait --follow " + beyond).split(" ", -1)),
         "for the rate limit, until 20");
-    chains.b.asAdmin(there, there.cancel(BigInteger.ONE));
+    chains.b.asAdmin(destination, destination.cancel(BigInteger.ONE));
     assertEquals("cancelled", state(v2, 1, beyond));
   }
 
@@ -259,7 +262,7 @@ final class TransferCommandTest extends HolderScene {
     Result sent =
         chains.run(
             "transfer --amount 1.5", List.of("--chain", a.toString(), "--chain", b.toString()));
-    sent.is(
+    sent.expect(
         0,
         "send 1.5 DUCK to " + address(HOLDER) + " on Lake (chain 72)",
         "https://scan.example/tx/" + sent.find(HASH));

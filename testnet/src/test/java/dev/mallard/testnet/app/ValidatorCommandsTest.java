@@ -52,11 +52,12 @@ final class ValidatorCommandsTest {
     chain = AnvilChain.start(CHAIN, port, 1, 6, folder);
     client = ChainClient.connect(chain.rpcUrl());
     String file = folder.resolve("a.toml").toString();
-    String admin = Typed.account(folder, "admin", 0);
+    String admin = TestCli.account(folder, "admin", 0);
     String rpc = chain.rpcUrl().toString();
-    Typed.run("deploy", "--rpc", rpc, "--key", admin, "--out", file, "--growth-days", "0", "--yes");
+    TestCli.run(
+        "deploy", "--rpc", rpc, "--key", admin, "--out", file, "--growth-days", "0", "--yes");
     contracts = ChainFile.read(Path.of(file));
-    owner = Typed.account(folder, "owner", 1);
+    owner = TestCli.account(folder, "owner", 1);
   }
 
   @AfterEach
@@ -66,38 +67,38 @@ final class ValidatorCommandsTest {
   }
 
   @Test
-  void whoJoinsCountsLaterAndWhoLeavesIsPaidBack() throws IOException {
+  void joiningValidatorCountsLaterAndLeavingValidatorGetsItsBondBack() throws IOException {
     List<Path> first = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       first.add(node(i));
-      assertTrue(on(first.get(i), "join", "--bond", "25").contains("from the first epoch on"));
+      assertTrue(run(first.get(i), "join", "--bond", "25").contains("from the first epoch on"));
     }
     assertTrue(status().contains("the first epoch has not begun"), status());
     activate(4);
-    first.forEach(this::awake);
+    first.forEach(this::sendHeartbeat);
     Path late = node(4);
-    String joined = on(late, "join", "--bond", "20", "--fund", "1");
+    String joined = run(late, "join", "--bond", "20", "--fund", "1");
     assertTrue(joined.contains("from the next epoch on, if that begins after"), joined);
     String young = status();
     assertTrue(young.contains("It can't end now: the epoch is too young before"), young);
     assertTrue(young.contains("joins with 20, not before"), young);
     assertTrue(young.contains("25 %"), young);
-    String left = on(first.getFirst(), "leave");
+    String left = run(first.getFirst(), "leave");
     assertTrue(left.contains("Keep it running"), left);
-    awake(late);
-    pass(Duration.ofHours(7));
+    sendHeartbeat(late);
+    advanceTime(Duration.ofHours(7));
     String old = status();
     assertTrue(old.contains("It can end now") && old.contains("leaves"), old);
     call(Wallet.open(client, 0), "endEpoch");
-    String gone = own(first.getFirst());
+    String gone = ownStatus(first.getFirst());
     assertTrue(gone.contains("epoch 2") && gone.contains("may be stopped; its bond"), gone);
-    String early = refused(first.getFirst(), "withdraw");
+    String early = runFailing(first.getFirst(), "withdraw");
     assertTrue(early.contains("the bond is free from"), early);
-    pass(Duration.ofDays(7));
+    advanceTime(Duration.ofDays(7));
     assertTrue(status().contains("its bond of 25 native tokens is free"), status());
-    assertTrue(on(first.getFirst(), "withdraw").contains("is no validator"));
+    assertTrue(run(first.getFirst(), "withdraw").contains("is no validator"));
     assertFalse(status().contains("has left"), status());
-    assertTrue(own(late).contains("validates"), own(late));
+    assertTrue(ownStatus(late).contains("validates"), ownStatus(late));
   }
 
   @Test
@@ -107,52 +108,55 @@ final class ValidatorCommandsTest {
     anvil.order("evm_setAutomine", true);
     anvil.order("evm_setTime", Instant.now().minus(Duration.ofDays(60)).getEpochSecond());
     Path node = node(0);
-    on(node, "join", "--bond", "25");
+    run(node, "join", "--bond", "25");
     activate(1);
-    on(node, "leave");
+    run(node, "leave");
     anvil.order("evm_setTime", Instant.now().getEpochSecond());
 
-    String told = on(node, "withdraw");
-    assertTrue(told.contains("produce a block"), told);
+    String output = run(node, "withdraw");
+    assertTrue(output.contains("produce a block"), output);
     assertEquals(BigInteger.ZERO, client.balance(contracts.registry().toHex()));
   }
 
   /** The {@code join} command also adds stake, and brings back a validator that has left. */
   @Test
-  void joiningAgainBondsWhatIsMissing() throws IOException {
+  void joiningAgainTopsUpTheBond() throws IOException {
     Path node = node(0);
-    on(node, "join");
+    run(node, "join");
     assertTrue(status().contains("joins with 1"), status());
-    on(node, "join", "--bond", "30");
+    run(node, "join", "--bond", "30");
     assertTrue(status().contains("joins with 30"), status());
-    on(node, "leave");
+    run(node, "leave");
     assertTrue(
-        own(node).contains("may be stopped; its bond of 30 native tokens is free"), own(node));
-    on(node, "join");
+        ownStatus(node).contains("may be stopped; its bond of 30 native tokens is free"),
+        ownStatus(node));
+    run(node, "join");
     assertTrue(status().contains("joins with 30"), status());
-    assertTrue(refused(node, "withdraw").contains("has not left"));
-    assertTrue(refused(node(1), "leave").contains("is no validator of chain"));
+    assertTrue(runFailing(node, "withdraw").contains("has not left"));
+    assertTrue(runFailing(node(1), "leave").contains("is no validator of chain"));
   }
 
   @Test
-  void anotherKeyTakesThePlaceWithTheNextEpoch() throws IOException {
+  void rotatedKeyTakesOverInTheNextEpoch() throws IOException {
     Path old = node(0);
-    on(old, "join", "--bond", "25");
+    run(old, "join", "--bond", "25");
     activate(1);
     Path next = node(1);
     String key = next.resolve("bridge-key.json").toString();
-    String poor = Typed.output(change(old, "rotate-key", "--new-key", key).toArray(String[]::new));
-    assertTrue(poor.contains("add --fund 1"), poor);
-    String told = on(old, "rotate-key", "--new-key", key, "--fund", "1");
-    assertTrue(told.contains("Keep it running") && told.contains("in its place"), told);
+    String unfunded =
+        TestCli.output(
+            validatorCommand(old, "rotate-key", "--new-key", key).toArray(String[]::new));
+    assertTrue(unfunded.contains("add --fund 1"), unfunded);
+    String output = run(old, "rotate-key", "--new-key", key, "--fund", "1");
+    assertTrue(output.contains("Keep it running") && output.contains("in its place"), output);
     assertTrue(status().contains("takes over 25 from another key"), status());
-    assertTrue(own(next).contains("in the place of another key"), own(next));
-    assertTrue(on(old, "rotate-key", "--new-key", key).contains("in its place"));
-    assertTrue(refused(old, "join").contains("another key has replaced"));
-    pass(Duration.ofHours(7));
+    assertTrue(ownStatus(next).contains("in the place of another key"), ownStatus(next));
+    assertTrue(run(old, "rotate-key", "--new-key", key).contains("in its place"));
+    assertTrue(runFailing(old, "join").contains("another key has replaced"));
+    advanceTime(Duration.ofHours(7));
     call(Wallet.open(client, 0), "endEpoch");
-    assertTrue(own(old).contains("is no validator, and may be stopped"), own(old));
-    assertTrue(own(next).contains(" validates."), own(next));
+    assertTrue(ownStatus(old).contains("is no validator, and may be stopped"), ownStatus(old));
+    assertTrue(ownStatus(next).contains(" validates."), ownStatus(next));
   }
 
   private Path node(int number) throws IOException {
@@ -172,11 +176,11 @@ final class ValidatorCommandsTest {
             1,
             List.of());
     Files.writeString(remote, other.toToml());
-    String here = folder.resolve("a.toml").toString();
-    Typed.run(
+    String local = folder.resolve("a.toml").toString();
+    TestCli.run(
         "init",
         "--chain",
-        here,
+        local,
         "--remote",
         remote.toString(),
         "--endpoint",
@@ -192,29 +196,30 @@ final class ValidatorCommandsTest {
     return home.resolve("node.toml").toString();
   }
 
-  private List<String> change(Path home, String what, String... more) {
-    List<String> typed = new ArrayList<>(List.of("validator", what, "--config", config(home)));
-    typed.addAll(List.of("--key", owner, "--yes"));
-    typed.addAll(List.of(more));
-    return typed;
+  private List<String> validatorCommand(Path home, String subcommand, String... more) {
+    List<String> arguments =
+        new ArrayList<>(List.of("validator", subcommand, "--config", config(home)));
+    arguments.addAll(List.of("--key", owner, "--yes"));
+    arguments.addAll(List.of(more));
+    return arguments;
   }
 
-  private String on(Path home, String what, String... more) {
-    return Typed.run(change(home, what, more).toArray(String[]::new));
+  private String run(Path home, String subcommand, String... more) {
+    return TestCli.run(validatorCommand(home, subcommand, more).toArray(String[]::new));
   }
 
-  private String refused(Path home, String what) {
-    String[] typed = change(home, what).toArray(String[]::new);
-    assertEquals(1, Typed.execute(typed), what);
-    return Typed.output(typed);
+  private String runFailing(Path home, String subcommand) {
+    String[] arguments = validatorCommand(home, subcommand).toArray(String[]::new);
+    assertEquals(1, TestCli.execute(arguments), subcommand);
+    return TestCli.output(arguments);
   }
 
   private String status() {
-    return Typed.run("validator", "status", "--chain", folder.resolve("a.toml").toString());
+    return TestCli.run("validator", "status", "--chain", folder.resolve("a.toml").toString());
   }
 
-  private static String own(Path home) {
-    return Typed.run("validator", "status", "--config", config(home));
+  private static String ownStatus(Path home) {
+    return TestCli.run("validator", "status", "--config", config(home));
   }
 
   private void activate(int validators) throws IOException {
@@ -234,7 +239,7 @@ final class ValidatorCommandsTest {
   }
 
   /** Sends the heartbeat that the validator's node would send if it were running. */
-  private void awake(Path home) {
+  private void sendHeartbeat(Path home) {
     try {
       BridgeKey key =
           BridgeKeystore.load(
@@ -254,7 +259,7 @@ final class ValidatorCommandsTest {
     client.transact(from, contracts.registry().toHex(), BigInteger.ZERO, data);
   }
 
-  private void pass(Duration time) throws IOException {
+  private void advanceTime(Duration time) throws IOException {
     EvmNode node = new EvmNode(chain.rpcUrl());
     node.order("evm_increaseTime", time.toSeconds());
     node.order("anvil_mine", 1);

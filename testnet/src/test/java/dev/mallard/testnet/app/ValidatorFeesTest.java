@@ -2,7 +2,7 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.BareDeployment.COIN;
 import static dev.mallard.testnet.app.JsonReport.assertHas;
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -45,8 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class ValidatorFeesTest {
   private static final RsmId REMOTE = new RsmId(31421);
-  private static final RsmId HOME = new RsmId(31422);
-  private static final BigInteger HOME_ID = BigInteger.valueOf(HOME.value());
+  private static final RsmId LOCAL = new RsmId(31422);
+  private static final BigInteger LOCAL_ID = BigInteger.valueOf(LOCAL.value());
 
   @TempDir private static Path folder = Path.of("");
   private static AnvilChain chain;
@@ -62,7 +62,7 @@ final class ValidatorFeesTest {
     int port = FreePorts.pick(1).getFirst();
     chain = AnvilChain.start(REMOTE, port, 1, 2, folder);
     client = ChainClient.connect(chain.rpcUrl());
-    payer = Typed.account(folder, "payer", 1);
+    payer = TestCli.account(folder, "payer", 1);
   }
 
   @AfterAll
@@ -78,21 +78,22 @@ final class ValidatorFeesTest {
   private void connect(int contractsVersion) throws IOException {
     version = contractsVersion;
     remote = new BareDeployment(chain, client, version);
-    node = Home.make(folder);
-    reach(chain.rpcUrl());
-    remote.send(remote.inbox, remote.inbox.addSource(HOME_ID, set(1, 1, 2, node.key())));
+    node = Home.create(folder);
+    useRemoteRpc(chain.rpcUrl());
+    remote.send(
+        remote.inbox, remote.inbox.addSource(LOCAL_ID, encodeValidatorSet(1, 1, 2, node.key())));
     BigInteger gas = BigInteger.valueOf(990_000);
-    remote.send(remote.outbox, remote.outbox.setPrice(HOME_ID, BigInteger.TEN.pow(14), gas));
+    remote.send(remote.outbox, remote.outbox.setPrice(LOCAL_ID, BigInteger.TEN.pow(14), gas));
     BigInteger none = BigInteger.ZERO;
     BigInteger limit = BigInteger.valueOf(10_000);
     remote.send(
         remote.outbox,
         coins(100),
-        remote.outbox.send(HOME_ID, node.key(), limit, none, none, new byte[0], coins(100)));
+        remote.outbox.send(LOCAL_ID, node.key(), limit, none, none, new byte[0], coins(100)));
   }
 
-  private void reach(URI rpc) throws IOException {
-    node.serving(remote.file(HOME, closedPort()), remote.file(REMOTE, rpc));
+  private void useRemoteRpc(URI rpc) throws IOException {
+    node.configure(remote.file(LOCAL, closedPort()), remote.file(REMOTE, rpc));
   }
 
   private static URI closedPort() throws IOException {
@@ -101,15 +102,16 @@ final class ValidatorFeesTest {
 
   /**
    * Encodes a validator set with equal stakes, in which {@code before} keys precede the given key
-   * and {@code behind} keys follow it.
+   * and {@code after} keys follow it.
    */
-  private static byte[] set(long epoch, int before, int behind, String key) throws IOException {
+  private static byte[] encodeValidatorSet(long epoch, int before, int after, String key)
+      throws IOException {
     List<String> keys = new ArrayList<>();
     for (int i = 0; i < before; i++) {
       keys.add("0x" + "00".repeat(18) + (1000 + i));
     }
     keys.add(key);
-    for (int i = 0; i < behind; i++) {
+    for (int i = 0; i < after; i++) {
       keys.add("0x" + "ff".repeat(18) + (1000 + i));
     }
     List<Validator> rows = new ArrayList<>();
@@ -117,16 +119,19 @@ final class ValidatorFeesTest {
         hex -> rows.add(new Validator(rows.size(), BridgeAddress.fromHex(hex), Stake.of(10))));
     FaultModel faults = FaultModel.bft(Stake.of(10L * rows.size()));
     long now = client.block(client.latestBlock()).getTimestamp().longValueExact();
-    return TableUpdate.write(new StakeTable(HOME, new Epoch(epoch), rows, faults), now + 3_600)
+    return TableUpdate.write(new StakeTable(LOCAL, new Epoch(epoch), rows, faults), now + 3_600)
         .toArray();
   }
 
-  private void install(long epoch, int before, int behind, String key) throws IOException {
+  private void installValidatorSet(long epoch, int before, int after, String key)
+      throws IOException {
     if (version == 2) {
-      remote.send(remote.outbox, remote.outbox.announceReplacement(HOME_ID));
+      remote.send(remote.outbox, remote.outbox.announceReplacement(LOCAL_ID));
     }
-    remote.pass(Duration.ofDays(31));
-    remote.send(remote.inbox, remote.inbox.renewTable(HOME_ID, set(epoch, before, behind, key)));
+    remote.advanceTime(Duration.ofDays(31));
+    remote.send(
+        remote.inbox,
+        remote.inbox.renewTable(LOCAL_ID, encodeValidatorSet(epoch, before, after, key)));
   }
 
   /** Credits fees to an epoch's validators, as the receipt of a third party's delivery does. */
@@ -134,7 +139,7 @@ final class ValidatorFeesTest {
     remote.sendAs(
         remote.inbox.getContractAddress(),
         remote.outbox,
-        remote.outbox.creditFees(HOME_ID, BigInteger.valueOf(epoch), wei));
+        remote.outbox.creditFees(LOCAL_ID, BigInteger.valueOf(epoch), wei));
   }
 
   private static BigInteger coins(long count) {
@@ -148,40 +153,41 @@ final class ValidatorFeesTest {
 
   private String claim(String... more) {
     Stream<String> claim = Stream.of("--claim", "--key", payer, "--yes");
-    return Typed.run(fees(Stream.concat(claim, Stream.of(more)).toArray(String[]::new)));
+    return TestCli.run(fees(Stream.concat(claim, Stream.of(more)).toArray(String[]::new)));
   }
 
-  private static void assertRow(String told, String row) {
-    assertTrue(told.lines().anyMatch(line -> line.strip().replaceAll(" +", " ").equals(row)), told);
+  private static void assertRow(String output, String row) {
+    assertTrue(
+        output.lines().anyMatch(line -> line.strip().replaceAll(" +", " ").equals(row)), output);
   }
 
   @Test
   void showsAndClaimsTheShareByStakeAndTheDeliveries() throws IOException {
     connect(2);
-    assertSays(Typed.run(fees()), "as a validator of chain 31422, epoch 1: nothing earned");
+    assertContains(TestCli.run(fees()), "as a validator of chain 31422, epoch 1: nothing earned");
     credit(1, coins(4));
     remote.sendAs(
         remote.inbox.getContractAddress(),
         remote.outbox,
-        remote.outbox.creditDelivery(HOME_ID, BigInteger.ONE, coins(64), node.key()));
-    assertRow(Typed.run(fees()), "1 2 60 0 62");
+        remote.outbox.creditDelivery(LOCAL_ID, BigInteger.ONE, coins(64), node.key()));
+    assertRow(TestCli.run(fees()), "1 2 60 0 62");
 
-    assertSays(claim("--dry-run"), "claim the fees of epoch 1");
+    assertContains(claim("--dry-run"), "claim the fees of epoch 1");
     assertEquals(BigInteger.ZERO, client.balance(node.key()));
-    assertSays(claim(), "Claimed 62 native tokens");
+    assertContains(claim(), "Claimed 62 native tokens");
     assertEquals(coins(62), client.balance(node.key()));
 
     BigInteger nonce = client.nonce(Wallet.open(client, 1).address());
     assertRow(claim(), "1 2 60 62 0");
     assertEquals(nonce, client.nonce(Wallet.open(client, 1).address()));
     credit(1, coins(4));
-    assertRow(Typed.run(fees()), "1 3 60 62 1");
+    assertRow(TestCli.run(fees()), "1 3 60 62 1");
     assertHas(
         JsonReport.of(0, fees()),
         "/accounts/0/epochs/0/byStake='" + coins(3) + "'",
         "/accounts/0/due='" + COIN + "'",
         "/accounts/0/claimed='0'");
-    assertSays(Typed.run(fees("--key", payer)), "--key has no effect without --claim");
+    assertContains(TestCli.run(fees("--key", payer)), "--key has no effect without --claim");
     assertHas(
         JsonReport.of(0, fees("--claim", "--key", payer, "--yes")),
         "/accounts/0/claimed='" + COIN + "'");
@@ -189,15 +195,15 @@ final class ValidatorFeesTest {
   }
 
   @Test
-  void claimsOnVersion1AndSkipsWhatIsNotWorthTheGas() throws IOException {
+  void claimsOnVersion1AndSkipsFeesNotWorthTheGas() throws IOException {
     connect(1);
     credit(1, coins(4));
-    install(2, 7, 2, node.key());
+    installValidatorSet(2, 7, 2, node.key());
     credit(2, BigInteger.valueOf(1_000));
 
-    String told = claim();
-    assertRow(told, "1 1 0 0 1");
-    assertSays(told, "Skipping 1 epoch", "--include-small");
+    String output = claim();
+    assertRow(output, "1 1 0 0 1");
+    assertContains(output, "Skipping 1 epoch", "--include-small");
     assertEquals(COIN, client.balance(node.key()));
     claim("--include-small");
     assertEquals(COIN.add(BigInteger.valueOf(100)), client.balance(node.key()));
@@ -207,12 +213,12 @@ final class ValidatorFeesTest {
   void aFormerKeyIsPaidWithoutANode() throws IOException {
     connect(2);
     credit(1, coins(4));
-    install(2, 0, 1, Home.make(folder).key());
+    installValidatorSet(2, 0, 1, Home.create(folder).key());
     credit(2, coins(4));
     String file = Files.writeString(folder.resolve("b.toml"), remote.file().toToml()).toString();
 
-    String told =
-        Typed.run(
+    String output =
+        TestCli.run(
             "validator",
             "fees",
             "--bridge-key",
@@ -223,8 +229,8 @@ final class ValidatorFeesTest {
             "--key",
             payer,
             "--yes");
-    assertRow(told, "total 1 0 0 1");
-    assertSays(told, "Fees held on chain 31422 are not shown");
+    assertRow(output, "total 1 0 0 1");
+    assertContains(output, "Fees held on chain 31422 are not shown");
     assertEquals(COIN, client.balance(node.key()));
   }
 
@@ -232,51 +238,51 @@ final class ValidatorFeesTest {
   void oneRunReadsAThousandEpochs() throws IOException {
     connect(1);
     credit(1, coins(4));
-    install(1_005, 9, 0, node.key());
+    installValidatorSet(1_005, 9, 0, node.key());
     credit(1_005, coins(20));
     AtomicInteger calls = new AtomicInteger();
     try (DialectProxy proxy = new DialectProxy(chain.rpcUrl())) {
-      proxy.speak(
+      proxy.setRules(
           List.of(call -> {
             calls.incrementAndGet();
             return call.forward();
           }));
-      reach(URI.create(proxy.url()));
-      String told = Typed.run(fees());
-      assertRow(told, "total 2 0 0 2");
-      assertSays(told, "epochs 6 to 1005", "--to-epoch 5");
+      useRemoteRpc(URI.create(proxy.url()));
+      String output = TestCli.run(fees());
+      assertRow(output, "total 2 0 0 2");
+      assertContains(output, "epochs 6 to 1005", "--to-epoch 5");
       assertTrue(calls.get() < 1_050, calls::toString);
-      assertRow(Typed.run(fees("--to-epoch", "5")), "total 1 0 0 1");
+      assertRow(TestCli.run(fees("--to-epoch", "5")), "total 1 0 0 1");
     }
   }
 
   @Test
-  void saysWhatIsMissing() throws IOException {
+  void reportsMissingOrInvalidInput() throws IOException {
     connect(2);
     credit(1, coins(4));
-    assertSays(Typed.refused(fees("--claim")), "--key");
-    assertEquals(2, Typed.execute(fees("--bridge-key", "0x12")));
+    assertContains(TestCli.runFailing(fees("--claim")), "--key");
+    assertEquals(2, TestCli.execute(fees("--bridge-key", "0x12")));
     String wrongChecksum = "0xF39Fd6e51aad88F6F4ce6aB8827279cffFb92267";
-    assertEquals(2, Typed.execute(fees("--bridge-key", wrongChecksum)));
-    assertEquals(2, Typed.execute(fees("--to-epoch", "0")));
-    assertSays(Typed.refused("validator", "fees"), "--config", "--bridge-key");
+    assertEquals(2, TestCli.execute(fees("--bridge-key", wrongChecksum)));
+    assertEquals(2, TestCli.execute(fees("--to-epoch", "0")));
+    assertContains(TestCli.runFailing("validator", "fees"), "--config", "--bridge-key");
     String empty = Files.createTempDirectory(folder, "empty").toString();
-    assertSays(
-        Typed.refused("validator", "fees", "--bridge-key", node.key(), "--dir", empty),
+    assertContains(
+        TestCli.runFailing("validator", "fees", "--bridge-key", node.key(), "--dir", empty),
         "give its file with --chain");
 
     String ledger = NodeFolder.remoteOf(new RsmId(9), List.of(new Endpoint("127.0.0.1", 701)));
     Files.writeString(Path.of(node.config()), ledger, StandardOpenOption.APPEND);
-    assertSays(Typed.run(fees()), "Chain 9 has no contracts", "add --claim");
+    assertContains(TestCli.run(fees()), "Chain 9 has no contracts", "add --claim");
 
     ChainFile other = remote.file(new RsmId(31423), chain.rpcUrl());
-    node.serving(remote.file(HOME, closedPort()), other);
-    assertSays(Typed.refused(fees()), "chain 31423: its RPC serves chain 31421");
-    reach(closedPort());
-    String told = Typed.refused(fees());
-    assertSays(told, "chain 31421: no chain answers");
-    assertFalse(told.contains("nothing earned"), told);
+    node.configure(remote.file(LOCAL, closedPort()), other);
+    assertContains(TestCli.runFailing(fees()), "chain 31423: its RPC serves chain 31421");
+    useRemoteRpc(closedPort());
+    String output = TestCli.runFailing(fees());
+    assertContains(output, "chain 31421: no chain answers");
+    assertFalse(output.contains("nothing earned"), output);
     Path file = Files.writeString(folder.resolve("reachable.toml"), remote.file().toToml());
-    assertRow(Typed.run(fees("--chain", file.toString())), "1 1 0 0 1");
+    assertRow(TestCli.run(fees("--chain", file.toString())), "1 1 0 0 1");
   }
 }

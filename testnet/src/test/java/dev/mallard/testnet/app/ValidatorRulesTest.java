@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.BareDeployment.COIN;
-import static dev.mallard.testnet.app.Typed.assertSays;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -38,7 +38,7 @@ import org.web3j.abi.EventEncoder;
 final class ValidatorRulesTest {
   private static final RsmId CHAIN = new RsmId(31431);
   private static final RsmId OTHER = new RsmId(31432);
-  private static final String SOMEWHERE = "0x" + "77".repeat(20);
+  private static final String DUMMY_ADDRESS = "0x" + "77".repeat(20);
   private static final String REUSED = "has been registered in another StakeRegistry";
 
   @TempDir private static Path folder = Path.of("");
@@ -52,7 +52,7 @@ final class ValidatorRulesTest {
     int port = FreePorts.pick(1).getFirst();
     chain = AnvilChain.start(CHAIN, port, 1, 2, folder);
     client = ChainClient.connect(chain.rpcUrl());
-    owner = Typed.account(folder, "owner", 1);
+    owner = TestCli.account(folder, "owner", 1);
     account = Wallet.open(client, 1).address();
     // Commands use the later of chain time and wall-clock time, so the chain is moved ahead.
     new EvmNode(chain.rpcUrl()).order("evm_increaseTime", Duration.ofDays(1).toSeconds());
@@ -68,42 +68,43 @@ final class ValidatorRulesTest {
     return new BareDeployment(chain, client, version);
   }
 
-  private static Home at(BareDeployment contracts, Home node, URI rpc) throws IOException {
-    return node.serving(contracts.file(CHAIN, rpc), contracts.file(OTHER, rpc));
+  private static Home configure(BareDeployment contracts, Home node, URI rpc) throws IOException {
+    return node.configure(contracts.file(CHAIN, rpc), contracts.file(OTHER, rpc));
   }
 
-  private static Home at(BareDeployment contracts, Home node) throws IOException {
-    return at(contracts, node, chain.rpcUrl());
+  private static Home configure(BareDeployment contracts, Home node) throws IOException {
+    return configure(contracts, node, chain.rpcUrl());
   }
 
   private static Home node(BareDeployment contracts) throws IOException {
-    return at(contracts, Home.make(folder));
+    return configure(contracts, Home.create(folder));
   }
 
-  private static String[] typed(Home node, String what, String... more) {
+  private static String[] arguments(Home node, String subcommand, String... options) {
     return Stream.concat(
-            Stream.of("validator", what, "--config", node.config(), "--key", owner, "--yes"),
-            Stream.of(more))
+            Stream.of("validator", subcommand, "--config", node.config(), "--key", owner, "--yes"),
+            Stream.of(options))
         .toArray(String[]::new);
   }
 
-  private static String on(Home node, String what, String... more) {
-    return Typed.run(typed(node, what, more));
+  private static String run(Home node, String subcommand, String... options) {
+    return TestCli.run(arguments(node, subcommand, options));
   }
 
   /**
    * Runs a command that must be refused, asserts that it sent no transaction, and returns its
    * output.
    */
-  private static String refused(Home node, String what, String... more) throws IOException {
+  private static String refused(Home node, String subcommand, String... options)
+      throws IOException {
     BigInteger nonce = client.nonce(account);
-    String told = Typed.refused(typed(node, what, more));
-    assertEquals(nonce, client.nonce(account), told);
-    return told;
+    String output = TestCli.runFailing(arguments(node, subcommand, options));
+    assertEquals(nonce, client.nonce(account), output);
+    return output;
   }
 
   private static String status(Home node) {
-    return Typed.run("validator", "status", "--config", node.config());
+    return TestCli.run("validator", "status", "--config", node.config());
   }
 
   /** Joins one validator for each bond, given in native tokens, and starts the first epoch. */
@@ -112,15 +113,15 @@ final class ValidatorRulesTest {
     BigInteger total = BigInteger.ZERO;
     for (int bond : bonds) {
       nodes.add(node(contracts));
-      on(nodes.getLast(), "join", "--bond", String.valueOf(bond));
-      total = total.add(coins(bond));
+      run(nodes.getLast(), "join", "--bond", String.valueOf(bond));
+      total = total.add(toWei(bond));
     }
     contracts.send(
         contracts.registry, contracts.registry.activate(BigInteger.valueOf(bonds.length), total));
     return nodes;
   }
 
-  private static BigInteger coins(long count) {
+  private static BigInteger toWei(long count) {
     return COIN.multiply(BigInteger.valueOf(count));
   }
 
@@ -128,104 +129,108 @@ final class ValidatorRulesTest {
     return contracts.registry.links(node.key()).send().component2();
   }
 
-  private static void awake(BareDeployment contracts, Home node) throws IOException {
+  private static void sendHeartbeat(BareDeployment contracts, Home node) throws IOException {
     contracts.sendAs(node.key(), contracts.registry, contracts.registry.awake());
   }
 
   private static void open(BareDeployment contracts, RsmId to, String outbox) throws IOException {
     contracts.send(
-        contracts.outbox, contracts.outbox.open(BigInteger.valueOf(to.value()), outbox, SOMEWHERE));
+        contracts.outbox,
+        contracts.outbox.open(BigInteger.valueOf(to.value()), outbox, DUMMY_ADDRESS));
   }
 
   @Test
-  void joinBondsWhatThereIsRoomForAndTopsUpLater() throws Exception {
+  void joinBondsUpToTheAllowanceAndTopsUpLater() throws Exception {
     BareDeployment contracts = deploy(2);
     Home first = activate(contracts, 100).getFirst();
-    assertSays(
+    assertContains(
         status(first),
         "less than 50 native tokens",
         "10 native tokens in 7 days",
         "now covers 10 ");
 
     Home late = node(contracts);
-    assertSays(
-        on(late, "join", "--bond", "15"),
+    assertContains(
+        run(late, "join", "--bond", "15"),
         "brings the bond to 10 native tokens, of the 15",
         "Repeat the command");
-    assertEquals(coins(10), bond(contracts, late));
-    assertSays(on(late, "join", "--bond", "15"), "The bond stays at 10");
-    assertSays(refused(node(contracts), "join"), "A place takes 1 native tokens", "not before");
+    assertEquals(toWei(10), bond(contracts, late));
+    assertContains(run(late, "join", "--bond", "15"), "The bond stays at 10");
+    assertContains(refused(node(contracts), "join"), "A place takes 1 native tokens", "not before");
 
-    contracts.pass(Duration.ofDays(4));
-    assertFalse(on(late, "join", "--bond", "15").contains("Repeat"));
-    assertEquals(coins(15), bond(contracts, late));
+    contracts.advanceTime(Duration.ofDays(4));
+    assertFalse(run(late, "join", "--bond", "15").contains("Repeat"));
+    assertEquals(toWei(15), bond(contracts, late));
   }
 
   @Test
-  void theLeastBondIsTakenAboveAnAllowanceThatIsUnused() throws Exception {
+  void minimumBondMayExceedAnUnusedAllowance() throws Exception {
     BareDeployment contracts = deploy(2);
     activate(contracts, 2);
     Home late = node(contracts);
-    assertSays(on(late, "join", "--bond", "3"), "capped at 0.2 ", "brings the bond to 1 native");
+    assertContains(
+        run(late, "join", "--bond", "3"), "capped at 0.2 ", "brings the bond to 1 native");
     assertEquals(COIN, bond(contracts, late));
   }
 
   @Test
-  void whoNeedsAdmissionIsToldWhatToAskFor() throws Exception {
+  void joinWithoutAdmissionNamesTheCallToRequest() throws Exception {
     BareDeployment contracts = deploy(2);
     contracts.send(
         contracts.registry, contracts.registry.setRules(BigInteger.ZERO, BigInteger.ZERO, true));
     Home first = activate(contracts, 10).getFirst();
-    assertSays(status(first), "admits each new owner", "New stake is not capped");
+    assertContains(status(first), "admits each new owner", "New stake is not capped");
     contracts.send(contracts.registry, contracts.registry.admit(account, false));
-    on(first, "leave");
-    on(first, "join");
-    assertSays(refused(first, "join", "--bond", "11"), "StakeRegistry.admit " + account + " true");
+    run(first, "leave");
+    run(first, "join");
+    assertContains(
+        refused(first, "join", "--bond", "11"), "StakeRegistry.admit " + account + " true");
 
     Home late = node(contracts);
-    assertSays(refused(late, "join", "--fund", "1"), "StakeRegistry.admit " + account + " true");
+    assertContains(
+        refused(late, "join", "--fund", "1"), "StakeRegistry.admit " + account + " true");
     contracts.send(contracts.registry, contracts.registry.admit(account, true));
-    on(late, "join", "--bond", "50");
-    assertEquals(coins(50), bond(contracts, late));
+    run(late, "join", "--bond", "50");
+    assertEquals(toWei(50), bond(contracts, late));
   }
 
   @Test
   void leaveWarnsOfTheStakeFloor() throws Exception {
     BareDeployment contracts = deploy(2);
     List<Home> nodes = activate(contracts, 30, 30, 40);
-    assertFalse(on(nodes.get(0), "leave").contains("stake floor"));
-    assertSays(
-        on(nodes.get(1), "leave", "--dry-run"),
+    assertFalse(run(nodes.get(0), "leave").contains("stake floor"));
+    assertContains(
+        run(nodes.get(1), "leave", "--dry-run"),
         "40 native tokens stay, below the stake floor of 50");
-    on(nodes.get(1), "leave");
-    contracts.pass(Duration.ofDays(8));
-    awake(contracts, nodes.get(2));
-    assertSays(status(nodes.get(2)), "It can't end now", "Only 40 native tokens stay");
+    run(nodes.get(1), "leave");
+    contracts.advanceTime(Duration.ofDays(8));
+    sendHeartbeat(contracts, nodes.get(2));
+    assertContains(status(nodes.get(2)), "It can't end now", "Only 40 native tokens stay");
 
-    on(nodes.get(1), "join");
-    awake(contracts, nodes.get(1));
+    run(nodes.get(1), "join");
+    sendHeartbeat(contracts, nodes.get(1));
     contracts.send(contracts.registry, contracts.registry.endEpoch());
-    assertSays(refused(nodes.get(0), "join"), "withdraw it after the unbonding period");
+    assertContains(refused(nodes.get(0), "join"), "withdraw it after the unbonding period");
   }
 
   @Test
-  void statusTellsALargeLeaverFromNodesThatAreOffline() throws Exception {
+  void statusDistinguishesALargeExitFromOfflineNodes() throws Exception {
     for (int version : List.of(1, 2)) {
       BareDeployment contracts = deploy(version);
       List<Home> nodes = activate(contracts, 60, 40);
       long began = contracts.registry.epochs(BigInteger.ONE).send().component2().longValueExact();
       Instant latest = Instant.ofEpochSecond(began).plus(Duration.ofDays(7));
-      on(nodes.get(1), "leave");
-      contracts.pass(Duration.ofHours(7));
-      assertSays(status(nodes.get(1)), "have sent no heartbeat", "after that time too");
-      awake(contracts, nodes.get(0));
-      assertSays(status(nodes.get(1)), "too much stake is leaving, and until " + latest);
+      run(nodes.get(1), "leave");
+      contracts.advanceTime(Duration.ofHours(7));
+      assertContains(status(nodes.get(1)), "have sent no heartbeat", "after that time too");
+      sendHeartbeat(contracts, nodes.get(0));
+      assertContains(status(nodes.get(1)), "too much stake is leaving, and until " + latest);
 
-      contracts.pass(Duration.ofDays(7));
-      assertSays(
+      contracts.advanceTime(Duration.ofDays(7));
+      assertContains(
           status(nodes.get(1)), "It can't end now: too few validators have sent a heartbeat");
-      awake(contracts, nodes.get(0));
-      assertSays(status(nodes.get(1)), "It can end now");
+      sendHeartbeat(contracts, nodes.get(0));
+      assertContains(status(nodes.get(1)), "It can end now");
     }
   }
 
@@ -235,16 +240,16 @@ final class ValidatorRulesTest {
     Home stays = activate(contracts, 60, 40).getFirst();
     long began = contracts.registry.epochs(BigInteger.ONE).send().component2().longValueExact();
     Instant silent = Instant.ofEpochSecond(began).plus(Duration.ofDays(30));
-    contracts.pass(Duration.ofDays(29));
-    awake(contracts, stays);
-    assertSays(
+    contracts.advanceTime(Duration.ofDays(29));
+    sendHeartbeat(contracts, stays);
+    assertContains(
         status(stays),
         "It can't end now",
         "end the epoch without it, not before " + silent,
         "left out if still silent after " + silent);
-    contracts.pass(Duration.ofDays(2));
-    awake(contracts, stays);
-    assertSays(status(stays), "It can end now", "is left out: silent for 30 days");
+    contracts.advanceTime(Duration.ofDays(2));
+    sendHeartbeat(contracts, stays);
+    assertContains(status(stays), "It can end now", "is left out: silent for 30 days");
   }
 
   @Test
@@ -252,15 +257,16 @@ final class ValidatorRulesTest {
     BareDeployment contracts = deploy(2);
     Home old = activate(contracts, 25).getFirst();
     Home next = node(contracts);
-    String told = on(old, "rotate-key", "--new-key", next.keystore(), "--fund", "1");
-    assertSays(told, liability(contracts, old) + ", or, if that is sooner, until 7 days after");
+    String output = run(old, "rotate-key", "--new-key", next.keystore(), "--fund", "1");
+    assertContains(
+        output, liability(contracts, old) + ", or, if that is sooner, until 7 days after");
 
-    contracts.pass(Duration.ofHours(7));
+    contracts.advanceTime(Duration.ofHours(7));
     contracts.send(contracts.registry, contracts.registry.endEpoch());
-    contracts.pass(Duration.ofDays(6));
-    assertSays(status(old), "may be stopped", liability(contracts, old) + ": keep it secret");
-    assertSays(status(next), liability(contracts, old));
-    contracts.pass(Duration.ofDays(2));
+    contracts.advanceTime(Duration.ofDays(6));
+    assertContains(status(old), "may be stopped", liability(contracts, old) + ": keep it secret");
+    assertContains(status(next), liability(contracts, old));
+    contracts.advanceTime(Duration.ofDays(2));
     assertFalse(status(next).contains(old.key()));
   }
 
@@ -277,38 +283,40 @@ final class ValidatorRulesTest {
     BareDeployment first = deploy(1);
     BareDeployment second = deploy(1);
     Home registered = node(first);
-    on(registered, "join");
-    assertSays(status(registered), "Warning: chain 31431 has contracts version 1.");
+    run(registered, "join");
+    assertContains(status(registered), "Warning: chain 31431 has contracts version 1.");
     assertFalse(status(registered).contains("Stake floor"));
     Home rotatedIn = node(first);
-    on(registered, "rotate-key", "--new-key", rotatedIn.keystore(), "--fund", "1");
-    on(registered, "withdraw");
+    run(registered, "rotate-key", "--new-key", rotatedIn.keystore(), "--fund", "1");
+    run(registered, "withdraw");
 
-    String there = first.registry.getContractAddress();
-    assertSays(refused(at(second, registered), "join", "--fund", "1"), REUSED, there);
-    assertSays(refused(at(second, rotatedIn), "join"), REUSED, there);
+    String firstRegistry = first.registry.getContractAddress();
+    assertContains(
+        refused(configure(second, registered), "join", "--fund", "1"), REUSED, firstRegistry);
+    assertContains(refused(configure(second, rotatedIn), "join"), REUSED, firstRegistry);
     Home fresh = node(second);
-    on(fresh, "join");
-    assertSays(
+    run(fresh, "join");
+    assertContains(
         refused(fresh, "rotate-key", "--new-key", registered.keystore(), "--fund", "1"), REUSED);
-    on(at(first, registered), "join");
+    run(configure(first, registered), "join");
   }
 
   @Test
   void onVersion2AUsedKeyIsRefusedUnlessAllAttestationsNameTheOutbox() throws Exception {
     Home veteran = node(deploy(1));
-    on(veteran, "join");
+    run(veteran, "join");
     BareDeployment contracts = deploy(2);
-    assertSays(refused(at(contracts, veteran), "join"), REUSED);
+    assertContains(refused(configure(contracts, veteran), "join"), REUSED);
     Home modern = node(deploy(2));
-    on(modern, "join");
-    assertSays(on(at(contracts, modern), "join", "--dry-run"), "register " + modern.key());
+    run(modern, "join");
+    assertContains(
+        run(configure(contracts, modern), "join", "--dry-run"), "register " + modern.key());
 
-    open(contracts, OTHER, SOMEWHERE);
-    assertSays(on(veteran, "join", "--dry-run"), "register " + veteran.key());
+    open(contracts, OTHER, DUMMY_ADDRESS);
+    assertContains(run(veteran, "join", "--dry-run"), "register " + veteran.key());
     open(contracts, new RsmId(31433), BridgeAddress.ZERO.toHex());
-    assertSays(refused(veteran, "join"), REUSED);
-    assertSays(refused(modern, "join"), REUSED);
+    assertContains(refused(veteran, "join"), REUSED);
+    assertContains(refused(modern, "join"), REUSED);
   }
 
   @Test
@@ -325,30 +333,32 @@ final class ValidatorRulesTest {
     assertEquals(
         1,
         client.transact(Wallet.open(client, 0), lookAlike, BigInteger.ZERO, "0x").getLogs().size());
-    on(node, "join");
+    run(node, "join");
     assertEquals(COIN, bond(contracts, node));
   }
 
   @Test
-  void theSearchKeepsToTheRpcsRangesAndAGapInItIsTold() throws Exception {
+  void keyReuseSearchRespectsRpcRangesAndReportsGaps() throws Exception {
     Home used = node(deploy(1));
-    on(used, "join");
+    run(used, "join");
     new EvmNode(chain.rpcUrl()).order("anvil_mine", 60);
     BareDeployment contracts = deploy(1);
     try (DialectProxy proxy = new DialectProxy(chain.rpcUrl())) {
       URI rpc = URI.create(proxy.url());
-      proxy.speak(List.of(DialectRules.http(DialectRules.rangeOver(20), 400, "range too wide")));
-      assertSays(refused(at(contracts, used, rpc), "join"), REUSED);
+      proxy.setRules(List.of(DialectRules.http(DialectRules.rangeOver(20), 400, "range too wide")));
+      assertContains(refused(configure(contracts, used, rpc), "join"), REUSED);
 
-      proxy.speak(
+      proxy.setRules(
           List.of(call ->
               call.is("eth_getLogs") && !call.params().getJsonObject(0).containsKey("address")
                   ? DialectProxy.error(-32701, "specify an address")
                   : null));
-      Home fresh = at(contracts, Home.make(folder), rpc);
-      assertSays(refused(fresh, "join"), "could not find out", "--unused-key");
-      on(fresh, "join", "--unused-key");
-      assertSays(on(at(deploy(2), Home.make(folder), rpc), "join"), "Warning: could not find out");
+      Home fresh = configure(contracts, Home.create(folder), rpc);
+      assertContains(refused(fresh, "join"), "could not find out", "--unused-key");
+      run(fresh, "join", "--unused-key");
+      assertContains(
+          run(configure(deploy(2), Home.create(folder), rpc), "join"),
+          "Warning: could not find out");
     }
   }
 }

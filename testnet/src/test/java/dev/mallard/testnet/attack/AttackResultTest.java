@@ -3,7 +3,7 @@ package dev.mallard.testnet.attack;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.attack.NodeMeter.Harm;
+import dev.mallard.testnet.attack.NodeMeter.Impact;
 import dev.mallard.testnet.demo.Latencies;
 import java.util.HashSet;
 import java.util.List;
@@ -11,23 +11,30 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class AttackResultTest {
-  private static final Latencies USUAL = new Latencies(10, 4_000, 5_000, 5_000);
+  private static final Latencies BASELINE = new Latencies(10, 4_000, 5_000, 5_000);
 
-  private static AttackResult result(Harm node, long p50, long recoveredMillis) {
+  private static AttackResult result(Impact node, long p50, long recoveredMillis) {
     return new AttackResult(
-        "all", List.of(node), USUAL, new Latencies(10, p50, p50, p50), recoveredMillis, false, 10);
+        "all",
+        List.of(node),
+        BASELINE,
+        new Latencies(10, p50, p50, p50),
+        recoveredMillis,
+        false,
+        10);
   }
 
   @Test
-  void aNodeThatLivesWithinItsLimitsHasWithstood() {
-    AttackResult held = result(new Harm("n", true, 299, 20, 1000, 1000, 100), 8_000, 3_000);
-    assertEquals(List.of(), held.complaints());
+  void aNodeWithinItsLimitsPasses() {
+    AttackResult held = result(new Impact("n", true, 299, 20, 1000, 1000, 100), 8_000, 3_000);
+    assertEquals(List.of(), held.findings());
     assertTrue(held.isHeld());
   }
 
   @Test
-  void everyHarmIsNamed() {
-    AttackResult harmed = result(new Harm("n", false, 300, 20, 2 << 20, 300 << 20, 100), 8_001, -1);
+  void everyExceededLimitIsReported() {
+    AttackResult harmed =
+        result(new Impact("n", false, 300, 20, 2 << 20, 300 << 20, 100), 8_001, -1);
     assertEquals(
         List.of(
             "n ended",
@@ -36,12 +43,12 @@ final class AttackResultTest {
             "n wrote 300 MiB",
             "afterwards not all was as before",
             "transfers took 8001 ms, usual are 4000 ms"),
-        harmed.complaints());
-    assertEquals(5, harmed.harms().size());
+        harmed.findings());
+    assertEquals(5, harmed.nodeFailures().size());
   }
 
   @Test
-  void attacksHaveNamesOfTheirOwn() {
+  void attackNamesAreUnique() {
     Set<String> names = new HashSet<>();
     Attack.all().forEach(attack -> assertTrue(names.add(attack.name()), attack::name));
   }

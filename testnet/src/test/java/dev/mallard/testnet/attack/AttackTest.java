@@ -21,20 +21,20 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 final class AttackTest {
   private static final Duration TIME = Duration.ofSeconds(15);
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir private Path temp = Path.of("");
 
   @Test
   @Tag("G-4")
-  void nodesOutliveEverybodyWhoAttacksThemAtOnce() throws IOException {
+  void nodesSurviveSimultaneousAttacks() throws IOException {
     List<Attack> attacks =
         Attack.all().stream().filter(attack -> attack.attacker() != Attacker.ACCOUNT).toList();
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("network")), "1,1,1,1/1");
     try (LocalNetwork network = NetworkStarter.start(plan, line -> {}, begun -> {});
-        AttackRun run = new AttackRun(network, line -> {}, PATIENCE)) {
+        AttackRun run = new AttackRun(network, line -> {}, RECOVERY_TIMEOUT)) {
       AttackResult result = run.run("all at once", attacks, TIME);
-      assertEquals(List.of(), result.harms(), result::toString);
+      assertEquals(List.of(), result.nodeFailures(), result::toString);
       assertTrue(run.restore(), "all nodes that were not slashed are ready");
     }
   }

@@ -35,48 +35,48 @@ final class MeasurementTest {
   @ParameterizedTest
   @MethodSource("contenders")
   @Tag("system")
-  void everyContenderDeliversWhatTheSourceSaid(Contender contender) throws IOException {
-    Figures figures = new Measurement(contender, Scene.of(4, 1_000), 500).run();
-    assertTrue(figures.messagesASecond() > 0, () -> contender.title() + " " + figures);
+  void everyContenderDeliversTheSourceMessages(Contender contender) throws IOException {
+    MeasurementResult figures = new Measurement(contender, BenchScenario.of(4, 1_000), 500).run();
+    assertTrue(figures.messagesPerSecond() > 0, () -> contender.title() + " " + figures);
     assertTrue(figures.wireBytes() > 1 || contender.helpers() > 0, figures::toString);
   }
 
   @Test
   @Tag("long")
-  void kafkaDeliversWhatTheSourceSaid() throws IOException {
-    everyContenderDeliversWhatTheSourceSaid(KafkaContender.KAFKA);
+  void kafkaDeliversTheSourceMessages() throws IOException {
+    everyContenderDeliversTheSourceMessages(KafkaContender.KAFKA);
   }
 
   @Test
   @Tag("system")
-  void aThirdMayBeDead() throws IOException {
-    Scene scene = Scene.of(4, 1_000).withThirdDead();
-    Figures figures = new Measurement(MallardContender.SIGNED, scene, 2_000).run();
-    assertTrue(figures.messagesASecond() > 0, figures::toString);
+  void deliversWithAThirdCrashed() throws IOException {
+    BenchScenario scenario = BenchScenario.of(4, 1_000).withThirdCrashed();
+    MeasurementResult figures = new Measurement(MallardContender.SIGNED, scenario, 2_000).run();
+    assertTrue(figures.messagesPerSecond() > 0, figures::toString);
   }
 
   /** All messages arrive, each certified by the validator set of its epoch. */
   @ParameterizedTest
   @EnumSource(MallardContender.class)
   @Tag("system")
-  void theStakeMayChangeHands(MallardContender contender) throws IOException {
-    Scene scene = Scene.of(List.of(40L, 30L, 20L, 10L), 1_000);
-    List<Double> course = new Measurement(contender, scene, 1_000).runWithTurnover(10, 2);
-    assertEquals(10, course.size());
-    assertTrue(course.stream().anyMatch(step -> step > 0), course::toString);
+  void deliversAcrossValidatorSetChanges(MallardContender contender) throws IOException {
+    BenchScenario scenario = BenchScenario.of(List.of(40L, 30L, 20L, 10L), 1_000);
+    List<Double> series = new Measurement(contender, scenario, 1_000).runWithTurnover(10, 2);
+    assertEquals(10, series.size());
+    assertTrue(series.stream().anyMatch(step -> step > 0), series::toString);
   }
 
   @ParameterizedTest
   @EnumSource(FalseAck.class)
   @Tag("system")
-  void aThirdMayBeByzantine(FalseAck falseAck) throws IOException {
-    Scene scene = Scene.of(4, 1_000).withThirdByzantine(falseAck, 256);
-    Figures figures = new Measurement(MallardContender.SIGNED, scene, 1_000).run();
-    assertTrue(figures.messagesASecond() > 0, figures::toString);
+  void deliversWithAThirdByzantine(FalseAck falseAck) throws IOException {
+    BenchScenario scenario = BenchScenario.of(4, 1_000).withThirdByzantine(falseAck, 256);
+    MeasurementResult figures = new Measurement(MallardContender.SIGNED, scenario, 1_000).run();
+    assertTrue(figures.messagesPerSecond() > 0, figures::toString);
   }
 
   @Test
-  void aReportIsReadAsItWasWrittenAndComparedAndShown(@TempDir Path folder) throws IOException {
+  void aReportRoundTripsAndIsComparedAndRendered(@TempDir Path folder) throws IOException {
     BenchReport.Row row =
         new BenchReport.Row(
             "4 <replicas>",
@@ -93,9 +93,11 @@ final class MeasurementTest {
         new BenchReport(
             "a machine",
             "2026-12-19T00:00:00Z",
-            List.of(new BenchReport.Answer("a question", "Fig. 0", List.of(row))),
-            List.of(new BenchReport.Course("mallard, plain", 500, List.of(10.0, 12.0, 0.0, 9.0))),
-            List.of(new BenchReport.Course("mallard, plain", 500, List.of(10.0, 12.0, 0.0, 9.0))),
+            List.of(new BenchReport.ExperimentResult("a question", "Fig. 0", List.of(row))),
+            List.of(
+                new BenchReport.TimeSeries("mallard, plain", 500, List.of(10.0, 12.0, 0.0, 9.0))),
+            List.of(
+                new BenchReport.TimeSeries("mallard, plain", 500, List.of(10.0, 12.0, 0.0, 9.0))),
             Optional.of(new BenchReport.RealPath(250, 300, 2, 15_000, 1_100, 1_200)));
     Path file = folder.resolve("report.json");
     BenchFile.write(report, file);
@@ -137,26 +139,26 @@ final class MeasurementTest {
     assertEquals(entries, BundleLimits.V1.cut(two, 0));
     assertEquals(3L * entries, two.getLast().index());
     assertEquals(messagesOf123, batches.messagesUpTo(123));
-    assertTrue(batches.isTrue(2, Bytes.wrap(body)));
-    assertFalse(batches.isTrue(3, Bytes.wrap(body)));
+    assertTrue(batches.matches(2, Bytes.wrap(body)));
+    assertFalse(batches.matches(3, Bytes.wrap(body)));
     body[body.length - 1]++;
-    assertFalse(batches.isTrue(2, Bytes.wrap(body)));
+    assertFalse(batches.matches(2, Bytes.wrap(body)));
   }
 
   @Test
-  void aSinkTakesNothingButWhatTheSourceSaid() {
+  void aSinkAcceptsOnlyTheSourceBytes() {
     Batches batches = new Batches(100);
     Sink sink = new Sink(batches);
-    sink.take(2, batches.batch(2));
+    sink.accept(2, batches.batch(2));
     assertEquals(0, sink.last());
-    sink.take(1, batches.batch(1));
-    sink.take(1, Bytes.EMPTY); // A duplicate is ignored without being verified.
+    sink.accept(1, batches.batch(1));
+    sink.accept(1, Bytes.EMPTY); // A duplicate is ignored without being verified.
     assertEquals(2, sink.last());
     assertEquals(2L * batches.messages(), sink.messages());
     byte[] wrong = batches.batch(3).toArray();
     wrong[wrong.length - 1]++;
-    assertFalse(batches.isTrue(3, Bytes.wrap(wrong)));
-    assertThrows(IllegalStateException.class, () -> sink.take(3, Bytes.wrap(wrong)));
-    assertThrows(IllegalStateException.class, () -> sink.take(4, batches.batch(3)));
+    assertFalse(batches.matches(3, Bytes.wrap(wrong)));
+    assertThrows(IllegalStateException.class, () -> sink.accept(3, Bytes.wrap(wrong)));
+    assertThrows(IllegalStateException.class, () -> sink.accept(4, batches.batch(3)));
   }
 }

@@ -20,29 +20,30 @@ final class BurstTest {
 
   @Test
   @Tag("system")
-  void chainsRepeatWithoutABridgeWhatABurstBroughtThem(@TempDir Path temp) throws IOException {
+  void chainsReplayABurstWithoutBridgeNodes(@TempDir Path temp) throws IOException {
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("net")), "1/1");
     try (LocalNetwork network = NetworkStarter.start(plan, step -> {}, begun -> {})) {
-      ChainsAlone alone = ChainsAlone.before(network);
+      BurstReplay replay = BurstReplay.before(network);
       Burst.Result burst = Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});
       assertEquals(2 * TRANSFERS, burst.transfers());
       assertEquals(0, burst.executions().failed());
-      Executions repeated = alone.repeat(burst.transfers());
+      DeliveryStats repeated = replay.replay(burst.transfers());
       assertEquals(0, repeated.failed());
       assertTrue(repeated.deliveries() > 0, repeated::toString);
     }
   }
 
   @Test
-  void whatTheFirstBlockHasWasExecutedBeforeTheClockBegan() {
-    Executions executions =
-        Executions.of(
+  void throughputExcludesTheTransfersOfTheFirstBlock() {
+    DeliveryStats executions =
+        DeliveryStats.of(
             List.of(
                 List.of(
-                    Runs.delivery(10, 1, 50),
-                    Runs.reverted(11, "Gap", 51, 90),
-                    Runs.delivery(12, 51, 90)),
-                List.of(Runs.delivery(10, 1, 10), Runs.delivery(11, 11, 20))));
+                    EvidenceFixtures.delivery(10, 1, 50),
+                    EvidenceFixtures.reverted(11, "Gap", 51, 90),
+                    EvidenceFixtures.delivery(12, 51, 90)),
+                List.of(
+                    EvidenceFixtures.delivery(10, 1, 10), EvidenceFixtures.delivery(11, 11, 20))));
     assertEquals(5, executions.deliveries());
     assertEquals(1, executions.failed());
     assertEquals(5 * 100_000.0 / 110, executions.gasEach());

@@ -22,7 +22,7 @@ final class DeliverCallTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 256})
-  void aDeliveryNamesItsSourceAndEntries(int count) {
+  void decodesTheSourceAndEntryRangeOfADelivery(int count) {
     List<Inbox.Entry> entries =
         IntStream.range(5, 5 + count)
             .mapToObj(i ->
@@ -35,7 +35,7 @@ final class DeliverCallTest {
   }
 
   @Test
-  void anotherCallIsNoDelivery() {
+  void anotherCallIsNotDecodedAsADelivery() {
     assertEquals(Optional.empty(), DeliverCall.decode(inbox.stream(ONE).encodeFunctionCall()));
   }
 }

@@ -24,7 +24,7 @@ final class DemoTrafficTest {
   @Test
   void everyPlanHasAllPhasesAndBothFailures() {
     for (int size : SIZES) {
-      List<Order> orders = DemoTraffic.of(size, 2, 3);
+      List<TransferOrder> orders = DemoTraffic.of(size, 2, 3);
       assertEquals(size, orders.size());
       for (Phase phase : Phase.values()) {
         assertTrue(orders.stream().anyMatch(o -> o.phase() == phase), size + " " + phase);
@@ -42,28 +42,28 @@ final class DemoTrafficTest {
   }
 
   @Test
-  void nothingIsSentFromAChainThatStandsStill() {
+  void nothingIsSentFromAHaltedChain() {
     assertTrue(
         DemoTraffic.of(40, 2, 1).stream()
             .filter(order -> order.phase() == Phase.CHAIN_HALTED)
-            .allMatch(order -> order.route().from() == DemoTraffic.GOING_ON));
+            .allMatch(order -> order.route().from() == DemoTraffic.LIVE_CHAIN));
   }
 
   @Test
-  void threeChainsSendInAllSixDirectionsAndAllButTheHaltedOneGoOn() {
-    List<Order> orders = DemoTraffic.of(40, 3, 1);
+  void threeChainsSendInAllSixDirectionsAndOnlyTheHaltedChainPauses() {
+    List<TransferOrder> orders = DemoTraffic.of(40, 3, 1);
     for (Phase phase : List.of(Phase.FAULT_FREE, Phase.NODES_DOWN)) {
       assertEquals(
           Set.copyOf(Route.all(3)),
           orders.stream()
               .filter(order -> order.phase() == phase)
-              .map(Order::route)
+              .map(TransferOrder::route)
               .collect(Collectors.toSet()));
     }
     Set<Route> halted =
         orders.stream()
             .filter(order -> order.phase() == Phase.CHAIN_HALTED)
-            .map(Order::route)
+            .map(TransferOrder::route)
             .collect(Collectors.toSet());
     assertTrue(halted.containsAll(Set.of(new Route(0, 1), new Route(1, 0))), halted::toString);
     assertTrue(halted.stream().noneMatch(route -> route.from() == 2), halted::toString);
@@ -71,41 +71,43 @@ final class DemoTrafficTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4})
-  void nothingGoesHomeThatDidNotCome(int chains) {
+  void returningAmountsNeverExceedTheBridgedAmounts(int chains) {
     for (int size : SIZES) {
-      Map<String, BigInteger> came = new HashMap<>();
-      for (Order order : DemoTraffic.of(size, chains, 5)) {
+      Map<String, BigInteger> balances = new HashMap<>();
+      for (TransferOrder order : DemoTraffic.of(size, chains, 5)) {
         Route route = order.route();
-        String home = route.from() + " of " + route.to() + " ";
+        String sourceKey = route.from() + " of " + route.to() + " ";
         switch (order.asset()) {
-          case NATIVE -> arrive(came, Asset.WRAPPED_NATIVE, order);
-          case TOKEN -> arrive(came, Asset.WRAPPED_TOKEN, order);
+          case NATIVE -> arrive(balances, Asset.WRAPPED_NATIVE, order);
+          case TOKEN -> arrive(balances, Asset.WRAPPED_TOKEN, order);
           case WRAPPED_NATIVE, WRAPPED_TOKEN -> {
             BigInteger left =
-                came.getOrDefault(home + order.asset(), BigInteger.ZERO).subtract(order.amount());
+                balances
+                    .getOrDefault(sourceKey + order.asset(), BigInteger.ZERO)
+                    .subtract(order.amount());
             assertTrue(left.signum() >= 0, size + " transfers: " + order);
-            came.put(home + order.asset(), left);
+            balances.put(sourceKey + order.asset(), left);
           }
         }
       }
     }
   }
 
-  private static void arrive(Map<String, BigInteger> came, Asset asset, Order order) {
+  private static void arrive(Map<String, BigInteger> balances, Asset asset, TransferOrder order) {
     // A transfer sent during faults may not have arrived by the time its tokens are needed.
     if (order.purpose() == Purpose.SUCCEED && order.phase() == Phase.FAULT_FREE) {
-      String there = order.route().to() + " of " + order.route().from() + " ";
-      came.merge(there + asset, order.amount(), BigInteger::add);
+      String destinationKey = order.route().to() + " of " + order.route().from() + " ";
+      balances.merge(destinationKey + asset, order.amount(), BigInteger::add);
     }
   }
 
   @Test
-  void aSeedChoosesTheSameOrdersAgain() {
+  void theSameSeedGivesTheSameOrders() {
     assertEquals(DemoTraffic.of(40, 2, 9), DemoTraffic.of(40, 2, 9));
   }
 
   @Test
-  void sizesThatShowNothingAreRefused() {
+  void transferCountsOutOfRangeAreRejected() {
     assertThrows(IllegalArgumentException.class, () -> DemoTraffic.of(7, 2, 1));
     assertThrows(IllegalArgumentException.class, () -> DemoTraffic.of(2001, 2, 1));
   }

@@ -51,11 +51,11 @@ final class NodeKillTest {
    */
   private static final String STAKES = "9,9,9,9,1/9,1";
 
-  private static final String WITNESS_STAKE = "1";
+  private static final String OBSERVER_STAKE = "1";
   private static final int KILLS = 6 * ROUNDS + 2;
   private static final int INSTANT_MILLIS_MAX = 2_500;
   private static final long SEED = 20_261_123;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir private Path temp = Path.of("");
 
@@ -75,7 +75,7 @@ final class NodeKillTest {
   }
 
   /** The network, and the views of its messages and Inboxes with which each kill is checked. */
-  private record Scene(LocalNetwork network, Witnesses witnesses, FinalInboxes chains) {}
+  private record Fixture(LocalNetwork network, ObserverPeers observers, FinalizedInboxes chains) {}
 
   @Test
   @Tag("G-2")
@@ -84,43 +84,44 @@ final class NodeKillTest {
   @Tag("RECV-2")
   @Tag("ACK-1")
   @Tag("CATCH-1")
-  void whatLeftANodeOutlivesIt() throws IOException, InterruptedException {
+  void everyStatementThatANodeSentSurvivesItsKill() throws IOException, InterruptedException {
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("net")), STAKES);
-    try (LocalNetwork network = NetworkStarter.start(plan, this::tell, begun -> {});
-        TokenBridgeClient desk = TokenBridgeClient.open(network.state());
-        FinalInboxes chains = FinalInboxes.open(network.state())) {
-      SteadyTraffic traffic = new SteadyTraffic(desk);
-      try (Witnesses witnesses = Witnesses.replaceLast(network)) {
-        Scene scene = new Scene(network, witnesses, chains);
+    try (LocalNetwork network = NetworkStarter.start(plan, this::log, begun -> {});
+        TokenBridgeClient bridge = TokenBridgeClient.open(network.state());
+        FinalizedInboxes chains = FinalizedInboxes.open(network.state())) {
+      SteadyTraffic traffic = new SteadyTraffic(bridge);
+      try (ObserverPeers observers = ObserverPeers.replaceLast(network)) {
+        Fixture fixture = new Fixture(network, observers, chains);
         for (int round = 0; round < ROUNDS; round++) {
-          killThrice(scene, pair(network), round);
+          killThrice(fixture, pair(network), round);
         }
-        killAtAnInstant(scene, pair(network));
-        cutOff(scene, victim(network, 0));
+        killAtRandomInstant(fixture, pair(network));
+        partitionAndHeal(fixture, victim(network, 0));
         traffic.stop();
-        NodeWatch watch = new NodeWatch(network, node -> !node.stake().equals(WITNESS_STAKE));
-        assertTrue(Await.until(PATIENCE, () -> isDone(watch, desk)), this::story);
+        NodeMonitor monitor =
+            new NodeMonitor(network, node -> !node.stake().equals(OBSERVER_STAKE));
+        assertTrue(Await.until(TIMEOUT, () -> isDone(monitor, bridge)), this::trace);
       }
-      checkChains(desk);
+      checkChains(bridge);
     }
-    assertEquals(List.of(), NodeLogs.warningsOfTheStop(plan.folder()));
+    assertEquals(List.of(), NodeLogs.shutdownWarnings(plan.folder()));
   }
 
   /**
    * Partitions the victim and heals it. The victim must belong to the chain that can certify
    * without any one node.
    */
-  private void cutOff(Scene scene, Victim victim) throws IOException {
+  private void partitionAndHeal(Fixture fixture, Victim victim) throws IOException {
     StreamId outgoing = victim.incoming().reverse();
-    new CutOffNode(
-            scene.network(),
-            scene.witnesses(),
+    new NodePartitionScenario(
+            fixture.network(),
+            fixture.observers(),
             victim.side(),
             victim.index(),
             outgoing,
-            this::story)
-        .play();
-    tell("cut off and healed " + victim.name());
+            this::trace)
+        .run();
+    log("cut off and healed " + victim.name());
   }
 
   /** Chooses a random victim on each chain. */
@@ -130,60 +131,63 @@ final class NodeKillTest {
 
   /** Chooses a random node of a chain other than the last, whose place an observer has taken. */
   private Victim victim(LocalNetwork network, int side) {
-    NetworkState.Side here = network.state().sides().get(side);
-    NetworkState.Side there = network.state().sides().get(1 - side);
-    int index = random.nextInt(here.nodes().size() - 1);
-    StreamId incoming = new StreamId(new RsmId(there.chainId()), new RsmId(here.chainId()));
-    return new Victim(side, index, here.nodes().get(index), incoming);
+    NetworkState.Side local = network.state().sides().get(side);
+    NetworkState.Side remote = network.state().sides().get(1 - side);
+    int index = random.nextInt(local.nodes().size() - 1);
+    StreamId incoming = new StreamId(new RsmId(remote.chainId()), new RsmId(local.chainId()));
+    return new Victim(side, index, local.nodes().get(index), incoming);
   }
 
   /**
    * Kills both victims three times: at a random instant, on a new statement, and on a new statement
    * while they run on a slow disk.
    */
-  private void killThrice(Scene scene, List<Victim> pair, int round)
+  private void killThrice(Fixture fixture, List<Victim> pair, int round)
       throws IOException, InterruptedException {
-    killAtAnInstant(scene, pair);
-    killOnNews(scene, pair, round, "");
-    restart(scene, pair, Optional.of(SlowDiskNode.class));
-    killOnNews(scene, pair, round + 1, ", with a slow disk");
-    restart(scene, pair, Optional.empty());
+    killAtRandomInstant(fixture, pair);
+    killOnNewStatement(fixture, pair, round, "");
+    restart(fixture, pair, Optional.of(SlowDiskNode.class));
+    killOnNewStatement(fixture, pair, round + 1, ", with a slow disk");
+    restart(fixture, pair, Optional.empty());
     for (Victim victim : pair) {
-      assertTrue(Await.until(PATIENCE, () -> isReadyAgain(scene, victim)), this::story);
+      assertTrue(Await.until(TIMEOUT, () -> isReadyAgain(fixture, victim)), this::trace);
     }
   }
 
-  private void killAtAnInstant(Scene scene, List<Victim> pair) throws IOException {
-    awaitInstant();
+  private void killAtRandomInstant(Fixture fixture, List<Victim> pair) throws IOException {
+    awaitRandomInstant();
     for (Victim victim : pair) {
-      kill(scene, victim, "at a random instant");
+      kill(fixture, victim, "at a random instant");
     }
-    restart(scene, pair, Optional.empty());
+    restart(fixture, pair, Optional.empty());
   }
 
-  private void awaitInstant() {
+  private void awaitRandomInstant() {
     Duration wait = Duration.ofMillis(random.nextInt(INSTANT_MILLIS_MAX));
     long instant = System.nanoTime() + wait.toNanos();
     Await.until(wait, () -> System.nanoTime() >= instant);
   }
 
-  private static void restart(Scene scene, List<Victim> pair, Optional<Class<?>> program)
+  private static void restart(Fixture fixture, List<Victim> pair, Optional<Class<?>> program)
       throws IOException {
     for (Victim victim : pair) {
       if (program.isPresent()) {
-        scene.network().restartNode(victim.side(), victim.index(), program.get().getName());
+        fixture.network().restartNode(victim.side(), victim.index(), program.get().getName());
       } else {
-        scene.network().restartNode(victim.side(), victim.index());
+        fixture.network().restartNode(victim.side(), victim.index());
       }
     }
   }
 
-  private void killOnNews(Scene scene, List<Victim> pair, int turn, String how)
+  private void killOnNewStatement(Fixture fixture, List<Victim> pair, int turn, String how)
       throws IOException, InterruptedException {
     for (Victim victim : pair) {
-      Heard.News news = (turn + victim.side()) % 2 == 0 ? Heard.News.ATTESTED : Heard.News.HELD;
-      awaitNews(scene, victim, news);
-      kill(scene, victim, "on news, " + news + how);
+      ObservedMessages.StatementKind kind =
+          (turn + victim.side()) % 2 == 0
+              ? ObservedMessages.StatementKind.ATTESTED
+              : ObservedMessages.StatementKind.HELD;
+      awaitNewStatement(fixture, victim, kind);
+      kill(fixture, victim, "on news, " + kind + how);
     }
   }
 
@@ -192,39 +196,43 @@ final class NodeKillTest {
    * holding them, bundles that were executed while it was down. So only an ack of a bundle that is
    * newer than its reconnection tests its disk.
    */
-  private void awaitNews(Scene scene, Victim victim, Heard.News news) throws InterruptedException {
+  private void awaitNewStatement(
+      Fixture fixture, Victim victim, ObservedMessages.StatementKind kind)
+      throws InterruptedException {
     long beyond = 0;
-    if (news == Heard.News.HELD) {
-      Witnesses witnesses = scene.witnesses();
-      assertTrue(Await.until(PATIENCE, () -> witnesses.isConnected(victim.id())), this::story);
-      beyond = witnesses.heard().newestOf(victim.incoming().source());
+    if (kind == ObservedMessages.StatementKind.HELD) {
+      ObserverPeers observers = fixture.observers();
+      assertTrue(Await.until(TIMEOUT, () -> observers.isConnected(victim.id())), this::trace);
+      beyond = observers.observed().highestAttested(victim.incoming().source());
     }
     assertTrue(
-        scene.witnesses().heard().awaitNews(victim.id(), news, beyond, PATIENCE),
-        () -> story() + "\n" + victim.name() + " says nothing new");
+        fixture.observers().observed().awaitNewStatement(victim.id(), kind, beyond, TIMEOUT),
+        () -> trace() + "\n" + victim.name() + " says nothing new");
   }
 
-  private void kill(Scene scene, Victim victim, String when) throws IOException {
-    scene.network().killNode(victim.side(), victim.index());
-    assertTrue(Await.until(PATIENCE, () -> scene.witnesses().isGone(victim.id())), this::story);
-    Heard.Statements said = scene.witnesses().heard().of(victim.id());
-    long executedFinal = scene.chains().executed(victim.side(), victim.incoming().source());
-    KilledStore found = readKilled(scene.network(), victim);
-    tell(
+  private void kill(Fixture fixture, Victim victim, String when) throws IOException {
+    fixture.network().killNode(victim.side(), victim.index());
+    assertTrue(
+        Await.until(TIMEOUT, () -> fixture.observers().isDisconnected(victim.id())), this::trace);
+    ObservedMessages.Statements statements =
+        fixture.observers().observed().statementsOf(victim.id());
+    long executedFinal = fixture.chains().executed(victim.side(), victim.incoming().source());
+    KilledNodeStore found = readKilled(fixture.network(), victim);
+    log(
         String.format(
             Locale.ROOT,
             "killed %s %s: it had acknowledged up to %d, said it held up to %d, attested up to %d; its chain executed up to %d; its disk has %s",
             victim.name(),
             when,
-            said.acknowledged(),
-            said.held().isEmpty() ? 0 : said.held().last(),
-            said.attested().isEmpty() ? 0 : said.attested().lastKey(),
+            statements.acknowledged(),
+            statements.held().isEmpty() ? 0 : statements.held().last(),
+            statements.attested().isEmpty() ? 0 : statements.attested().lastKey(),
             executedFinal,
             found));
-    assertEquals(List.of(), found.missing(said, executedFinal), this::story);
+    assertEquals(List.of(), found.unbackedStatements(statements, executedFinal), this::trace);
   }
 
-  private KilledStore readKilled(LocalNetwork network, Victim victim) throws IOException {
+  private KilledNodeStore readKilled(LocalNetwork network, Victim victim) throws IOException {
     Path data = network.folder().node(victim.name()).resolve("data");
     StreamId in = victim.incoming();
     StoreIdentity identity =
@@ -232,15 +240,15 @@ final class NodeKillTest {
             in.destination(),
             BridgeAddress.fromHex(victim.node().key()),
             List.of(in, in.reverse()));
-    return KilledStore.read(data, temp.resolve("copy-" + history.size()), identity, in);
+    return KilledNodeStore.read(data, temp.resolve("copy-" + history.size()), identity, in);
   }
 
-  private boolean isReadyAgain(Scene scene, Victim victim) {
-    LocalNetwork network = scene.network();
+  private boolean isReadyAgain(Fixture fixture, Victim victim) {
+    LocalNetwork network = fixture.network();
     assertTrue(
         network.process(victim.side(), victim.index()).isAlive(),
-        () -> story() + "\n" + network.process(victim.side(), victim.index()).logTail());
-    long acknowledged = scene.witnesses().heard().of(victim.id()).acknowledged();
+        () -> trace() + "\n" + network.process(victim.side(), victim.index()).logTail());
+    long acknowledged = fixture.observers().observed().statementsOf(victim.id()).acknowledged();
     return network
         .api(victim.node())
         .figures()
@@ -250,42 +258,42 @@ final class NodeKillTest {
         .isPresent();
   }
 
-  private static boolean isDone(NodeWatch watch, TokenBridgeClient desk) {
-    watch.refresh();
+  private static boolean isDone(NodeMonitor monitor, TokenBridgeClient bridge) {
+    monitor.refresh();
     try {
-      for (StreamId stream : desk.streams()) {
-        if (desk.sent(stream).size() != desk.executions(stream).size()) {
+      for (StreamId stream : bridge.streams()) {
+        if (bridge.sent(stream).size() != bridge.executions(stream).size()) {
           return false;
         }
       }
-    } catch (IOException away) {
+    } catch (IOException unreachable) {
       return false;
     }
-    return watch.isQuiet();
+    return monitor.isIdle();
   }
 
-  private void checkChains(TokenBridgeClient desk) throws IOException {
-    for (StreamId stream : desk.streams()) {
-      List<Long> sent = desk.sent(stream);
+  private void checkChains(TokenBridgeClient bridge) throws IOException {
+    for (StreamId stream : bridge.streams()) {
+      List<Long> sent = bridge.sent(stream);
       List<Long> expected = LongStream.rangeClosed(1, sent.size()).boxed().toList();
-      assertEquals(expected, sent, this::story);
+      assertEquals(expected, sent, this::trace);
       assertEquals(
           expected,
-          desk.executions(stream).stream().map(StreamEvidence.Execution::index).toList(),
-          this::story);
-      assertTrue(sent.size() >= KILLS, this::story);
+          bridge.executions(stream).stream().map(StreamEvidence.Execution::index).toList(),
+          this::trace);
+      assertTrue(sent.size() >= KILLS, this::trace);
     }
-    for (SupplyEvidence supply : desk.supplies()) {
-      assertTrue(supply.isConserved(), () -> supply + "\n" + story());
+    for (SupplyEvidence supply : bridge.supplies()) {
+      assertTrue(supply.isConserved(), () -> supply + "\n" + trace());
     }
   }
 
-  private void tell(String event) {
+  private void log(String event) {
     double seconds = (System.nanoTime() - began) / 1e9;
     history.add(String.format(Locale.ROOT, "%6.1f s %s", seconds, event));
   }
 
-  private String story() {
+  private String trace() {
     return "seed " + SEED + "\n" + String.join("\n", history);
   }
 }

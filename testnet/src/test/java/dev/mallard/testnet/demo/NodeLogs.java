@@ -17,7 +17,7 @@ final class NodeLogs {
    *
    * @throws IOException if no log shows a graceful shutdown
    */
-  static List<String> warningsOfTheStop(NetworkFolder folder) throws IOException {
+  static List<String> shutdownWarnings(NetworkFolder folder) throws IOException {
     List<String> warnings = new ArrayList<>();
     int stops = 0;
     try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder.logs(), "node-*.log")) {

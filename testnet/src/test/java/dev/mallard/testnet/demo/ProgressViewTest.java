@@ -28,7 +28,7 @@ final class ProgressViewTest {
   }
 
   @Test
-  void figuresThatStandStillAreSaidOnce() {
+  void unchangedFiguresArePrintedOnce() {
     ProgressView view = view(false);
     for (int i = 0; i < 10; i++) {
       clock.addAndGet(5_000);

@@ -12,10 +12,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 final class ReportTest {
   private static final DemoReport GOOD =
-      DemoReport.of(Runs.good(), List.of("node-31337-0"), Map.of("start", 12_300L));
+      DemoReport.of(EvidenceFixtures.good(), List.of("node-31337-0"), Map.of("start", 12_300L));
 
   @Test
-  void jsonHasThePromisedFields() {
+  void jsonHasTheStableFields() {
     JsonNode json = JsonMapper.shared().readTree(GOOD.toJson());
     assertEquals(3, json.at("/transfers/sent").asInt());
     assertEquals(2, json.at("/transfers/executed").asInt());
@@ -38,7 +38,7 @@ final class ReportTest {
     assertEquals(2, json.at("/epochs/0/epoch").asInt());
     assertEquals("node-31337-1 left", json.at("/epochs/0/changes/0").asString());
     assertEquals(4, json.at("/epochs/0/takenUp/0/seconds").asInt());
-    assertEquals(Checks.of(Runs.good()).size(), json.at("/checks").size());
+    assertEquals(Checks.of(EvidenceFixtures.good()).size(), json.at("/checks").size());
     assertTrue(json.at("/checks/0/held").asBoolean());
     assertEquals("nothing lost", json.at("/checks/0/name").asString());
     assertFalse(json.at("/checks/0/detail").asString().isEmpty());
@@ -55,7 +55,7 @@ final class ReportTest {
   }
 
   @Test
-  void textHasALineAnEpoch() {
+  void textHasOneLinePerEpoch() {
     assertTrue(
         ReportText.of(GOOD).stream()
             .anyMatch(line ->
@@ -64,9 +64,12 @@ final class ReportTest {
   }
 
   @Test
-  void textSaysWhatDoesNotHold() {
+  void textShowsFailedChecks() {
     DemoReport bad =
-        DemoReport.of(Runs.withSupply(Runs.supply(100, 101, 7, 7)), List.of(), Map.of());
+        DemoReport.of(
+            EvidenceFixtures.withSupply(EvidenceFixtures.supply(100, 101, 7, 7)),
+            List.of(),
+            Map.of());
     assertFalse(bad.isHeld());
     assertTrue(
         ReportText.of(bad).stream().anyMatch(line -> line.contains("NOT HELD  total supply")));

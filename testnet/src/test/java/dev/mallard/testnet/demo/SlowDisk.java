@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
  * <p>A real write takes microseconds, and survives {@code kill -9} even if it was never synced.
  * This store discards unsynced writes, as a power failure would.
  *
- * @param real the store that receives the synced writes after the delay
+ * @param delegate the store that receives the synced writes after the delay
  */
-record SlowDisk(RecordStore real) implements RecordStore {
+record SlowDisk(RecordStore delegate) implements RecordStore {
   /**
    * The delay of a write. It is far longer than a message needs to reach an observer, plus the time
    * that the test needs to kill the sender.
@@ -29,15 +29,16 @@ record SlowDisk(RecordStore real) implements RecordStore {
   @Override
   public void write(RecordBatch batch, boolean sync) throws StoreException {
     if (sync) {
-      passTime();
-      real.write(batch, true);
+      delay();
+      delegate.write(batch, true);
     }
   }
 
-  private static void passTime() {
+  private static void delay() {
     try {
-      boolean isCut = new CountDownLatch(1).await(WRITE_TIME.toMillis(), TimeUnit.MILLISECONDS);
-      assert !isCut;
+      boolean isReleased =
+          new CountDownLatch(1).await(WRITE_TIME.toMillis(), TimeUnit.MILLISECONDS);
+      assert !isReleased;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -45,37 +46,37 @@ record SlowDisk(RecordStore real) implements RecordStore {
 
   @Override
   public String name() {
-    return real.name();
+    return delegate.name();
   }
 
   @Override
   public Optional<byte[]> get(Family family, byte[] key) throws StoreException {
-    return real.get(family, key);
+    return delegate.get(family, key);
   }
 
   @Override
   public void scan(Family family, byte[] from, byte[] to, RowVisitor visitor)
       throws StoreException {
-    real.scan(family, from, to, visitor);
+    delegate.scan(family, from, to, visitor);
   }
 
   @Override
   public RecordBatch newBatch() {
-    return real.newBatch();
+    return delegate.newBatch();
   }
 
   @Override
   public ByteBuffer newBuffer(int bytes) {
-    return real.newBuffer(bytes);
+    return delegate.newBuffer(bytes);
   }
 
   @Override
   public void fail(StoreException cause) {
-    real.fail(cause);
+    delegate.fail(cause);
   }
 
   @Override
   public Optional<StoreException> failure() {
-    return real.failure();
+    return delegate.failure();
   }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 final class SteadyTraffic {
   private static final Duration PAUSE = Duration.ofMillis(400);
 
-  private final TokenBridgeClient desk;
+  private final TokenBridgeClient bridge;
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final CompletableFuture<Void> end;
 
@@ -24,8 +24,8 @@ final class SteadyTraffic {
    * Starts sending, with exclusive use of the client until it is stopped. It uses a dedicated
    * thread, because the common pool may have only one thread and also reports process exits.
    */
-  SteadyTraffic(TokenBridgeClient desk) {
-    this.desk = desk;
+  SteadyTraffic(TokenBridgeClient bridge) {
+    this.bridge = bridge;
     this.end =
         CompletableFuture.runAsync(this::send, task -> Thread.ofPlatform().daemon().start(task));
   }
@@ -34,12 +34,12 @@ final class SteadyTraffic {
     try {
       while (!Await.until(PAUSE, () -> stopped.getCount() == 0)) {
         for (int side = 0; side < 2; side++) {
-          desk.send(
-              new DemoSend(
+          bridge.send(
+              new DemoTransferRequest(
                   new Route(side, 1 - side),
-                  DemoSend.NATIVE,
+                  DemoTransferRequest.NATIVE,
                   BigInteger.ONE,
-                  desk.user(),
+                  bridge.user(),
                   0,
                   "0x"));
         }

@@ -10,20 +10,20 @@ import org.junit.jupiter.api.Test;
 
 final class VictimsTest {
   @Test
-  void theLargestThatMayFailIsChosen() {
+  void theLargestValidatorThatMayFailIsChosen() {
     assertEquals(OptionalInt.of(1), choose(40, 30, 20, 10));
     assertEquals(OptionalInt.of(0), choose(25, 25, 25, 25));
     assertEquals(OptionalInt.of(1), choose(97, 1, 1, 1));
   }
 
   @Test
-  void noneIsChosenWhereNoneCanBeSpared() {
+  void noValidatorIsChosenIfAllAreNeeded() {
     assertEquals(OptionalInt.empty(), choose(10));
     assertEquals(OptionalInt.empty(), choose(1, 1, 1));
   }
 
   @Test
-  void theSparedOneIsNotKilled() {
+  void theSparedValidatorIsNotTheVictim() {
     assertEquals(0, Victims.spared(stakes(40, 30, 20, 10)));
     assertEquals(1, Victims.spared(stakes(25, 25, 25, 25)));
     assertEquals(0, Victims.spared(stakes(10)));

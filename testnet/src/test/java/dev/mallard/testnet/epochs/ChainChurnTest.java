@@ -19,33 +19,34 @@ final class ChainChurnTest {
   private static final Duration EPOCH = Duration.ofSeconds(11);
 
   @Test
-  void whoLeftComesBackWithAnotherStakeOnceItsBondIsFree(@TempDir Path temp) throws IOException {
-    List<String> told = new ArrayList<>();
+  void anExitedValidatorRejoinsWithAnotherStakeAfterUnbonding(@TempDir Path temp)
+      throws IOException {
+    List<String> reported = new ArrayList<>();
     try (NodelessNetwork network = new NodelessNetwork(temp, 81, Duration.ZERO, 40, 30, 30)) {
       Side side = network.state().sides().getFirst();
       List<Side> others = network.state().others(side);
-      network.sayAwake();
-      network.pass(0, EPOCH);
-      try (ChainChurn churn = new ChainChurn(network.folder(), side, others, told::add)) {
+      network.sendHeartbeats();
+      network.advanceTime(0, EPOCH);
+      try (ChainChurn churn = new ChainChurn(network.folder(), side, others, reported::add)) {
         churn.change(); // Node 0 has too much stake to leave, so node 1 leaves.
-        churn.look();
-        assertEquals(List.of(), told);
+        churn.poll();
+        assertEquals(List.of(), reported);
         churn.change();
-        assertEquals(List.of("chain 81, epoch 2: not yet adopted by [82]"), told);
-        network.takeUp(0);
-        churn.look();
-        String left = told.getLast();
+        assertEquals(List.of("chain 81, epoch 2: not yet adopted by [82]"), reported);
+        network.adoptValidatorSet(0);
+        churn.poll();
+        String left = reported.getLast();
         assertTrue(left.startsWith("chain 81, epoch 2: node-81-1 left; ended with "), left);
         assertTrue(left.contains("; chain 82 adopted it after "), left);
-        network.pass(0, EPOCH);
+        network.advanceTime(0, EPOCH);
         churn.change();
-        network.pass(0, EPOCH);
-        churn.look();
-        network.takeUp(0);
-        churn.look();
-        String back = told.getLast();
+        network.advanceTime(0, EPOCH);
+        churn.poll();
+        network.adoptValidatorSet(0);
+        churn.poll();
+        String back = reported.getLast();
         assertTrue(back.startsWith("chain 81, epoch 3: node-81-1 came with 40; "), back);
-        assertEquals(3, told.size());
+        assertEquals(3, reported.size());
       }
     }
   }

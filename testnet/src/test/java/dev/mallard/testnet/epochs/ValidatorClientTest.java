@@ -22,43 +22,43 @@ final class ValidatorClientTest {
 
   /** A bond can only be withdrawn in full, so a lower stake needs a new bond. */
   @Test
-  void whoIsToHaveLessLeavesAndComesBack(@TempDir Path temp) throws IOException {
+  void aValidatorLowersItsStakeByLeavingAndRejoining(@TempDir Path temp) throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 85, Duration.ZERO, 30, 30, 30, 30)) {
       Side side = network.state().sides().getFirst();
       Node node = side.nodes().get(2);
-      network.sayAwake();
-      network.pass(0, EPOCH);
-      try (ValidatorClient desk = new ValidatorClient(network.folder(), side)) {
-        desk.change(node, BigInteger.ZERO);
-        desk.endEpoch();
-        assertEquals(BigInteger.valueOf(90), desk.outlook().total());
-        network.takeUp(0);
-        network.pass(0, EPOCH);
-        desk.change(node, BigInteger.TEN);
-        EpochOutlook.Member back = ValidatorClient.member(desk.outlook(), node).orElseThrow();
+      network.sendHeartbeats();
+      network.advanceTime(0, EPOCH);
+      try (ValidatorClient client = new ValidatorClient(network.folder(), side)) {
+        client.change(node, BigInteger.ZERO);
+        client.endEpoch();
+        assertEquals(BigInteger.valueOf(90), client.outlook().total());
+        network.adoptValidatorSet(0);
+        network.advanceTime(0, EPOCH);
+        client.change(node, BigInteger.TEN);
+        EpochOutlook.Member back = ValidatorClient.member(client.outlook(), node).orElseThrow();
         assertEquals(BigInteger.TEN, back.bonded());
-        network.pass(0, EPOCH);
-        desk.endEpoch();
-        assertEquals(BigInteger.valueOf(100), desk.outlook().total());
+        network.advanceTime(0, EPOCH);
+        client.endEpoch();
+        assertEquals(BigInteger.valueOf(100), client.outlook().total());
       }
     }
   }
 
   /** The test adds a node to the running network to hold the new key. */
   @Test
-  void anotherKeyTakesTheBondAndThePlace(@TempDir Path temp) throws IOException {
+  void aReplacementKeyTakesOverTheBondAndTheMembership(@TempDir Path temp) throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 87, Duration.ZERO, 30, 30, 30, 30)) {
       LocalNetwork running = LocalNetwork.view(network.folder());
       Node next = running.addNode(0, BigInteger.valueOf(30));
       Side side = running.state().sides().getFirst();
-      network.sayAwake();
-      network.pass(0, EPOCH);
-      try (ValidatorClient desk = new ValidatorClient(network.folder(), side);
+      network.sendHeartbeats();
+      network.advanceTime(0, EPOCH);
+      try (ValidatorClient client = new ValidatorClient(network.folder(), side);
           EpochRecords records = new EpochRecords(side, running.state().others(side))) {
-        desk.fund(next);
-        desk.replaceKey(side.nodes().get(1), next);
-        desk.endEpoch();
-        network.takeUp(0);
+        client.fund(next);
+        client.replaceKey(side.nodes().get(1), next);
+        client.endEpoch();
+        network.adoptValidatorSet(0);
         assertEquals(
             List.of("node-87-4 took the place of node-87-1 with 30"), records.read(2).changes());
       }

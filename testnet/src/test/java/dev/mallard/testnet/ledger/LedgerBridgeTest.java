@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 final class LedgerBridgeTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int MESSAGES = 40;
 
   @TempDir private Path folder = Path.of("");
@@ -74,11 +74,11 @@ final class LedgerBridgeTest {
   }
 
   private static void send(LedgerSide from, LedgerSide to) throws IOException {
-    BridgeAddress anybody = BridgeAddress.ZERO;
+    BridgeAddress zeroAddress = BridgeAddress.ZERO;
     LedgerMessage message =
         new LedgerMessage(
-            anybody,
-            anybody,
+            zeroAddress,
+            zeroAddress,
             0,
             Bytes.wrap(("from " + from.id()).getBytes(StandardCharsets.UTF_8)));
     for (int i = 0; i < MESSAGES; i += 2) {
@@ -91,7 +91,7 @@ final class LedgerBridgeTest {
 
     StreamId stream = new StreamId(from.id(), to.id());
     assertTrue(
-        Await.until(PATIENCE, () -> arrived(to.ledger(), stream) >= count),
+        Await.until(TIMEOUT, () -> arrived(to.ledger(), stream) >= count),
         () -> arrived(to.ledger(), stream) + " of " + count + " messages of " + stream);
   }
 

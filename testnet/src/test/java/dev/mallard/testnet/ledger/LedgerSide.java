@@ -10,7 +10,7 @@ import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.Recipient;
 import dev.mallard.chain.log.LogLedger;
 import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigReading;
+import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.MallardNode;
 import dev.mallard.node.NodeEnvironment;
@@ -44,10 +44,10 @@ final class LedgerSide implements AutoCloseable {
    * An interval so long that the fixture's connector never writes an empty block; only the nodes
    * do.
    */
-  private static final Duration NO_BEAT = Duration.ofDays(1);
+  private static final Duration NO_HEARTBEAT = Duration.ofDays(1);
 
   private final RsmId id;
-  private final URI place;
+  private final URI ledgerUri;
   private final Path folder;
   private final LedgerConnector ledger;
   private final List<ValidatorKeys> keys;
@@ -58,19 +58,19 @@ final class LedgerSide implements AutoCloseable {
   /**
    * Registers the members in an empty ledger, without starting any node.
    *
-   * @param place the ledger's URI, as in the nodes' {@code chain.ledger}
+   * @param ledgerUri the ledger's URI, as in the nodes' {@code chain.ledger}
    */
-  LedgerSide(RsmId id, int replicas, Ledger empty, URI place, Path folder) throws IOException {
+  LedgerSide(RsmId id, int replicas, Ledger empty, URI ledgerUri, Path folder) throws IOException {
     this.id = id;
-    this.place = place;
+    this.ledgerUri = ledgerUri;
     this.folder = folder;
     this.ledger =
         new LedgerConnector(
             new LedgerDesk(id, empty, InstantSource.system()),
             Optional.empty(),
             BridgeAddress.ZERO,
-            NO_BEAT,
-            NO_BEAT);
+            NO_HEARTBEAT,
+            NO_HEARTBEAT);
     this.keys = ValidatorKeys.generate(replicas, new SecureRandom());
     this.peerPorts = FreePorts.pick(replicas);
     Map<BridgeAddress, String> members = new HashMap<>();
@@ -108,9 +108,8 @@ final class LedgerSide implements AutoCloseable {
     }
     Path file = Files.writeString(node.resolve("node.toml"), config(member, other));
     switch (ConfigFile.read(file, Map.of(), Map.of())) {
-      case ConfigReading.Sound(var config, _) -> nodes.add(MallardNode.start(config, environment));
-      case ConfigReading.Unsound(var mistakes) ->
-          throw new IllegalStateException(mistakes.toString());
+      case ConfigResult.Valid(var config, _) -> nodes.add(MallardNode.start(config, environment));
+      case ConfigResult.Invalid(var errors) -> throw new IllegalStateException(errors.toString());
     }
   }
 
@@ -136,11 +135,11 @@ final class LedgerSide implements AutoCloseable {
           @Override
           public ChainConnector chain(NodeConfig config, BridgeSigner key) {
             return new LedgerConnector(
-                new LedgerDesk(id, new LogLedger(Path.of(place)), InstantSource.system()),
+                new LedgerDesk(id, new LogLedger(Path.of(ledgerUri)), InstantSource.system()),
                 Optional.of(recipient),
                 key.address(),
                 Duration.ofMillis(config.chain().pollMillis()),
-                NO_BEAT);
+                NO_HEARTBEAT);
           }
         };
   }
@@ -150,7 +149,7 @@ final class LedgerSide implements AutoCloseable {
     Path file = folder.resolve("node-" + member).resolve("node.toml");
     nodes.add(
         MallardNode.start(
-            ((ConfigReading.Sound)
+            ((ConfigResult.Valid)
                     ConfigFile.read(file, Map.of(), Map.of("net.protection", "signed")))
                 .config()));
   }
@@ -158,7 +157,7 @@ final class LedgerSide implements AutoCloseable {
   private String config(int member, LedgerSide other) throws IOException {
     return NodeFolder.configOf(
         id,
-        place,
+        ledgerUri,
         NodeFolder.remoteOf(
             other.id, List.of(new Endpoint("127.0.0.1", other.peerPorts.getFirst()))),
         Protection.PLAIN,

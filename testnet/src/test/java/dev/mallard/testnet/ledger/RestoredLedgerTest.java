@@ -66,43 +66,44 @@ final class RestoredLedgerTest {
   }
 
   @Test
-  void aPrimaryRestoredWithItsNodeIsNamedOnBothSidesAfterItHasCaughtUp() throws IOException {
+  void aPrimaryRestoredWithItsNodeIsDiagnosedOnBothSidesAfterItHasCaughtUp() throws IOException {
     backUpThenRestore(primary, copy, LEDGER, DATA);
-    awaitNamed(primary, "forgery 1-2", primary, "acknowledge bundle");
+    awaitDiagnosis(primary, "forgery 1-2", primary, "acknowledge bundle");
 
     send(2 * MESSAGES);
 
-    awaitNamed(copy, "forgery 1-2", primary, "contradicts the certified bundle");
-    awaitNamed(primary, "forgery 1-2", primary, "acknowledge bundle");
+    awaitDiagnosis(copy, "forgery 1-2", primary, "contradicts the certified bundle");
+    awaitDiagnosis(primary, "forgery 1-2", primary, "acknowledge bundle");
   }
 
   @Test
-  void aLedgerRestoredUnderItsNodeIsNamedWhileItIsShorterAndOnceItIsLonger() throws IOException {
-    transfer(home(primary), backup(), LEDGER);
+  void aLedgerRestoredWithoutItsNodeIsDiagnosedWhileShorterAndOnceLonger() throws IOException {
+    copyFiles(home(primary), backup(), LEDGER);
     sendAndAwaitReceipt();
 
-    transfer(backup(), home(primary), LEDGER);
-    awaitNamed(primary, "chain", primary, "blocks, and had");
+    copyFiles(backup(), home(primary), LEDGER);
+    awaitDiagnosis(primary, "chain", primary, "blocks, and had");
 
     restart(primary, copy);
-    awaitNamed(primary, "chain", primary, "it ends before block");
+    awaitDiagnosis(primary, "chain", primary, "it ends before block");
 
     primary.stopFirst();
     send(4 * MESSAGES);
     primary.start(copy);
-    awaitNamed(primary, "chain", primary, "was replaced by");
+    awaitDiagnosis(primary, "chain", primary, "was replaced by");
   }
 
   @Test
-  void aCopyRestoredWithItsNodeIsNamedOnBothSides() throws IOException {
+  void aCopyRestoredWithItsNodeIsDiagnosedOnBothSides() throws IOException {
     backUpThenRestore(copy, primary, LEDGER, DATA);
-    awaitNamed(copy, "forgery 2-1", copy, "acknowledge bundle");
+    awaitDiagnosis(copy, "forgery 2-1", copy, "acknowledge bundle");
 
-    awaitNamed(primary, "stream 1-2", copy, "no longer hold bundle");
+    awaitDiagnosis(primary, "stream 1-2", copy, "no longer hold bundle");
   }
 
   @Test
-  void aNodeThatLostOnlyItsDataFolderNamesNoRestoreAndKeepsNoReceiptedBodies() throws IOException {
+  void aNodeThatLostOnlyItsDataFolderReportsNoRestoreAndKeepsNoReceiptedBodies()
+      throws IOException {
     primary.stopFirst();
     Files.move(home(primary).resolve(DATA), folder.resolve("lost"));
     primary.start(copy);
@@ -150,18 +151,18 @@ final class RestoredLedgerTest {
   private void backUpThenRestore(LedgerSide side, LedgerSide other, String... parts)
       throws IOException {
     side.stopFirst();
-    transfer(home(side), backup(), parts);
+    copyFiles(home(side), backup(), parts);
     side.start(other);
     sendAndAwaitReceipt();
     side.stopFirst();
-    transfer(backup(), home(side), parts);
+    copyFiles(backup(), home(side), parts);
     side.start(other);
   }
 
   /**
    * Copies the named files or folders. Each is staged first and then moved into place atomically.
    */
-  private void transfer(Path from, Path to, String... parts) throws IOException {
+  private void copyFiles(Path from, Path to, String... parts) throws IOException {
     for (String part : parts) {
       Path source = from.resolve(part);
       Path target = to.resolve(part);
@@ -183,16 +184,16 @@ final class RestoredLedgerTest {
    * Opens a new client for the primary's ledger. A client is not reused, because it rejects a
    * ledger that has become shorter.
    */
-  private LedgerDesk desk() {
+  private LedgerDesk openClient() {
     return new LedgerDesk(
         primary.id(), new LogLedger(home(primary).resolve(LEDGER)), InstantSource.system());
   }
 
   private void send(int messages) throws IOException {
-    try (LedgerDesk desk = desk()) {
+    try (LedgerDesk client = openClient()) {
       for (int i = 0; i < messages; i++) {
         Bytes payload = Bytes.ofUnsignedInt(++sent);
-        desk.send(
+        client.send(
             copy.id(),
             List.of(new LedgerMessage(BridgeAddress.ZERO, BridgeAddress.ZERO, 0, payload)));
       }
@@ -205,19 +206,20 @@ final class RestoredLedgerTest {
   }
 
   private LinkState link() {
-    try (LedgerDesk desk = desk()) {
-      return desk.link(copy.id());
+    try (LedgerDesk client = openClient()) {
+      return client.link(copy.id());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private void awaitNamed(LedgerSide side, String check, LedgerSide restored, String symptom) {
+  private void awaitDiagnosis(LedgerSide side, String check, LedgerSide restored, String symptom) {
     String diagnosis = "chain " + restored.id() + " was probably restored from a backup";
     await(() -> {
-      for (NodeStatus.Health row : side.view().unhealthy()) {
-        if (row.component().equals(check) && row.detail().contains(diagnosis)) {
-          return row.detail().contains(symptom) && row.remedy().contains("mallard mirror status");
+      for (NodeStatus.Health health : side.view().unhealthy()) {
+        if (health.component().equals(check) && health.detail().contains(diagnosis)) {
+          return health.detail().contains(symptom)
+              && health.remedy().contains("mallard mirror status");
         }
       }
       return false;

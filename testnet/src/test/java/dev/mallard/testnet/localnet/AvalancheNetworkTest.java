@@ -26,7 +26,7 @@ final class AvalancheNetworkTest {
     String sources = Checkout.find(AvalanchePrograms.SETUP.sources()).orElseThrow().toString();
     CommandResult tests =
         CommandResult.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
-    assertTrue(tests.isDone(), tests.output());
+    assertTrue(tests.isSuccess(), tests.output());
   }
 
   @Test
@@ -36,24 +36,25 @@ final class AvalancheNetworkTest {
             new NetworkFolder(temp.resolve("net")),
             StakeSpec.parse("1,1/1", 2),
             ChainFamily.parse("avalanche,evm"));
-    try (LocalNetwork network = NetworkStarter.start(plan, BftChainTest::tell, begun -> {});
-        TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
-      BftChainTest.tell("one of four validators is killed");
+    try (LocalNetwork network =
+            NetworkStarter.start(plan, BftChainTest::printProgress, created -> {});
+        TokenBridgeClient client = TokenBridgeClient.open(network.state())) {
+      BftChainTest.printProgress("one of four validators is killed");
       network.killChainNode(0, 3);
       awaitPlugins(3);
-      BftNetworkTest.send(desk, 0, 1);
-      BftNetworkTest.send(desk, 1, 1);
-      BftNetworkTest.awaitArrival(desk);
+      BftNetworkTest.send(client, 0, 1);
+      BftNetworkTest.send(client, 1, 1);
+      BftNetworkTest.awaitArrival(client);
 
-      BftChainTest.tell("the whole chain is halted and resumed");
+      BftChainTest.printProgress("the whole chain is halted and resumed");
       NetworkState.Side side = network.state().sides().getFirst();
       EvmNode node = new EvmNode(URI.create(side.rpcUrl()));
       BlockRef last = node.block("finalized").orElseThrow().ref();
       network.haltChain(0);
       awaitPlugins(0);
-      BftNetworkTest.send(desk, 1, 1);
+      BftNetworkTest.send(client, 1, 1);
       network.resumeChain(0);
-      BftNetworkTest.awaitArrival(desk);
+      BftNetworkTest.awaitArrival(client);
       assertEquals(last, node.block("0x" + Long.toHexString(last.number())).orElseThrow().ref());
       assertDefaultBlocks(side);
     }

@@ -24,26 +24,27 @@ import org.web3j.utils.Numeric;
 final class BftChainTest {
   private static final long ID = 71;
   private static final BigInteger GAS = BigInteger.valueOf(21_000);
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir private Path temp = Path.of("");
 
-  static void tell(String line) {
+  static void printProgress(String line) {
     System.out.println(line);
   }
 
   private static Path program() throws IOException {
-    return GoProgram.ofCheckout(BftChain.PROGRAM).ready(BftChainTest::tell, process -> {});
+    return GoProgram.ofCheckout(BftChain.PROGRAM)
+        .ensureBuilt(BftChainTest::printProgress, process -> {});
   }
 
   /** Runs the Go tests that are kept with the chain's sources. */
   @Test
-  void itsOwnTestsHold() throws IOException {
+  void goTestsPass() throws IOException {
     program(); // Building first shows progress, as it can take minutes.
     String sources = Checkout.find(BftChain.PROGRAM.sources()).orElseThrow().toString();
     CommandResult tests =
         CommandResult.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
-    assertTrue(tests.isDone(), tests::output);
+    assertTrue(tests.isSuccess(), tests::output);
   }
 
   /**
@@ -51,7 +52,7 @@ final class BftChainTest {
    * delivery that no block includes for a while.
    */
   @Test
-  void aTransactionThatIsReplacedDoesNotHaltIt() throws IOException {
+  void aReplacedTransactionDoesNotHaltTheChain() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
     List<ChildProcess> started = new ArrayList<>();
@@ -62,20 +63,20 @@ final class BftChainTest {
       chain.awaitUp();
       try (ChainClient client = ChainClient.open(ID, chain.rpcUrl().toString())) {
         Credentials sender = Wallet.testCredentials(1);
-        offer(client, sender, 0, 3);
-        offer(client, sender, 0, 4);
-        offer(client, sender, 1, 3);
-        assertTrue(Await.until(PATIENCE, () -> sent(client, sender) == 2));
+        submit(client, sender, 0, 3);
+        submit(client, sender, 0, 4);
+        submit(client, sender, 1, 3);
+        assertTrue(Await.until(TIMEOUT, () -> nonceOf(client, sender) == 2));
       }
     } finally {
       started.forEach(ChildProcess::close);
     }
   }
 
-  private static void offer(ChainClient client, Credentials sender, long nonce, long gigaWei)
+  private static void submit(ChainClient client, Credentials sender, long nonce, long gigaWei)
       throws IOException {
     BigInteger price = BigInteger.valueOf(gigaWei).multiply(BigInteger.TEN.pow(9));
-    RawTransaction coins =
+    RawTransaction transfer =
         RawTransaction.createTransaction(
             ID,
             BigInteger.valueOf(nonce),
@@ -85,15 +86,15 @@ final class BftChainTest {
             "",
             price,
             price);
-    String signed = Numeric.toHexString(TransactionEncoder.signMessage(coins, sender));
-    var answer = client.web3j().ethSendRawTransaction(signed).send();
-    assertTrue(!answer.hasError(), () -> answer.getError().getMessage());
+    String signed = Numeric.toHexString(TransactionEncoder.signMessage(transfer, sender));
+    var response = client.web3j().ethSendRawTransaction(signed).send();
+    assertTrue(!response.hasError(), () -> response.getError().getMessage());
   }
 
-  private static long sent(ChainClient client, Credentials sender) {
+  private static long nonceOf(ChainClient client, Credentials sender) {
     try {
       return client.nonce(sender.getAddress()).longValueExact();
-    } catch (IOException away) {
+    } catch (IOException unreachable) {
       return -1;
     }
   }

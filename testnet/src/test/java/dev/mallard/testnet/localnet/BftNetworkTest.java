@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.DemoSend;
+import dev.mallard.testnet.demo.DemoTransferRequest;
 import dev.mallard.testnet.demo.Route;
 import dev.mallard.testnet.demo.StreamEvidence;
 import dev.mallard.testnet.demo.TokenBridgeClient;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a chain of four validators with real BFT consensus that is bridged to an EVM chain. */
 @Tag("system")
 final class BftNetworkTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   /** More transfers than fit in one delivery, so that several deliveries are in flight at once. */
   private static final int BURST = 120;
@@ -31,64 +31,66 @@ final class BftNetworkTest {
   @Test
   @Tag("G-2")
   @Tag("DLV-2")
-  void transfersOutliveWhatHappensToAChain() throws IOException {
+  void transfersSurviveAKilledChainNodeAndAHalt() throws IOException {
     NetworkPlan plan =
         new NetworkPlan(
             new NetworkFolder(temp.resolve("net")),
             StakeSpec.parse("1,1,1,1/1", 2),
             ChainFamily.parse("bft,evm"));
-    try (LocalNetwork network = NetworkStarter.start(plan, BftChainTest::tell, begun -> {});
-        TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
+    try (LocalNetwork network =
+            NetworkStarter.start(plan, BftChainTest::printProgress, created -> {});
+        TokenBridgeClient client = TokenBridgeClient.open(network.state())) {
       assertEquals(4, network.state().sides().getFirst().chainNodes().size());
-      send(desk, 0, 1);
-      send(desk, 1, BURST);
-      awaitArrival(desk);
+      send(client, 0, 1);
+      send(client, 1, BURST);
+      awaitArrival(client);
 
-      BftChainTest.tell("one of four chain nodes is killed: blocks go on");
+      BftChainTest.printProgress("one of four chain nodes is killed: blocks go on");
       network.killChainNode(0, 3);
-      send(desk, 0, 1);
-      send(desk, 1, 1);
-      awaitArrival(desk);
+      send(client, 0, 1);
+      send(client, 1, 1);
+      awaitArrival(client);
 
-      BftChainTest.tell("the whole chain is halted and resumed");
+      BftChainTest.printProgress("the whole chain is halted and resumed");
       network.haltChain(0);
       assertTrue(ChainNodeStatus.of(network.state()).getFirst().block().isEmpty());
-      send(desk, 1, 1);
+      send(client, 1, 1);
       network.resumeChain(0);
-      awaitArrival(desk);
+      awaitArrival(client);
       assertTrue(
           Await.until(
-              PATIENCE,
+              TIMEOUT,
               () ->
                   ChainNodeStatus.of(network.state()).stream()
                       .allMatch(node -> node.block().isPresent())));
-      for (StreamId stream : desk.streams()) {
-        checkDeliveries(desk.deliveries(stream));
+      for (StreamId stream : client.streams()) {
+        checkDeliveries(client.deliveries(stream));
       }
     }
   }
 
-  static void send(TokenBridgeClient desk, int side, int transfers) throws IOException {
+  static void send(TokenBridgeClient client, int side, int transfers) throws IOException {
     String last = "";
     for (int i = 0; i < transfers; i++) {
       last =
-          desk.send(
-              new DemoSend(
+          client.send(
+              new DemoTransferRequest(
                   new Route(side, 1 - side),
-                  DemoSend.NATIVE,
+                  DemoTransferRequest.NATIVE,
                   BigInteger.ONE,
-                  desk.user(),
+                  client.user(),
                   0,
                   "0x"));
     }
-    desk.awaitIndex(side, last);
+    client.awaitIndex(side, last);
   }
 
-  static void awaitArrival(TokenBridgeClient desk) {
-    for (StreamId stream : desk.streams()) {
+  static void awaitArrival(TokenBridgeClient client) {
+    for (StreamId stream : client.streams()) {
       assertTrue(
-          Await.until(PATIENCE, () -> executed(desk, stream).equals(sent(desk, stream))),
-          () -> stream + ": sent " + sent(desk, stream) + ", executed " + executed(desk, stream));
+          Await.until(TIMEOUT, () -> executed(client, stream).equals(sent(client, stream))),
+          () ->
+              stream + ": sent " + sent(client, stream) + ", executed " + executed(client, stream));
     }
   }
 
@@ -96,20 +98,20 @@ final class BftNetworkTest {
    * Returns the indices sent on a stream. Callers query it on every poll, because receipts are
    * still being sent.
    */
-  private static List<Long> sent(TokenBridgeClient desk, StreamId stream) {
+  private static List<Long> sent(TokenBridgeClient client, StreamId stream) {
     try {
-      List<Long> sent = desk.sent(stream);
+      List<Long> sent = client.sent(stream);
       assertEquals(LongStream.rangeClosed(1, sent.size()).boxed().toList(), sent);
       return sent;
-    } catch (IOException away) {
+    } catch (IOException unreachable) {
       return List.of(0L); // No list of executed indices equals this.
     }
   }
 
-  private static List<Long> executed(TokenBridgeClient desk, StreamId stream) {
+  private static List<Long> executed(TokenBridgeClient client, StreamId stream) {
     try {
-      return desk.executions(stream).stream().map(StreamEvidence.Execution::index).toList();
-    } catch (IOException away) {
+      return client.executions(stream).stream().map(StreamEvidence.Execution::index).toList();
+    } catch (IOException unreachable) {
       return List.of();
     }
   }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.demo.DemoSend;
 import dev.mallard.testnet.demo.DemoTransfer.Asset;
+import dev.mallard.testnet.demo.DemoTransferRequest;
 import dev.mallard.testnet.demo.Route;
 import dev.mallard.testnet.demo.SupplyEvidence;
 import dev.mallard.testnet.demo.TokenBridgeClient;
@@ -30,36 +30,39 @@ final class BridgeSetupTest {
   @TempDir private Path temp = Path.of("");
 
   @Test
-  void contractsAreDeployedConnectedAndTakeTransfers() throws IOException {
+  void contractsAreDeployedConnectedAndAcceptTransfers() throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 71, 10, 11, 12)) {
       NetworkState state = network.state();
       network.startClocks();
-      try (TokenBridgeClient desk = TokenBridgeClient.open(state)) {
-        desk.approve(List.of(Asset.TOKEN));
+      try (TokenBridgeClient client = TokenBridgeClient.open(state)) {
+        client.approve(List.of(Asset.TOKEN));
         String token = state.sides().get(1).contracts().orElseThrow().token();
-        assertEquals(1, index(desk, request(new Route(0, 1), DemoSend.NATIVE, desk.user())));
-        assertEquals(2, index(desk, request(new Route(0, 1), DemoSend.NATIVE, desk.user())));
-        assertEquals(1, index(desk, request(new Route(1, 0), token, desk.user())));
-        assertEquals(List.of(1L, 2L), desk.sent(desk.streams().get(0)));
-        assertEquals(List.of(1L), desk.sent(desk.streams().get(1)));
-        assertEquals(List.of(), desk.executions(desk.streams().get(0)));
-        assertEquals(List.of(), desk.deliveries(desk.streams().get(0)));
-        SupplyEvidence coin = desk.supplies().getFirst();
-        assertEquals(AMOUNT.multiply(BigInteger.TWO), coin.locked());
-        assertEquals(coin.before().subtract(coin.locked()), coin.circulating());
+        assertEquals(
+            1, index(client, request(new Route(0, 1), DemoTransferRequest.NATIVE, client.user())));
+        assertEquals(
+            2, index(client, request(new Route(0, 1), DemoTransferRequest.NATIVE, client.user())));
+        assertEquals(1, index(client, request(new Route(1, 0), token, client.user())));
+        assertEquals(List.of(1L, 2L), client.sent(client.streams().get(0)));
+        assertEquals(List.of(1L), client.sent(client.streams().get(1)));
+        assertEquals(List.of(), client.executions(client.streams().get(0)));
+        assertEquals(List.of(), client.deliveries(client.streams().get(0)));
+        SupplyEvidence nativeSupply = client.supplies().getFirst();
+        assertEquals(AMOUNT.multiply(BigInteger.TWO), nativeSupply.locked());
+        assertEquals(
+            nativeSupply.before().subtract(nativeSupply.locked()), nativeSupply.circulating());
       }
     }
   }
 
   @Test
-  void theClockOfAChainIsThatOfTheMachine() throws IOException {
+  void blockTimestampsFollowTheSystemClock() throws IOException {
     try (AnvilChain chain = chain(73, FreePorts.pick(1).getFirst());
         ChainClient client = ChainClient.open(73, chain.rpcUrl().toString())) {
       chain.startClock();
       long before = client.latestBlock();
       assertTrue(Await.until(Duration.ofSeconds(10), () -> newest(client) > before + 1));
-      long stamped = client.block(client.latestBlock()).getTimestamp().longValueExact();
-      assertEquals(System.currentTimeMillis() / 1000.0, (double) stamped, 2.5);
+      long timestamp = client.block(client.latestBlock()).getTimestamp().longValueExact();
+      assertEquals(System.currentTimeMillis() / 1000.0, (double) timestamp, 2.5);
     }
   }
 
@@ -71,12 +74,13 @@ final class BridgeSetupTest {
     }
   }
 
-  private static DemoSend request(Route route, String token, String recipient) {
-    return new DemoSend(route, token, AMOUNT, recipient, 0, "0x");
+  private static DemoTransferRequest request(Route route, String token, String recipient) {
+    return new DemoTransferRequest(route, token, AMOUNT, recipient, 0, "0x");
   }
 
-  private static long index(TokenBridgeClient desk, DemoSend request) throws IOException {
-    return desk.awaitIndex(request.route().from(), desk.send(request));
+  private static long index(TokenBridgeClient client, DemoTransferRequest request)
+      throws IOException {
+    return client.awaitIndex(request.route().from(), client.send(request));
   }
 
   private AnvilChain chain(long id, int port) throws IOException {

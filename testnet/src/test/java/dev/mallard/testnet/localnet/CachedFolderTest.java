@@ -19,18 +19,18 @@ final class CachedFolderTest {
     Path file = Files.writeString(temp.resolve("source"), source);
     return new CachedFolder(
             "it", "making it", List.of(file), List.of(List.of("sh", "-c", script)), "get a tool")
-        .ready(temp.resolve("cache"), step -> {}, process -> {});
+        .ensureFilled(temp.resolve("cache"), step -> {}, process -> {});
   }
 
   @Test
-  void itIsFilledAgainOnlyWhenASourceChanges() throws IOException {
+  void theFolderIsRebuiltOnlyWhenASourceChanges() throws IOException {
     assertEquals("one", Files.readString(ready("one", "cp source made").resolve("made")));
     assertEquals("one", Files.readString(ready("one", "exit 1").resolve("made")));
     assertEquals("two", Files.readString(ready("two", "cp source made").resolve("made")));
   }
 
   @Test
-  void aFailureIsExplainedAndNothingOfItIsUsed() throws IOException {
+  void aFailedBuildIsReportedAndItsOutputDiscarded() throws IOException {
     String message =
         assertThrows(
                 StartFailedException.class, () -> ready("one", "touch half; echo broken; exit 1"))

@@ -10,10 +10,10 @@ import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.admin.MessagePrice;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
@@ -40,68 +40,69 @@ final class ChainConnectionTest {
    * attempt.
    */
   @Test
-  void whoRegistersLastDelaysTheFirstEpochOnce() throws IOException {
+  void aLateRegistrationDelaysTheFirstEpochOnlyOnce() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(3, new SecureRandom());
     try (AnvilChain chain = chain(74, FreePorts.pick(1).getFirst());
         ChainClient client = ChainClient.connect(chain.rpcUrl())) {
-      ChainEnd end = end(chain, client);
+      WritableChain end = deploy(chain, client);
       register(end, keys.get(0));
-      TransactionPlan looked = FirstEpoch.look(end, Set.of()).work();
+      TransactionPlan stalePlan = FirstEpoch.read(end, Set.of()).plan();
       register(end, keys.get(1));
-      String refusal = refusalOf(looked);
+      String refusal = refusalOf(stalePlan);
       assertTrue(refusal.contains("now there are 2"), refusal);
       String closed = refusalOf(registration(end, keys.get(2)));
       assertTrue(closed.contains("about to begin"), closed);
-      carryOut(FirstEpoch.look(end, Set.of()).work());
+      execute(FirstEpoch.read(end, Set.of()).plan());
       assertTrue(end.hasEpoch());
     }
   }
 
   /** An excluded third party neither becomes a validator nor delays the first epoch. */
   @Test
-  void firstEpochBeginsWithoutWhomTheAdministratorLeavesOut() throws IOException {
+  void firstEpochOmitsExcludedValidators() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(3, new SecureRandom());
-    BridgeAddress stranger = keys.get(1).bridge().address();
+    BridgeAddress excluded = keys.get(1).bridge().address();
     try (AnvilChain chain = chain(77, FreePorts.pick(1).getFirst());
         ChainClient client = ChainClient.connect(chain.rpcUrl())) {
-      ChainEnd end = end(chain, client);
+      WritableChain end = deploy(chain, client);
       register(end, keys.get(0));
       register(end, keys.get(1));
-      FirstEpoch epoch = FirstEpoch.look(end, Set.of(stranger));
+      FirstEpoch epoch = FirstEpoch.read(end, Set.of(excluded));
       assertEquals(
           List.of(false, true),
-          epoch.candidates().stream().map(FirstEpoch.Candidate::isLeftOut).toList());
-      carryOut(epoch.work());
+          epoch.candidates().stream().map(FirstEpoch.Candidate::isExcluded).toList());
+      execute(epoch.plan());
       chain.makeFinal();
       assertEquals(
           List.of(keys.get(0).bridge().address()),
           new RegistryReader(chain.id(), end.file().registry(), List.of(chain.rpcUrl()))
               .read().table().validators().stream().map(validator -> validator.key()).toList());
-      carryOut(FirstEpoch.look(end, Set.of(stranger)).work()); // Repeating the step has no effect.
-      FirstEpoch.checkLeftOut(List.of(end), Set.of(stranger));
+      execute(FirstEpoch.read(end, Set.of(excluded)).plan()); // Repeating the step has no effect.
+      FirstEpoch.checkExcluded(List.of(end), Set.of(excluded));
       BridgeAddress member = keys.get(0).bridge().address();
       IOException late =
           assertThrows(
-              IOException.class, () -> FirstEpoch.checkLeftOut(List.of(end), Set.of(member)));
+              IOException.class, () -> FirstEpoch.checkExcluded(List.of(end), Set.of(member)));
       assertTrue(late.getMessage().contains("any more"), late.getMessage());
     }
   }
 
   /** Otherwise a mistyped key would admit the validator that was meant to be excluded. */
   @Test
-  void whoIsToBeLeftOutMustHaveRegistered() throws IOException {
+  void anExcludedKeyMustHaveRegistered() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(2, new SecureRandom());
-    BridgeAddress nobody = keys.get(1).bridge().address();
+    BridgeAddress unregistered = keys.get(1).bridge().address();
     try (AnvilChain chain = chain(78, FreePorts.pick(1).getFirst());
         ChainClient client = ChainClient.connect(chain.rpcUrl())) {
-      ChainEnd end = end(chain, client);
-      IOException empty = assertThrows(IOException.class, () -> FirstEpoch.look(end, Set.of()));
+      WritableChain end = deploy(chain, client);
+      IOException empty = assertThrows(IOException.class, () -> FirstEpoch.read(end, Set.of()));
       assertTrue(empty.getMessage().contains("register first"), empty.getMessage());
       register(end, keys.get(0));
-      IOException slip =
+      IOException unknownKey =
           assertThrows(
-              IOException.class, () -> FirstEpoch.checkLeftOut(List.of(end), Set.of(nobody)));
-      assertTrue(slip.getMessage().contains(nobody.toHex()), slip.getMessage());
+              IOException.class,
+              () -> FirstEpoch.checkExcluded(List.of(end), Set.of(unregistered)));
+      assertTrue(unknownKey.getMessage().contains(unregistered.toHex()), unknownKey.getMessage());
     }
   }
 
@@ -116,47 +117,47 @@ final class ChainConnectionTest {
         AnvilChain b = chain(80, ports.get(1));
         ChainClient clientA = ChainClient.connect(a.rpcUrl());
         ChainClient clientB = ChainClient.connect(b.rpcUrl())) {
-      ChainEnd here = end(a, clientA);
-      ChainEnd there = end(b, clientB);
-      for (ChainEnd end : List.of(here, there)) {
+      WritableChain local = deploy(a, clientA);
+      WritableChain remote = deploy(b, clientB);
+      for (WritableChain end : List.of(local, remote)) {
         register(end, ValidatorKeys.generate(new SecureRandom()));
-        carryOut(FirstEpoch.look(end, Set.of()).work());
+        execute(FirstEpoch.read(end, Set.of()).plan());
       }
-      ChainConnection connection = new ChainConnection(here, b.id());
-      carryOut(connection.opening(there));
-      carryOut(new ChainConnection(there, a.id()).opening(here));
-      assertTrue(connection.waitsForFinality(there));
-      assertEquals(List.of(), connection.work(there, BigInteger.ONE).steps());
+      ChainConnection connection = new ChainConnection(local, b.id());
+      execute(connection.planOpening(remote));
+      execute(new ChainConnection(remote, a.id()).planOpening(local));
+      assertTrue(connection.waitsForFinality(remote));
+      assertEquals(List.of(), connection.plan(remote, BigInteger.ONE).steps());
 
       b.makeFinal();
       assertEquals(
           "register the only validator of chain 80",
-          connection.work(there, BigInteger.ONE).steps().getFirst().what());
+          connection.plan(remote, BigInteger.ONE).steps().getFirst().description());
     }
   }
 
   @Test
-  void messagesPayWhatGasCostsWhereItIsDearer() throws IOException {
+  void messagesPayTheGasPriceOfTheMoreExpensiveChain() throws IOException {
     List<Integer> ports = FreePorts.pick(2);
-    try (AnvilChain dear = chain(75, ports.get(0));
+    try (AnvilChain expensive = chain(75, ports.get(0));
         AnvilChain cheap = chain(76, ports.get(1));
-        ChainClient dearClient = ChainClient.connect(dear.rpcUrl());
+        ChainClient expensiveClient = ChainClient.connect(expensive.rpcUrl());
         ChainClient cheapClient = ChainClient.connect(cheap.rpcUrl())) {
-      EvmNode node = new EvmNode(dear.rpcUrl());
+      EvmNode node = new EvmNode(expensive.rpcUrl());
       node.order("anvil_setNextBlockBaseFeePerGas", "0xba43b7400"); // 50 gwei
       node.order("anvil_mine", 1);
-      BigInteger high = dearClient.feePerGas();
+      BigInteger high = expensiveClient.feePerGas();
       BigInteger low = cheapClient.feePerGas();
       assertTrue(high.compareTo(low) > 0);
-      MessagePrice alike = MessagePrice.now(dearClient, cheapClient, BigDecimal.ONE);
-      assertEquals(high, alike.onFirst());
-      assertEquals(high, alike.onSecond());
+      MessagePrice atParity = MessagePrice.now(expensiveClient, cheapClient, BigDecimal.ONE);
+      assertEquals(high, atParity.onFirst());
+      assertEquals(high, atParity.onSecond());
       // The second chain's native token is worth far more, so its gas is the more expensive
       // although its price in wei is lower.
       BigDecimal thousandth = new BigDecimal("0.001");
-      MessagePrice turned = MessagePrice.now(dearClient, cheapClient, thousandth);
-      assertEquals(low.multiply(BigInteger.valueOf(1000)), turned.onFirst());
-      assertEquals(low, turned.onSecond());
+      MessagePrice inverted = MessagePrice.now(expensiveClient, cheapClient, thousandth);
+      assertEquals(low.multiply(BigInteger.valueOf(1000)), inverted.onFirst());
+      assertEquals(low, inverted.onSecond());
     }
   }
 
@@ -164,33 +165,34 @@ final class ChainConnectionTest {
     return AnvilChain.start(new RsmId(id), port, 1, 1, temp);
   }
 
-  private static ChainEnd end(AnvilChain chain, ChainClient client) throws IOException {
+  private static WritableChain deploy(AnvilChain chain, ChainClient client) throws IOException {
     Wallet admin = Wallet.open(client, 0);
-    ChainFile file = ContractDeployment.plan(client, chain.rpcUrl(), admin, List.of());
-    RegistryRules rules = RegistryRules.usual(BigInteger.ONE);
+    ChainFile file = ContractDeployment.predictChainFile(client, chain.rpcUrl(), admin, List.of());
+    RegistryRules rules = RegistryRules.defaults(BigInteger.ONE);
     new ContractDeployment(
-            new ChainEnd(file, client, admin), admin.address(), rules, Safeguards.DEFAULT)
-        .work()
-        .open()
-        .carryOut(step -> {});
-    return new ChainEnd(file, client, admin);
+            new WritableChain(file, client, admin), admin.address(), rules, Safeguards.DEFAULT)
+        .transactionPlan()
+        .remaining()
+        .execute(step -> {});
+    return new WritableChain(file, client, admin);
   }
 
-  private static TransactionPlan registration(ChainEnd end, ValidatorKeys keys) throws IOException {
+  private static TransactionPlan registration(WritableChain end, ValidatorKeys keys)
+      throws IOException {
     Endpoint endpoint = new Endpoint("127.0.0.1", 700);
-    return new Registration(end.file().registry(), end.admin(), keys.bridge().address())
-        .joining(keys.bridge(), endpoint, BigInteger.TEN);
+    return new Registration(end.file().registry(), end.wallet(), keys.bridge().address())
+        .planJoin(keys.bridge(), endpoint, BigInteger.TEN);
   }
 
-  private static void register(ChainEnd end, ValidatorKeys keys) throws IOException {
-    carryOut(registration(end, keys));
+  private static void register(WritableChain end, ValidatorKeys keys) throws IOException {
+    execute(registration(end, keys));
   }
 
-  private static void carryOut(TransactionPlan work) throws IOException {
-    work.open().carryOut(step -> {});
+  private static void execute(TransactionPlan plan) throws IOException {
+    plan.remaining().execute(step -> {});
   }
 
-  private static String refusalOf(TransactionPlan work) {
-    return assertThrows(IOException.class, () -> carryOut(work)).getMessage();
+  private static String refusalOf(TransactionPlan plan) {
+    return assertThrows(IOException.class, () -> execute(plan)).getMessage();
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ChainFamilyTest {
   @Test
-  void oneWordStandsForBothChains() {
+  void aSingleFamilyAppliesToBothChains() {
     assertEquals(List.of(ChainFamily.BFT, ChainFamily.BFT), ChainFamily.parse("bft"));
     assertEquals(List.of(ChainFamily.BFT, ChainFamily.EVM), ChainFamily.parse("bft,evm"));
     assertEquals(List.of(ChainFamily.EVM, ChainFamily.EVM), ChainFamily.parse(ChainFamily.DEFAULT));
@@ -40,7 +40,7 @@ final class ChainFamilyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "geth", "bft,", "bft,evm,evm,evm,evm", "BFT/EVM"})
-  void aMistakeIsNamedWithWhatToWrite(String text) {
+  void invalidInputIsRejectedWithAHint(String text) {
     IllegalArgumentException refused =
         assertThrows(IllegalArgumentException.class, () -> ChainFamily.parse(text));
     String message = String.valueOf(refused.getMessage());
@@ -50,7 +50,7 @@ final class ChainFamilyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1,1/1", "1/1152921504606846975"})
-  void stakesThatFitABftChainAreTaken(String stakes) {
+  void stakesThatFitABftChainAreAccepted(String stakes) {
     assertEquals(2, plan(stakes).chains().size());
   }
 

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.evm.transfer.Transfer;
@@ -41,10 +41,10 @@ final class ChainGuideTest {
   private static final RsmId A = new RsmId(81);
   private static final RsmId B = new RsmId(82);
   private static final BigInteger UNITS = BigInteger.valueOf(1_000);
-  private static final BridgeAddress RICH = account(1);
+  private static final BridgeAddress FUNDED_ACCOUNT = account(1);
 
   /** An address without an owner, which is never used on chain. */
-  private static final BridgeAddress NOBODY =
+  private static final BridgeAddress UNUSED_ADDRESS =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000bbbbb");
 
   @TempDir private Path temp = Path.of("");
@@ -57,7 +57,7 @@ final class ChainGuideTest {
     return AnvilChain.start(id, port, 1, 8, temp);
   }
 
-  private static Deployment place(AnvilChain chain, ChainClient client) throws IOException {
+  private static Deployment deploymentOn(AnvilChain chain, ChainClient client) throws IOException {
     Deployment.Member validator =
         new Deployment.Member(
             ValidatorKeys.generate(1, new SecureRandom()).getFirst(),
@@ -81,7 +81,7 @@ final class ChainGuideTest {
   private static QuoteRequest transfer(
       BridgeAddress token, BigInteger amount, BridgeAddress recipient, long callGas) {
     return new QuoteRequest.OfTransfer(
-        A, B, token, amount, callGas, 0, Optional.of(RICH), Optional.of(recipient));
+        A, B, token, amount, callGas, 0, Optional.of(FUNDED_ACCOUNT), Optional.of(recipient));
   }
 
   private static QuoteRequest message(
@@ -94,32 +94,35 @@ final class ChainGuideTest {
   }
 
   @Test
-  void theGuideSaysWhatTheContractsWouldDo() throws IOException {
+  void quotesMatchTheContractsBehaviour() throws IOException {
     List<Integer> ports = FreePorts.pick(2);
     List<ChainFile> files = new ArrayList<>();
     try (AnvilChain a = chain(A, ports.get(0));
         AnvilChain b = chain(B, ports.get(1));
-        ChainClient here = ChainClient.connect(a.rpcUrl());
-        ChainClient there = ChainClient.connect(b.rpcUrl())) {
+        ChainClient source = ChainClient.connect(a.rpcUrl());
+        ChainClient destination = ChainClient.connect(b.rpcUrl())) {
       List<NetworkState.Contracts> contracts =
           new BridgeSetup(step -> {}, Safeguards.DEFAULT.notice())
-              .deploy(List.of(place(a, here), place(b, there)), /* isHandedOver= */ true);
+              .deploy(
+                  List.of(deploymentOn(a, source), deploymentOn(b, destination)),
+                  /* isHandedOver= */ true);
       files.add(file(A, a.rpcUrl(), contracts.get(0)));
       files.add(file(B, b.rpcUrl(), contracts.get(1)));
-      try (QuoteService guide = QuoteService.open(files)) {
-        checkTokens(guide);
-        checkPrice(guide, files, here);
-        checkDetails(guide, files, here);
-        checkRecipients(guide, files, contracts);
-        checkPause(files, here);
+      try (QuoteService service = QuoteService.open(files)) {
+        checkTokens(service);
+        checkPrice(service, files, source);
+        checkDetails(service, files, source);
+        checkRecipients(service, files, contracts);
+        checkPause(files, source);
       }
-      checkAbsence(files.getFirst(), files.getLast().at(URI.create("http://127.0.0.1:1")));
+      checkUnreachableChain(
+          files.getFirst(), files.getLast().withRpc(URI.create("http://127.0.0.1:1")));
     }
   }
 
-  private static void checkTokens(QuoteService guide) {
-    assertTrue(Await.until(Duration.ofMinutes(1), () -> guide.deployment().isComplete()));
-    dev.mallard.guide.BridgeDirectory deployment = guide.deployment();
+  private static void checkTokens(QuoteService service) {
+    assertTrue(Await.until(Duration.ofMinutes(1), () -> service.deployment().isComplete()));
+    dev.mallard.guide.BridgeDirectory deployment = service.deployment();
     assertEquals(
         List.of("C81", "T81", "C82", "T82"),
         deployment.tokens().stream().map(Token::symbol).toList());
@@ -127,76 +130,81 @@ final class ChainGuideTest {
     assertTrue(deployment.abis().get("bridge").contains("\"send\""));
   }
 
-  private static void checkPrice(QuoteService guide, List<ChainFile> files, ChainClient here)
+  private static void checkPrice(QuoteService service, List<ChainFile> files, ChainClient source)
       throws IOException {
-    Quote coins = guide.quote(transfer(BridgeAddress.ZERO, UNITS, NOBODY, 0));
-    assertEquals(List.of(), coins.warnings());
+    Quote nativeQuote = service.quote(transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0));
+    assertEquals(List.of(), nativeQuote.warnings());
     Transfer transfer =
         new Transfer(
-            new ChainEnd(files.getFirst(), here, Wallet.open(here, 1)),
+            new WritableChain(files.getFirst(), source, Wallet.open(source, 1)),
             files.getLast(),
-            new TransferRequest(BridgeAddress.ZERO, UNITS, NOBODY, 0, 0, Bytes.EMPTY));
-    Quote.Price price = coins.price().orElseThrow();
+            new TransferRequest(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0, 0, Bytes.EMPTY));
+    Quote.Price price = nativeQuote.price().orElseThrow();
     assertEquals(transfer.fee(), price.fee());
     assertEquals(price.fee().shiftLeft(1).add(UNITS), price.value());
-    assertEquals(Optional.of(BigInteger.ZERO), coins.balanceThere());
-    assertEquals(Optional.empty(), coins.allowance());
+    assertEquals(Optional.of(BigInteger.ZERO), nativeQuote.balanceThere());
+    assertEquals(Optional.empty(), nativeQuote.allowance());
     BridgeAddress token = files.getFirst().tokens().getFirst();
-    Quote tokens = guide.quote(transfer(token, UNITS, NOBODY, 0));
-    assertEquals(List.of(), tokens.warnings());
-    assertEquals(Optional.of(BigInteger.ZERO), tokens.allowance());
-    assertEquals(Optional.of(BigInteger.TEN.pow(24)), tokens.balance());
+    Quote tokenQuote = service.quote(transfer(token, UNITS, UNUSED_ADDRESS, 0));
+    assertEquals(List.of(), tokenQuote.warnings());
+    assertEquals(Optional.of(BigInteger.ZERO), tokenQuote.allowance());
+    assertEquals(Optional.of(BigInteger.TEN.pow(24)), tokenQuote.balance());
     assertEquals(
-        List.of("balance"), codes(guide.quote(transfer(token, BigInteger.TEN.pow(25), NOBODY, 0))));
-    assertEquals(List.of("unknown-token"), codes(guide.quote(transfer(NOBODY, UNITS, RICH, 0))));
+        List.of("balance"),
+        codes(service.quote(transfer(token, BigInteger.TEN.pow(25), UNUSED_ADDRESS, 0))));
+    assertEquals(
+        List.of("unknown-token"),
+        codes(service.quote(transfer(UNUSED_ADDRESS, UNITS, FUNDED_ACCOUNT, 0))));
   }
 
   /** Checks a message's details. They come from a receipt's logs, which batched requests drop. */
-  private static void checkDetails(QuoteService guide, List<ChainFile> files, ChainClient here)
+  private static void checkDetails(QuoteService service, List<ChainFile> files, ChainClient source)
       throws IOException {
     Transfer transfer =
         new Transfer(
-            new ChainEnd(files.getFirst(), here, Wallet.open(here, 1)),
+            new WritableChain(files.getFirst(), source, Wallet.open(source, 1)),
             files.getLast(),
-            new TransferRequest(BridgeAddress.ZERO, UNITS, NOBODY, 0, 0, Bytes.EMPTY));
-    transfer.work().carryOut(step -> {});
+            new TransferRequest(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0, 0, Bytes.EMPTY));
+    transfer.plan().execute(step -> {});
     Hash32 sentIn = Hash32.fromHex(transfer.sent().transaction());
-    MessageDetails details = guide.details(transfer.id(), sentIn, Optional.empty()).orElseThrow();
+    MessageDetails details = service.details(transfer.id(), sentIn, Optional.empty()).orElseThrow();
     assertEquals(transfer.id().index(), details.entry().index());
-    assertEquals(Optional.of(RICH), details.transferSender());
-    assertEquals(Optional.empty(), guide.details(transfer.id(), Hash32.ZERO, Optional.empty()));
+    assertEquals(Optional.of(FUNDED_ACCOUNT), details.transferSender());
+    assertEquals(Optional.empty(), service.details(transfer.id(), Hash32.ZERO, Optional.empty()));
   }
 
   private static void checkRecipients(
-      QuoteService guide, List<ChainFile> files, List<NetworkState.Contracts> contracts)
+      QuoteService service, List<ChainFile> files, List<NetworkState.Contracts> contracts)
       throws IOException {
     BridgeAddress token = files.getFirst().tokens().getFirst();
-    BridgeAddress bridgeThere = files.getLast().bridge();
+    BridgeAddress destinationBridge = files.getLast().bridge();
     assertEquals(
         List.of("recipient-not-allowed"),
-        codes(guide.quote(transfer(token, UNITS, bridgeThere, 0))));
+        codes(service.quote(transfer(token, UNITS, destinationBridge, 0))));
     BridgeAddress contract = BridgeAddress.fromHex(contracts.getLast().reverting());
     assertEquals(
         List.of("recipient-is-a-contract"),
-        codes(guide.quote(transfer(token, UNITS, contract, 0))));
-    assertEquals(List.of(), codes(guide.quote(message(Optional.of(RICH), Optional.of(contract)))));
+        codes(service.quote(transfer(token, UNITS, contract, 0))));
+    assertEquals(
+        List.of(),
+        codes(service.quote(message(Optional.of(FUNDED_ACCOUNT), Optional.of(contract)))));
     assertEquals(
         List.of("balance", "recipient-has-no-receiver"),
-        codes(guide.quote(message(Optional.of(NOBODY), Optional.of(NOBODY)))));
+        codes(service.quote(message(Optional.of(UNUSED_ADDRESS), Optional.of(UNUSED_ADDRESS)))));
     assertEquals(
         List.of("recipient-has-no-receiver"),
-        codes(guide.quote(transfer(token, UNITS, NOBODY, 100_000))));
+        codes(service.quote(transfer(token, UNITS, UNUSED_ADDRESS, 100_000))));
   }
 
-  private static void checkPause(List<ChainFile> files, ChainClient here) throws IOException {
+  private static void checkPause(List<ChainFile> files, ChainClient source) throws IOException {
     String bridge = files.getFirst().bridge().toHex();
     String pause =
-        TokenBridge.load(bridge, here.web3j(), here.reader(), new DefaultGasProvider())
+        TokenBridge.load(bridge, source.web3j(), source.reader(), new DefaultGasProvider())
             .setPaused(BigInteger.valueOf(B.value()), true)
             .encodeFunctionCall();
-    here.transact(Wallet.open(here, 0), bridge, BigInteger.ZERO, pause);
+    source.transact(Wallet.open(source, 0), bridge, BigInteger.ZERO, pause);
     try (QuoteService fresh = QuoteService.open(files)) {
-      Quote quote = fresh.quote(transfer(BridgeAddress.ZERO, UNITS, NOBODY, 0));
+      Quote quote = fresh.quote(transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0));
       assertEquals(List.of("paused"), codes(quote));
       assertTrue(quote.warnings().getFirst().isFatal());
     }
@@ -206,11 +214,11 @@ final class ChainGuideTest {
    * Checks the service while the second chain is unreachable. The first chain still supplies its
    * ERC-20 token's name, but the name of its native token is unknown.
    */
-  private static void checkAbsence(ChainFile here, ChainFile away) {
-    try (QuoteService guide = QuoteService.open(List.of(here, away))) {
+  private static void checkUnreachableChain(ChainFile source, ChainFile unreachable) {
+    try (QuoteService service = QuoteService.open(List.of(source, unreachable))) {
       assertThrows(
-          IOException.class, () -> guide.quote(message(Optional.empty(), Optional.empty())));
-      dev.mallard.guide.BridgeDirectory deployment = guide.deployment();
+          IOException.class, () -> service.quote(message(Optional.empty(), Optional.empty())));
+      dev.mallard.guide.BridgeDirectory deployment = service.deployment();
       assertFalse(deployment.isComplete());
       assertEquals(2, deployment.chains().size());
       assertEquals(

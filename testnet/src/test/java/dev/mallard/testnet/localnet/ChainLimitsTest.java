@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet;
 
 import static dev.mallard.testnet.localnet.HardforkChain.await;
-import static dev.mallard.testnet.localnet.HardforkChain.carryOut;
+import static dev.mallard.testnet.localnet.HardforkChain.execute;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -108,49 +108,50 @@ final class ChainLimitsTest {
 
   @Test
   void smallestUsableChainsAreConnectedByAdministratorAndCouncil() throws Exception {
-    long least = ChainCapacity.TRANSACTION_GAS_MIN;
-    assertEquals(Optional.empty(), ChainCapacity.problem(least));
-    assertTrue(ChainCapacity.problem(least - 1).isPresent());
-    try (HardforkChain a = new HardforkChain(temp, 61, "istanbul", least, 100);
-        HardforkChain b = new HardforkChain(temp, 62, "prague", least, 100)) {
+    long minimumGas = ChainCapacity.TRANSACTION_GAS_MIN;
+    assertEquals(Optional.empty(), ChainCapacity.problem(minimumGas));
+    assertTrue(ChainCapacity.problem(minimumGas - 1).isPresent());
+    try (HardforkChain a = new HardforkChain(temp, 61, "istanbul", minimumGas, 100);
+        HardforkChain b = new HardforkChain(temp, 62, "prague", minimumGas, 100)) {
       List<Step> plan = b.connection(a).steps();
-      assertTrue(plan.getFirst().what().contains("4587344 gas"), plan.getFirst().what());
-      plan.getFirst().act().carryOut();
+      assertTrue(
+          plan.getFirst().description().contains("4587344 gas"), plan.getFirst().description());
+      plan.getFirst().task().execute();
       assertRefused("not fixed yet", () -> limitsAtNode(b, a));
       assertEquals(plan.size() - 1, b.connection(a).steps().size(), "resumes");
-      carryOut(b.connection(a));
+      execute(b.connection(a));
       assertEquals(List.of(), b.connection(a).steps());
 
-      carryOut(CouncilClient.handOver(a.end));
+      execute(CouncilClient.handOver(a.end));
       CouncilClient council = CouncilClient.open(a.end);
       Wallet validator = Wallet.open(a.end.chain(), a.validatorKey());
       CouncilCall open = CouncilCall.named("Outbox.open").orElseThrow();
-      List<String> places =
+      List<String> arguments =
           List.of("62", b.end.file().outbox().toHex(), b.end.file().inbox().toHex());
-      carryOut(council.proposing(validator, open, open.encode(places, new byte[0])));
+      execute(council.planProposal(validator, open, open.encode(arguments, new byte[0])));
       assertRefused(
           "Outbox.setBundleLimits 62 4587344 64 65536",
-          () -> council.checkTable(1, id -> b.end.file(), warning -> {}));
+          () -> council.verifyProposal(1, id -> b.end.file(), warning -> {}));
       CouncilCall set = CouncilCall.named("Outbox.setBundleLimits").orElseThrow();
-      carryOut(
-          council.proposing(
+      execute(
+          council.planProposal(
               validator, set, set.encode(List.of("62", "4587344", "32", "20000"), new byte[0])));
       a.rpc.order("evm_increaseTime", 11);
       a.rpc.order("anvil_mine", 1);
-      carryOut(council.making(validator, 2));
-      council.checkTable(1, id -> b.end.file(), warning -> {});
-      carryOut(council.making(validator, 1));
+      execute(council.planExecution(validator, 2));
+      council.verifyProposal(1, id -> b.end.file(), warning -> {});
+      execute(council.planExecution(validator, 1));
       assertEquals(new BundleLimits(32, 20_000, 4_587_344), limitsAtNode(a, b));
 
       CouncilCall add = CouncilCall.named("Inbox.addSource").orElseThrow();
       byte[] validators = b.end.tableUpdate(b.end.finalEpoch());
-      carryOut(council.proposing(validator, add, add.encode(List.of("62"), validators)));
+      execute(council.planProposal(validator, add, add.encode(List.of("62"), validators)));
       a.rpc.order("evm_increaseTime", 11);
       a.rpc.order("anvil_mine", 1);
-      council.checkTable(3, id -> b.end.file(), warning -> {});
-      carryOut(council.making(validator, 3));
-      carryOut(b.connection(a));
-      carryOut(b.connection(a));
+      council.verifyProposal(3, id -> b.end.file(), warning -> {});
+      execute(council.planExecution(validator, 3));
+      execute(b.connection(a));
+      execute(b.connection(a));
       assertEquals(a.end.file().bridge().toHex(), b.bridge().peers(a.id).send());
     }
   }
@@ -172,7 +173,7 @@ final class ChainLimitsTest {
     for (int i = 0; i < 4; i++) {
       from.end
           .chain()
-          .send(from.end.admin(), from.outbox().getContractAddress(), ZERO, data, 200_000);
+          .send(from.end.wallet(), from.outbox().getContractAddress(), ZERO, data, 200_000);
     }
     from.rpc.order("anvil_mine", 1);
     assertEquals(4, from.end.chain().block(from.rpc.blockNumber()).getTransactions().size());
@@ -186,7 +187,7 @@ final class ChainLimitsTest {
             .encodeFunctionCall();
     from.end
         .chain()
-        .transact(from.end.admin(), from.bridge().getContractAddress(), BigInteger.TEN, data);
+        .transact(from.end.wallet(), from.bridge().getContractAddress(), BigInteger.TEN, data);
   }
 
   private static BridgedToken wrapped(HardforkChain on, HardforkChain origin) throws Exception {

@@ -16,7 +16,7 @@ final class ChildProcessTest {
   @TempDir private Path temp = Path.of("");
 
   @Test
-  void aProgramThatDoesNotExistIsNamed() {
+  void aMissingProgramIsReportedByName() {
     StartFailedException failed =
         assertThrows(
             StartFailedException.class,
@@ -27,7 +27,7 @@ final class ChildProcessTest {
   }
 
   @Test
-  void itsOutputIsInTheLog() throws IOException {
+  void outputIsWrittenToTheLog() throws IOException {
     ChildProcess echo =
         ChildProcess.start("echo", List.of("echo", "hello"), temp, temp.resolve("log"));
     assertTrue(Await.until(Duration.ofSeconds(10), () -> !echo.isAlive()));
@@ -35,7 +35,7 @@ final class ChildProcessTest {
   }
 
   @Test
-  void oneThatWillNotEndIsKilled() throws IOException {
+  void aProcessThatIgnoresSigtermIsKilled() throws IOException {
     ChildProcess stubborn =
         ChildProcess.start(
             "stubborn",

@@ -36,25 +36,27 @@ final class ContractsVersionTest {
   }
 
   @Test
-  void currentAndReleasedContractsAreServed() throws IOException {
+  void currentAndReleasedContractsAreSupported() throws IOException {
     assertEquals(ContractsVersion.CURRENT, chain.rpc.contractsVersion(file.outbox()));
-    assertServed();
+    assertSupported();
 
     chain.useVersion1();
     file = chain.end.file();
     assertEquals(ContractsVersion.UNVERSIONED, chain.rpc.contractsVersion(file.outbox()));
-    assertServed();
+    assertSupported();
   }
 
   @Test
-  void aHigherMinorVersionIsServedAndAHigherMajorOneIsRefused() throws IOException {
+  void aHigherMinorVersionIsSupportedAndAHigherMajorOneIsRefused() throws IOException {
     reportVersion(ContractsVersion.CURRENT.major(), 99);
-    assertServed();
+    assertSupported();
 
     reportVersion(9, 3);
     String refusal = assertThrows(IOException.class, () -> ChainClient.connect(file)).getMessage();
     assertTrue(refusal.contains(NEWER), refusal);
-    assertTrue(mistakes().getFirst().remedy().contains(NEWER), mistakes().toString());
+    assertTrue(
+        configurationErrors().getFirst().remedy().contains(NEWER),
+        configurationErrors().toString());
   }
 
   /**
@@ -72,12 +74,12 @@ final class ContractsVersionTest {
         "0x" + ifVersionJumpTo44 + returnInbox + returnVersion);
   }
 
-  private void assertServed() throws IOException {
+  private void assertSupported() throws IOException {
     ChainClient.connect(file).close();
-    assertEquals(List.of(), mistakes());
+    assertEquals(List.of(), configurationErrors());
   }
 
-  private List<Mistake> mistakes() throws IOException {
+  private List<Mistake> configurationErrors() throws IOException {
     try (ChainConnector connector = chain.connector()) {
       return connector.mistakes(StreamId.parse("61-62"));
     }

@@ -19,17 +19,18 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class EthChainTest {
   @Test
-  void usersOwnCoinsFromTheFirstBlockOn() {
+  void genesisFundsTheUserAccount() {
     JsonNode genesis = JsonMapper.shared().readTree(EthGenesis.json(ChainFamily.ETH.id(1)));
     assertEquals(81_002, genesis.at("/config/chainId").asLong());
     assertTrue(genesis.path("alloc").has(Wallet.testCredentials(NetworkPlan.USER).getAddress()));
   }
 
   @Test
-  void itsChainsAreKnownByTheirIds() {
+  void ethChainsAreRecognisedByTheirIds() {
     for (ChainFamily family : ChainFamily.values()) {
       for (int side = 0; side < NetworkPlan.CHAINS_MAX; side++) {
-        assertEquals(family == ChainFamily.ETH, ChainFamily.ETH.has(family.id(side).value()));
+        assertEquals(
+            family == ChainFamily.ETH, ChainFamily.ETH.containsChainId(family.id(side).value()));
       }
     }
   }

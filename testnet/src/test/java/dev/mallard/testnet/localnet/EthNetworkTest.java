@@ -19,51 +19,53 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a chain of geth and Lodestar that is bridged to an EVM chain. */
 @Tag("long")
 final class EthNetworkTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
-  private static final Duration LOOK_PAUSE = Duration.ofMillis(500);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final StreamId OUT = new StreamId(ChainFamily.ETH.id(0), ChainFamily.EVM.id(1));
 
   @TempDir private Path temp = Path.of("");
 
   @Test
-  void withoutFinalityTheBridgeWaitsSaysSoAndGoesOn() throws IOException {
+  void theBridgeReportsStalledFinalityWaitsAndResumes() throws IOException {
     NetworkPlan plan =
         new NetworkPlan(
             new NetworkFolder(temp.resolve("net")),
             StakeSpec.parse("1/1", 2),
             ChainFamily.parse("eth,evm"));
-    try (LocalNetwork network = NetworkStarter.start(plan, BftChainTest::tell, begun -> {});
-        TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
+    try (LocalNetwork network =
+            NetworkStarter.start(plan, BftChainTest::printProgress, created -> {});
+        TokenBridgeClient client = TokenBridgeClient.open(network.state())) {
       NetworkState.Side side = network.state().sides().getFirst();
       EvmNode geth = new EvmNode(URI.create(side.rpcUrl()));
       NodeApi node = network.api(side.nodes().getFirst());
-      NetworkParts.Part half = new NetworkParts(network).find("chain-81001-validators-1");
-      BftNetworkTest.send(desk, 0, 1);
-      BftNetworkTest.send(desk, 1, 1);
-      await("transfers and their receipts have crossed", () -> executed(desk) == 2);
-      await("finality is 16 to 48 s behind", () -> isUsual(lagSeconds(geth)));
+      NetworkProcesses.Controls half =
+          new NetworkProcesses(network).find("chain-81001-validators-1");
+      BftNetworkTest.send(client, 0, 1);
+      BftNetworkTest.send(client, 1, 1);
+      await("transfers and their receipts have crossed", () -> executed(client) == 2);
+      await("finality is 16 to 48 s behind", () -> isNormalLag(lagSeconds(geth)));
 
       half.kill().run();
-      BftNetworkTest.send(desk, 0, 1);
+      BftNetworkTest.send(client, 0, 1);
       long sentBlock = geth.blockNumber();
       await(
           "the node says that finality has stopped",
-          () -> node.unready().contains("no block became final"));
+          () -> node.notReadyReason().contains("no block became final"));
       assertTrue(node.statusText().orElseThrow().contains("ask its other validators"), "a remedy");
       assertTrue(geth.blockNumber() > sentBlock, "blocks go on");
       assertTrue(lagSeconds(geth) > 48);
-      assertEquals(3, desk.sent(OUT).size());
-      assertEquals(2, executed(desk), "what is not final waits");
+      assertEquals(3, client.sent(OUT).size());
+      assertEquals(2, executed(client), "what is not final waits");
 
       half.restart().run();
-      await("finality is back", () -> isUsual(lagSeconds(geth)));
-      await("what waited has arrived", () -> executed(desk) == 3);
+      await("finality is back", () -> isNormalLag(lagSeconds(geth)));
+      await("what waited has arrived", () -> executed(client) == 3);
       await("the node is ready", node::isReady);
-      BftNetworkTest.awaitArrival(desk);
+      BftNetworkTest.awaitArrival(client);
     }
   }
 
-  private static boolean isUsual(long lagSeconds) {
+  private static boolean isNormalLag(long lagSeconds) {
     return lagSeconds >= 16 && lagSeconds <= 48;
   }
 
@@ -71,23 +73,23 @@ final class EthNetworkTest {
     try {
       long finalized = geth.block("finalized").orElseThrow().timestampSeconds();
       return geth.block("latest").orElseThrow().timestampSeconds() - finalized;
-    } catch (IOException away) {
-      throw new UncheckedIOException(away);
+    } catch (IOException unreachable) {
+      throw new UncheckedIOException(unreachable);
     }
   }
 
-  private static int executed(TokenBridgeClient desk) {
+  private static int executed(TokenBridgeClient client) {
     try {
-      return desk.executions(OUT).size();
-    } catch (IOException away) {
-      throw new UncheckedIOException(away);
+      return client.executions(OUT).size();
+    } catch (IOException unreachable) {
+      throw new UncheckedIOException(unreachable);
     }
   }
 
-  private static void await(String what, Await.Condition condition) {
+  private static void await(String description, Await.Condition condition) {
     long begin = System.nanoTime();
-    assertTrue(Await.until(PATIENCE, LOOK_PAUSE, condition), what);
-    BftChainTest.tell(
-        what + " (" + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s)");
+    assertTrue(Await.until(TIMEOUT, POLL_INTERVAL, condition), description);
+    BftChainTest.printProgress(
+        description + " (" + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s)");
   }
 }

@@ -33,12 +33,12 @@ final class GoProgramTest {
   }
 
   private Path ready(GoProgram program) throws IOException {
-    return program.ready(progress::add, process -> {});
+    return program.ensureBuilt(progress::add, process -> {});
   }
 
   @Test
   @Tag("system")
-  void itIsBuiltOnceForTheSameSources() throws IOException {
+  void unchangedSourcesAreBuiltOnce() throws IOException {
     Path built = ready(program(HELLO));
     assertEquals("hello", CommandResult.run(List.of(built.toString())).output());
     assertEquals(1, progress.size(), progress::toString);
@@ -72,7 +72,7 @@ final class GoProgramTest {
 
   @Test
   @Tag("system")
-  void whatDoesNotCompileIsShown() throws IOException {
+  void compileErrorsAreReported() throws IOException {
     GoProgram broken = program(HELLO.replace("println", "printnl"));
     StartFailedException failed = assertThrows(StartFailedException.class, () -> ready(broken));
     assertTrue(String.valueOf(failed.getMessage()).contains("undefined: printnl"));
@@ -80,16 +80,16 @@ final class GoProgramTest {
   }
 
   @Test
-  void allThatIsMissingIsNamedInOneMessageBeforeAnythingStarts() throws IOException {
+  void allMissingToolsAreReportedTogetherBeforeTheBuild() throws IOException {
     program(HELLO);
-    GoProgram nothingHere =
+    GoProgram withoutTools =
         new GoProgram(
             BftChain.PROGRAM,
             temp.resolve("sources"),
             temp.resolve("cache"),
             command -> new CommandResult(false, "absent"));
     StartFailedException refused =
-        assertThrows(StartFailedException.class, () -> ready(nothingHere));
+        assertThrows(StartFailedException.class, () -> ready(withoutTools));
     String message = String.valueOf(refused.getMessage());
     assertTrue(message.contains("Go 1.25.9 or newer"), message);
     assertTrue(message.contains("C compiler gcc"), message);
@@ -99,13 +99,13 @@ final class GoProgramTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"go1.25.9", "go1.25.10", "go1.26", "go1.26rc1", "go2.0"})
-  void newerVersionsAreTaken(String version) {
+  void newerVersionsAreAccepted(String version) {
     assertEquals(List.of(), GoTools.missing(shell(version)));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"go1.25.8", "go1.25", "go1.9.12", "gcc"})
-  void olderVersionsAreNamed(String version) {
+  void olderVersionsAreReported(String version) {
     List<String> missing = GoTools.missing(shell(version));
     assertEquals(1, missing.size());
     assertTrue(missing.getFirst().contains("found: go version " + version), missing::toString);
@@ -118,7 +118,7 @@ final class GoProgramTest {
   }
 
   @Test
-  void theCacheIsTheUsers() {
+  void theCacheIsInTheUsersCacheDirectory() {
     assertEquals(
         Path.of("/caches/mallard"), GoProgram.cacheFolder(Map.of("XDG_CACHE_HOME", "/caches")));
     assertTrue(GoProgram.cacheFolder(Map.of()).endsWith(".cache/mallard"));

@@ -15,7 +15,7 @@ import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigReading;
+import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -23,10 +23,10 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
@@ -60,7 +60,7 @@ final class HardforkChain implements AutoCloseable {
   private final ChildProcess process;
   final EvmNode rpc = new EvmNode(url);
   final BigInteger id;
-  ChainEnd end;
+  WritableChain end;
 
   HardforkChain(Path temp, long id, String hardfork, long blockGas, int validatorsMax)
       throws Exception {
@@ -90,14 +90,14 @@ final class HardforkChain implements AutoCloseable {
     }
   }
 
-  private ChainEnd deploy(int validatorsMax, boolean isVersion1) throws IOException {
+  private WritableChain deploy(int validatorsMax, boolean isVersion1) throws IOException {
     ChainClient client = ChainClient.connect(url);
     Wallet admin = Wallet.open(client, 0);
-    ChainFile file = ContractDeployment.plan(client, url, admin, List.of());
+    ChainFile file = ContractDeployment.predictChainFile(client, url, admin, List.of());
     Duration day = Duration.ofDays(1);
     RegistryRules rules =
         new RegistryRules(
-            RegistryRules.StakePlace.REGISTRY,
+            RegistryRules.StakeLocation.REGISTRY,
             BigInteger.ONE,
             validatorsMax,
             Duration.ofSeconds(10),
@@ -107,17 +107,17 @@ final class HardforkChain implements AutoCloseable {
     if (isVersion1) {
       ReleasedContracts.deploy(1, file, client, admin, rules, 4);
     }
-    carryOut(
+    execute(
         new ContractDeployment(
-                new ChainEnd(file, client, admin), admin.address(), rules, Safeguards.DEFAULT)
-            .work());
+                new WritableChain(file, client, admin), admin.address(), rules, Safeguards.DEFAULT)
+            .transactionPlan());
     BridgeKey key = validatorKey();
     rpc.order("anvil_setBalance", key.address().toHex(), "0x3635c9adc5dea00000");
-    carryOut(
+    execute(
         new Registration(file.registry(), admin, key.address())
-            .joining(key, endpoint, BigInteger.TEN));
-    ChainEnd deployed = new ChainEnd(file, client, admin);
-    carryOut(FirstEpoch.look(deployed, Set.of()).work());
+            .planJoin(key, endpoint, BigInteger.TEN));
+    WritableChain deployed = new WritableChain(file, client, admin);
+    execute(FirstEpoch.read(deployed, Set.of()).plan());
     return deployed;
   }
 
@@ -136,14 +136,16 @@ final class HardforkChain implements AutoCloseable {
    */
   void connect(HardforkChain other) throws IOException {
     while (!connection(other).steps().isEmpty() || !other.connection(this).steps().isEmpty()) {
-      carryOut(connection(other));
-      carryOut(other.connection(this));
+      execute(connection(other));
+      execute(other.connection(this));
     }
   }
 
   /** Returns this chain's next stage of the connection to the other chain. */
   TransactionPlan connection(HardforkChain other) throws IOException {
-    return new ChainConnection(end, other.end.file().id()).work(other.end, BigInteger.ZERO).open();
+    return new ChainConnection(end, other.end.file().id())
+        .plan(other.end, BigInteger.ZERO)
+        .remaining();
   }
 
   ChainConnector connector() {
@@ -180,7 +182,7 @@ final class HardforkChain implements AutoCloseable {
             "127.0.0.1",
             ports.get(2)));
     return assertInstanceOf(
-            ConfigReading.Sound.class, ConfigFile.read(home.config(), Map.of(), Map.of()))
+            ConfigResult.Valid.class, ConfigFile.read(home.config(), Map.of(), Map.of()))
         .config();
   }
 
@@ -208,11 +210,11 @@ final class HardforkChain implements AutoCloseable {
         new DefaultGasProvider());
   }
 
-  static void carryOut(TransactionPlan work) throws IOException {
-    work.open().carryOut(step -> {});
+  static void execute(TransactionPlan plan) throws IOException {
+    plan.remaining().execute(step -> {});
   }
 
-  static void await(String what, Callable<Boolean> condition) {
+  static void await(String description, Callable<Boolean> condition) {
     assertTrue(
         Await.until(
             Duration.ofMinutes(2),
@@ -223,7 +225,7 @@ final class HardforkChain implements AutoCloseable {
                 return false;
               }
             }),
-        what);
+        description);
   }
 
   @Override

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NetworkFolderTest {
   @Test
-  void aFolderWithSomebodysFilesIsRefusedAndLeftAlone(@TempDir Path root) throws Exception {
-    Path mine = Files.createDirectories(root.resolve("logs")).resolve("mine.txt");
-    Files.writeString(mine, "mine");
+  void aFolderWithUnrelatedFilesIsRefusedAndUnchanged(@TempDir Path root) throws Exception {
+    Path unrelated = Files.createDirectories(root.resolve("logs")).resolve("mine.txt");
+    Files.writeString(unrelated, "mine");
     assertFalse(new NetworkFolder(root).isAbsentOrEmpty());
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(root), "1/1");
     StartFailedException refused =
@@ -22,17 +22,17 @@ class NetworkFolderTest {
             StartFailedException.class,
             () -> NetworkStarter.start(plan, line -> {}, network -> {}));
     assertTrue(String.valueOf(refused.getMessage()).contains("not empty"), refused.getMessage());
-    assertEquals("mine", Files.readString(mine));
+    assertEquals("mine", Files.readString(unrelated));
   }
 
   @Test
-  void anEmptyFolderMayBecomeANetworks(@TempDir Path root) throws Exception {
+  void anEmptyOrAbsentFolderIsUsable(@TempDir Path root) throws Exception {
     assertTrue(new NetworkFolder(root).isAbsentOrEmpty());
     assertTrue(new NetworkFolder(root.resolve("absent")).isAbsentOrEmpty());
   }
 
   @Test
-  void deletingATreeSparesWhatItsLinksPointTo(@TempDir Path root) throws Exception {
+  void deletingATreeDoesNotFollowLinks(@TempDir Path root) throws Exception {
     Path kept = Files.writeString(Files.createDirectory(root.resolve("kept")).resolve("file"), "");
     Path inner = Files.createDirectories(root.resolve("tree/inner"));
     Files.writeString(inner.resolve("file"), "");

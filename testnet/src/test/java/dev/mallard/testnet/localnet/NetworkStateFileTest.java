@@ -48,7 +48,7 @@ final class NetworkStateFileTest {
   }
 
   @Test
-  void eachValidatorHasTheChainNodeBesideIt() throws IOException {
+  void eachValidatorIsAssignedAChainNode() throws IOException {
     try (ChildProcess sleeper = Sleepers.start(temp)) {
       NetworkState state = state(sleeper);
       NetworkState.Side one = state.sides().get(0);
@@ -60,7 +60,7 @@ final class NetworkStateFileTest {
   }
 
   @Test
-  void whatIsWrittenIsReadAgain() throws IOException {
+  void stateRoundTrips() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
     try (ChildProcess sleeper = Sleepers.start(temp)) {
@@ -84,12 +84,12 @@ final class NetworkStateFileTest {
   }
 
   @Test
-  void noFileIsNoNetwork() throws IOException {
+  void aMissingFileReadsAsEmpty() throws IOException {
     assertEquals(Optional.empty(), NetworkStateFile.read(new NetworkFolder(temp)));
   }
 
   @Test
-  void aDamagedOrForeignFileIsNamed() throws IOException {
+  void aDamagedOrUnsupportedFileIsReportedByName() throws IOException {
     for (String text : List.of("", "{", "[]", "{\"format\":1}", "{\"format\":99,\"sides\":[]}")) {
       Files.writeString(temp.resolve("network.json"), text);
       IOException refused =
@@ -105,14 +105,14 @@ final class NetworkStateFileTest {
     folder.create();
     ChildProcess sleeper = Sleepers.start(temp);
     NetworkStateFile.write(folder, state(sleeper));
-    assertTrue(NetworkStop.down(folder).orElseThrow() > 0);
+    assertTrue(NetworkShutdown.down(folder).orElseThrow() > 0);
     assertFalse(sleeper.isAlive());
     assertFalse(Files.exists(temp.resolve(".mallard")));
-    assertEquals(Optional.empty(), NetworkStop.down(folder));
+    assertEquals(Optional.empty(), NetworkShutdown.down(folder));
   }
 
   @Test
-  void downDoesNotWaitForWhatStandsStill() throws IOException {
+  void downDoesNotWaitForAPausedProcess() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("halted"));
     folder.create();
     ChildProcess sleeper = Sleepers.start(temp);
@@ -123,19 +123,19 @@ final class NetworkStateFileTest {
     assertTrue(
         Await.until(Duration.ofSeconds(5), () -> !sleeper.isAlive()),
         "one that is halted never hears that it is to end");
-    NetworkStop.down(folder);
+    NetworkShutdown.down(folder);
   }
 
   @Test
-  void downLeavesWhatIsNotItsOwn() throws IOException {
+  void downKeepsUnrelatedFiles() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("mine"));
     folder.create();
-    Path precious = Files.writeString(folder.root().resolve("precious.txt"), "keep me");
+    Path unrelated = Files.writeString(folder.root().resolve("precious.txt"), "keep me");
     try (ChildProcess sleeper = Sleepers.start(temp)) {
       NetworkStateFile.write(folder, state(sleeper));
-      NetworkStop.down(folder);
+      NetworkShutdown.down(folder);
     }
-    assertTrue(Files.exists(precious));
+    assertTrue(Files.exists(unrelated));
     assertFalse(Files.exists(folder.logs()));
   }
 

@@ -50,17 +50,17 @@ public final class NodelessNetwork implements AutoCloseable {
       throws IOException {
     this.folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
-    List<Deployment> places = new ArrayList<>();
+    List<Deployment> deployments = new ArrayList<>();
     for (int port : FreePorts.pick(2)) {
       RsmId id = new RsmId(firstId + chains.size());
       AnvilChain chain = AnvilChain.start(id, port, 1, 6, temp);
       chains.add(chain);
       validators.add(members(stakes));
-      places.add(new Deployment(chain, chain.client(), validators.getLast()));
+      deployments.add(new Deployment(chain, chain.client(), validators.getLast()));
     }
     List<NetworkState.Contracts> contracts =
-        new BridgeSetup(line -> {}, notice).deploy(places, /* isHandedOver= */ true);
-    places.forEach(place -> place.client().close());
+        new BridgeSetup(line -> {}, notice).deploy(deployments, /* isHandedOver= */ true);
+    deployments.forEach(deployment -> deployment.client().close());
     List<Side> sides = new ArrayList<>();
     for (int i = 0; i < chains.size(); i++) {
       long id = chains.get(i).id().value();
@@ -118,7 +118,7 @@ public final class NodelessNetwork implements AutoCloseable {
   }
 
   /** Sends a heartbeat for every validator of both chains. */
-  public void sayAwake() throws IOException {
+  public void sendHeartbeats() throws IOException {
     for (int side = 0; side < chains.size(); side++) {
       chains.get(side).fund(validators.get(side).stream().map(v -> v.keys().address()).toList());
       try (ChainClient client = client(side)) {
@@ -138,29 +138,29 @@ public final class NodelessNetwork implements AutoCloseable {
    * Makes the other chain adopt the current validator set of chain {@code side}, and confirms the
    * adoption on that chain. Requires a notice period of 0.
    */
-  public void takeUp(int side) throws IOException {
+  public void adoptValidatorSet(int side) throws IOException {
     int other = 1 - side;
     BigInteger id = BigInteger.valueOf(chains.get(side).id().value());
     BigInteger otherId = BigInteger.valueOf(chains.get(other).id().value());
-    NetworkState.Contracts here = state.sides().get(side).contracts().orElseThrow();
+    NetworkState.Contracts local = state.sides().get(side).contracts().orElseThrow();
     try (ChainClient client = client(side);
-        ChainClient there = client(other)) {
+        ChainClient remoteClient = client(other)) {
       StakeRegistry registry = registry(side, client);
       BigInteger epoch = registry.epoch().send();
       String inbox = state.sides().get(other).contracts().orElseThrow().inbox();
       // No node delivers the validator set, so the council installs it.
-      Inbox contract = Inbox.load(inbox, there.web3j(), there.reader(), UNUSED);
+      Inbox contract = Inbox.load(inbox, remoteClient.web3j(), remoteClient.reader(), UNUSED);
       String council = contract.admin().send();
       String outbox = contract.outbox().send();
-      Outbox notices = Outbox.load(outbox, there.web3j(), there.reader(), UNUSED);
+      Outbox notices = Outbox.load(outbox, remoteClient.web3j(), remoteClient.reader(), UNUSED);
       sendAs(council, other, outbox, notices.announceReplacement(id).encodeFunctionCall());
       byte[] set = registry.tableUpdate(epoch).send();
       sendAs(council, other, inbox, contract.renewTable(id, set).encodeFunctionCall());
       String confirmation =
-          Outbox.load(here.outbox(), client.web3j(), client.reader(), UNUSED)
+          Outbox.load(local.outbox(), client.web3j(), client.reader(), UNUSED)
               .confirm(otherId, epoch, inbox)
               .encodeFunctionCall();
-      sendAs(here.inbox(), side, here.outbox(), confirmation);
+      sendAs(local.inbox(), side, local.outbox(), confirmation);
     } catch (IOException e) {
       throw e;
     } catch (Exception refused) { // web3j declares a plain Exception.
@@ -180,7 +180,7 @@ public final class NodelessNetwork implements AutoCloseable {
   }
 
   /** Advances a chain's clock and mines a block. */
-  public void pass(int side, Duration time) throws IOException {
+  public void advanceTime(int side, Duration time) throws IOException {
     EvmNode node = new EvmNode(chains.get(side).rpcUrl());
     node.order("evm_increaseTime", time.toSeconds());
     node.order("anvil_mine", 1);

@@ -11,23 +11,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PeerSwitchTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void aPartitionEndsWhatIsOpenAndWhatComesUntilItIsOver() throws IOException {
+  void aPartitionClosesOpenAndNewConnectionsUntilItEnds() throws IOException {
     Partition partition = Partition.in(folder);
     PeerSwitch peers = PeerSwitch.watching(partition);
     EmbeddedChannel open = opened(peers);
     assertTrue(open.isOpen());
 
     partition.begin();
-    assertTrue(Await.until(PATIENCE, () -> !open.isOpen()));
+    assertTrue(Await.until(TIMEOUT, () -> !open.isOpen()));
     assertFalse(opened(peers).isOpen());
 
     partition.end();
-    assertTrue(Await.until(PATIENCE, () -> opened(peers).isOpen()));
+    assertTrue(Await.until(TIMEOUT, () -> opened(peers).isOpen()));
   }
 
   @Test
@@ -37,12 +37,12 @@ class PeerSwitchTest {
   }
 
   @Test
-  void aPartitionForAWhileEndsByItself() throws IOException {
+  void aTimedPartitionExpires() throws IOException {
     Partition partition = Partition.in(folder);
     partition.begin(Duration.ofDays(1));
-    assertTrue(partition.isInForce());
+    assertTrue(partition.isActive());
     partition.begin(Duration.ZERO);
-    assertFalse(partition.isInForce());
+    assertFalse(partition.isActive());
   }
 
   private static EmbeddedChannel opened(PeerSwitch peers) {

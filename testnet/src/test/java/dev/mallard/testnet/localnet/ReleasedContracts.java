@@ -74,8 +74,8 @@ public final class ReleasedContracts {
                 new Uint64(rules.validatorsMax()),
                 new Uint64(rules.epochMin().toSeconds()),
                 new Uint64(rules.epochMax().toSeconds()),
-                new Uint64(rules.table().toSeconds()),
-                new Uint64(rules.evidence().toSeconds())),
+                new Uint64(rules.trustingPeriod().toSeconds()),
+                new Uint64(rules.evidencePeriod().toSeconds())),
             List.of(outbox, new Address(file.inbox().toHex()), guardian));
     for (int i = 0; i < count; i++) {
       chain.deploy(admin, binary(version, WRAPPERS.get(i)), arguments.get(i));

@@ -13,12 +13,12 @@ final class StakeSpecTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"40,30,20,10/25,25,25,25", "1/1", "10/10,10,10,10,10,10,10", "97,1,1,1/40,30"})
-  void whatIsReadIsWrittenTheSame(String text) {
+  void stakesRoundTrip(String text) {
     assertEquals(text, StakeSpec.parse(text, 2).toString());
   }
 
   @Test
-  void nineteenASideIsTheMost() {
+  void aChainHasAtMostNineteenValidators() {
     String nineteen = String.join(",", Collections.nCopies(19, "1"));
     assertEquals(19, StakeSpec.parse(nineteen + "/1", 2).chains().getFirst().size());
     assertThrows(IllegalArgumentException.class, () -> StakeSpec.parse("1/1," + nineteen, 2));
@@ -26,16 +26,16 @@ final class StakeSpecTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "1", "1/", "/1", "1/2/3", "1,,2/3", "0/1", "-1/1", "1.5/1", "x/1"})
-  void aMistakeIsNamedWithWhatToWrite(String text) {
+  void invalidInputIsRejectedWithTheOptionName(String text) {
     IllegalArgumentException refused =
         assertThrows(IllegalArgumentException.class, () -> StakeSpec.parse(text, 2));
     assertTrue(String.valueOf(refused.getMessage()).startsWith("--stakes"));
   }
 
   @Test
-  void anyNumberOfChainsHasUsualStakes() {
+  void everyNumberOfChainsHasDefaultStakes() {
     for (int chains = 2; chains <= 4; chains++) {
-      assertEquals(chains, StakeSpec.parse(StakeSpec.usual(chains), chains).chains().size());
+      assertEquals(chains, StakeSpec.parse(StakeSpec.defaults(chains), chains).chains().size());
     }
   }
 }

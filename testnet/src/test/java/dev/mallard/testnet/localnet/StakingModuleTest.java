@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
@@ -39,11 +39,11 @@ import org.web3j.tx.gas.DefaultGasProvider;
 @Tag("system")
 final class StakingModuleTest {
   private static final long ID = 72;
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private static final RegistryRules RULES =
       new RegistryRules(
-          RegistryRules.StakePlace.STAKING_MODULE,
+          RegistryRules.StakeLocation.STAKING_MODULE,
           BigInteger.ONE,
           100,
           Duration.ofSeconds(2),
@@ -55,14 +55,15 @@ final class StakingModuleTest {
 
   @Test
   @Tag("EPOCH-1")
-  void stakeCountsFromWhereItIs() throws IOException {
+  void stakeIsReadFromTheStakingModule() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
     List<ChildProcess> started = new ArrayList<>();
     try {
       BftChain chain =
           new BftChain(
-              GoProgram.ofCheckout(BftChain.PROGRAM).ready(BftChainTest::tell, process -> {}),
+              GoProgram.ofCheckout(BftChain.PROGRAM)
+                  .ensureBuilt(BftChainTest::printProgress, process -> {}),
               new RsmId(ID),
               List.of(BigInteger.valueOf(5), BigInteger.TWO),
               folder,
@@ -70,13 +71,13 @@ final class StakingModuleTest {
       chain.launch();
       chain.awaitUp();
       try (ChainClient client = ChainClient.open(ID, chain.rpcUrl().toString())) {
-        follow(client, chain, folder.chains().resolve(Long.toString(ID)));
+        assertRegistryFollowsModule(client, chain, folder.chains().resolve(Long.toString(ID)));
         NetworkState.Side side =
             new NetworkState.Side(ID, chain.nodes(), Optional.empty(), List.of());
-        NetworkState.ChainNode newcomer = BftNewcomer.start(side, folder, started::add);
+        NetworkState.ChainNode newcomer = BftNodeJoiner.start(side, folder, started::add);
         StakingModule operator = StakingModule.open(client, newcomer.home().orElseThrow());
         chain.fund(List.of(operator.address().toHex()));
-        operator.hold(votes(1));
+        operator.setBonded(votes(1));
         assertEquals(votes(1), operator.bonded());
       }
     } finally {
@@ -84,13 +85,14 @@ final class StakingModuleTest {
     }
   }
 
-  private static void follow(ChainClient client, BftChain chain, Path homes) throws IOException {
+  private static void assertRegistryFollowsModule(ChainClient client, BftChain chain, Path homes)
+      throws IOException {
     Wallet admin = Wallet.open(client, 0);
-    ChainFile file = ContractDeployment.plan(client, chain.rpcUrl(), admin, List.of());
-    carryOut(
+    ChainFile file = ContractDeployment.predictChainFile(client, chain.rpcUrl(), admin, List.of());
+    execute(
         new ContractDeployment(
-                new ChainEnd(file, client, admin), admin.address(), RULES, Safeguards.DEFAULT)
-            .work());
+                new WritableChain(file, client, admin), admin.address(), RULES, Safeguards.DEFAULT)
+            .transactionPlan());
     StakeRegistry registry =
         StakeRegistry.load(
             file.registry().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
@@ -100,11 +102,11 @@ final class StakingModuleTest {
     for (ValidatorKeys key : keys) {
       StakingModule operator = StakingModule.open(client, homes.resolve("node" + operators.size()));
       operators.add(operator);
-      carryOut(
+      execute(
           new Registration(file.registry(), operator.wallet(), key.bridge().address())
-              .joining(key.bridge(), new Endpoint("127.0.0.1", 700), BigInteger.ZERO));
+              .planJoin(key.bridge(), new Endpoint("127.0.0.1", 700), BigInteger.ZERO));
     }
-    carryOut(FirstEpoch.look(new ChainEnd(file, client, admin), Set.of()).work());
+    execute(FirstEpoch.read(new WritableChain(file, client, admin), Set.of()).plan());
     assertEquals(List.of(votes(5), votes(2)), stakes(file, client));
 
     operators.getFirst().undelegate(votes(2));
@@ -116,7 +118,7 @@ final class StakingModuleTest {
     List<BigInteger> changed = List.of(votes(3), votes(6));
     assertTrue(
         Await.until(
-            PATIENCE,
+            TIMEOUT,
             () -> {
               try {
                 call(client, admin, registry, registry.endEpoch());
@@ -147,7 +149,7 @@ final class StakingModuleTest {
         from, registry.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
   }
 
-  private static void carryOut(TransactionPlan work) throws IOException {
-    work.open().carryOut(step -> {});
+  private static void execute(TransactionPlan plan) throws IOException {
+    plan.remaining().execute(step -> {});
   }
 }

@@ -84,10 +84,10 @@ public final class CertificateAuthority {
     store.setKeyEntry("client", client.key(), password, new Certificate[] {client.certificate()});
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(store);
-    KeyManagerFactory own = KeyManagerFactory.getInstance("SunX509");
-    own.init(store, password);
+    KeyManagerFactory keyManagers = KeyManagerFactory.getInstance("SunX509");
+    keyManagers.init(store, password);
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(own.getKeyManagers(), trust.getTrustManagers(), null);
+    context.init(keyManagers.getKeyManagers(), trust.getTrustManagers(), null);
     return context;
   }
 

@@ -36,7 +36,7 @@ final class KubeApiServer implements AutoCloseable {
   /** Prepares the certificates and the client, without starting the server. */
   KubeApiServer(NetworkFolder folder, int port) throws IOException, GeneralSecurityException {
     assertTrue(
-        CommandResult.run(List.of(PROGRAM, "--version")).isDone(),
+        CommandResult.run(List.of(PROGRAM, "--version")).isSuccess(),
         "kube-apiserver is not on the PATH: see CONTRIBUTING.md, or run .ci/run, which installs it");
     this.folder = folder;
     this.port = port;

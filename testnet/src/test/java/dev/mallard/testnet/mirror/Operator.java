@@ -31,7 +31,7 @@ final class Operator {
    * Retries assertions until they pass. On a timeout, throws an error whose cause is their last
    * failure.
    */
-  static void eventually(String what, Executable assertions) {
+  static void eventually(String description, Executable assertions) {
     AtomicReference<Throwable> last = new AtomicReference<>();
     boolean hasPassed =
         Await.until(
@@ -47,7 +47,7 @@ final class Operator {
               }
             });
     if (!hasPassed) {
-      throw new AssertionError("timed out: " + what, last.get());
+      throw new AssertionError("timed out: " + description, last.get());
     }
   }
 }

@@ -14,7 +14,7 @@ import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.EtcdChain;
 import dev.mallard.testnet.localnet.GoProgram;
 import dev.mallard.testnet.localnet.NetworkFolder;
-import dev.mallard.testnet.localnet.NodeStart;
+import dev.mallard.testnet.localnet.NodeLauncher;
 import dev.mallard.testnet.localnet.StartFailedException;
 import dev.mallard.testnet.localnet.ValidatorKeys;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
@@ -68,7 +68,7 @@ final class Site implements AutoCloseable {
       throws IOException, GeneralSecurityException, StartFailedException {
     this.folder = folder;
     this.id = id;
-    this.etcd = GoProgram.ofCheckout(EtcdChain.PROGRAM).ready(System.out::println, _ -> {});
+    this.etcd = GoProgram.ofCheckout(EtcdChain.PROGRAM).ensureBuilt(System.out::println, _ -> {});
     folder.create();
     this.authority = new CertificateAuthority(folder.chains().resolve("etcd-ca-" + id));
     this.serverIdentity = authority.issue("server", "CN=member");
@@ -112,7 +112,7 @@ final class Site implements AutoCloseable {
     }
 
     void startNode() throws IOException {
-      processes.put(node, NodeStart.process(node, config(), folder));
+      processes.put(node, NodeLauncher.start(node, config(), folder));
     }
 
     void startReleasedNode(ReleasedProgram release) throws IOException {
@@ -131,7 +131,8 @@ final class Site implements AutoCloseable {
     void awaitReady() {
       NodeApi api = new NodeApi("http://127.0.0.1:" + (port + 3), http);
       eventually(
-          node + " is ready", () -> assertEquals("", api.unready(), processes.get(node)::logTail));
+          node + " is ready",
+          () -> assertEquals("", api.notReadyReason(), processes.get(node)::logTail));
     }
 
     /** Returns the node's {@code data-folder}. */
@@ -152,7 +153,7 @@ final class Site implements AutoCloseable {
       command.add("--initial-cluster=" + initialCluster());
       // The members get new ids, as members that joined a running cluster always do.
       command.add("--initial-cluster-token=restored");
-      CommandResult.must(command.toArray(String[]::new));
+      CommandResult.runOrThrow(command.toArray(String[]::new));
     }
 
     private void startMember() throws IOException {
@@ -260,7 +261,7 @@ final class Site implements AutoCloseable {
   /** Runs {@code etcdctl snapshot save} and returns the snapshot file. */
   Path saveSnapshot() throws IOException {
     Path file = folder.chains().resolve("snapshot-" + id + ".db");
-    CommandResult.must(
+    CommandResult.runOrThrow(
         etcd.toString(),
         "ctl",
         "--endpoints=" + hosts.getFirst().clientUrl(),

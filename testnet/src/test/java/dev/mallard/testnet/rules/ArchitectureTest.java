@@ -40,7 +40,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void theRulesSeeTheCode() {
+  void productionClassesAreImported() {
     classes()
         .that()
         .haveFullyQualifiedName("dev.mallard.c3b.StreamSender")
@@ -119,7 +119,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void vertxStaysAtTheEdge() {
+  void vertxIsConfinedToIoPackages() {
     noClasses()
         .that(
             not(
@@ -205,7 +205,7 @@ final class ArchitectureTest {
 
   /** Differences between chain families must stay behind the connector interfaces. */
   @Test
-  void theWayOfAMessageKnowsNoFamilyOfChains() {
+  void theMessagePathImportsNoChainFamily() {
     noClasses()
         .that()
         .resideInAnyPackage(
@@ -228,7 +228,7 @@ final class ArchitectureTest {
    * reach a plug-in.
    */
   @Test
-  void theNodeItsConfigurationAndRestKnowNoFamilyOfChains() {
+  void nodeConfigAndRestImportNoChainFamily() {
     noClasses()
         .that()
         .resideInAnyPackage(
@@ -252,16 +252,16 @@ final class ArchitectureTest {
   }
 
   @Test
-  void thePictureShowsEveryTopLevelPackageAndOnlyWhatExists() throws IOException {
+  void thePackageDiagramMatchesTheCode() throws IOException {
     String page = Files.readString(SpecMapTest.ROOT.resolve("docs/ARCHITECTURE.md"));
     JavaClasses withoutGeneratedClient = all.that(not(resideInAnyPackage("dev.mallard.rest..")));
-    assertEquals(List.of(), PackagePicture.in(page).errors(withoutGeneratedClient));
+    assertEquals(List.of(), PackageDiagram.parse(page).errors(withoutGeneratedClient));
   }
 
   @Test
-  void aWrongPictureIsRefused() {
+  void aWrongDiagramIsRejected() {
     List<String> errors =
-        PackagePicture.in("%% packages\nstake --> c3b\nc3b --> stake & chain_none\n```")
+        PackageDiagram.parse("%% packages\nstake --> c3b\nc3b --> stake & chain_none\n```")
             .errors(all);
     assertTrue(errors.contains("no package chain.none"), errors::toString);
     assertTrue(errors.contains("wire is missing"), errors::toString);

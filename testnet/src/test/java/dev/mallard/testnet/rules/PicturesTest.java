@@ -17,10 +17,10 @@ import org.w3c.dom.NodeList;
 final class PicturesTest {
   /** Browsers collapse consecutive spaces, and current browsers ignore {@code xml:space}. */
   @Test
-  void columnsAreKeptApartByWhatNoBrowserJoins() throws Exception {
+  void textHasNoSpacesThatBrowsersCollapse() throws Exception {
     List<Path> pictures = pictures();
     assertFalse(pictures.isEmpty());
-    List<String> joined = new ArrayList<>();
+    List<String> collapsible = new ArrayList<>();
     for (Path picture : pictures) {
       NodeList texts =
           DocumentBuilderFactory.newInstance()
@@ -30,11 +30,11 @@ final class PicturesTest {
       for (int i = 0; i < texts.getLength(); i++) {
         String text = texts.item(i).getTextContent();
         if (text.startsWith(" ") || text.contains("  ")) {
-          joined.add(picture.getFileName() + ": " + text);
+          collapsible.add(picture.getFileName() + ": " + text);
         }
       }
     }
-    assertEquals(List.of(), joined);
+    assertEquals(List.of(), collapsible);
   }
 
   private static List<Path> pictures() throws IOException {

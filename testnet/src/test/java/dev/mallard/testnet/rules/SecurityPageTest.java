@@ -17,7 +17,7 @@ final class SecurityPageTest {
   private static final Pattern FORGE_TEST = Pattern.compile("`((?:test|invariant)_\\w+)`");
 
   @Test
-  void everyCannotNamesATest() throws IOException {
+  void everyGuaranteeNamesATest() throws IOException {
     List<String> promises =
         Files.readAllLines(PAGE).stream().filter(line -> line.contains("cannot")).toList();
     assertFalse(promises.isEmpty());

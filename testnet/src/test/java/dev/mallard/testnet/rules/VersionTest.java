@@ -24,7 +24,7 @@ final class VersionTest {
           docs/CONNECTORS.md                            | chain-connectors:VERSION
           docs/DAPPS.md                                 | mallard-contracts-VERSION.tgz
           """)
-  void itIsTheSameEverywhere(String file, String text) throws IOException {
+  void theVersionMatchesThePom(String file, String text) throws IOException {
     Matcher version = Pattern.compile("<version>(.*)</version>").matcher(read("pom.xml"));
     assertTrue(version.find());
     String expected = text.replace("VERSION", version.group(1));

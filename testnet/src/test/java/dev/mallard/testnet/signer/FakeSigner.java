@@ -29,9 +29,9 @@ public final class FakeSigner implements AutoCloseable {
   private final URI url;
   private final ExecutorService threads = Executors.newFixedThreadPool(8);
   private final ECKeyPair key;
-  private final Semaphore mayAnswer = new Semaphore(Integer.MAX_VALUE);
+  private final Semaphore responsePermits = new Semaphore(Integer.MAX_VALUE);
   private final AtomicInteger signatures = new AtomicInteger();
-  private volatile ECKeyPair used;
+  private volatile ECKeyPair signingKey;
 
   /**
    * Starts the server.
@@ -40,16 +40,16 @@ public final class FakeSigner implements AutoCloseable {
    */
   public FakeSigner(byte[] privateKey, int port) throws IOException {
     key = ECKeyPair.create(privateKey);
-    used = key;
+    signingKey = key;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.setExecutor(threads);
-    server.createContext(PATH, this::answer);
+    server.createContext(PATH, this::handle);
     server.start();
     url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
   /** Starts a new signer with the same key and port. This signer must have been closed. */
-  public FakeSigner again() throws IOException {
+  public FakeSigner restart() throws IOException {
     return new FakeSigner(
         Numeric.toBytesPadded(key.getPrivateKey(), PRIVATE_KEY_BYTES), url.getPort());
   }
@@ -70,32 +70,32 @@ public final class FakeSigner implements AutoCloseable {
 
   /** Makes the server sign with the given key instead of the requested one. */
   void signWith(byte[] privateKey) {
-    used = ECKeyPair.create(privateKey);
+    signingKey = ECKeyPair.create(privateKey);
   }
 
   /** Makes the server accept requests without responding to them. */
-  void hold() {
-    mayAnswer.drainPermits();
+  void stall() {
+    responsePermits.drainPermits();
   }
 
-  private void answer(HttpExchange call) throws IOException {
-    try (call) {
-      String body = new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-      mayAnswer.acquire();
-      if (!call.getRequestURI().getPath().equals(PATH + publicKey())) {
-        call.sendResponseHeaders(404, -1);
+  private void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+      responsePermits.acquire();
+      if (!exchange.getRequestURI().getPath().equals(PATH + publicKey())) {
+        exchange.sendResponseHeaders(404, -1);
         return;
       }
       byte[] data = Numeric.hexStringToByteArray(new JsonObject(body).getString("data"));
-      Sign.SignatureData signed = Sign.signMessage(data, used, true);
+      Sign.SignatureData signed = Sign.signMessage(data, signingKey, true);
       String hex =
           Numeric.toHexString(signed.getR())
               + Numeric.toHexStringNoPrefix(signed.getS())
               + Numeric.toHexStringNoPrefix(signed.getV());
       signatures.incrementAndGet();
-      call.getResponseHeaders().add("Content-Type", "text/plain; charset=utf-8");
-      call.sendResponseHeaders(200, hex.length());
-      call.getResponseBody().write(hex.getBytes(StandardCharsets.US_ASCII));
+      exchange.getResponseHeaders().add("Content-Type", "text/plain; charset=utf-8");
+      exchange.sendResponseHeaders(200, hex.length());
+      exchange.getResponseBody().write(hex.getBytes(StandardCharsets.US_ASCII));
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }

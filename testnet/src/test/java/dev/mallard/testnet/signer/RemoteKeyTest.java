@@ -8,8 +8,8 @@ import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.RemoteKey;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.certify.SignerAwayException;
-import dev.mallard.config.KeyPlace;
+import dev.mallard.certify.SignerUnavailableException;
+import dev.mallard.config.KeyLocation;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("system")
 final class RemoteKeyTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final byte[] TEXT = {1, 2, 3};
 
   private final SignatureScheme scheme = SignatureSchemes.fastest();
@@ -45,19 +45,19 @@ final class RemoteKeyTest {
     signer.close();
   }
 
-  private RemoteKey key(URI url, Duration answerMax) {
-    return new KeyPlace.Signer(url, Bytes.fromHexString(signer.publicKey()))
-        .open(scheme, answerMax);
+  private RemoteKey key(URI url, Duration timeout) {
+    return new KeyLocation.Signer(url, Bytes.fromHexString(signer.publicKey()))
+        .open(scheme, timeout);
   }
 
   private static String refusal(RemoteKey key) {
     return String.valueOf(
-        assertThrows(SignerAwayException.class, () -> key.sign(TEXT)).getMessage());
+        assertThrows(SignerUnavailableException.class, () -> key.sign(TEXT)).getMessage());
   }
 
   @Test
   void signsTheDigestThatPeersAndContractsVerify() {
-    RemoteKey key = key(signer.url(), PATIENCE);
+    RemoteKey key = key(signer.url(), TIMEOUT);
     StreamId stream = new StreamId(new RsmId(1), new RsmId(2));
     AckDigest acks = new AckDigest(stream.source());
     for (long cumulative = 0; cumulative < 20; cumulative++) {
@@ -72,38 +72,38 @@ final class RemoteKeyTest {
   }
 
   @Test
-  void aSignerThatIsAwayIsTroubleUntilItIsBack() throws IOException {
+  void anUnreachableSignerIsReportedUntilItRecovers() throws IOException {
     int port = FreePorts.pick(1).getFirst();
-    RemoteKey key = key(URI.create("http://127.0.0.1:" + port), PATIENCE);
-    assertEquals(Optional.empty(), key.trouble());
+    RemoteKey key = key(URI.create("http://127.0.0.1:" + port), TIMEOUT);
+    assertEquals(Optional.empty(), key.failureReason());
     String refusal = refusal(key);
     assertTrue(refusal.contains("127.0.0.1:" + port), refusal);
-    assertEquals(Optional.of(refusal), key.trouble());
-    try (FakeSigner back = new FakeSigner(Wallet.testKey(0), port)) {
-      key.tryOut();
-      assertEquals(1, back.signatures());
-      assertEquals(Optional.empty(), key.trouble());
+    assertEquals(Optional.of(refusal), key.failureReason());
+    try (FakeSigner restarted = new FakeSigner(Wallet.testKey(0), port)) {
+      key.probe();
+      assertEquals(1, restarted.signatures());
+      assertEquals(Optional.empty(), key.failureReason());
     }
   }
 
   @Test
-  void aSignerThatTakesTooLongIsAway() {
-    signer.hold();
+  void aSlowSignerTimesOut() {
+    signer.stall();
     String refusal = refusal(key(signer.url(), Duration.ofMillis(200)));
     assertTrue(refusal.contains("timed out"), refusal);
   }
 
   @Test
-  void aSignatureByAnotherKeyNeverLeaves() {
+  void aSignatureByAnotherKeyIsRejected() {
     signer.signWith(Wallet.testKey(1));
-    String refusal = refusal(key(signer.url(), PATIENCE));
+    String refusal = refusal(key(signer.url(), TIMEOUT));
     assertTrue(refusal.contains("not by the key of 0xf39fd6e5"), refusal);
   }
 
   @Test
-  void aKeyThatTheSignerDoesNotHaveIsNamed() {
+  void aKeyUnknownToTheSignerIsReported() {
     Bytes other = Bytes.fromHexString(signer.publicKey()).not();
-    String refusal = refusal(new KeyPlace.Signer(signer.url(), other).open(scheme, PATIENCE));
+    String refusal = refusal(new KeyLocation.Signer(signer.url(), other).open(scheme, TIMEOUT));
     assertTrue(refusal.contains("identity.signer-key"), refusal);
   }
 }

@@ -45,7 +45,7 @@ class DownReplicasTest {
 
   @Test
   @Tag("DLV-5")
-  void nobodyWaitsForAReplicaThatIsSeenToBeDown() {
+  void bundlesDoNotWaitForAReplicaKnownToBeDown() {
     Map<String, Long> crossings = crossings(PlanFileTest.plan("two-down.json"));
     assertTrue(crossings.size() >= 30, crossings::toString);
     crossings.forEach((bundle, millis) -> assertTrue(millis <= 800, bundle + ": " + crossings));
@@ -57,7 +57,7 @@ class DownReplicasTest {
    */
   @Test
   @Tag("LOSS-1")
-  void aLostLastBundleIsFoundWithinTheUsualTime() {
+  void aLostLastBundleIsDetectedWithinTheUsualTime() {
     SimPlan lost =
         PlanFileTest.plan("two-down.json", "\"transfers\": 24", "\"transfers\": 1")
             .with(draft -> {

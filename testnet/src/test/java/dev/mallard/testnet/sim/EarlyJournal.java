@@ -15,8 +15,8 @@ final class EarlyJournal extends ForwardingJournal {
   static final Mutant MUTANT =
       new Mutant() {
         @Override
-        public ReplicaPorts ports(SimReplica replica, ReplicaPorts sound) {
-          return Altered.of(sound, "journal", new EarlyJournal(sound.journal()));
+        public ReplicaPorts ports(SimReplica replica, ReplicaPorts original) {
+          return Altered.of(original, "journal", new EarlyJournal(original.journal()));
         }
       };
 

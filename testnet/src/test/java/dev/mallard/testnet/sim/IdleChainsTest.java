@@ -31,18 +31,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("G-2")
 @Tag("compute")
 final class IdleChainsTest {
-  private static SimPlan plan(ChainProfile chain, Consumer<PlanBuilder> more) {
+  private static SimPlan plan(ChainProfile chain, Consumer<PlanBuilder> customizer) {
     return PlanFileTest.plan("calm.json", "\"transfers\": 400", "\"transfers\": 30")
         .with(draft -> {
           draft.sides.replaceAll(side -> new SimPlan.Side(side.table(), chain));
           draft.takeoverBlocks = 12;
-          more.accept(draft);
+          customizer.accept(draft);
         });
   }
 
-  private static void assertOnlyTimeResolves(
+  private static void assertNeedsTimeBasedDeadlines(
       BlockProduction production, Consumer<PlanBuilder> fault) {
-    SimPlan plan = plan(ChainProfile.calm(400, 0).withProduction(production), fault);
+    SimPlan plan = plan(ChainProfile.faultFree(400, 0).withProduction(production), fault);
     assertEquals(Optional.empty(), Simulation.run(plan, Mutant.NONE, false).violation());
     Mutant blocksOnly =
         Mutants.all().stream()
@@ -68,7 +68,7 @@ final class IdleChainsTest {
   @ParameterizedTest
   @EnumSource(names = {"ON_DEMAND", "ON_DEMAND_UNDETECTED"})
   void deliveriesResumeAfterAnRpcOutage(BlockProduction production) {
-    assertOnlyTimeResolves(
+    assertNeedsTimeBasedDeadlines(
         production,
         draft -> {
           draft.traffic = new TrafficPlan(1, 100, 0, 0, 0, 0);
@@ -81,14 +81,15 @@ final class IdleChainsTest {
   @ParameterizedTest
   @EnumSource(names = {"ON_DEMAND", "ON_DEMAND_UNDETECTED"})
   void aSilentSubmitterIsReplaced(BlockProduction production) {
-    assertOnlyTimeResolves(
+    assertNeedsTimeBasedDeadlines(
         production, draft -> draft.byzantine.put(5, Set.of(Misbehaviour.SILENT_SUBMITTER)));
   }
 
   @ParameterizedTest
   @EnumSource
   void withoutFaultsOneValidatorPays(BlockProduction production) {
-    assertNoDuplicates(plan(ChainProfile.calm(2_000, 0).withProduction(production), draft -> {}));
+    assertNoDuplicates(
+        plan(ChainProfile.faultFree(2_000, 0).withProduction(production), draft -> {}));
   }
 
   @ParameterizedTest
@@ -96,7 +97,7 @@ final class IdleChainsTest {
   void aHaltOfHalfAMinuteCausesNoDuplicate(int blockMillis) {
     assertNoDuplicates(
         plan(
-            ChainProfile.calm(blockMillis, 0),
+            ChainProfile.faultFree(blockMillis, 0),
             draft ->
                 draft.faults.add(
                     new Fault.ChainHalt(1, 2L * blockMillis - 1, 2L * blockMillis + 30_000))));

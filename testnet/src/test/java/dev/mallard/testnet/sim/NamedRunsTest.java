@@ -30,7 +30,7 @@ final class NamedRunsTest {
   private static final int TRANSFERS = 400;
 
   /** The fraction of a stream after which the senders must have learned the delays. */
-  private static final double SETTLED = 0.6;
+  private static final double SETTLED_FRACTION = 0.6;
 
   /**
    * The resends allowed on both streams together. Each sender learns separately, and may resend
@@ -42,8 +42,8 @@ final class NamedRunsTest {
    * Runs the scenario and returns, for each resend, the bundle's position in its stream as a
    * fraction.
    */
-  private static List<Double> resends(Consumer<PlanBuilder> more) {
-    SimPlan plan = PlanFileTest.plan("calm.json").with(more);
+  private static List<Double> resends(Consumer<PlanBuilder> customizer) {
+    SimPlan plan = PlanFileTest.plan("calm.json").with(customizer);
     Simulation.Result result = Simulation.run(plan, Mutant.NONE, true);
     assertEquals(Optional.empty(), result.violation());
     List<TreeMap<Long, Integer>> crossings = List.of(new TreeMap<>(), new TreeMap<>());
@@ -69,8 +69,8 @@ final class NamedRunsTest {
   @ParameterizedTest
   @EnumSource(names = {"ACKS_LOW", "ACKS_HIGH", "ACKS_RANDOM", "NO_ACKS"})
   @Tag("LOSS-1")
-  void aByzantineReplicaThatComplainsAboutEverythingCausesNoResend(Misbehaviour act) {
-    assertEquals(List.of(), resends(draft -> draft.byzantine.put(6, Set.of(act))));
+  void aByzantineReplicaThatComplainsAboutEverythingCausesNoResend(Misbehaviour misbehaviour) {
+    assertEquals(List.of(), resends(draft -> draft.byzantine.put(6, Set.of(misbehaviour))));
   }
 
   /**
@@ -112,12 +112,14 @@ final class NamedRunsTest {
   void aLongDelayIsNoLoss(Delays delays) {
     List<Double> resends = resends(draft -> draft.faults.addAll(delays.faults));
     assertTrue(resends.size() <= LEARNING_RESENDS_MAX, resends::toString);
-    assertTrue(resends.stream().allMatch(place -> place < SETTLED), resends::toString);
+    assertTrue(
+        resends.stream().allMatch(position -> position < SETTLED_FRACTION), resends::toString);
   }
 
-  private static SimPlan.Side thirdChain(SimPlan.Side like) {
+  private static SimPlan.Side thirdChain(SimPlan.Side template) {
     return new SimPlan.Side(
-        SimPlan.newTable(3, like.table().stakes(), _ -> like.table().faultModel()), like.chain());
+        SimPlan.newTable(3, template.table().stakes(), _ -> template.table().faultModel()),
+        template.chain());
   }
 
   /**
@@ -147,7 +149,7 @@ final class NamedRunsTest {
 
   @Test
   @Tag("G-2")
-  void aNeighbourWithoutBlocksForTenMinutesHoldsNobodyElseUp() {
+  void aChainHaltedForTenMinutesDoesNotDelayOtherStreams() {
     long usual = longestPause(List.of());
     long pause = longestPause(List.of(new Fault.ChainHalt(2, 5_000, 605_000)));
     assertTrue(usual < 10_000, "usually " + usual + " ms");

@@ -38,8 +38,8 @@ class ShrinkerTest {
   private static final Mutant TRUSTING =
       new Mutant() {
         @Override
-        public ReplicaValues values(SimReplica replica, ReplicaValues sound) {
-          StakeTable remote = sound.topology().remoteTable();
+        public ReplicaValues values(SimReplica replica, ReplicaValues original) {
+          StakeTable remote = original.topology().remoteTable();
           StakeTable trusted =
               new StakeTable(
                   remote.rsm(),
@@ -47,15 +47,17 @@ class ShrinkerTest {
                   remote.validators(),
                   new FaultModel(Stake.ZERO, Stake.ZERO));
           return Altered.of(
-              sound,
+              original,
               "topology",
               new Topology(
-                  sound.topology().locals(), new EpochTables(trusted), sound.topology().key()));
+                  original.topology().locals(),
+                  new EpochTables(trusted),
+                  original.topology().key()));
         }
       };
 
   @Test
-  void aFaultThatNeedsNothingShrinksToNearlyNothing() {
+  void aBugThatNeedsNoFaultShrinksToATrivialPlan() {
     SimPlan plan = busyPlan();
     Shrinker.Shrunk shrunk =
         Shrinker.of(EarlyJournal.MUTANT, RUNS_MAX, line -> {}).shrink(plan).orElseThrow();
@@ -67,7 +69,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void aFaultThatNeedsAByzantineReplicaKeepsOne() {
+  void aBugThatNeedsAByzantineReplicaKeepsOne() {
     SimPlan plan = busyByzantinePlan();
     String clause = Simulation.run(plan, TRUSTING, false).violation().orElseThrow().clause();
     Shrinker.Shrunk shrunk = Shrinker.of(TRUSTING, RUNS_MAX, line -> {}).shrink(plan).orElseThrow();
@@ -80,24 +82,24 @@ class ShrinkerTest {
   }
 
   @Test
-  void aKeptPlanFailsAgainAndOnlyWithTheMutant() throws PlanException {
+  void aSavedPlanFailsAgainAndOnlyWithTheMutant() throws PlanException {
     Shrinker.Shrunk shrunk =
         Shrinker.of(EarlyJournal.MUTANT, RUNS_MAX, line -> {}).shrink(busyPlan()).orElseThrow();
-    SimPlan kept = PlanFile.read(PlanFile.write(shrunk.plan()));
+    SimPlan saved = PlanFile.read(PlanFile.write(shrunk.plan()));
     assertEquals(
         Optional.of(shrunk.violation().getMessage()),
-        Simulation.run(kept, EarlyJournal.MUTANT, false).violation().map(Violation::getMessage));
-    assertEquals(Optional.empty(), Simulation.run(kept, Mutant.NONE, false).violation());
+        Simulation.run(saved, EarlyJournal.MUTANT, false).violation().map(Violation::getMessage));
+    assertEquals(Optional.empty(), Simulation.run(saved, Mutant.NONE, false).violation());
   }
 
   @Test
-  void aPlanThatHoldsHasNothingToShrink() {
+  void aPassingPlanIsNotShrunk() {
     assertTrue(
         Shrinker.of(Mutant.NONE, RUNS_MAX, line -> {}).shrink(PlanGenerator.draw(1)).isEmpty());
   }
 
   @Test
-  void anotherClauseIsNotTakenForTheSame() {
+  void aReductionThatViolatesAnotherClauseIsRejected() {
     SimPlan plan = busyPlan();
     Shrinker shrinker =
         new Shrinker(
@@ -112,24 +114,24 @@ class ShrinkerTest {
   }
 
   @Test
-  void runsAreBoundedAndProgressIsTold() {
-    List<String> told = new ArrayList<>();
+  void runsAreBoundedAndProgressIsReported() {
+    List<String> reported = new ArrayList<>();
     Shrinker shrinker =
-        new Shrinker(plan -> Optional.of(new Violation("G-1", "planted")), 5, told::add);
+        new Shrinker(plan -> Optional.of(new Violation("G-1", "planted")), 5, reported::add);
     Shrinker.Shrunk shrunk = shrinker.shrink(busyPlan()).orElseThrow();
     assertEquals(5, shrunk.runs());
     assertFalse(shrunk.isMinimal());
-    assertTrue(told.getFirst().startsWith("run 1: [G-1] with "), told.getFirst());
-    assertTrue(told.size() > 1);
+    assertTrue(reported.getFirst().startsWith("run 1: [G-1] with "), reported.getFirst());
+    assertTrue(reported.size() > 1);
   }
 
   @Test
-  void everyProposalIsAPlanThatCanBeKept() throws PlanException {
+  void everyValidProposalRoundTripsThroughAPlanFile() throws PlanException {
     for (long seed = 0; seed < 60; seed++) {
       SimPlan plan = PlanGenerator.draw(seed);
       for (Reduction reduction : Reduction.values()) {
-        for (SimPlan proposal : reduction.of(plan)) {
-          if (PlanRules.objection(proposal).isEmpty()) {
+        for (SimPlan proposal : reduction.candidates(plan)) {
+          if (PlanRules.validationError(proposal).isEmpty()) {
             assertEquals(proposal, PlanFile.read(PlanFile.write(proposal)), reduction.name());
           }
         }

@@ -59,7 +59,7 @@ public enum ReleasedProgram {
    */
   public void run(String... arguments) throws IOException {
     CommandResult done = CommandResult.run(command(arguments));
-    assertTrue(done.isDone(), done::output);
+    assertTrue(done.isSuccess(), done::output);
   }
 
   /** Returns the command line that runs this release with the given arguments. */

@@ -67,7 +67,7 @@ final class RollingUpgradeTest {
     String dir = "--dir=" + folder.root();
     release.run("testnet", "up", "--stakes=1,1,1,1/1,1,1,1", dir);
     try (LocalNetwork network = LocalNetwork.view(folder);
-        TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
+        TokenBridgeClient client = TokenBridgeClient.open(network.state())) {
       assertReleasedContracts(release, network.state());
       try (HonestTraffic traffic = HonestTraffic.start(network.state())) {
         awaitRecovery(release, network, traffic);
@@ -89,13 +89,13 @@ final class RollingUpgradeTest {
           awaitRecovery(release, network, traffic);
         }
       }
-      for (StreamId stream : desk.streams()) {
-        await("all arrives", () -> desk.executions(stream).size() == desk.sent(stream).size());
-        assertUnbroken(
+      for (StreamId stream : client.streams()) {
+        await("all arrives", () -> client.executions(stream).size() == client.sent(stream).size());
+        assertDeliveredWithoutGaps(
             new StreamEvidence(
-                stream, desk.sent(stream), desk.deliveries(stream), desk.executions(stream)));
+                stream, client.sent(stream), client.deliveries(stream), client.executions(stream)));
       }
-      for (SupplyEvidence supply : desk.supplies()) {
+      for (SupplyEvidence supply : client.supplies()) {
         assertEquals(supply.locked(), supply.wrapped(), supply.token());
       }
     } finally {
@@ -151,7 +151,7 @@ final class RollingUpgradeTest {
     }
   }
 
-  private static void assertUnbroken(StreamEvidence stream) {
+  private static void assertDeliveredWithoutGaps(StreamEvidence stream) {
     List<Long> executed =
         stream.executions().stream().map(StreamEvidence.Execution::index).toList();
     assertEquals(LongStream.rangeClosed(1, executed.size()).boxed().toList(), executed);
@@ -199,8 +199,8 @@ final class RollingUpgradeTest {
     }
   }
 
-  private static void await(String what, Callable<Boolean> condition) {
-    assertTrue(Await.until(TIMEOUT, Duration.ofMillis(250), () -> holds(condition)), what);
+  private static void await(String description, Callable<Boolean> condition) {
+    assertTrue(Await.until(TIMEOUT, Duration.ofMillis(250), () -> holds(condition)), description);
   }
 
   private static boolean holds(Callable<Boolean> condition) {

@@ -33,23 +33,23 @@ public final class Applier implements Recipient {
   private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
 
   private final EtcdLedger ledger;
-  private final LedgerDesk desk;
-  private final CopySpace space;
+  private final LedgerDesk ledgerClient;
+  private final CopySpaceReclaimer spaceManager;
   private final Map<RsmId, Boolean> haveContracts = new ConcurrentHashMap<>();
-  private final Set<RsmId> switched = ConcurrentHashMap.newKeySet();
+  private final Set<RsmId> switchedToDigests = ConcurrentHashMap.newKeySet();
 
-  public Applier(EtcdLedger ledger, LedgerDesk desk) {
+  public Applier(EtcdLedger ledger, LedgerDesk ledgerClient) {
     this.ledger = ledger;
-    this.desk = desk;
-    this.space = new CopySpace(ledger.member());
+    this.ledgerClient = ledgerClient;
+    this.spaceManager = new CopySpaceReclaimer(ledger.member());
   }
 
   @Override
   public List<Outcome> execute(RsmId source, List<OutboxEntry> entries) throws IOException {
     if (!haveContracts.containsKey(source)) {
-      haveContracts.put(source, desk.link(source).hasContracts());
+      haveContracts.put(source, ledgerClient.link(source).hasContracts());
     }
-    Sharing sharing = new Sharing(ledger, desk, source);
+    Sharing sharing = new Sharing(ledger, ledgerClient, source);
     List<Outcome> nothingToDo = Collections.nCopies(entries.size(), Outcome.EXECUTED);
     if (entries.stream()
         .allMatch(entry -> entry.has(OutboxEntry.SYSTEM) && Receipts.returnedIn(entry).isEmpty())) {
@@ -60,13 +60,13 @@ public final class Applier implements Recipient {
       outcomes =
           ChangeWriter.retrying(
               sharing,
-              space,
+              spaceManager,
               (state, writer) ->
                   state.applied().first() > entries.getFirst().index()
                       // The ledger has already accepted this delivery, so it ignores these
                       // outcomes.
                       ? Optional.of(nothingToDo)
-                      : new Run(sharing, state.rules(), writer).execute(entries));
+                      : new DeliveryAttempt(sharing, state.rules(), writer).execute(entries));
     }
     return outcomes.get();
   }
@@ -75,20 +75,20 @@ public final class Applier implements Recipient {
    * Returns whether the stream to the given chain has switched to digests, which implies that all
    * local nodes support {@link Staging}.
    */
-  private boolean hasSwitched(RsmId source) throws IOException {
-    if (!switched.contains(source) && desk.digestsFrom(source).isPresent()) {
-      switched.add(source);
+  private boolean hasSwitchedToDigests(RsmId source) throws IOException {
+    if (!switchedToDigests.contains(source) && ledgerClient.digestsFrom(source).isPresent()) {
+      switchedToDigests.add(source);
     }
-    return switched.contains(source);
+    return switchedToDigests.contains(source);
   }
 
   /** One attempt to apply a delivery. */
-  private final class Run {
+  private final class DeliveryAttempt {
     private final Sharing sharing;
     private final Rules rules;
     private final ChangeWriter writer;
 
-    Run(Sharing sharing, Rules rules, ChangeWriter writer) {
+    DeliveryAttempt(Sharing sharing, Rules rules, ChangeWriter writer) {
       this.sharing = sharing;
       this.rules = rules;
       this.writer = writer;
@@ -100,8 +100,8 @@ public final class Applier implements Recipient {
      */
     Optional<List<Outcome>> execute(List<OutboxEntry> entries) throws IOException {
       writer.begin(entries.getFirst().index());
-      while (writer.applied().outcomes().size() < entries.size()) {
-        OutboxEntry entry = entries.get(writer.applied().outcomes().size());
+      while (writer.progress().outcomes().size() < entries.size()) {
+        OutboxEntry entry = entries.get(writer.progress().outcomes().size());
         if (rules.isCopy() && PayloadHash.referenceIn(entry).isPresent()) {
           resynchronize(entry);
           return Optional.empty();
@@ -109,7 +109,7 @@ public final class Applier implements Recipient {
         execute(entry);
       }
       writer.commit();
-      return Optional.of(writer.applied().outcomes().subList(0, entries.size()));
+      return Optional.of(writer.progress().outcomes().subList(0, entries.size()));
     }
 
     /**
@@ -118,7 +118,7 @@ public final class Applier implements Recipient {
      */
     private void resynchronize(OutboxEntry lost) throws IOException {
       writer.commit();
-      writer.done(Outcome.FAILED);
+      writer.completeEntry(Outcome.FAILED);
       writer.declare(Rules.of(rules.kind(), rules.shares()), writes -> {});
       LOG.warn(
           "the nodes of chain {} have lost message {}; requesting a snapshot",
@@ -128,25 +128,25 @@ public final class Applier implements Recipient {
 
     private void execute(OutboxEntry entry) throws IOException {
       Optional<Outcome> refusal =
-          Recipient.refusal(entry, desk.clock().instant())
-              .filter(late -> writer.applied().changes() == 0);
+          Recipient.refusal(entry, ledgerClient.clock().instant())
+              .filter(late -> writer.progress().changes() == 0);
       if (entry.has(OutboxEntry.SYSTEM)) {
-        noteReturned(entry);
-        writer.done(Outcome.EXECUTED);
+        reportReturnedChange(entry);
+        writer.completeEntry(Outcome.EXECUTED);
       } else if (refusal.isPresent() || entry.payload().size() > LedgerMessage.PAYLOAD_BYTES_MAX) {
-        writer.done(refusal.orElse(Outcome.FAILED));
+        writer.completeEntry(refusal.orElse(Outcome.FAILED));
       } else if (haveContracts.getOrDefault(sharing.other(), true)) {
-        onCall(entry);
+        onContractMessage(entry);
       } else if (!isFrom(sharing.other().asAddress(), entry)) {
-        writer.done(Outcome.FAILED);
+        writer.completeEntry(Outcome.FAILED);
       } else if (PayloadHash.referenceIn(entry).isPresent()) {
         fail(entry, "was lost by its nodes: run `mallard reconcile start` again");
       } else {
-        onShared(entry);
+        onClusterMessage(entry);
       }
     }
 
-    private void noteReturned(OutboxEntry entry) {
+    private void reportReturnedChange(OutboxEntry entry) {
       Receipts.returnedIn(entry)
           .filter(payload -> rules.kind() == Rules.Kind.CONTRACT)
           .flatMap(payload -> ContractCodec.decode(payload, 0))
@@ -160,47 +160,48 @@ public final class Applier implements Recipient {
                           + " gas"));
     }
 
-    private void onCall(OutboxEntry entry) throws IOException {
-      boolean isHeard = rules.kind() == Rules.Kind.CONTRACT && isFrom(rules.contract(), entry);
+    private void onContractMessage(OutboxEntry entry) throws IOException {
+      boolean isFromSharedContract =
+          rules.kind() == Rules.Kind.CONTRACT && isFrom(rules.contract(), entry);
       Optional<Change> change =
-          isHeard ? ContractCodec.decode(entry.payload(), 1) : Optional.empty();
-      write(change.map(one -> new Batch(List.of(one), writer.applied().point())));
+          isFromSharedContract ? ContractCodec.decode(entry.payload(), 1) : Optional.empty();
+      write(change.map(decoded -> new Batch(List.of(decoded), writer.progress().point())));
     }
 
-    private void onShared(OutboxEntry entry) throws IOException {
+    private void onClusterMessage(OutboxEntry entry) throws IOException {
       SharingProto.Envelope message;
-      Rules theirs;
+      Rules remoteRules;
       Optional<Batch> batch;
       try {
         message = Envelope.read(entry.payload());
-        theirs = Rules.read(message.getRules());
+        remoteRules = Rules.read(message.getRules());
         batch = Batch.read(message.getBatch(), rules);
-      } catch (IllegalArgumentException unsound) {
+      } catch (IllegalArgumentException invalid) {
         fail(entry, "is malformed or against the rules; nothing of it was applied");
         return;
       }
       if (message.hasHello()) {
-        remember(
-            sharing.theirFormatKey(),
+        storeAndComplete(
+            sharing.remoteFormatKey(),
             Bytes.ofUnsignedLong(Math.max(0, message.getHello().getFormat())));
-      } else if (!theirs.equals(Rules.NONE)) {
-        remember(sharing.theirRulesKey(), theirs.toBytes());
+      } else if (!remoteRules.equals(Rules.NONE)) {
+        storeAndComplete(sharing.remoteRulesKey(), remoteRules.toBytes());
       } else {
         write(batch);
       }
     }
 
-    private void write(Optional<Batch> sound) throws IOException {
-      if (sound.isEmpty()) {
-        writer.done(Outcome.FAILED);
+    private void write(Optional<Batch> validBatch) throws IOException {
+      if (validBatch.isEmpty()) {
+        writer.completeEntry(Outcome.FAILED);
       } else {
-        writer.write(sound.get(), rules.isCopy() && hasSwitched(sharing.other()));
+        writer.write(validBatch.get(), rules.isCopy() && hasSwitchedToDigests(sharing.other()));
       }
     }
 
-    private void remember(Key key, Bytes value) throws IOException {
+    private void storeAndComplete(Key key, Bytes value) throws IOException {
       writer.commit();
-      writer.done(Outcome.EXECUTED);
+      writer.completeEntry(Outcome.EXECUTED);
       writer.commit(0, writes -> writes.put(key, value));
     }
 
@@ -210,7 +211,7 @@ public final class Applier implements Recipient {
           .add(
               Key.EMPTY,
               "message " + entry.index() + " of chain " + sharing.other() + " " + reason);
-      writer.done(Outcome.FAILED);
+      writer.completeEntry(Outcome.FAILED);
     }
   }
 

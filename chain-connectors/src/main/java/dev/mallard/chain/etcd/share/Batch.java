@@ -29,7 +29,7 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
     this(changes, /* isSnapshot= */ false, 0, reached);
   }
 
-  Batch with(List<Change> others) {
+  Batch withChanges(List<Change> others) {
     return new Batch(others, isSnapshot, snapshotAt, reached);
   }
 
@@ -37,9 +37,9 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
    * Returns the recovery point of a receiver that started at {@code before} and has applied the
    * first {@code applied} changes.
    */
-  RecoveryPoint after(int applied, RecoveryPoint before) {
+  RecoveryPoint pointAfter(int applied, RecoveryPoint before) {
     if (applied == changes.size()) {
-      return reached.since(before);
+      return reached.inheritingTimeFrom(before);
     }
     long revision = changes.get(applied - 1).revision();
     boolean isWhole = !isSnapshot && changes.get(applied).revision() != revision;
@@ -59,13 +59,13 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
     return end;
   }
 
-  SharingProto.Batch.Builder write() {
+  SharingProto.Batch.Builder toProto() {
     SharingProto.Batch.Builder out =
         SharingProto.Batch.newBuilder()
-            .setReached(reached.write())
+            .setReached(reached.toProto())
             .setIsSnapshot(isSnapshot)
             .setSnapshotAt(snapshotAt);
-    changes.forEach(change -> out.addChanges(change.write()));
+    changes.forEach(change -> out.addChanges(change.toProto()));
     return out;
   }
 

@@ -9,7 +9,7 @@ import org.apache.tuweni.bytes.Bytes;
  * that sends them, so the two are updated atomically.
  *
  * @param term the term of the local rules for which this position is valid
- * @param theirTerm the term of the remote rules for which this position is valid
+ * @param remoteTerm the term of the remote rules for which this position is valid
  * @param revision the last revision that was sent completely; 0 until the first snapshot is
  *     complete
  * @param partSent the number of changes already sent of the next revision, if that is sent in parts
@@ -17,17 +17,17 @@ import org.apache.tuweni.bytes.Bytes;
  * @param snapshotFrom the key at which that snapshot continues
  */
 record Bookmark(
-    long term, long theirTerm, long revision, long partSent, long snapshotAt, Key snapshotFrom) {
-  static Bookmark first(long term, long theirTerm) {
-    return new Bookmark(term, theirTerm, 0, 0, 0, Key.EMPTY);
+    long term, long remoteTerm, long revision, long partSent, long snapshotAt, Key snapshotFrom) {
+  static Bookmark first(long term, long remoteTerm) {
+    return new Bookmark(term, remoteTerm, 0, 0, 0, Key.EMPTY);
   }
 
-  Bookmark at(long done, long part) {
-    return new Bookmark(term, theirTerm, done, part, 0, Key.EMPTY);
+  Bookmark advancedTo(long sentRevision, long part) {
+    return new Bookmark(term, remoteTerm, sentRevision, part, 0, Key.EMPTY);
   }
 
   Bookmark inSnapshot(long at, Key from) {
-    return new Bookmark(term, theirTerm, revision, 0, at, from);
+    return new Bookmark(term, remoteTerm, revision, 0, at, from);
   }
 
   boolean isInSnapshot() {
@@ -35,14 +35,14 @@ record Bookmark(
   }
 
   RecoveryPoint toPoint(long asOfMillis) {
-    return new RecoveryPoint(theirTerm, revision, !isInSnapshot() && partSent == 0, asOfMillis);
+    return new RecoveryPoint(remoteTerm, revision, !isInSnapshot() && partSent == 0, asOfMillis);
   }
 
   Bytes toBytes() {
     return Protos.bytes(
         SharingProto.Bookmark.newBuilder()
             .setTerm(term)
-            .setTheirTerm(theirTerm)
+            .setTheirTerm(remoteTerm)
             .setRevision(revision)
             .setPartSent(partSent)
             .setSnapshotAt(snapshotAt)

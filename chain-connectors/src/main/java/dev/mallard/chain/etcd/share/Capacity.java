@@ -21,7 +21,7 @@ public record Capacity(EtcdStatus status) {
     return status.inUseBytes();
   }
 
-  boolean hasNoSpace() {
+  boolean hasNoSpaceAlarm() {
     return status.alarms().contains("NOSPACE");
   }
 
@@ -41,7 +41,7 @@ public record Capacity(EtcdStatus status) {
    * Returns whether the member is so close to its quota that the bridge must not write payloads to
    * it.
    */
-  boolean isShort() {
+  boolean isNearlyFull() {
     return !isUseWithin(USE_PERCENT_MAX, 0) || !isFileWithin(FILE_PERCENT_MAX, 0);
   }
 
@@ -50,11 +50,11 @@ public record Capacity(EtcdStatus status) {
       return Optional.of(
           new SharingStatus.Trouble(
               "etcd has raised the alarm " + String.join(", ", status.alarms()) + "; " + this,
-              hasNoSpace()
+              hasNoSpaceAlarm()
                   ? "compact and defragment it or raise --quota-backend-bytes, then `etcdctl alarm disarm`"
                   : "see `etcdctl alarm list`"));
     }
-    return isShort() || !isUseWithin(USE_PERCENT_HEALTHY, 0)
+    return isNearlyFull() || !isUseWithin(USE_PERCENT_HEALTHY, 0)
         ? Optional.of(
             new SharingStatus.Trouble(
                 "etcd is close to its quota: " + this,

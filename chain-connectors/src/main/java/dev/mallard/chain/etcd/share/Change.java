@@ -20,9 +20,9 @@ import org.apache.tuweni.bytes.Bytes;
  * @param leaseSeconds the TTL with which that lease was granted; 0 for none
  * @param createRevision the creation revision of a leased key, which orders the contenders for a
  *     lock; otherwise 0
- * @param version the version that {@link Versions} assigned, for keys that both sides write
- * @param seen for such keys, the receiver's revision of its last change to the key that the sender
- *     had applied
+ * @param version the version that {@link ConflictResolver} assigned, for keys that both sides write
+ * @param seenRevision for such keys, the receiver's revision of its last change to the key that the
+ *     sender had applied
  */
 record Change(
     Kind kind,
@@ -34,7 +34,7 @@ record Change(
     long leaseSeconds,
     long createRevision,
     long version,
-    long seen) {
+    long seenRevision) {
   /** The maximum length of a key, without its share's prefix. */
   static final int KEY_BYTES_MAX = 4_096;
 
@@ -62,7 +62,7 @@ record Change(
    * Returns the change for an etcd entry or watch event. The key must belong to one of the shares.
    */
   static Change of(Rules rules, KeyValue pair) {
-    int share = rules.placeOf(pair.key());
+    int share = rules.shareIndexOf(pair.key());
     Key key = pair.key().after(rules.shares().get(share).here());
     int valueBytesMax =
         rules.kind() == Rules.Kind.CONTRACT
@@ -92,45 +92,54 @@ record Change(
 
   Change withLeaseSeconds(long seconds) {
     return new Change(
-        kind, share, keys, value, revision, lease, seconds, createRevision, version, seen);
+        kind, share, keys, value, revision, lease, seconds, createRevision, version, seenRevision);
   }
 
-  Change withVersion(long stamped, long seenThen) {
+  Change withVersion(long newVersion, long newSeenRevision) {
     return new Change(
-        kind, share, keys, value, revision, lease, leaseSeconds, createRevision, stamped, seenThen);
+        kind,
+        share,
+        keys,
+        value,
+        revision,
+        lease,
+        leaseSeconds,
+        createRevision,
+        newVersion,
+        newSeenRevision);
   }
 
-  boolean isSingle() {
+  boolean isSingleKey() {
     return keys.to().equals(keys.from().next());
   }
 
   /** Returns an upper bound on the encoded size, in bytes. */
-  int bytes() {
-    return FIXED_BYTES + keys.from().size() + (isSingle() ? 0 : keys.to().size()) + value.size();
+  int sizeBound() {
+    return FIXED_BYTES + keys.from().size() + (isSingleKey() ? 0 : keys.to().size()) + value.size();
   }
 
-  SharingProto.Change.Builder write() {
+  SharingProto.Change.Builder toProto() {
     boolean isOpen = keys.to().equals(Key.END);
     return SharingProto.Change.newBuilder()
         .setKind(KINDS.indexOf(kind))
         .setShare(share)
         .setFrom(Protos.of(keys.from()))
-        .setTo(isSingle() || isOpen ? ByteString.EMPTY : Protos.of(keys.to()))
+        .setTo(isSingleKey() || isOpen ? ByteString.EMPTY : Protos.of(keys.to()))
         .setIsOpen(isOpen)
         .setRevision(revision)
         .setLease(lease)
         .setLeaseSeconds(leaseSeconds)
         .setCreateRevision(createRevision)
         .setVersion(version)
-        .setSeen(seen)
+        .setSeen(seenRevision)
         .setValue(Protos.of(value));
   }
 
-  private static <T> T oneOf(List<T> all, long place) {
-    if (place < 0 || place >= all.size()) {
+  private static <T> T elementAt(List<T> all, long index) {
+    if (index < 0 || index >= all.size()) {
       throw new IllegalArgumentException("a change against the rules");
     }
-    return all.get((int) place);
+    return all.get((int) index);
   }
 
   /**
@@ -139,12 +148,12 @@ record Change(
    * @throws IllegalArgumentException if the local rules do not allow the change
    */
   static Change read(SharingProto.Change in, Rules rules) {
-    Share.Way way = oneOf(rules.shares(), in.getShare()).way();
+    Share.Way way = elementAt(rules.shares(), in.getShare()).way();
     Key from = Protos.key(in.getFrom());
     Key to = in.getIsOpen() ? Key.END : Protos.key(in.getTo());
     Change change =
         new Change(
-            oneOf(KINDS, in.getKind()),
+            elementAt(KINDS, in.getKind()),
             (int) in.getShare(),
             new KeyRange(from, to.size() == 0 ? from.next() : to),
             Protos.bytes(in.getValue()),
@@ -154,16 +163,16 @@ record Change(
             in.getCreateRevision(),
             in.getVersion(),
             in.getSeen());
-    boolean isSound =
+    boolean isValid =
         way != Share.Way.OUT
-            && (change.isSingle()
+            && (change.isSingleKey()
                 || (change.kind == Kind.DELETE && way == Share.Way.IN && from.isBefore(to)))
             && Math.max(from.size(), to.size()) <= KEY_BYTES_MAX + 1
             && change.value.size() <= VALUE_BYTES_MAX
             && (change.lease == 0 || rules.isCopy())
             && change.version >= 0
             && change.version < Long.MAX_VALUE / 2;
-    if (!isSound) {
+    if (!isValid) {
       throw new IllegalArgumentException("a change against the rules");
     }
     return change;

@@ -19,10 +19,10 @@ final class ChangeFeed implements AutoCloseable {
   /** A copy counts as busy if at least this many changes arrived between two steps. */
   private static final int BUSY_CHANGES = 200;
 
-  private static final long BUSY_MILLIS = 10_000;
+  private static final long NARROW_WATCH_MILLIS = 10_000;
 
   /** The time for which a copy keeps watching all keys after a client has written to it. */
-  private static final long CLIENT_MILLIS = 60_000;
+  private static final long WIDE_WATCH_MILLIS = 60_000;
 
   private final EtcdClient etcd;
   private final Rules rules;
@@ -30,7 +30,7 @@ final class ChangeFeed implements AutoCloseable {
   private final Key appliedKey;
   private final int changesMax;
   private EtcdWatch watch;
-  private Bookmark at;
+  private Bookmark position;
 
   /** Whether the watch covers only the bridge's own keys. */
   private boolean isNarrow;
@@ -41,10 +41,10 @@ final class ChangeFeed implements AutoCloseable {
   private long wideUntilMillis;
 
   // These fields track the revision being read, which is the first after the bookmark.
-  private final List<Change> open = new ArrayList<>();
-  private int openBytes;
+  private final List<Change> buffered = new ArrayList<>();
+  private int bufferedBytes;
   private long changesSeen;
-  private boolean isRead;
+  private boolean isRevisionRead;
 
   /**
    * Whether the bridge itself wrote the revision being read, in which case its changes must not be
@@ -56,15 +56,15 @@ final class ChangeFeed implements AutoCloseable {
    * Opens a feed. The watch starts at the last revision that was already sent, because older etcd
    * versions omit the deletions of the revision at which they compacted.
    */
-  ChangeFeed(Sharing sharing, Rules rules, Bookmark at) throws IOException {
+  ChangeFeed(Sharing sharing, Rules rules, Bookmark start) throws IOException {
     this.etcd = sharing.etcd();
     this.rules = rules;
     this.ownPrefix = sharing.ledger().prefix();
     this.appliedKey = sharing.appliedKey();
     this.changesMax =
         rules.kind() == Rules.Kind.CONTRACT ? ContractCodec.CHANGES_MAX : Batch.CHANGES_MAX;
-    this.at = at;
-    this.watch = sharing.etcd().watch(KeyRange.below(Key.EMPTY), at.revision());
+    this.position = start;
+    this.watch = sharing.etcd().watch(KeyRange.below(Key.EMPTY), start.revision());
   }
 
   /**
@@ -72,32 +72,32 @@ final class ChangeFeed implements AutoCloseable {
    * busy copy would receive every value that it writes, so it watches only the bridge's own keys,
    * up to their last change. A client's write then shows as a gap in the revisions.
    */
-  long horizon(Sharing.State state, long now) throws IOException {
+  long readLimit(Sharing.State state, long now) throws IOException {
     nowMillis = now;
     if (rules.isCopy() && received >= 0 && state.applied().total() - received >= BUSY_CHANGES) {
-      narrowUntilMillis = now + BUSY_MILLIS;
+      narrowUntilMillis = now + NARROW_WATCH_MILLIS;
     }
     received = state.applied().total();
     if (changesSeen == 0 && isNarrow != (now < narrowUntilMillis && now >= wideUntilMillis)) {
-      watchAgain(!isNarrow);
+      restartWatch(!isNarrow);
     }
-    return isNarrow ? state.appliedAt() : state.revision();
+    return isNarrow ? state.appliedRevision() : state.revision();
   }
 
-  private void watchAgain(boolean narrow) throws IOException {
+  private void restartWatch(boolean narrow) throws IOException {
     watch.close();
     isNarrow = narrow;
-    watch = etcd.watch(KeyRange.below(narrow ? ownPrefix : Key.EMPTY), at.revision());
+    watch = etcd.watch(KeyRange.below(narrow ? ownPrefix : Key.EMPTY), position.revision());
   }
 
   /** Returns the position after all changes returned so far. */
-  Bookmark at() {
-    return at;
+  Bookmark position() {
+    return position;
   }
 
   /** Blocks until there is a revision to read. */
   void awaitChange() throws IOException {
-    while (!isRead && watch.peek().revision() <= at.revision()) {
+    while (!isRevisionRead && watch.peek().revision() <= position.revision()) {
       watch.take();
     }
   }
@@ -112,26 +112,26 @@ final class ChangeFeed implements AutoCloseable {
   List<Change> read(long until) throws IOException {
     List<Change> changes = new ArrayList<>();
     int bytes = 0;
-    while (at.revision() < until && bytes < Batch.BYTES_FULL) {
+    while (position.revision() < until && bytes < Batch.BYTES_FULL) {
       fill();
       boolean fits =
-          isRead
-              && bytes + openBytes <= Batch.BYTES_MAX
-              && changes.size() + open.size() <= changesMax;
+          isRevisionRead
+              && bytes + bufferedBytes <= Batch.BYTES_MAX
+              && changes.size() + buffered.size() <= changesMax;
       if (!fits && !changes.isEmpty()) {
         break;
       }
-      changes.addAll(open);
-      bytes += openBytes;
-      open.clear();
-      openBytes = 0;
-      if (!isRead) {
-        at = at.at(at.revision(), changesSeen);
+      changes.addAll(buffered);
+      bytes += bufferedBytes;
+      buffered.clear();
+      bufferedBytes = 0;
+      if (!isRevisionRead) {
+        position = position.advancedTo(position.revision(), changesSeen);
         break;
       }
-      at = at.at(at.revision() + 1, 0);
+      position = position.advancedTo(position.revision() + 1, 0);
       changesSeen = 0;
-      isRead = false;
+      isRevisionRead = false;
       isEcho = false;
     }
     return changes;
@@ -140,28 +140,28 @@ final class ChangeFeed implements AutoCloseable {
   /** Buffers the next revision's changes, until the revision ends or they fill a batch. */
   private void fill() throws IOException {
     awaitChange();
-    if (isNarrow && !isRead && watch.peek().revision() != at.revision() + 1) {
-      wideUntilMillis = nowMillis + CLIENT_MILLIS;
-      watchAgain(false);
+    if (isNarrow && !isRevisionRead && watch.peek().revision() != position.revision() + 1) {
+      wideUntilMillis = nowMillis + WIDE_WATCH_MILLIS;
+      restartWatch(false);
       awaitChange();
     }
-    while (!isRead) {
+    while (!isRevisionRead) {
       KeyValue next = watch.peek();
-      if (next.revision() != at.revision() + 1) {
+      if (next.revision() != position.revision() + 1) {
         throw EtcdException.compacted();
       }
       isEcho |= next.key().equals(appliedKey);
-      if (!isEcho && !next.key().startsWith(ownPrefix) && rules.placeOf(next.key()) >= 0) {
+      if (!isEcho && !next.key().startsWith(ownPrefix) && rules.shareIndexOf(next.key()) >= 0) {
         Change change = Change.of(rules, next);
-        if (open.size() == changesMax || openBytes + change.bytes() > Batch.BYTES_MAX) {
+        if (buffered.size() == changesMax || bufferedBytes + change.sizeBound() > Batch.BYTES_MAX) {
           return;
         }
-        if (++changesSeen > at.partSent()) {
-          open.add(change);
-          openBytes += change.bytes();
+        if (++changesSeen > position.partSent()) {
+          buffered.add(change);
+          bufferedBytes += change.sizeBound();
         }
       }
-      isRead = !watch.hasMoreOf(watch.take().revision());
+      isRevisionRead = !watch.hasMoreOf(watch.take().revision());
     }
   }
 

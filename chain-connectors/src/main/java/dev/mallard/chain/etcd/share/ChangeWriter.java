@@ -13,27 +13,27 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Writes another chain's changes to etcd. Each transaction also stores the resulting {@link
- * Applied}. A writer starts from one read of the sharing state, and its commits fail if another
- * writer has changed the progress or the rules since. Not thread-safe.
+ * ApplyProgress}. A writer starts from one read of the sharing state, and its commits fail if
+ * another writer has changed the progress or the rules since. Not thread-safe.
  */
 final class ChangeWriter {
-  private static final int RACES_MAX = 1_000;
+  private static final int ATTEMPTS_MAX = 1_000;
 
   private final Sharing sharing;
-  private final CopySpace space;
+  private final CopySpaceReclaimer space;
   private final Rules rules;
-  private final long rulesAt;
+  private final long rulesRevision;
   private final Findings findings;
-  private Step step;
-  private Applied applied;
-  private Applied committed;
-  private long committedAt;
+  private PendingWrites pending;
+  private ApplyProgress progress;
+  private ApplyProgress committed;
+  private long committedRevision;
 
   /**
    * Signals that another node has applied changes, or that the rules have changed, since the state
    * was read.
    */
-  private static final class OvertakenException extends IOException {
+  private static final class WriteConflictException extends IOException {
     private static final long serialVersionUID = 1L;
   }
 
@@ -42,24 +42,25 @@ final class ChangeWriter {
     T run(Sharing.State state, ChangeWriter writer) throws IOException;
   }
 
-  private ChangeWriter(Sharing sharing, CopySpace space, Sharing.State state) {
+  private ChangeWriter(Sharing sharing, CopySpaceReclaimer space, Sharing.State state) {
     this.sharing = sharing;
     this.space = space;
     this.rules = state.rules();
-    this.rulesAt = state.rulesAt();
+    this.rulesRevision = state.rulesRevision();
     this.findings = new Findings(sharing);
-    this.step = new Step(sharing, rules);
-    this.applied = state.applied();
-    this.committed = applied;
-    this.committedAt = state.appliedAt();
+    this.pending = new PendingWrites(sharing, rules);
+    this.progress = state.applied();
+    this.committed = progress;
+    this.committedRevision = state.appliedRevision();
   }
 
   /**
    * Runs the operation, and retries it after each conflict with another writer. An interrupted
    * replay of staged changes is completed first.
    */
-  static <T> T retrying(Sharing sharing, CopySpace space, Attempt<T> attempt) throws IOException {
-    for (int races = 0; races < RACES_MAX; races++) {
+  static <T> T retrying(Sharing sharing, CopySpaceReclaimer space, Attempt<T> attempt)
+      throws IOException {
+    for (int attempts = 0; attempts < ATTEMPTS_MAX; attempts++) {
       Sharing.State state = sharing.state();
       ChangeWriter writer = new ChangeWriter(sharing, space, state);
       try {
@@ -67,15 +68,15 @@ final class ChangeWriter {
           return attempt.run(state, writer);
         }
         writer.replay();
-      } catch (OvertakenException raced) {
+      } catch (WriteConflictException conflict) {
         // The next attempt resumes from the other writer's progress.
       }
     }
-    throw new IOException("others were faster " + RACES_MAX + " times");
+    throw new IOException("others were faster " + ATTEMPTS_MAX + " times");
   }
 
-  Applied applied() {
-    return applied;
+  ApplyProgress progress() {
+    return progress;
   }
 
   Findings findings() {
@@ -84,13 +85,13 @@ final class ChangeWriter {
 
   /** Starts a delivery at the entry with the given index. */
   void begin(long index) {
-    applied = applied.from(index);
-    committed = applied;
+    progress = progress.startingAt(index);
+    committed = progress;
   }
 
   /** Marks the next entry as completed, without any changes. */
-  void done(Outcome outcome) {
-    applied = applied.done(outcome, 0);
+  void completeEntry(Outcome outcome) {
+    progress = progress.withEntryCompleted(outcome, 0);
   }
 
   /**
@@ -100,9 +101,9 @@ final class ChangeWriter {
    * @param mayStage whether this cluster is a copy whose nodes all support {@link Staging}
    */
   void write(Batch batch, boolean mayStage) throws IOException {
-    boolean isWhole = applied.point().isWhole() && applied.point().term() == rules.term();
-    if (applied.staging().isOpen()
-        || (mayStage && isWhole && applied.changes() == 0 && !isAtomic(batch))) {
+    boolean isWhole = progress.point().isWhole() && progress.point().term() == rules.term();
+    if (progress.staging().isOpen()
+        || (mayStage && isWhole && progress.changes() == 0 && !isAtomic(batch))) {
       stage(batch);
     } else {
       apply(batch);
@@ -114,9 +115,9 @@ final class ChangeWriter {
    * revision of the source.
    */
   private boolean isAtomic(Batch batch) {
-    for (int at = 0, end; at < batch.changes().size(); at = end) {
-      end = batch.transactionEnd(at);
-      if (end - at > 1 && !step.fits(batch.changes().subList(at, end))) {
+    for (int index = 0, end; index < batch.changes().size(); index = end) {
+      end = batch.transactionEnd(index);
+      if (end - index > 1 && !pending.fits(batch.changes().subList(index, end))) {
         return false;
       }
     }
@@ -128,26 +129,27 @@ final class ChangeWriter {
    * for one local transaction.
    */
   private void apply(Batch batch) throws IOException {
-    Predicate<Change> isNeeded = neededOf(batch);
+    Predicate<Change> isNeeded = effectiveChangeFilter(batch);
     int end = 0;
-    for (int at = applied.changes(); at < batch.changes().size(); at++) {
-      boolean isFirst = at >= end;
-      end = isFirst ? batch.transactionEnd(at) : end;
-      if (isNeeded.test(batch.changes().get(at))) {
-        if (!step.hasRoom(batch.changes().subList(at, isFirst ? end : at + 1))) {
+    for (int index = progress.changes(); index < batch.changes().size(); index++) {
+      boolean isFirst = index >= end;
+      end = isFirst ? batch.transactionEnd(index) : end;
+      if (isNeeded.test(batch.changes().get(index))) {
+        if (!pending.hasCapacityFor(batch.changes().subList(index, isFirst ? end : index + 1))) {
           commit();
         }
-        step.add(batch.changes().get(at));
+        pending.add(batch.changes().get(index));
       }
-      applied = applied.within(at + 1, batch.after(at + 1, applied.point()));
+      progress =
+          progress.withAppliedChanges(index + 1, batch.pointAfter(index + 1, progress.point()));
     }
-    applied =
-        applied
-            .within(0, batch.reached().since(applied.point()))
-            .done(Outcome.EXECUTED, batch.changes().size());
+    progress =
+        progress
+            .withAppliedChanges(0, batch.reached().inheritingTimeFrom(progress.point()))
+            .withEntryCompleted(Outcome.EXECUTED, batch.changes().size());
   }
 
-  private Predicate<Change> neededOf(Batch batch) throws IOException {
+  private Predicate<Change> effectiveChangeFilter(Batch batch) throws IOException {
     if (!rules.isCopy() || batch.snapshotAt() == 0) {
       return change -> true;
     }
@@ -158,49 +160,51 @@ final class ChangeWriter {
   private void stage(Batch batch) throws IOException {
     commit();
     if (batch.snapshotAt() != 0
-        && batch.snapshotAt() != applied.staging().snapshotAt()
-        && applied.staging().isOpen()) { // A new snapshot supersedes all staged changes.
-      applied = applied.with(Staging.NONE, applied.point());
+        && batch.snapshotAt() != progress.staging().snapshotAt()
+        && progress.staging().isOpen()) { // A new snapshot supersedes all staged changes.
+      progress = progress.withStaging(Staging.NONE, progress.point());
       commit(0, writes -> writes.delete(Staging.keys(sharing)));
     }
-    Batch page = batch.with(batch.changes().stream().filter(neededOf(batch)).toList());
-    Key key = Staging.key(sharing, applied.staging().pages());
-    applied =
-        applied
-            .with(applied.staging().plus(page), applied.point())
-            .done(Outcome.EXECUTED, batch.changes().size());
+    Batch page =
+        batch.withChanges(batch.changes().stream().filter(effectiveChangeFilter(batch)).toList());
+    Key key = Staging.key(sharing, progress.staging().pages());
+    progress =
+        progress
+            .withStaging(progress.staging().plus(page), progress.point())
+            .withEntryCompleted(Outcome.EXECUTED, batch.changes().size());
     if (page.changes().isEmpty()) {
       commit();
     } else {
-      Bytes value = Protos.bytes(page.write());
+      Bytes value = Protos.bytes(page.toProto());
       commit(value.size(), writes -> writes.put(key, value));
     }
-    if (applied.staging().isComplete()) {
+    if (progress.staging().isComplete()) {
       replay();
     }
   }
 
   private void replay() throws IOException {
-    Staging staging = applied.staging();
-    RecoveryPoint between = applied.point().broken();
+    Staging staging = progress.staging();
+    RecoveryPoint intermediatePoint = progress.point().asInconsistent();
     for (long page = staging.pagesDone(); page < staging.pages(); page++) {
       Key key = Staging.key(sharing, page);
-      Bytes stored = sharing.etcd().get(key).orElseThrow(OvertakenException::new).value();
+      Bytes stored = sharing.etcd().get(key).orElseThrow(WriteConflictException::new).value();
       List<Change> changes =
           Batch.read(Protos.parse(SharingProto.Batch.parser(), stored), rules)
-              .orElseThrow(OvertakenException::new)
+              .orElseThrow(WriteConflictException::new)
               .changes();
-      for (int at = applied.staging().changesDone(); at < changes.size(); at++) {
-        if (!step.hasRoom(changes.subList(at, at + 1))) {
+      for (int index = progress.staging().changesDone(); index < changes.size(); index++) {
+        if (!pending.hasCapacityFor(changes.subList(index, index + 1))) {
           commit();
         }
-        step.add(changes.get(at));
-        applied = applied.with(staging.replayed(page, at + 1), between);
+        pending.add(changes.get(index));
+        progress = progress.withStaging(staging.replayed(page, index + 1), intermediatePoint);
       }
-      applied = applied.with(staging.replayed(page + 1, 0), between);
+      progress = progress.withStaging(staging.replayed(page + 1, 0), intermediatePoint);
       commit(0, writes -> writes.delete(KeyRange.of(key)));
     }
-    applied = applied.with(Staging.NONE, staging.target().since(between));
+    progress =
+        progress.withStaging(Staging.NONE, staging.target().inheritingTimeFrom(intermediatePoint));
     commit();
   }
 
@@ -208,48 +212,48 @@ final class ChangeWriter {
    * Replaces the rules and discards the staged changes. This writer must not be used afterwards. A
    * copy whose prefixes are unchanged keeps its recovery point until the new snapshot is complete.
    */
-  void declare(Rules next, Consumer<Transaction> more) throws IOException {
-    RecoveryPoint point = applied.point();
+  void declare(Rules next, Consumer<Transaction> extraWrites) throws IOException {
+    RecoveryPoint point = progress.point();
     if (point.term() != rules.term()) {
       // The old point refers to other prefixes.
       point = new RecoveryPoint(0, 0, /* isWhole= */ false, 0);
     } else if (next.isCopy() && next.shares().equals(rules.shares()) && point.isWhole()) {
-      point = point.in(next.term());
+      point = point.withTerm(next.term());
     }
-    applied = applied.with(Staging.NONE, point);
+    progress = progress.withStaging(Staging.NONE, point);
     commit(
         0,
         writes ->
-            more.accept(
+            extraWrites.accept(
                 writes.put(sharing.rulesKey(), next.toBytes()).delete(Staging.keys(sharing))));
   }
 
   /** Commits the buffered changes and progress, if there are any. */
   void commit() throws IOException {
-    if (!applied.equals(committed)) {
+    if (!progress.equals(committed)) {
       commit(0, writes -> {});
     }
   }
 
   /**
-   * Commits the buffered changes together with extra writes of {@code moreBytes} bytes. The
+   * Commits the buffered changes together with extra writes of {@code extraBytes} bytes. The
    * progress key is written first, which is how a {@link ChangeFeed} recognizes the revision as the
    * bridge's own.
    */
-  void commit(int moreBytes, Consumer<Transaction> more) throws IOException {
-    if (rules.isCopy() && step.bytes() + moreBytes > 0) {
-      space.reserve(step.bytes() + moreBytes);
+  void commit(int extraBytes, Consumer<Transaction> extraWrites) throws IOException {
+    if (rules.isCopy() && pending.bytes() + extraBytes > 0) {
+      space.reserve(pending.bytes() + extraBytes);
     }
     Transaction writes =
         new Transaction()
-            .ifUnchanged(sharing.rulesKey(), rulesAt)
-            .ifUnchanged(sharing.appliedKey(), committedAt)
-            .put(sharing.appliedKey(), applied.toBytes());
-    step.writeWith(writes, findings);
-    findings.writeWith(writes);
-    more.accept(writes);
-    committedAt = sharing.etcd().commit(writes).orElseThrow(OvertakenException::new);
-    committed = applied;
-    step = new Step(sharing, rules);
+            .ifUnchanged(sharing.rulesKey(), rulesRevision)
+            .ifUnchanged(sharing.appliedKey(), committedRevision)
+            .put(sharing.appliedKey(), progress.toBytes());
+    pending.addTo(writes, findings);
+    findings.addTo(writes);
+    extraWrites.accept(writes);
+    committedRevision = sharing.etcd().commit(writes).orElseThrow(WriteConflictException::new);
+    committed = progress;
+    pending = new PendingWrites(sharing, rules);
   }
 }

@@ -31,20 +31,20 @@ import org.slf4j.LoggerFactory;
 public final class Clerk implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Clerk.class);
   private static final long LEASE_SECONDS = 3;
-  private static final Duration ROUND = Duration.ofMillis(500);
+  private static final Duration ROUND_INTERVAL = Duration.ofMillis(500);
 
   /** Membership and status are polled once in this many rounds. */
-  private static final int SLOW_ROUNDS = 4;
+  private static final int POLL_EVERY_ROUNDS = 4;
 
-  private static final Duration HELD_UP = Duration.ofMillis(100);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
   private static final Duration BACKOFF_MAX = Duration.ofSeconds(4);
 
   private final EtcdLedger ledger;
-  private final LedgerDesk desk;
+  private final LedgerDesk ledgerClient;
   private final BridgeAddress key;
   private final Endpoint endpoint;
   private final EtcdMembers members;
-  private final CopySpace space;
+  private final CopySpaceReclaimer space;
   private final Thread thread = Thread.ofPlatform().name("clerk").daemon().unstarted(this::run);
   private final Map<RsmId, Thread> captures = new ConcurrentHashMap<>();
   private final Map<Thread, String> failures = new ConcurrentHashMap<>();
@@ -59,14 +59,14 @@ public final class Clerk implements AutoCloseable {
    * Creates an instance for the node with the given bridge key and advertised endpoint. It does
    * nothing until started.
    */
-  public Clerk(EtcdLedger ledger, LedgerDesk desk, BridgeAddress key, Endpoint endpoint) {
+  public Clerk(EtcdLedger ledger, LedgerDesk ledgerClient, BridgeAddress key, Endpoint endpoint) {
     this.ledger = ledger;
-    this.desk = desk;
+    this.ledgerClient = ledgerClient;
     this.key = key;
     this.endpoint = endpoint;
-    this.members = new EtcdMembers(ledger, desk);
-    this.space = new CopySpace(ledger.member());
-    this.pruner = new LedgerPruner(desk);
+    this.members = new EtcdMembers(ledger, ledgerClient);
+    this.space = new CopySpaceReclaimer(ledger.member());
+    this.pruner = new LedgerPruner(ledgerClient);
   }
 
   /**
@@ -95,14 +95,14 @@ public final class Clerk implements AutoCloseable {
   }
 
   private Duration round() throws IOException {
-    boolean isSlow = rounds % SLOW_ROUNDS == 0;
-    if (isSlow) { // This comes first, because a full cluster rejects the writes below.
+    boolean isPollRound = rounds % POLL_EVERY_ROUNDS == 0;
+    if (isPollRound) { // This comes first, because a full cluster rejects the writes below.
       statuses = readStatuses();
       if (statuses.stream().anyMatch(status -> status.rules().isCopy())) {
         space.reclaim(0);
       }
     }
-    if (!isRegistered || (isSlow && !members.isRegistered(key))) {
+    if (!isRegistered || (isPollRound && !members.isRegistered(key))) {
       members.register(key, endpoint);
       isRegistered = true;
     }
@@ -113,23 +113,23 @@ public final class Clerk implements AutoCloseable {
           .filter(other -> !captures.containsKey(other))
           .forEach(this::startCapture);
       pruner.prune();
-      if (isSlow) {
+      if (isPollRound) {
         members.follow();
       }
     }
-    return ROUND;
+    return ROUND_INTERVAL;
   }
 
   private List<SharingStatus> readStatuses() throws IOException {
     List<SharingStatus> all = new ArrayList<>();
-    for (Sharing sharing : Sharing.all(ledger, desk)) {
+    for (Sharing sharing : Sharing.all(ledger, ledgerClient)) {
       all.add(SharingStatus.of(sharing, 1));
     }
     return all.stream().filter(status -> !status.rules().equals(Rules.NONE)).toList();
   }
 
   /** Returns the key that the current leader holds with its lease. */
-  static Key office(EtcdLedger ledger) {
+  static Key leaderKey(EtcdLedger ledger) {
     return ledger.prefix().plus("clerk");
   }
 
@@ -141,15 +141,15 @@ public final class Clerk implements AutoCloseable {
     if (lease != 0 && !etcd.keepAlive(lease)) {
       resign();
     }
-    Key office = office(ledger);
-    if (lease == 0 && etcd.get(office).isEmpty()) {
+    Key leaderKey = leaderKey(ledger);
+    if (lease == 0 && etcd.get(leaderKey).isEmpty()) {
       long granted = etcd.grant(0, LEASE_SECONDS);
       if (etcd.commit(
               new Transaction()
-                  .ifUnchanged(office, 0)
-                  .put(office, Key.of(endpoint.toString()).toBytes(), granted))
+                  .ifUnchanged(leaderKey, 0)
+                  .put(leaderKey, Key.of(endpoint.toString()).toBytes(), granted))
           .isPresent()) {
-        LOG.info("chain {}: this node is now the leader (lease holder)", desk.rsm());
+        LOG.info("chain {}: this node is now the leader (lease holder)", ledgerClient.rsm());
         lease = granted;
       }
     }
@@ -158,7 +158,7 @@ public final class Clerk implements AutoCloseable {
 
   private void resign() {
     lease = 0;
-    pruner = new LedgerPruner(desk);
+    pruner = new LedgerPruner(ledgerClient);
     List<Thread> running = List.copyOf(captures.values());
     captures.clear();
     running.forEach(Thread::interrupt);
@@ -170,7 +170,8 @@ public final class Clerk implements AutoCloseable {
             .name("capture-" + other)
             .daemon()
             .unstarted(() -> {
-              try (Capture capture = new Capture(new Sharing(ledger, desk, other))) {
+              try (ChangeCapture capture =
+                  new ChangeCapture(new Sharing(ledger, ledgerClient, other))) {
                 repeat(
                     () -> capture(capture),
                     () -> Thread.currentThread().equals(captures.get(other)));
@@ -180,32 +181,32 @@ public final class Clerk implements AutoCloseable {
     capturing.start();
   }
 
-  private Duration capture(Capture capture) throws IOException {
+  private Duration capture(ChangeCapture capture) throws IOException {
     long begin = System.nanoTime();
     return switch (capture.step()) {
       case MORE -> Duration.ZERO;
-      case HELD_UP -> HELD_UP;
-      case NOT_AGREED -> ROUND;
+      case HELD_UP -> RETRY_DELAY;
+      case NOT_AGREED -> ROUND_INTERVAL;
       case ALL_SENT -> {
         failures.remove(Thread.currentThread());
         capture.awaitChange();
-        yield capture.gathering().minusNanos(System.nanoTime() - begin);
+        yield capture.batchInterval().minusNanos(System.nanoTime() - begin);
       }
     };
   }
 
-  private interface Chore {
+  private interface RepeatedTask {
     /** Runs one iteration, and returns the delay before the next. */
     Duration run() throws IOException;
   }
 
-  private void repeat(Chore chore, BooleanSupplier isWanted) {
-    long backoffNanos = HELD_UP.toNanos();
-    while (isWanted.getAsBoolean()) {
+  private void repeat(RepeatedTask task, BooleanSupplier isRunning) {
+    long backoffNanos = RETRY_DELAY.toNanos();
+    while (isRunning.getAsBoolean()) {
       try {
-        LockSupport.parkNanos(chore.run().toNanos());
+        LockSupport.parkNanos(task.run().toNanos());
         failures.remove(Thread.currentThread());
-        backoffNanos = HELD_UP.toNanos();
+        backoffNanos = RETRY_DELAY.toNanos();
       } catch (IOException | RuntimeException e) {
         LOG.debug("the leader retries", e); // The health check reports the error.
         failures.put(

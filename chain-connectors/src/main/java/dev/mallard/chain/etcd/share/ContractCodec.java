@@ -55,12 +55,12 @@ final class ContractCodec {
         word(content.size()), content, Bytes.wrap(new byte[Math.floorMod(-content.size(), WORD)]));
   }
 
-  private static int number(Bytes payload, int at) {
-    return payload.slice(at, WORD).toUnsignedBigInteger().shortValueExact();
+  private static int number(Bytes payload, int offset) {
+    return payload.slice(offset, WORD).toUnsignedBigInteger().shortValueExact();
   }
 
-  private static Bytes tailAt(Bytes payload, int at) {
-    int length = number(payload, at);
-    return length == 0 ? Bytes.EMPTY : payload.slice(at + WORD, length);
+  private static Bytes tailAt(Bytes payload, int offset) {
+    int length = number(payload, offset);
+    return length == 0 ? Bytes.EMPTY : payload.slice(offset + WORD, length);
   }
 }

@@ -15,23 +15,23 @@ final class Envelope {
    */
   private static final int FIELDS_MAX = 24;
 
-  private static final Shape PLAIN = new Shape(FIELDS_MAX, Map.of());
-  private static final Shape SHAPE =
-      new Shape(
+  private static final FieldLimits FLAT_LIMITS = new FieldLimits(FIELDS_MAX, Map.of());
+  private static final FieldLimits ENVELOPE_LIMITS =
+      new FieldLimits(
           2,
           Map.of(
               SharingProto.Envelope.BATCH_FIELD_NUMBER,
-              new Shape(
+              new FieldLimits(
                   Batch.CHANGES_MAX + FIELDS_MAX,
                   Map.of(
-                      SharingProto.Batch.REACHED_FIELD_NUMBER, PLAIN,
-                      SharingProto.Batch.CHANGES_FIELD_NUMBER, PLAIN)),
+                      SharingProto.Batch.REACHED_FIELD_NUMBER, FLAT_LIMITS,
+                      SharingProto.Batch.CHANGES_FIELD_NUMBER, FLAT_LIMITS)),
               SharingProto.Envelope.RULES_FIELD_NUMBER,
-              new Shape(
+              new FieldLimits(
                   Rules.SHARES_MAX + FIELDS_MAX,
-                  Map.of(SharingProto.Rules.SHARES_FIELD_NUMBER, PLAIN)),
+                  Map.of(SharingProto.Rules.SHARES_FIELD_NUMBER, FLAT_LIMITS)),
               SharingProto.Envelope.HELLO_FIELD_NUMBER,
-              PLAIN));
+              FLAT_LIMITS));
 
   private Envelope() {}
 
@@ -39,7 +39,7 @@ final class Envelope {
    * The limits on the number of fields in a message and its nested messages. The parser allocates
    * memory for every field, known or unknown, so the fields are counted before parsing ([G-4]).
    */
-  private record Shape(int fieldsMax, Map<Integer, Shape> messages) {
+  private record FieldLimits(int fieldsMax, Map<Integer, FieldLimits> messages) {
     void check(CodedInputStream in) throws IOException {
       for (int fields = 1; !in.isAtEnd(); fields++) {
         int tag = in.readTag();
@@ -47,7 +47,7 @@ final class Envelope {
         if (fields > fieldsMax || type == WireFormat.WIRETYPE_START_GROUP) {
           throw new InvalidProtocolBufferException("too many fields");
         }
-        Shape inner = messages.get(WireFormat.getTagFieldNumber(tag));
+        FieldLimits inner = messages.get(WireFormat.getTagFieldNumber(tag));
         if (inner != null && type == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
           int outer = in.pushLimit(in.readRawVarint32());
           inner.check(in);
@@ -66,7 +66,7 @@ final class Envelope {
    */
   static SharingProto.Envelope read(Bytes payload) {
     try {
-      SHAPE.check(CodedInputStream.newInstance(payload.toArrayUnsafe()));
+      ENVELOPE_LIMITS.check(CodedInputStream.newInstance(payload.toArrayUnsafe()));
     } catch (IOException e) {
       throw new IllegalArgumentException("malformed protocol buffer", e);
     }
@@ -74,11 +74,11 @@ final class Envelope {
   }
 
   static Bytes of(Batch batch) {
-    return Protos.bytes(SharingProto.Envelope.newBuilder().setBatch(batch.write()));
+    return Protos.bytes(SharingProto.Envelope.newBuilder().setBatch(batch.toProto()));
   }
 
   static Bytes of(Rules rules) {
-    return Protos.bytes(SharingProto.Envelope.newBuilder().setRules(rules.write()));
+    return Protos.bytes(SharingProto.Envelope.newBuilder().setRules(rules.toProto()));
   }
 
   static Bytes hello(long format) {

@@ -25,7 +25,7 @@ final class Findings {
   static final int BYTES_MAX = 2_048;
 
   /** The maximum number of findings in each transaction of {@code commit}. */
-  private static final int TOGETHER_MAX = 500;
+  private static final int PER_TRANSACTION_MAX = 500;
 
   private final Sharing sharing;
   private final NavigableMap<Key, String> unwritten = new TreeMap<>();
@@ -38,10 +38,12 @@ final class Findings {
     return sharing.key("findings/");
   }
 
-  void add(Key key, String what) {
+  void add(Key key, String description) {
     unwritten.put(
         prefix(sharing).plus(key.cut(KEY_BYTES_MAX)),
-        Instant.ofEpochSecond(sharing.desk().clock().instant().getEpochSecond()) + " " + what);
+        Instant.ofEpochSecond(sharing.desk().clock().instant().getEpochSecond())
+            + " "
+            + description);
   }
 
   void addTooLong(Rules rules, Change change) {
@@ -64,7 +66,7 @@ final class Findings {
    * was discarded. {@code lost} is the discarded value, or empty for a deletion.
    */
   void addConflict(Key key, RsmId loser, long revision, Optional<Bytes> lost) {
-    String what =
+    String description =
         lost.map(value ->
                 '"'
                     + Key.of(value).cut(VALUE_BYTES_SHOWN).toString()
@@ -77,10 +79,10 @@ final class Findings {
             + " of chain "
             + loser
             + " has lost: "
-            + what);
+            + description);
   }
 
-  void writeWith(Transaction writes) {
+  void addTo(Transaction writes) {
     unwritten.forEach(writes::put);
     unwritten.clear();
   }
@@ -88,7 +90,7 @@ final class Findings {
   void commit() throws IOException {
     while (!unwritten.isEmpty()) {
       Transaction writes = new Transaction();
-      for (int i = 0; i < TOGETHER_MAX && !unwritten.isEmpty(); i++) {
+      for (int i = 0; i < PER_TRANSACTION_MAX && !unwritten.isEmpty(); i++) {
         Map.Entry<Key, String> finding = Objects.requireNonNull(unwritten.pollFirstEntry());
         writes.put(finding.getKey(), finding.getValue());
       }

@@ -47,9 +47,10 @@ final class LockOrder {
     }
     for (List<Contender> queue : locks.values()) {
       queue.sort(Comparator.comparingLong(Contender::createRevision));
-      long last = 0;
+      long lastCreateRevision = 0;
       for (int i = 0; queue.size() > 1 && i < queue.size(); i++) {
-        last = createAfter(sharing.etcd(), queue.get(i).key(), prefix, last);
+        lastCreateRevision =
+            createAfter(sharing.etcd(), queue.get(i).key(), prefix, lastCreateRevision);
       }
     }
   }
@@ -66,41 +67,41 @@ final class LockOrder {
   }
 
   /**
-   * Recreates a contender's key unless it was created after revision {@code last}. Returns the
-   * highest creation revision in the lock's queue so far.
+   * Recreates a contender's key unless it was created after revision {@code lastCreateRevision}.
+   * Returns the highest creation revision in the lock's queue so far.
    */
-  private static long createAfter(EtcdClient etcd, Key key, Key prefix, long last)
+  private static long createAfter(EtcdClient etcd, Key key, Key prefix, long lastCreateRevision)
       throws IOException {
     Key noteKey = prefix.plus(key);
     EtcdClient.Reading read = etcd.read(key, noteKey);
     Optional<KeyValue> pair = read.get(key);
     if (read.get(noteKey).isEmpty()) {
-      return last;
+      return lastCreateRevision;
     }
     SharingProto.LeaseNote note = Leases.read(read.get(noteKey).get());
-    long noteAt = read.revisionOf(noteKey);
+    long noteRevision = read.revisionOf(noteKey);
     if (!note.hasMovedValue()) {
-      if (pair.isEmpty() || pair.get().revision() != noteAt) {
-        return last; // The key has changed since, so the note is stale.
+      if (pair.isEmpty() || pair.get().revision() != noteRevision) {
+        return lastCreateRevision; // The key has changed since, so the note is stale.
       }
-      if (pair.get().createRevision() > last) {
+      if (pair.get().createRevision() > lastCreateRevision) {
         return pair.get().createRevision();
       }
       SharingProto.LeaseNote.Builder moved =
           note.toBuilder().setMovedValue(Protos.of(pair.get().value()));
       note = moved.build();
-      noteAt =
+      noteRevision =
           commit(
               etcd,
               new Transaction()
-                  .ifUnchanged(key, noteAt)
+                  .ifUnchanged(key, noteRevision)
                   .put(noteKey, Protos.bytes(moved))
                   .delete(KeyRange.of(key)));
     }
     return commit(
         etcd,
         new Transaction()
-            .ifUnchanged(noteKey, noteAt)
+            .ifUnchanged(noteKey, noteRevision)
             .put(noteKey, Protos.bytes(note.toBuilder().clearMovedValue()))
             .put(key, Protos.bytes(note.getMovedValue())));
   }

@@ -20,7 +20,7 @@ public final class Mirror {
    */
   public static final int QUIET_SECONDS = 20;
 
-  private static final Duration COUNTING_MAX = Duration.ofSeconds(10);
+  private static final Duration LAG_COUNT_TIMEOUT = Duration.ofSeconds(10);
 
   private Mirror() {}
 
@@ -54,12 +54,12 @@ public final class Mirror {
     if (rollback.isPresent()) {
       throw new IOException(rollback.get().what() + "; " + rollback.get().remedy());
     }
-    primary.check(sending);
-    copy.check(receiving);
+    primary.checkPrefixes(sending);
+    copy.checkPrefixes(receiving);
     if (!mayOverwrite) {
       copy.checkNothingLost(receiving);
     }
-    Fence fence = new Fence(copy);
+    WriteFence fence = new WriteFence(copy);
     boolean isFenced = fence.isPossible();
     if (!isFenced && !mayBeUnfenced) {
       throw new IOException(
@@ -77,9 +77,9 @@ public final class Mirror {
     return roles;
   }
 
-  private static void connect(Sharing here, Sharing there) throws IOException {
-    if (!here.desk().links().containsKey(here.other())) {
-      here.desk().connect(there.desk().table(), /* hasContracts= */ false);
+  private static void connect(Sharing local, Sharing remote) throws IOException {
+    if (!local.desk().links().containsKey(local.other())) {
+      local.desk().connect(remote.desk().table(), /* hasContracts= */ false);
     }
   }
 
@@ -103,18 +103,19 @@ public final class Mirror {
    */
   public static RecoveryPoint promote(Sharing copy, boolean isForced, Duration quiet)
       throws IOException {
-    new Fence(copy).checkUser();
-    CopySpace space = new CopySpace(copy.etcd());
+    new WriteFence(copy).checkUser();
+    CopySpaceReclaimer space = new CopySpaceReclaimer(copy.etcd());
     if (copy.rules().isCopy()) {
-      if (copy.capacity().hasNoSpace()) {
+      if (copy.capacity().hasNoSpaceAlarm()) {
         space.reclaim(0);
       }
       if (!isForced) {
         new QuietCheck(copy).await(quiet);
       }
     }
-    ChangeWriter.retrying(copy, space, (state, writer) -> turn(copy, state, writer, isForced));
-    copy.setFree();
+    ChangeWriter.retrying(
+        copy, space, (state, writer) -> makePrimary(copy, state, writer, isForced));
+    copy.releaseCopy();
     return copy.state().applied().point();
   }
 
@@ -122,18 +123,18 @@ public final class Mirror {
    * Reverses the direction of a copy's shares, and records the revision bump that it needs. Returns
    * false if the cluster is not a copy.
    */
-  private static boolean turn(
+  private static boolean makePrimary(
       Sharing copy, Sharing.State state, ChangeWriter writer, boolean isForced) throws IOException {
     if (!state.rules().isCopy()) {
       return false;
     }
-    if (!isForced && !state.isWhole()) {
+    if (!isForced && !state.isConsistent()) {
       throw new IOException(
           "the copy is in the middle of a snapshot or of a large transaction, so the primary's keys never were like this: wait if the primary lives, or give --force");
     }
     Bytes bump = RevisionBump.of(copy, state).toBytes();
     writer.declare(
-        Rules.of(Rules.Kind.MIRROR, state.rules().shares().stream().map(Share::turned).toList()),
+        Rules.of(Rules.Kind.MIRROR, state.rules().shares().stream().map(Share::reversed).toList()),
         writes -> writes.put(RevisionBump.key(copy), bump));
     return true;
   }
@@ -150,21 +151,23 @@ public final class Mirror {
   /** Counts the primary's changes after the copy's recovery point. */
   public static Lag lag(Sharing primary, RecoveryPoint copy) throws IOException {
     Sharing.State state = primary.state();
-    long deadline = System.nanoTime() + COUNTING_MAX.toNanos();
+    long deadline = System.nanoTime() + LAG_COUNT_TIMEOUT.toNanos();
     long changes = 0;
     long revisions = 0;
     long last = 0;
     try (ChangeFeed feed =
         new ChangeFeed(
-            primary, state.rules(), Bookmark.first(0, 0).at(Math.max(1, copy.revision()), 0))) {
-      while (feed.at().revision() < state.revision() && System.nanoTime() - deadline < 0) {
+            primary,
+            state.rules(),
+            Bookmark.first(0, 0).advancedTo(Math.max(1, copy.revision()), 0))) {
+      while (feed.position().revision() < state.revision() && System.nanoTime() - deadline < 0) {
         for (Change change : feed.read(state.revision())) {
           changes++;
           revisions += change.revision() == last ? 0 : 1;
           last = change.revision();
         }
       }
-      return new Lag(changes, revisions, feed.at().revision() == state.revision());
+      return new Lag(changes, revisions, feed.position().revision() == state.revision());
     } catch (EtcdException e) {
       if (!e.isCompacted()) {
         throw e;

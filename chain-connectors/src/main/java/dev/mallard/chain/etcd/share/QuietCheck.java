@@ -16,11 +16,11 @@ record QuietCheck(Sharing copy) {
    * The idle time after which the copy's nodes count as drained. While deliveries are pending, they
    * write blocks more often than this.
    */
-  private static final Duration DRAINED = Duration.ofMillis(1_200);
+  private static final Duration DRAINED_IDLE_TIME = Duration.ofMillis(1_200);
 
-  private static final Duration DRAINED_WITHIN = Duration.ofSeconds(20);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration POLL = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /**
    * Waits until replication is idle, and throws if changes keep arriving. A short pause does not
@@ -31,20 +31,22 @@ record QuietCheck(Sharing copy) {
     awaitDrained();
     Sharing.State before = copy.state();
     copy.etcd().commit(new Transaction().put(copy.probeKey(), ""));
-    Predicate<Sharing.State> hasChanges = now -> now.applied().total() != before.applied().total();
-    if (happens(PROBE_TIMEOUT, now -> now.appliedAt() != before.appliedAt())
-        && happens(quiet, hasChanges)) {
+    Predicate<Sharing.State> hasChanges =
+        state -> state.applied().total() != before.applied().total();
+    if (awaitCondition(PROBE_TIMEOUT, now -> now.appliedRevision() != before.appliedRevision())
+        && awaitCondition(quiet, hasChanges)) {
       throw stillArriving();
     }
   }
 
-  private boolean happens(Duration within, Predicate<Sharing.State> event) throws IOException {
+  private boolean awaitCondition(Duration timeout, Predicate<Sharing.State> condition)
+      throws IOException {
     long begin = System.nanoTime();
-    while (!event.test(copy.state())) {
-      if (System.nanoTime() - begin >= within.toNanos()) {
+    while (!condition.test(copy.state())) {
+      if (System.nanoTime() - begin >= timeout.toNanos()) {
         return false;
       }
-      LockSupport.parkNanos(POLL.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
     return true;
   }
@@ -54,22 +56,23 @@ record QuietCheck(Sharing copy) {
    * count as activity only if no third chain is connected, since its traffic writes blocks too.
    */
   private void awaitDrained() throws IOException {
-    boolean isOnly = copy.desk().links().size() == 1;
+    boolean isOnlyLink = copy.desk().links().size() == 1;
     boolean hasNodes = false;
     long begin = System.nanoTime();
-    long since = begin;
-    long last = 0;
-    while (System.nanoTime() - begin < DRAINED_WITHIN.toNanos()) {
-      EtcdClient.Reading read = copy.etcd().read(copy.appliedKey(), Clerk.office(copy.ledger()));
-      hasNodes = read.get(Clerk.office(copy.ledger())).isPresent();
-      long now = read.revisionOf(copy.appliedKey()) + (isOnly ? copy.ledger().newest() : 0);
-      if (now != last || !hasNodes) {
-        last = now;
-        since = System.nanoTime();
-      } else if (System.nanoTime() - since >= DRAINED.toNanos()) {
+    long idleSince = begin;
+    long lastActivity = 0;
+    while (System.nanoTime() - begin < DRAIN_TIMEOUT.toNanos()) {
+      EtcdClient.Reading read = copy.etcd().read(copy.appliedKey(), Clerk.leaderKey(copy.ledger()));
+      hasNodes = read.get(Clerk.leaderKey(copy.ledger())).isPresent();
+      long activity =
+          read.revisionOf(copy.appliedKey()) + (isOnlyLink ? copy.ledger().newest() : 0);
+      if (activity != lastActivity || !hasNodes) {
+        lastActivity = activity;
+        idleSince = System.nanoTime();
+      } else if (System.nanoTime() - idleSince >= DRAINED_IDLE_TIME.toNanos()) {
         return;
       }
-      LockSupport.parkNanos(POLL.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
     throw hasNodes
         ? stillArriving()

@@ -18,23 +18,23 @@ public record RecoveryPoint(long term, long revision, boolean isWhole, long asOf
    * Returns this point, with the time of the earlier point if this one has no time and both are of
    * the same term.
    */
-  RecoveryPoint since(RecoveryPoint before) {
+  RecoveryPoint inheritingTimeFrom(RecoveryPoint before) {
     return asOfMillis == 0 && before.term == term
         ? new RecoveryPoint(term, revision, isWhole, before.asOfMillis)
         : this;
   }
 
   /** Returns this point under a new term, as the starting point of a later declaration. */
-  RecoveryPoint in(long nextTerm) {
+  RecoveryPoint withTerm(long nextTerm) {
     return new RecoveryPoint(nextTerm, revision, isWhole, asOfMillis);
   }
 
   /** Returns this point marked as inconsistent, for when later changes are partly applied. */
-  RecoveryPoint broken() {
+  RecoveryPoint asInconsistent() {
     return new RecoveryPoint(term, revision, /* isWhole= */ false, asOfMillis);
   }
 
-  SharingProto.RecoveryPoint.Builder write() {
+  SharingProto.RecoveryPoint.Builder toProto() {
     return SharingProto.RecoveryPoint.newBuilder()
         .setTerm(term)
         .setRevision(revision)

@@ -125,7 +125,7 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
    * Returns the rules to store when these replace {@code before}. If only a contract's gas differs,
    * the term is kept, so that the contract does not receive the keys again.
    */
-  Rules after(Rules before) {
+  Rules replacing(Rules before) {
     boolean isSame =
         kind == Kind.CONTRACT && contract.equals(before.contract) && shares.equals(before.shares);
     return isSame ? new Rules(before.term, kind, shares, contract, gas) : this;
@@ -135,8 +135,8 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
    * Returns whether the other side's rules match these. A contract declares no rules, so it always
    * matches.
    */
-  boolean isAgreed(Rules theirs) {
-    return kind == Kind.CONTRACT || (kind == theirs.kind && mirrored().equals(theirs.shares));
+  boolean isCompatibleWith(Rules remote) {
+    return kind == Kind.CONTRACT || (kind == remote.kind && mirrored().equals(remote.shares));
   }
 
   /** Returns the shares as the other side must declare them. */
@@ -145,16 +145,16 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
   }
 
   /** Returns the index of the share that contains the key, or -1 if there is none. */
-  int placeOf(Key key) {
-    for (int place = 0; place < shares.size(); place++) {
-      if (key.startsWith(shares.get(place).here())) {
-        return place;
+  int shareIndexOf(Key key) {
+    for (int index = 0; index < shares.size(); index++) {
+      if (key.startsWith(shares.get(index).here())) {
+        return index;
       }
     }
     return -1;
   }
 
-  Share.Way wayOf(Change change) {
+  Share.Way directionOf(Change change) {
     return shares.get(change.share()).way();
   }
 
@@ -163,7 +163,7 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     return change.keys().within(shares.get(change.share()).here());
   }
 
-  SharingProto.Rules.Builder write() {
+  SharingProto.Rules.Builder toProto() {
     SharingProto.Rules.Builder out =
         SharingProto.Rules.newBuilder().setTerm(term).setKind(kind.name());
     for (Share share : shares) {
@@ -177,7 +177,7 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
   }
 
   Bytes toBytes() {
-    return Protos.bytes(write());
+    return Protos.bytes(toProto());
   }
 
   static Rules read(Bytes bytes) {

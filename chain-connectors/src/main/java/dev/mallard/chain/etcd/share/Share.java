@@ -22,11 +22,11 @@ public record Share(Key here, Key there, Way way) {
 
   /** Returns this share as the other side declares it. */
   Share mirrored() {
-    return new Share(there, here, turned().way);
+    return new Share(there, here, reversed().way);
   }
 
   /** Returns a share with the same prefixes and the opposite direction. */
-  Share turned() {
+  Share reversed() {
     return new Share(
         here,
         there,

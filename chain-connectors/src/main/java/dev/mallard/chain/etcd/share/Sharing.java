@@ -21,35 +21,36 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
   /**
    * The sharing state, read at one revision.
    *
-   * @param theirs the other side's rules, as last received
-   * @param theirFormat the format in the other side's last hello; 0 if none has arrived
-   * @param helloAt the revision in which that hello was stored
-   * @param probeAt the revision in which an operator last probed whether the other side responds
+   * @param remoteRules the other side's rules, as last received
+   * @param remoteFormat the format in the other side's last hello; 0 if none has arrived
+   * @param helloRevision the revision in which that hello was stored
+   * @param probeRevision the revision in which an operator last probed whether the other side
+   *     responds
    */
   record State(
       long revision,
       Rules rules,
-      long rulesAt,
-      Rules theirs,
-      Applied applied,
-      long appliedAt,
-      long theirFormat,
-      long helloAt,
-      long probeAt) {
+      long rulesRevision,
+      Rules remoteRules,
+      ApplyProgress applied,
+      long appliedRevision,
+      long remoteFormat,
+      long helloRevision,
+      long probeRevision) {
     /**
      * Returns whether the received keys match a consistent revision of the other side, under the
      * current rules.
      */
-    boolean isWhole() {
+    boolean isConsistent() {
       return applied.point().isWhole() && applied.point().term() == rules.term();
     }
   }
 
   /** Returns an instance for each chain that the cluster is connected to, ordered by chain id. */
-  public static List<Sharing> all(EtcdLedger ledger, LedgerDesk desk) throws IOException {
-    return desk.links().keySet().stream()
+  public static List<Sharing> all(EtcdLedger ledger, LedgerDesk ledgerClient) throws IOException {
+    return ledgerClient.links().keySet().stream()
         .sorted()
-        .map(other -> new Sharing(ledger, desk, other))
+        .map(other -> new Sharing(ledger, ledgerClient, other))
         .toList();
   }
 
@@ -73,12 +74,12 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
               + other
               + " is of another kind: `mallard ledger publish` is for chains with contracts, mirror and reconcile for etcd");
     }
-    check(rules);
+    checkPrefixes(rules);
     ChangeWriter.retrying(
         this,
-        new CopySpace(etcd()),
+        new CopySpaceReclaimer(etcd()),
         (state, writer) -> {
-          Rules next = rules.after(state.rules());
+          Rules next = rules.replacing(state.rules());
           if (state.rules().isCopy()) {
             writer.declare(next, writes -> {});
           } else {
@@ -87,7 +88,7 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
           return next;
         });
     if (!rules.isCopy()) {
-      setFree();
+      releaseCopy();
     }
   }
 
@@ -95,14 +96,14 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
    * Makes a former copy usable by clients: restores the order of locks, grants the leases, and
    * lifts the write fence except where another mirror needs it.
    */
-  void setFree() throws IOException {
+  void releaseCopy() throws IOException {
     LockOrder.restore(this);
     Leases.grant(this);
-    if (new Fence(this).lift()) {
+    if (new WriteFence(this).lift()) {
       for (Sharing third : all(ledger, desk)) {
         Rules rules = third.rules();
         if (rules.isCopy()) {
-          new Fence(third).raise(rules.shares());
+          new WriteFence(third).raise(rules.shares());
         }
       }
     }
@@ -137,7 +138,7 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
    * a prefix that these rules receive. Keys that two other chains write would circulate
    * indefinitely, or be deleted by each chain's snapshots.
    */
-  void check(Rules rules) throws IOException {
+  void checkPrefixes(Rules rules) throws IOException {
     for (Share share : rules.shares()) {
       if (share.here().startsWith(ledger.prefix())) {
         throw new IOException(
@@ -148,16 +149,17 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
       }
     }
     for (Sharing third : all(ledger, desk)) {
-      for (Share taken : third.other.equals(other) ? List.<Share>of() : third.rules().shares()) {
-        if (taken.way() != Share.Way.OUT
+      for (Share thirdShare :
+          third.other.equals(other) ? List.<Share>of() : third.rules().shares()) {
+        if (thirdShare.way() != Share.Way.OUT
             && rules.shares().stream()
-                .anyMatch(
-                    share -> share.way() != Share.Way.OUT && share.keys().overlaps(taken.keys()))) {
+                .anyMatch(share ->
+                    share.way() != Share.Way.OUT && share.keys().overlaps(thirdShare.keys()))) {
           throw new IOException(
               "chain "
                   + third.other
                   + " writes below '"
-                  + taken.here()
+                  + thirdShare.here()
                   + "' already: choose another prefix, or `mallard ledger unshare` first");
         }
       }
@@ -166,17 +168,17 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
 
   State state() throws IOException {
     EtcdClient.Reading read =
-        etcd().read(rulesKey(), theirRulesKey(), appliedKey(), theirFormatKey(), probeKey());
+        etcd().read(rulesKey(), remoteRulesKey(), appliedKey(), remoteFormatKey(), probeKey());
     Function<Key, Bytes> value = key -> read.get(key).map(KeyValue::value).orElse(Bytes.EMPTY);
     return new State(
         read.revision(),
         Rules.read(value.apply(rulesKey())),
         read.revisionOf(rulesKey()),
-        Rules.read(value.apply(theirRulesKey())),
-        Applied.read(value.apply(appliedKey())),
+        Rules.read(value.apply(remoteRulesKey())),
+        ApplyProgress.read(value.apply(appliedKey())),
         read.revisionOf(appliedKey()),
-        value.apply(theirFormatKey()).toLong(),
-        read.revisionOf(theirFormatKey()),
+        value.apply(remoteFormatKey()).toLong(),
+        read.revisionOf(remoteFormatKey()),
         read.revisionOf(probeKey()));
   }
 
@@ -198,11 +200,11 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
     return key("rules");
   }
 
-  Key theirRulesKey() {
+  Key remoteRulesKey() {
     return key("their-rules");
   }
 
-  Key theirFormatKey() {
+  Key remoteFormatKey() {
     return key("their-format");
   }
 

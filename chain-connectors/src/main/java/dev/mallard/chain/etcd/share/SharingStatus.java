@@ -34,7 +34,7 @@ public record SharingStatus(
   /**
    * The age at which a recovery point is reported as stale. It spans several heartbeat intervals.
    */
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(90);
+  private static final Duration RECOVERY_POINT_AGE_MAX = Duration.ofSeconds(90);
 
   /** A problem's description, and its remedy. */
   public record Trouble(String what, String remedy) {}
@@ -48,8 +48,8 @@ public record SharingStatus(
     SortedMap<Key, String> findings = new TreeMap<>();
     read.found().forEach((key, finding) -> findings.put(key.after(prefix), finding.text()));
     Optional<Trouble> trouble =
-        ofCluster(sharing, state)
-            .or(() -> standstill(sharing, state))
+        clusterTrouble(sharing, state)
+            .or(() -> replicationTrouble(sharing, state))
             .or(() ->
                 Optional.of(read.count())
                     .filter(count -> count > 0)
@@ -68,7 +68,7 @@ public record SharingStatus(
         trouble);
   }
 
-  private static Optional<Trouble> ofCluster(Sharing sharing, Sharing.State state)
+  private static Optional<Trouble> clusterTrouble(Sharing sharing, Sharing.State state)
       throws IOException {
     Optional<Trouble> space =
         state.rules().shares().isEmpty() ? Optional.empty() : sharing.capacity().trouble();
@@ -79,31 +79,31 @@ public record SharingStatus(
             .map(RevisionBump::trouble);
   }
 
-  private static Optional<Trouble> standstill(Sharing sharing, Sharing.State state) {
+  private static Optional<Trouble> replicationTrouble(Sharing sharing, Sharing.State state) {
     Rules rules = state.rules();
     String other = "chain " + sharing.other();
     if (rules.shares().isEmpty() || rules.kind() == Rules.Kind.CONTRACT) {
       return Optional.empty();
     }
-    if (rules.isPrimary() && state.theirs().isPrimary()) {
+    if (rules.isPrimary() && state.remoteRules().isPrimary()) {
       return Optional.of(
           new Trouble(
               "there is no copy: " + other + " is a primary too, since one of the two was promoted",
               "let clients use only the promoted one; `mallard mirror start` makes the other its copy, `mallard ledger unshare` gives it up"));
     }
-    if (state.theirs().shares().isEmpty()) {
+    if (state.remoteRules().shares().isEmpty()) {
       return Optional.of(
           new Trouble(
               "nothing crosses: no rules have come from " + other,
               "wait some seconds after a start; else declare them there, and see that its nodes run"));
     }
-    if (!rules.isAgreed(state.theirs())) {
+    if (!rules.isCompatibleWith(state.remoteRules())) {
       return Optional.of(
           new Trouble(
               "nothing crosses: by what "
                   + other
                   + " has declared so far, the rules here would be "
-                  + state.theirs().mirrored(),
+                  + state.remoteRules().mirrored(),
               "declare the same on both sides, or wait some seconds if that was just done"));
     }
     if (state.applied().staging().isOpen()) {
@@ -114,14 +114,16 @@ public record SharingStatus(
                   + " is being staged; the copy can be promoted meanwhile",
               "wait; if it stays so, look at the nodes there"));
     }
-    if (rules.isReceiving() && (!state.isWhole() || state.applied().point().asOfMillis() == 0)) {
+    if (rules.isReceiving()
+        && (!state.isConsistent() || state.applied().point().asOfMillis() == 0)) {
       return Optional.of(
           new Trouble(
               "a snapshot or a large transaction of " + other + " is still being caught up with",
               "wait; if it stays so, look at the nodes there"));
     }
     Instant asOf = Instant.ofEpochMilli(state.applied().point().asOfMillis());
-    if (rules.isReceiving() && asOf.plus(SILENCE_MAX).isBefore(sharing.desk().clock().instant())) {
+    if (rules.isReceiving()
+        && asOf.plus(RECOVERY_POINT_AGE_MAX).isBefore(sharing.desk().clock().instant())) {
 
       return Optional.of(
           new Trouble(

@@ -26,7 +26,7 @@ final class Snapshot {
   private static final int GAPS_BYTES = 5 * Change.KEY_BYTES_MAX;
 
   private final Sharing sharing;
-  private final Versions versions;
+  private final ConflictResolver conflictResolver;
   private final RangePager pager;
   private int pageKeys = PAGE_KEYS_MIN;
 
@@ -35,7 +35,7 @@ final class Snapshot {
 
   Snapshot(Sharing sharing) {
     this.sharing = sharing;
-    this.versions = new Versions(sharing);
+    this.conflictResolver = new ConflictResolver(sharing);
     this.pager = new RangePager(sharing.etcd());
   }
 
@@ -44,21 +44,21 @@ final class Snapshot {
    *
    * @throws EtcdException if etcd has compacted the snapshot's revision
    */
-  Page read(Rules rules, Bookmark at) throws IOException {
+  Page read(Rules rules, Bookmark bookmark) throws IOException {
     Optional<KeyRange> next =
         sections(rules)
-            .filter(section -> at.snapshotFrom().isBefore(section.to()))
+            .filter(section -> bookmark.snapshotFrom().isBefore(section.to()))
             .min(Comparator.comparing(KeyRange::from));
     if (next.isEmpty()) {
-      return page(List.of(), at, Key.END);
+      return page(List.of(), bookmark, Key.END);
     }
     KeyRange rest =
-        next.get().from().isBefore(at.snapshotFrom())
-            ? new KeyRange(at.snapshotFrom(), next.get().to())
+        next.get().from().isBefore(bookmark.snapshotFrom())
+            ? new KeyRange(bookmark.snapshotFrom(), next.get().to())
             : next.get();
     return rest.from().startsWith(sharing.ledger().prefix())
-        ? deletions(rules, at, rest)
-        : keys(rules, at, rest);
+        ? readDeletions(rules, bookmark, rest)
+        : readKeys(rules, bookmark, rest);
   }
 
   /**
@@ -73,55 +73,55 @@ final class Snapshot {
             .flatMap(share -> sharing.shareable(share.keys()).stream()),
         rules.shares().stream()
             .filter(share -> share.way() == Share.Way.BOTH)
-            .map(share -> share.keys().within(versions.prefix())));
+            .map(share -> share.keys().within(conflictResolver.prefix())));
   }
 
-  private Page deletions(Rules rules, Bookmark at, KeyRange rest) throws IOException {
-    EtcdClient.Reading read = pager.read(rest, Versions.KEYS_MAX, at.snapshotAt());
+  private Page readDeletions(Rules rules, Bookmark bookmark, KeyRange rest) throws IOException {
+    EtcdClient.Reading read = pager.read(rest, ConflictResolver.KEYS_MAX, bookmark.snapshotAt());
     List<Change> changes =
-        versions.deletedSince(at, read.found().values()).stream()
-            .map(gone -> Change.of(rules, gone))
+        conflictResolver.deletedSince(bookmark, read.found().values()).stream()
+            .map(deleted -> Change.of(rules, deleted))
             .toList();
-    return page(changes, at, read.isAll() ? rest.to() : read.found().lastKey().next());
+    return page(changes, bookmark, read.isAll() ? rest.to() : read.found().lastKey().next());
   }
 
-  private Page keys(Rules rules, Bookmark at, KeyRange rest) throws IOException {
+  private Page readKeys(Rules rules, Bookmark bookmark, KeyRange rest) throws IOException {
     int keysMax = rules.kind() == Rules.Kind.CONTRACT ? ContractCodec.CHANGES_MAX : PAGE_KEYS_MAX;
-    EtcdClient.Reading read = pager.read(rest, Math.min(pageKeys, keysMax), at.snapshotAt());
+    EtcdClient.Reading read = pager.read(rest, Math.min(pageKeys, keysMax), bookmark.snapshotAt());
     long valueBytes = read.found().values().stream().mapToLong(pair -> pair.value().size()).sum();
     pageKeys =
         Math.clamp(
             (long) Batch.BYTES_FULL * read.found().size() / (valueBytes + 1),
             PAGE_KEYS_MIN,
             Math.min(4 * pageKeys, PAGE_KEYS_MAX));
-    int place = rules.placeOf(rest.from());
-    int keyBytesMax = rules.shares().get(place).here().size() + Change.KEY_BYTES_MAX;
+    int shareIndex = rules.shareIndexOf(rest.from());
+    int keyBytesMax = rules.shares().get(shareIndex).here().size() + Change.KEY_BYTES_MAX;
     List<Change> changes = new ArrayList<>();
     int bytes = GAPS_BYTES;
     Key from = rest.from();
     for (KeyValue pair : read.found().values()) {
       Key key = pair.key().cut(keyBytesMax + 1);
-      List<Change> more = new ArrayList<>(gap(rules, place, new KeyRange(from, key)));
-      if (pair.revision() > at.revision()) {
+      List<Change> more = new ArrayList<>(gap(rules, shareIndex, new KeyRange(from, key)));
+      if (pair.revision() > bookmark.revision()) {
         more.add(Change.of(rules, pair));
       }
-      bytes += more.stream().mapToInt(Change::bytes).sum();
+      bytes += more.stream().mapToInt(Change::sizeBound).sum();
       if (bytes > Batch.BYTES_MAX && !changes.isEmpty()) {
-        return page(changes, at, from);
+        return page(changes, bookmark, from);
       }
       changes.addAll(more);
       from = key.size() > keyBytesMax ? key.plus(Key.END) : key.next();
     }
     if (!read.isAll() || bytes > Batch.BYTES_MAX) {
-      return page(changes, at, from);
+      return page(changes, bookmark, from);
     }
-    changes.addAll(gap(rules, place, new KeyRange(from, rest.to())));
-    return page(changes, at, rest.to());
+    changes.addAll(gap(rules, shareIndex, new KeyRange(from, rest.to())));
+    return page(changes, bookmark, rest.to());
   }
 
-  private static List<Change> gap(Rules rules, int place, KeyRange none) {
-    Share share = rules.shares().get(place);
-    if (!none.from().isBefore(none.to())
+  private static List<Change> gap(Rules rules, int shareIndex, KeyRange emptyRange) {
+    Share share = rules.shares().get(shareIndex);
+    if (!emptyRange.from().isBefore(emptyRange.to())
         || share.way() == Share.Way.BOTH
         || rules.kind() == Rules.Kind.CONTRACT) {
       return List.of();
@@ -129,15 +129,18 @@ final class Snapshot {
     return List.of(
         Change.of(
             Change.Kind.DELETE,
-            place,
-            new KeyRange(none.from().after(share.here()), none.to().after(share.here())),
+            shareIndex,
+            new KeyRange(
+                emptyRange.from().after(share.here()), emptyRange.to().after(share.here())),
             Bytes.EMPTY,
             0));
   }
 
-  private static Page page(List<Change> changes, Bookmark at, Key next) {
+  private static Page page(List<Change> changes, Bookmark bookmark, Key next) {
     return new Page(
         changes,
-        next.equals(Key.END) ? at.at(at.snapshotAt(), 0) : at.inSnapshot(at.snapshotAt(), next));
+        next.equals(Key.END)
+            ? bookmark.advancedTo(bookmark.snapshotAt(), 0)
+            : bookmark.inSnapshot(bookmark.snapshotAt(), next));
   }
 }

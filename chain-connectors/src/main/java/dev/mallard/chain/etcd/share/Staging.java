@@ -52,11 +52,11 @@ record Staging(long snapshotAt, long pages, RecoveryPoint target, long pagesDone
     return new Staging(snapshotAt, pages, target, wholePages, changes);
   }
 
-  SharingProto.Staging.Builder write() {
+  SharingProto.Staging.Builder toProto() {
     return SharingProto.Staging.newBuilder()
         .setSnapshotAt(snapshotAt)
         .setPages(pages)
-        .setTarget(target.write())
+        .setTarget(target.toProto())
         .setPagesDone(pagesDone)
         .setChangesDone(changesDone);
   }

@@ -15,16 +15,16 @@ public final class StreamHistory {
    */
   public static Optional<SharingStatus.Trouble> rollback(LedgerDesk one, LedgerDesk other)
       throws IOException {
-    Optional<SharingStatus.Trouble> found = ofStream(one, other);
-    return found.isPresent() ? found : ofStream(other, one);
+    Optional<SharingStatus.Trouble> found = checkStream(one, other);
+    return found.isPresent() ? found : checkStream(other, one);
   }
 
   /**
    * Checks one stream for a rollback. Both ledgers keep advancing, so each comparison first reads
    * the value that must be the lower one.
    */
-  private static Optional<SharingStatus.Trouble> ofStream(LedgerDesk source, LedgerDesk destination)
-      throws IOException {
+  private static Optional<SharingStatus.Trouble> checkStream(
+      LedgerDesk source, LedgerDesk destination) throws IOException {
     LinkState atSource = source.links().get(destination.rsm());
     LinkState atDestination = destination.links().get(source.rsm());
     long accepted = atDestination == null ? 0 : atDestination.accepted().count();

@@ -39,12 +39,12 @@ public record Verification(
               + copy.other()
               + ": name the primary first");
     }
-    if (!state.isWhole() && !isRestored) {
+    if (!state.isConsistent() && !isRestored) {
       throw new IOException(
           "the copy is still applying a snapshot: run this again when it is done");
     }
-    Tally tally =
-        new Tally(
+    Comparison tally =
+        new Comparison(
             primary,
             isRestored ? primary.state().revision() : state.applied().point().revision(),
             copy,
@@ -63,7 +63,7 @@ public record Verification(
     return new Verification(tally.primaryRevision, tally.keys, tally.differences, tally.first);
   }
 
-  private static final class Tally {
+  private static final class Comparison {
     private final Sharing primary;
     private final long primaryRevision;
     private final Sharing copy;
@@ -72,7 +72,7 @@ public record Verification(
     private long keys;
     private long differences;
 
-    Tally(Sharing primary, long primaryRevision, Sharing copy, long copyRevision) {
+    Comparison(Sharing primary, long primaryRevision, Sharing copy, long copyRevision) {
       this.primary = primary;
       this.primaryRevision = primaryRevision;
       this.copy = copy;
@@ -82,27 +82,28 @@ public record Verification(
     /** Compares the keys of one share, given as the copy declares it. */
     void compare(Share share) throws IOException {
       Key leases = Leases.prefix(copy);
-      KeyCursor theirs =
+      KeyCursor primaryKeys =
           new KeyCursor(
               primary.etcd(), primary.shareable(share.mirrored().keys()), primaryRevision);
-      KeyCursor ours = new KeyCursor(copy.etcd(), copy.shareable(share.keys()), copyRevision);
+      KeyCursor copyKeys = new KeyCursor(copy.etcd(), copy.shareable(share.keys()), copyRevision);
       KeyCursor notes =
           new KeyCursor(copy.etcd(), List.of(share.keys().within(leases)), copyRevision);
-      while (theirs.hasNext() || ours.hasNext()) {
-        Key wanted = next(theirs, share.there());
-        Key held = next(ours, share.here());
+      while (primaryKeys.hasNext() || copyKeys.hasNext()) {
+        Key primaryKey = next(primaryKeys, share.there());
+        Key copyKey = next(copyKeys, share.here());
         keys++;
-        if (wanted.isBefore(held)) {
-          note(theirs.take().key(), "missing on the copy");
-        } else if (held.isBefore(wanted)) {
-          note(share.there().plus(ours.take().key().after(share.here())), "only on the copy");
+        if (primaryKey.isBefore(copyKey)) {
+          addDifference(primaryKeys.take().key(), "missing on the copy");
+        } else if (copyKey.isBefore(primaryKey)) {
+          addDifference(
+              share.there().plus(copyKeys.take().key().after(share.here())), "only on the copy");
         } else {
-          KeyValue original = theirs.take();
-          KeyValue copied = ours.take();
+          KeyValue original = primaryKeys.take();
+          KeyValue copied = copyKeys.take();
           if (!original.value().equals(copied.value())) {
-            note(original.key(), "the values differ");
+            addDifference(original.key(), "the values differ");
           } else if (original.lease() != leaseOf(copied, notes, leases)) {
-            note(original.key(), "the leases differ");
+            addDifference(original.key(), "the leases differ");
           }
         }
       }
@@ -124,9 +125,9 @@ public record Verification(
           .orElse(pair.lease());
     }
 
-    private void note(Key key, String how) {
+    private void addDifference(Key key, String description) {
       if (++differences <= SHOWN_MAX) {
-        first.put(key, how);
+        first.put(key, description);
       }
     }
   }

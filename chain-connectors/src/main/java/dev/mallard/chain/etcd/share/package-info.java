@@ -3,12 +3,12 @@
  * reconciliation, or with a contract. {@link dev.mallard.chain.etcd.share.Rules} define which keys
  * replicate in which direction.
  *
- * <p>A write takes this path. {@code ChangeFeed} or {@code Snapshot} reads it, and {@code Capture}
- * sends it in a {@code Batch} through its {@code Outlet}. The bridge delivers the batch. {@code
- * Applier} passes it to a {@code ChangeWriter}, which stages it or writes it in one or more
- * transactions ({@code Step}). {@code Versions} resolves conflicts between two writers, and {@code
- * Findings} records problems for the operator. All state is stored in etcd, so any node can resume
- * after another has crashed.
+ * <p>A write takes this path. {@code ChangeFeed} or {@code Snapshot} reads it, and {@code
+ * ChangeCapture} sends it in a {@code Batch} through its {@code LedgerSender}. The bridge delivers
+ * the batch. {@code Applier} passes it to a {@code ChangeWriter}, which stages it or writes it in
+ * one or more transactions ({@code Step}). {@code ConflictResolver} resolves conflicts between two
+ * writers, and {@code Findings} records problems for the operator. All state is stored in etcd, so
+ * any node can resume after another has crashed.
  */
 @NullMarked
 package dev.mallard.chain.etcd.share;

@@ -58,8 +58,8 @@ final class DigestFormatTest extends TwoClusters {
     one.put("a/1", "in a block");
     one.capture.step();
     assertTrue(isInLedger("in a block"));
-    assertEquals(Optional.empty(), one.desk.digestsFrom(two.desk.rsm()));
-    assertEquals(Optional.empty(), two.desk.digestsFrom(one.desk.rsm()));
+    assertEquals(Optional.empty(), one.ledgerClient.digestsFrom(two.ledgerClient.rsm()));
+    assertEquals(Optional.empty(), two.ledgerClient.digestsFrom(one.ledgerClient.rsm()));
 
     // This simulates an older node, which ignores the hello.
     two.delete("mallard/shared/1/their-format");
@@ -67,8 +67,8 @@ final class DigestFormatTest extends TwoClusters {
     settle();
     one.put("a/2", "on the nodes");
     settle();
-    assertTrue(one.desk.digestsFrom(two.desk.rsm()).isPresent());
-    assertTrue(two.desk.digestsFrom(one.desk.rsm()).isPresent());
+    assertTrue(one.ledgerClient.digestsFrom(two.ledgerClient.rsm()).isPresent());
+    assertTrue(two.ledgerClient.digestsFrom(one.ledgerClient.rsm()).isPresent());
     assertFalse(isInLedger("on the nodes"));
     assertEquals(Map.of("1", "in a block", "2", "on the nodes"), two.keys("b/"));
   }
@@ -86,15 +86,15 @@ final class DigestFormatTest extends TwoClusters {
 
   @Test
   @Tag("G-4")
-  void manySmallChangesWaitForACopyThatIsUnreachable() throws IOException {
+  void manySmallChangesAreQueuedForAnUnreachableCopy() throws IOException {
     start("a/", "b/");
     for (int i = 0; i < 150; i++) {
       one.put("a/" + i, "x");
-      assertEquals(Capture.Found.ALL_SENT, one.capture.step());
+      assertEquals(ChangeCapture.StepResult.ALL_SENT, one.capture.step());
     }
-    assertTrue(one.capture.gathering().compareTo(Duration.ofMillis(100)) > 0, "batches grow");
+    assertTrue(one.capture.batchInterval().compareTo(Duration.ofMillis(100)) > 0, "batches grow");
     one.compact();
-    while (one.carryTo(two)) {
+    while (one.relayTo(two)) {
       assertTrue(two.status().point().isWhole());
     }
     assertEquals(150, two.keys("b/").size());
@@ -112,9 +112,9 @@ final class DigestFormatTest extends TwoClusters {
     }
     one.put("a/later", "x");
     one.capture.step();
-    while (one.carryTo(two)) {
+    while (one.relayTo(two)) {
       assertEquals(Map.of("gone", "x"), two.keys("b/"));
-      assertTrue(two.sharing.state().isWhole());
+      assertTrue(two.sharing.state().isConsistent());
     }
     settle();
     assertEquals(Map.of("later", "x"), two.keys("b/"));

@@ -36,8 +36,8 @@ final class EnvelopeTest {
         "0x0801100218032004280532016b",
         new Bookmark(1, 2, 3, 4, 5, Key.of("k")).toBytes().toHexString());
     assertEquals(
-        new Applied(3, List.of(), 1, POINT, Staging.NONE, 0),
-        Applied.read(Bytes.fromHexString("0x0803180122080807100518012009")));
+        new ApplyProgress(3, List.of(), 1, POINT, Staging.NONE, 0),
+        ApplyProgress.read(Bytes.fromHexString("0x0803180122080807100518012009")));
   }
 
   @Test

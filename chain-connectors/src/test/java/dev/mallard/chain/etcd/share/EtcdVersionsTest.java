@@ -28,22 +28,22 @@ import org.junit.jupiter.api.io.TempDir;
 final class EtcdVersionsTest {
   private static final List<Share> SHARES =
       List.of(new Share(Key.of("a/"), Key.of("b/"), Share.Way.OUT));
-  private static final String PLACE = "http://node:secret@127.0.0.1:PORT/mallard/";
+  private static final String URL_TEMPLATE = "http://node:secret@127.0.0.1:PORT/mallard/";
   private static final long QUOTA_BYTES = 64 << 20;
   private static final List<String> OPTIONS =
       List.of("--bcrypt-cost=4", "--quota-backend-bytes=" + QUOTA_BYTES);
 
-  @TempDir private Path here;
-  @TempDir private Path there;
+  @TempDir private Path primaryFolder;
+  @TempDir private Path copyFolder;
 
   @Test
-  void theOldest() throws Exception {
+  void mirrorsAndPromotesOnTheOldestEtcd() throws Exception {
     String version = mirrorAndPromote(EtcdMember.oldestProgram());
     assertTrue(version.startsWith("3.4."), version);
   }
 
   @Test
-  void theNewest() throws Exception {
+  void mirrorsAndPromotesOnTheNewestEtcd() throws Exception {
     String version = mirrorAndPromote(EtcdMember.program());
     assertTrue(version.matches("3\\.\\d+\\.\\d+"), version);
   }
@@ -52,16 +52,16 @@ final class EtcdVersionsTest {
    * Mirrors keys and promotes the copy. Returns the etcd version that the copy reports to its node.
    */
   private String mirrorAndPromote(String program) throws Exception {
-    try (EtcdMember first = EtcdMember.start(program, here, PLACE, OPTIONS);
-        EtcdMember second = EtcdMember.start(program, there, PLACE, OPTIONS);
-        Side primary = new Side(first, 1, 2, here.resolve("node"));
-        Side copy = new Side(second, 2, 1, there.resolve("node"));
-        EtcdLedger root = new EtcdLedger(as("root", second));
-        EtcdClient app = new EtcdClient(as("app", second))) {
+    try (EtcdMember first = EtcdMember.start(program, primaryFolder, URL_TEMPLATE, OPTIONS);
+        EtcdMember second = EtcdMember.start(program, copyFolder, URL_TEMPLATE, OPTIONS);
+        ClusterFixture primary = new ClusterFixture(first, 1, 2, primaryFolder.resolve("node"));
+        ClusterFixture copy = new ClusterFixture(second, 2, 1, copyFolder.resolve("node"));
+        EtcdLedger root = new EtcdLedger(urlAsUser("root", second));
+        EtcdClient app = new EtcdClient(urlAsUser("app", second))) {
       TwoClusters both = new TwoClusters() {};
       both.one = primary;
       both.two = copy;
-      Sharing copyAsRoot = new Sharing(root, copy.desk, primary.desk.rsm());
+      Sharing copyAsRoot = new Sharing(root, copy.ledgerClient, primary.ledgerClient.rsm());
       Transaction write = new Transaction().put(Key.of("b/own"), "x");
 
       assertRefused("--unfenced", () -> start(primary, copyAsRoot));
@@ -89,7 +89,8 @@ final class EtcdVersionsTest {
     }
   }
 
-  private static Optional<List<String>> start(Side primary, Sharing copy) throws IOException {
+  private static Optional<List<String>> start(ClusterFixture primary, Sharing copy)
+      throws IOException {
     return Mirror.start(primary.sharing, copy, SHARES, true, false);
   }
 
@@ -106,12 +107,12 @@ final class EtcdVersionsTest {
     member.ctl("auth enable");
   }
 
-  private static URI as(String user, EtcdMember member) {
+  private static URI urlAsUser(String user, EtcdMember member) {
     return URI.create(member.url().toString().replace("//node:", "//" + user + ":"));
   }
 
-  private static void assertRefused(String words, Executable call) {
+  private static void assertRefused(String expectedText, Executable call) {
     String message = assertThrows(IOException.class, call).getMessage();
-    assertTrue(message.contains(words), message);
+    assertTrue(message.contains(expectedText), message);
   }
 }

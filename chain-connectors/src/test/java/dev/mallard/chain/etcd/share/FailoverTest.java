@@ -41,8 +41,8 @@ final class FailoverTest extends TwoClusters {
     return before;
   }
 
-  private void sendOne() throws IOException {
-    while (!one.carryTo(two)) {
+  private void relayOneBlock() throws IOException {
+    while (!one.relayTo(two)) {
       one.capture.step();
     }
   }
@@ -51,9 +51,9 @@ final class FailoverTest extends TwoClusters {
   void aResyncChangesNothingUntilAllOfItHasArrived() throws IOException {
     Map<String, String> before = beginResync();
     int pages = 0;
-    for (sendOne(); two.sharing.state().applied().staging().isOpen(); sendOne()) {
+    for (relayOneBlock(); two.sharing.state().applied().staging().isOpen(); relayOneBlock()) {
       assertEquals(before, two.keys("b/"));
-      assertTrue(two.sharing.state().isWhole());
+      assertTrue(two.sharing.state().isConsistent());
       pages++;
     }
     assertTrue(pages > 1);
@@ -65,8 +65,8 @@ final class FailoverTest extends TwoClusters {
   void aPromotionDuringAResyncHasTheLastConsistentRevision() throws IOException {
     Map<String, String> before = beginResync();
     RecoveryPoint point = two.status().point();
-    sendOne();
-    sendOne();
+    relayOneBlock();
+    relayOneBlock();
     two.put("mallard/clerk", "a node");
     assertEquals(point, Mirror.promote(two.sharing, false));
     assertEquals(before, two.keys("b/"));
@@ -74,7 +74,7 @@ final class FailoverTest extends TwoClusters {
   }
 
   @Test
-  void aPromotionFinishesAReplayThatWasCutOff() throws IOException {
+  void promotionCompletesAnInterruptedReplay() throws IOException {
     start("a/", "b/");
     Sharing.State state = two.sharing.state();
     RecoveryPoint target = new RecoveryPoint(state.rules().term(), 1_000, true, 1);
@@ -86,11 +86,14 @@ final class FailoverTest extends TwoClusters {
                   Change.of(
                       Change.Kind.PUT, 0, KeyRange.of(Key.of(key)), Key.of("new").toBytes(), 9))
               .toList();
-      crashed.put(Staging.key(two.sharing, page), Protos.bytes(new Batch(changes, target).write()));
+      crashed.put(
+          Staging.key(two.sharing, page), Protos.bytes(new Batch(changes, target).toProto()));
     }
-    Applied cutOff =
-        state.applied().with(new Staging(0, 2, target, 0, 1), state.applied().point().broken());
-    two.etcd.commit(crashed.put(two.sharing.appliedKey(), cutOff.toBytes()));
+    ApplyProgress interrupted =
+        state
+            .applied()
+            .withStaging(new Staging(0, 2, target, 0, 1), state.applied().point().asInconsistent());
+    two.etcd.commit(crashed.put(two.sharing.appliedKey(), interrupted.toBytes()));
 
     assertEquals(target, Mirror.promote(two.sharing, true));
     assertEquals(Map.of("a", "done", "b", "new", "c", "new", "d", "new"), two.keys("b/"));
@@ -103,11 +106,11 @@ final class FailoverTest extends TwoClusters {
     two.put("b/k3", "stray");
     declareMirror("a/", "b/");
     for (int round = 0; round < 10; round++) {
-      assertTrue(two.sharing.state().isWhole());
+      assertTrue(two.sharing.state().isConsistent());
       two.capture.step();
-      two.carryTo(one);
+      two.relayTo(one);
       one.capture.step();
-      one.carryTo(two);
+      one.relayTo(two);
     }
     settle();
     assertEquals(one.keys("a/"), two.keys("b/"));
@@ -120,9 +123,9 @@ final class FailoverTest extends TwoClusters {
     putMany("a/k", 40);
     declareMirror("a/", "b/");
     two.capture.step();
-    two.carryTo(one);
+    two.relayTo(one);
     while (two.keys("b/").isEmpty()) {
-      sendOne();
+      relayOneBlock();
     }
     two.put("mallard/clerk", "a node");
     String refusal =
@@ -168,7 +171,7 @@ final class FailoverTest extends TwoClusters {
   }
 
   @Test
-  void aContenderThatACrashLeftInItsNoteComesBack() throws IOException {
+  void contenderDeletedBeforeACrashIsRestoredFromItsLeaseNote() throws IOException {
     start("a/", "b/");
     List<Long> queue = campaign("a/lock/", 0x300);
     settle();
@@ -184,7 +187,7 @@ final class FailoverTest extends TwoClusters {
   }
 
   @Test
-  void aWriterThatPausesIsNotTakenForALostPrimary() throws Exception {
+  void promotionIsRefusedWhileASlowWriterUsesThePrimary() throws Exception {
     start("a/", "b/");
     two.put("mallard/clerk", "a node");
     CompletableFuture<String> refusal =
@@ -193,12 +196,13 @@ final class FailoverTest extends TwoClusters {
                     IOException.class,
                     () -> Mirror.promote(two.sharing, false, Duration.ofMinutes(1)))
                 .getMessage());
-    while (two.sharing.state().probeAt() == 0 && !refusal.isDone()) {
+    while (two.sharing.state().probeRevision() == 0 && !refusal.isDone()) {
       Thread.onSpinWait();
     }
-    long heard = two.sharing.state().appliedAt();
+    long appliedBeforeProbe = two.sharing.state().appliedRevision();
     exchange();
-    assertTrue(two.sharing.state().appliedAt() > heard, "the probe gets a heartbeat");
+    assertTrue(
+        two.sharing.state().appliedRevision() > appliedBeforeProbe, "the probe gets a heartbeat");
     one.put("a/slow", "x");
     exchange();
     assertTrue(refusal.get().contains("still arrive"));
@@ -217,7 +221,7 @@ final class FailoverTest extends TwoClusters {
   }
 
   @Test
-  void verifyNamesEachKindOfDifferenceAndIgnoresLaterWrites() throws IOException {
+  void verifyReportsEachKindOfDifferenceAndIgnoresLaterWrites() throws IOException {
     putMany("a/k", 300);
     one.etcd.commit(new Transaction().put(Key.of("a/leased"), Bytes.of(1), one.etcd.grant(0, 600)));
     start("a/", "b/");

@@ -65,7 +65,7 @@ final class MirrorTest extends TwoClusters {
   }
 
   @Test
-  void keysOfTheCopyAreNotLostUnasked() throws IOException {
+  void startRefusesToOverwriteKeysOrSkipTheFenceWithoutConsent() throws IOException {
     two.put("a/precious", "x");
     List<Share> shares = List.of(new Share(Key.of("a/"), Key.of("a/"), Share.Way.OUT));
     assertTrue(
@@ -84,7 +84,7 @@ final class MirrorTest extends TwoClusters {
   }
 
   @Test
-  void aCompactionThatOvertakesTheReaderIsSurvivedEvenWithinItsSnapshot() throws IOException {
+  void recoversFromCompactionOfUnsentChangesEvenDuringASnapshot() throws IOException {
     putMany("a/", 100);
     start("a/", "b/");
     one.put("a/7", "changed");
@@ -93,7 +93,7 @@ final class MirrorTest extends TwoClusters {
     for (int i = 0; i < 2; i++) {
       one.capture.step();
     }
-    assertTrue(one.carryTo(two));
+    assertTrue(one.relayTo(two));
     assertTrue(two.sharing.state().applied().staging().isOpen());
     one.delete("a/0");
     one.compact();
@@ -104,7 +104,7 @@ final class MirrorTest extends TwoClusters {
   }
 
   @Test
-  void theLongestValueCrossesAndALongerOneIsNamed() throws IOException {
+  void longestValueIsReplicatedAndALongerOneIsReported() throws IOException {
     String key = "k".repeat(Change.KEY_BYTES_MAX);
     one.put("a/j" + key, "a key that is too long");
     one.put("a/" + key, "x".repeat(Change.VALUE_BYTES_MAX));
@@ -125,7 +125,7 @@ final class MirrorTest extends TwoClusters {
   }
 
   @Test
-  void aTransactionStaysOneOrIsStagedUntilItIsComplete() throws IOException {
+  void transactionIsAppliedAtomicallyOrStagedUntilComplete() throws IOException {
     start("a/", "b/");
     one.put("a/before", "x");
     putMany("a/x", Batch.CHANGES_MAX);
@@ -133,7 +133,7 @@ final class MirrorTest extends TwoClusters {
     assertEquals(two.get("b/x0").revision(), two.get("b/x9999").revision());
     putMany("a/y", Batch.CHANGES_MAX + 1);
     one.capture.step();
-    one.carryTo(two);
+    one.relayTo(two);
     assertEquals(Map.of(), two.keys("b/y"));
     one.capture.close(); // This simulates another node taking over.
     settle();
@@ -151,9 +151,9 @@ final class MirrorTest extends TwoClusters {
     for (int i = 0; i < 50; i++) {
       one.put("a/hot", "v" + i);
     }
-    Callable<Capture.Found> sending =
+    Callable<ChangeCapture.StepResult> sending =
         () -> {
-          try (Capture another = new Capture(one.sharing)) {
+          try (ChangeCapture another = new ChangeCapture(one.sharing)) {
             return another.step();
           }
         };
@@ -169,16 +169,16 @@ final class MirrorTest extends TwoClusters {
     assertEquals("v49", two.get("b/hot").text());
   }
 
-  private static <T> List<T> race(Callable<T> each) throws InterruptedException {
+  private static <T> List<T> race(Callable<T> task) throws InterruptedException {
     try (ExecutorService threads = Executors.newFixedThreadPool(5)) {
-      return threads.invokeAll(Collections.nCopies(5, each)).stream()
+      return threads.invokeAll(Collections.nCopies(5, task)).stream()
           .map(done -> done.resultNow())
           .toList();
     }
   }
 
   @Test
-  void aPromotedCopyTakesNothingMoreAndTheFormerPrimaryIsTold() throws IOException {
+  void promotedCopyRejectsFurtherChangesAndNotifiesTheOldPrimary() throws IOException {
     start("a/", "b/");
     long lease = one.etcd.grant(0, 600);
     one.etcd.commit(
@@ -200,7 +200,7 @@ final class MirrorTest extends TwoClusters {
   }
 
   @Test
-  void aWriteToTheCopyIsReportedAndMendedByANewStart() throws IOException {
+  void writeToTheCopyIsReportedAndRepairedByANewStart() throws IOException {
     start("a/", "b/");
     two.put("b/stray", "x");
     settle();
@@ -224,14 +224,15 @@ final class MirrorTest extends TwoClusters {
 
   @Test
   @Tag("G-4")
-  void theLedgerStaysSmallAndANewNodePassesOverWhatIsGone() throws IOException {
+  void ledgerIsPrunedAndANewNodeSkipsPrunedBlocks() throws IOException {
     two.downgrade();
     start("a/", "b/");
     for (int i = 0; i < 150; i++) {
       one.put("a/" + i, "x");
       one.capture.step();
     }
-    assertEquals(96, one.desk.link(two.desk.rsm()).unconfirmed(), "while the copy is away");
+    assertEquals(
+        96, one.ledgerClient.link(two.ledgerClient.rsm()).unconfirmed(), "while the copy is away");
     prune();
     settle();
     assertEquals(150, two.keys("b/").size());
@@ -241,9 +242,9 @@ final class MirrorTest extends TwoClusters {
     assertEquals(one.bundles, bundlesOfANewNode());
     one.put("a/more", "x");
     one.capture.step();
-    long sending = one.desk.ledger().newest();
-    one.desk.send(two.desk.rsm(), List.of());
-    one.desk.ledger().release(sending, sending);
+    long sending = one.ledgerClient.ledger().newest();
+    one.ledgerClient.send(two.ledgerClient.rsm(), List.of());
+    one.ledgerClient.ledger().release(sending, sending);
     assertTrue(
         assertThrows(IOException.class, this::bundlesOfANewNode).getMessage().contains("by hand"));
   }
@@ -253,19 +254,19 @@ final class MirrorTest extends TwoClusters {
   @Tag("EPOCH-1")
   void aDeliveryThatEndsAnEpochGetsItsReceiptToo() throws IOException {
     start("a/", "b/");
-    while (one.desk.link(two.desk.rsm()).sent().count() < 15) {
+    while (one.ledgerClient.link(two.ledgerClient.rsm()).sent().count() < 15) {
       one.put("a/k", "x");
       one.capture.step();
     }
-    one.desk.name(Map.of(new RsmId(1_234).asAddress(), "newcomer:1"));
-    while (one.carryTo(two)) {
-      two.carryTo(one);
+    one.ledgerClient.name(Map.of(new RsmId(1_234).asAddress(), "newcomer:1"));
+    while (one.relayTo(two)) {
+      two.relayTo(one);
     }
-    assertEquals(16, one.desk.link(two.desk.rsm()).confirmed());
+    assertEquals(16, one.ledgerClient.link(two.ledgerClient.rsm()).confirmed());
   }
 
   @Test
-  void aLargeDeletionElsewhereHoldsNothingUp() throws IOException {
+  void largeDeletionOfUnsharedKeysDoesNotStallReplication() throws IOException {
     start("a/", "b/");
     for (int i = 0; i < 4; i++) {
       putMany("other/" + i + "/", 25_000);
@@ -277,7 +278,7 @@ final class MirrorTest extends TwoClusters {
   }
 
   @Test
-  void aForcedPromotionClaimsNothingOfFormerRules() throws IOException {
+  void forcedPromotionDiscardsTheRecoveryPointOfEarlierRules() throws IOException {
     start("a/", "a/");
     Mirror.start(
         one.sharing,
@@ -289,7 +290,7 @@ final class MirrorTest extends TwoClusters {
   }
 
   @Test
-  void aCopyThatIsSetFreeGrantsLeasesOfTheLongestKeysToo() throws IOException {
+  void unsharedCopyGrantsLeasesOfMaximumLengthKeys() throws IOException {
     String name = "k".repeat(Change.KEY_BYTES_MAX - 3);
     long lease = one.etcd.grant(0, 600);
     Transaction writes = new Transaction();
@@ -301,14 +302,14 @@ final class MirrorTest extends TwoClusters {
   }
 
   @Test
-  void aFenceGivesBackNeitherWhatWasRevokedNorWhatAnotherMirrorCovers() throws IOException {
+  void promotionDoesNotRestorePermissionsThatAreRevokedOrStillFenced() throws IOException {
     start("a/", "b/");
-    StakeTable table = one.desk.table().table();
-    two.desk.connect(
+    StakeTable table = one.ledgerClient.table().table();
+    two.ledgerClient.connect(
         new NamedTable(
             new StakeTable(new RsmId(3), table.epoch(), table.validators(), table.faultModel()), 0),
         false);
-    new Sharing(two.sharing.ledger(), two.desk, new RsmId(3))
+    new Sharing(two.sharing.ledger(), two.ledgerClient, new RsmId(3))
         .declare(
             Rules.of(
                 Rules.Kind.MIRROR, List.of(new Share(Key.of("c/"), Key.of("c/"), Share.Way.IN))));
@@ -328,8 +329,8 @@ final class MirrorTest extends TwoClusters {
                       .setRangeEnd(ByteString.copyFromUtf8(end)))
               .build());
     }
-    new Fence(two.sharing).raise(two.sharing.rules().shares());
-    assertEquals(List.of(), writableUpTo(role));
+    new WriteFence(two.sharing).raise(two.sharing.rules().shares());
+    assertEquals(List.of(), writableRangeEnds(role));
     two.etcd.call(
         EtcdMethod.ROLE_REVOKE,
         AuthRoleRevokePermissionRequest.newBuilder()
@@ -338,10 +339,10 @@ final class MirrorTest extends TwoClusters {
             .setRangeEnd(ByteString.copyFromUtf8("b/revoked"))
             .build());
     Mirror.promote(two.sharing, true);
-    assertEquals(List.of("b/kept"), writableUpTo(role));
+    assertEquals(List.of("b/kept"), writableRangeEnds(role));
   }
 
-  private List<String> writableUpTo(AuthRoleGetRequest role) throws IOException {
+  private List<String> writableRangeEnds(AuthRoleGetRequest role) throws IOException {
     return two.etcd.call(EtcdMethod.ROLE_GET, role).getPermissionsList().stream()
         .filter(permission -> permission.getType() != Permission.Type.READ)
         .map(permission -> permission.getRangeEnd().toStringUtf8())
@@ -349,7 +350,7 @@ final class MirrorTest extends TwoClusters {
   }
 
   private void prune() throws IOException {
-    LedgerPruner pruner = new LedgerPruner(one.desk);
+    LedgerPruner pruner = new LedgerPruner(one.ledgerClient);
     pruner.prune();
     one.now = one.now.plusSeconds(6);
     pruner.prune();
@@ -358,7 +359,7 @@ final class MirrorTest extends TwoClusters {
   private long bundlesOfANewNode() throws IOException {
     LedgerConnector fresh =
         new LedgerConnector(
-            LedgerDesk.of(one.desk.ledger(), one.desk.clock()),
+            LedgerDesk.of(one.ledgerClient.ledger(), one.ledgerClient.clock()),
             Optional.empty(),
             BridgeAddress.ZERO,
             Duration.ofDays(1),

@@ -35,7 +35,7 @@ public final class ProtobufFuzzer {
         RULES.toBytes().toArray(),
         Envelope.of(RULES).toArray(),
         Envelope.of(new Batch(List.of(put, delete), point)).toArray(),
-        new Applied(3, List.of(Outcome.EXECUTED), 1, point, new Staging(5, 2, point, 1, 1), 7)
+        new ApplyProgress(3, List.of(Outcome.EXECUTED), 1, point, new Staging(5, 2, point, 1, 1), 7)
             .toBytes()
             .toArray());
   }
@@ -46,7 +46,7 @@ public final class ProtobufFuzzer {
     check(bytes, in -> Optional.of(Rules.read(in)), Rules::toBytes);
     check(bytes, in -> Optional.of(Rules.read(Envelope.read(in).getRules())), Envelope::of);
     check(bytes, in -> Batch.read(Envelope.read(in).getBatch(), RULES), Envelope::of);
-    check(bytes, in -> Optional.of(Applied.read(in)), Applied::toBytes);
+    check(bytes, in -> Optional.of(ApplyProgress.read(in)), ApplyProgress::toBytes);
   }
 
   private static <T> void check(

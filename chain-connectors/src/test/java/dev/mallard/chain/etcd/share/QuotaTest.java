@@ -32,15 +32,15 @@ final class QuotaTest extends TwoClusters {
 
   @BeforeEach
   void shrink() throws IOException {
-    for (Side side : List.of(one, two)) {
+    for (ClusterFixture side : List.of(one, two)) {
       side.compact();
       side.etcd.defragment();
     }
   }
 
-  /** Writes {@code halves} transactions, each with 0.5 MB of random values. */
-  private void fill(Side side, String prefix, int halves) throws IOException {
-    for (int i = 0; i < halves; i++) {
+  /** Writes {@code transactions} transactions, each with 0.5 MB of random values. */
+  private void fill(ClusterFixture side, String prefix, int transactions) throws IOException {
+    for (int i = 0; i < transactions; i++) {
       Transaction writes = new Transaction();
       for (int j = 0; j < 25; j++) {
         byte[] value = new byte[20_000];
@@ -73,7 +73,7 @@ final class QuotaTest extends TwoClusters {
     two.downgrade();
     fill(one, "a/", 38);
     start("a/", "a/");
-    assertEquals(Capture.Found.HELD_UP, one.capture.step());
+    assertEquals(ChangeCapture.StepResult.HELD_UP, one.capture.step());
     one.put("a/client", "still works");
     assertTrue(one.status().trouble().orElseThrow().what().contains("quota"));
   }

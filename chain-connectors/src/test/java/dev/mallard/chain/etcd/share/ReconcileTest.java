@@ -41,7 +41,7 @@ final class ReconcileTest extends TwoClusters {
   }
 
   @Test
-  void nothingCrossesWhileTheRulesDiffer() throws IOException {
+  void nothingIsReplicatedWhileTheRulesDiffer() throws IOException {
     one.put("1/a", "x");
     one.sharing.declare(Rules.of(Rules.Kind.RECONCILE, SHARES));
     two.sharing.declare(Rules.of(Rules.Kind.RECONCILE, SHARES));
@@ -53,11 +53,11 @@ final class ReconcileTest extends TwoClusters {
   }
 
   @Test
-  void writersWhoTakeTurnsHaveNoConflict() throws IOException {
+  void sequentialWritesDoNotConflict() throws IOException {
     one.put("s/same", "x");
     two.put("s/same", "x");
     start();
-    for (Side writer : List.of(one, two, two, one, two)) {
+    for (ClusterFixture writer : List.of(one, two, two, one, two)) {
       writer.put("s/same", "of " + writer.outgoing);
       writer.put("s/brief", "x");
       writer.delete("s/brief");
@@ -70,13 +70,13 @@ final class ReconcileTest extends TwoClusters {
   }
 
   @Test
-  void theHigherVersionWinsAndBothAreTold() throws IOException {
+  void higherVersionWinsAndBothSidesRecordAFinding() throws IOException {
     start();
     one.put("s/k", "once");
     two.put("s/k", "first");
     two.put("s/k", "second");
     settle();
-    for (Side side : List.of(one, two)) {
+    for (ClusterFixture side : List.of(one, two)) {
       assertEquals("second", side.get("s/k").text());
       assertTrue(
           side.status().findings().get(Key.of("s/k")).endsWith("of chain 1 has lost: \"once\""));
@@ -100,13 +100,14 @@ final class ReconcileTest extends TwoClusters {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void bothEndTheSameWhateverHappensWhen(int seed) throws IOException {
+  void clustersConvergeUnderRandomInterleavings(int seed) throws IOException {
     start();
     SplittableRandom random = new SplittableRandom(seed);
     for (int i = 1; i <= 200; i++) {
       boolean isOne = random.nextBoolean();
-      Side side = isOne ? one : two;
-      String key = (random.nextInt(5) == 0 ? side.desk.rsm() + "/" : "s/") + random.nextInt(3);
+      ClusterFixture side = isOne ? one : two;
+      String key =
+          (random.nextInt(5) == 0 ? side.ledgerClient.rsm() + "/" : "s/") + random.nextInt(3);
       switch (random.nextInt(24)) {
         case 0 -> side.compact();
         case 1 -> side.capture.close();
@@ -114,7 +115,7 @@ final class ReconcileTest extends TwoClusters {
             side.sharing.declare(Rules.of(Rules.Kind.RECONCILE, side.sharing.rules().shares()));
         case 3, 4, 5 -> side.delete(key);
         case 6, 7, 8, 9, 10 -> side.put(key, "v" + i);
-        case 11, 12, 13, 14, 15, 16 -> side.carryTo(isOne ? two : one);
+        case 11, 12, 13, 14, 15, 16 -> side.relayTo(isOne ? two : one);
         default -> side.capture.step();
       }
       if (i % 25 == 0) {
@@ -125,7 +126,7 @@ final class ReconcileTest extends TwoClusters {
   }
 
   @Test
-  void aLyingSideReachesNothingButWhatItMayWrite() throws IOException {
+  void byzantineClusterCannotWriteOutsideItsShares() throws IOException {
     one.put("1/mine", "x");
     one.put("s/shared", "x");
     one.put("private", "x");
@@ -133,7 +134,7 @@ final class ReconcileTest extends TwoClusters {
     Map<String, String> before = one.keys("");
     KeyRange all = KeyRange.below(Key.EMPTY);
     KeyRange some = KeyRange.of(Key.of("mine"));
-    List<Change> lies =
+    List<Change> forgedChanges =
         List.of(
             Change.of(Change.Kind.PUT, 0, some, Bytes.of(1), Long.MAX_VALUE),
             Change.of(Change.Kind.PUT, 3, some, Bytes.of(1), Long.MAX_VALUE),
@@ -144,15 +145,15 @@ final class ReconcileTest extends TwoClusters {
             Change.of(
                 Change.Kind.DELETE, 1, new KeyRange(Key.of("z"), Key.of("a")), Bytes.EMPTY, 1));
     RecoveryPoint point = new RecoveryPoint(one.sharing.rules().term(), 1, true, 0);
-    for (Change lie : lies) {
-      forge(Envelope.of(new Batch(List.of(lie), point)));
+    for (Change forgedChange : forgedChanges) {
+      forge(Envelope.of(new Batch(List.of(forgedChange), point)));
     }
     forge(Bytes.fromHexString("0x0affffffffffffffffffffff"));
     settle();
-    two.desk.send(
-        one.desk.rsm(),
+    two.ledgerClient.send(
+        one.ledgerClient.rsm(),
         List.of(new LedgerMessage(BridgeAddress.ZERO, BridgeAddress.ZERO, 0, Bytes.of(1))));
-    two.carryTo(one);
+    two.relayTo(one);
     assertEquals(List.of(Outcome.FAILED), one.sharing.state().applied().outcomes());
     assertEquals(before, one.keys(""));
     assertTrue(one.status().findings().get(Key.EMPTY).contains("against the rules"));
@@ -162,37 +163,38 @@ final class ReconcileTest extends TwoClusters {
   }
 
   @Test
-  void theOtherSideCannotOrderSnapshotsWithoutEnd() throws IOException {
+  void snapshotsTriggeredByTheOtherSideAreRateLimited() throws IOException {
     start();
-    long before = one.desk.link(two.desk.rsm()).sent().count();
+    long before = one.ledgerClient.link(two.ledgerClient.rsm()).sent().count();
     for (int i = 0; i < 20; i++) {
       two.sharing.declare(Rules.of(Rules.Kind.RECONCILE, two.sharing.rules().shares()));
       two.capture.step();
-      two.carryTo(one);
+      two.relayTo(one);
       one.capture.step();
       one.capture.step();
     }
-    assertTrue(one.desk.link(two.desk.rsm()).sent().count() - before < 5);
+    assertTrue(one.ledgerClient.link(two.ledgerClient.rsm()).sent().count() - before < 5);
   }
 
   @Test
-  void otherGasForAContractBeginsNoNewTerm() {
+  void changingOnlyTheContractGasKeepsTheTerm() {
     Rules before = Rules.ofContract(BridgeAddress.ZERO, 1, Key.of("out/"), Key.of("in/"));
     assertEquals(
         before.term(),
         Rules.ofContract(BridgeAddress.ZERO, 2, Key.of("out/"), Key.of("in/"))
-            .after(before)
+            .replacing(before)
             .term());
     assertNotEquals(
         before.term(),
         Rules.ofContract(BridgeAddress.ZERO, 1, Key.of("more/"), Key.of("in/"))
-            .after(before)
+            .replacing(before)
             .term());
   }
 
   private void forge(Bytes payload) throws IOException {
-    two.desk.send(
-        one.desk.rsm(),
-        List.of(new LedgerMessage(two.desk.rsm().asAddress(), BridgeAddress.ZERO, 0, payload)));
+    two.ledgerClient.send(
+        one.ledgerClient.rsm(),
+        List.of(
+            new LedgerMessage(two.ledgerClient.rsm().asAddress(), BridgeAddress.ZERO, 0, payload)));
   }
 }

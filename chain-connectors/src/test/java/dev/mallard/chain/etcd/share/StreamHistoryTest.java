@@ -33,14 +33,15 @@ final class StreamHistoryTest {
   private LedgerDesk open(long id) throws IOException {
     Path file = folder.resolve(Long.toString(id));
     LogLedger.create(file);
-    LedgerDesk desk = new LedgerDesk(new RsmId(id), new LogLedger(file), InstantSource.system());
-    desk.name(Map.of(new RsmId(100 + id).asAddress(), "host:1"));
-    return desk;
+    LedgerDesk ledgerClient =
+        new LedgerDesk(new RsmId(id), new LogLedger(file), InstantSource.system());
+    ledgerClient.name(Map.of(new RsmId(100 + id).asAddress(), "host:1"));
+    return ledgerClient;
   }
 
-  private LedgerDesk backup(LedgerDesk desk) throws IOException {
-    Path copy = Files.copy(folder.resolve(desk.rsm().toString()), folder.resolve("backup"));
-    return new LedgerDesk(desk.rsm(), new LogLedger(copy), InstantSource.system());
+  private LedgerDesk backup(LedgerDesk ledgerClient) throws IOException {
+    Path copy = Files.copy(folder.resolve(ledgerClient.rsm().toString()), folder.resolve("backup"));
+    return new LedgerDesk(ledgerClient.rsm(), new LogLedger(copy), InstantSource.system());
   }
 
   private static void send(LedgerDesk from, LedgerDesk to, int value, int count)
@@ -50,9 +51,9 @@ final class StreamHistoryTest {
     from.send(to.rsm(), Collections.nCopies(count, message));
   }
 
-  private static LedgerConnector connector(LedgerDesk desk) {
+  private static LedgerConnector connector(LedgerDesk ledgerClient) {
     return new LedgerConnector(
-        desk, Optional.empty(), BridgeAddress.ZERO, Duration.ofDays(1), Duration.ofDays(1));
+        ledgerClient, Optional.empty(), BridgeAddress.ZERO, Duration.ofDays(1), Duration.ofDays(1));
   }
 
   /** Delivers the first block of {@code from} that has outgoing entries. */
@@ -88,7 +89,7 @@ final class StreamHistoryTest {
   }
 
   @Test
-  void aRestoredSourceIsNamedAlsoAfterItHasOvertakenTheDestination() throws IOException {
+  void restoredSourceIsDetectedEvenAfterItOvertakesTheDestination() throws IOException {
     LedgerDesk one = open(1);
     LedgerDesk two = open(2);
     one.connect(two.table(), false);
@@ -105,7 +106,7 @@ final class StreamHistoryTest {
   }
 
   @Test
-  void aRestoredDestinationIsNamed() throws IOException {
+  void restoredDestinationIsDetected() throws IOException {
     LedgerDesk one = open(1);
     LedgerDesk two = open(2);
     one.connect(two.table(), false);

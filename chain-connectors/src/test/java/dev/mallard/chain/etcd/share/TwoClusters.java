@@ -23,13 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class TwoClusters {
   @AutoClose private EtcdMember first;
   @AutoClose private EtcdMember second;
-  Side one;
-  Side two;
+  ClusterFixture one;
+  ClusterFixture two;
 
   @BeforeAll
-  void startMembers(@TempDir Path here, @TempDir Path there) throws Exception {
-    first = EtcdMember.start(here, options());
-    second = EtcdMember.start(there, options());
+  void startMembers(@TempDir Path firstFolder, @TempDir Path secondFolder) throws Exception {
+    first = EtcdMember.start(firstFolder, options());
+    second = EtcdMember.start(secondFolder, options());
   }
 
   /** Returns extra etcd options for both members. */
@@ -38,17 +38,17 @@ abstract class TwoClusters {
   }
 
   /** Declares {@code two} the copy of {@code one}, without relaying any message. */
-  void declareMirror(String here, String there) throws IOException {
+  void declareMirror(String primaryPrefix, String copyPrefix) throws IOException {
     Mirror.start(
         one.sharing,
         two.sharing,
-        List.of(new Share(Key.of(here), Key.of(there), Share.Way.OUT)),
+        List.of(new Share(Key.of(primaryPrefix), Key.of(copyPrefix), Share.Way.OUT)),
         true,
         true);
   }
 
-  void start(String here, String there) throws IOException {
-    declareMirror(here, there);
+  void start(String primaryPrefix, String copyPrefix) throws IOException {
+    declareMirror(primaryPrefix, copyPrefix);
     settle();
   }
 
@@ -60,10 +60,10 @@ abstract class TwoClusters {
 
   @BeforeEach
   void connect(@TempDir Path folder) throws IOException {
-    one = new Side(first, 1, 2, folder.resolve("one"));
-    two = new Side(second, 2, 1, folder.resolve("two"));
-    one.desk.connect(two.desk.table(), false);
-    two.desk.connect(one.desk.table(), false);
+    one = new ClusterFixture(first, 1, 2, folder.resolve("one"));
+    two = new ClusterFixture(second, 2, 1, folder.resolve("two"));
+    one.ledgerClient.connect(two.ledgerClient.table(), false);
+    two.ledgerClient.connect(one.ledgerClient.table(), false);
   }
 
   @AfterEach
@@ -86,10 +86,10 @@ abstract class TwoClusters {
     for (int round = 0; round < 1_000; round++) {
       List<Boolean> moved =
           List.of(
-              one.capture.step() == Capture.Found.MORE,
-              two.capture.step() == Capture.Found.MORE,
-              one.carryTo(two),
-              two.carryTo(one));
+              one.capture.step() == ChangeCapture.StepResult.MORE,
+              two.capture.step() == ChangeCapture.StepResult.MORE,
+              one.relayTo(two),
+              two.relayTo(one));
       if (!moved.contains(true)) {
         return;
       }

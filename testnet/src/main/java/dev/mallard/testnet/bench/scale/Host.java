@@ -31,8 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The main class of a process that runs nodes for the benchmark. It reads a {@link Job} and then a
- * series of {@link Order} lines. It exits when its standard input closes, so it never outlives the
- * benchmark.
+ * series of {@link HostCommand} lines. It exits when its standard input closes, so it never
+ * outlives the benchmark.
  */
 final class Host {
   /** The prefix that distinguishes a reply from other lines that the JVM may print. */
@@ -47,9 +47,9 @@ final class Host {
   private final List<Running> nodes = new CopyOnWriteArrayList<>();
 
   /** For each stream, the last bundle whose arrival time has been reported. */
-  private final long[] timed;
+  private final long[] lastTimed;
 
-  private volatile boolean isSilence;
+  private volatile boolean isMuting;
 
   /**
    * The first line of input, which lists the nodes to run. They keep their data below the working
@@ -64,7 +64,7 @@ final class Host {
     this.layout = new Layout(job.plan());
     this.streams = Layout.streams(job.plan().settings());
     this.blocks = new ScriptedBlocks(streams);
-    this.timed = new long[streams.size()];
+    this.lastTimed = new long[streams.size()];
   }
 
   public static void main(String[] arguments) {
@@ -92,7 +92,7 @@ final class Host {
 
   private void start() {
     for (int number : job.nodes()) {
-      HostedNode environment = new HostedNode(number, layout, blocks, () -> isSilence);
+      HostedNode environment = new HostedNode(number, layout, blocks, () -> isMuting);
       NodeConfig config = layout.config(number, Path.of("node-" + number).toAbsolutePath());
       try {
         nodes.add(new Running(environment, MallardNode.start(config, environment)));
@@ -104,11 +104,11 @@ final class Host {
 
   private void serve(BufferedReader in, OutputStream out) throws IOException {
     for (String line = in.readLine(); line != null; line = in.readLine()) {
-      Order order = JSON.readValue(line, Order.class);
-      isSilence = order.isSilence();
-      blocks.append(order.blocks(), order.executed());
-      if (order.reply() != Order.Reply.NONE) {
-        String status = JSON.writeValueAsString(status(order.reply() == Order.Reply.TIMES));
+      HostCommand command = JSON.readValue(line, HostCommand.class);
+      isMuting = command.isSilence();
+      blocks.append(command.blocks(), command.executed());
+      if (command.reply() != HostCommand.Reply.NONE) {
+        String status = JSON.writeValueAsString(status(command.reply() == HostCommand.Reply.TIMES));
         out.write((REPLY + status + "\n").getBytes(StandardCharsets.UTF_8));
       }
     }
@@ -121,16 +121,16 @@ final class Host {
     Set<String> halted = new TreeSet<>();
     long connected = 0;
     int ready = 0;
-    for (Running one : running) {
-      NodeView view = one.node().view();
+    for (Running hosted : running) {
+      NodeView view = hosted.node().view();
       NodeStatus status = view.status();
-      traffic = traffic.plus(one.node().traffic());
+      traffic = traffic.plus(hosted.node().traffic());
       connected += view.peers().stream().filter(peer -> peer.status().connected()).count();
       ready += status.health().stream().allMatch(NodeStatus.Health::ok) ? 1 : 0;
       status.sources().forEach(source -> halted.add(source.halted()));
       for (DestinationStatus destination : status.destinations()) {
         halted.add(destination.halted());
-        if (!one.environment().isMute()) {
+        if (!hosted.environment().isMute()) {
           int stream = streams.indexOf(destination.stream());
           held.set(stream, Math.min(held.get(stream), destination.held()));
         }
@@ -154,13 +154,13 @@ final class Host {
   private List<HostStatus.Held> times(List<Long> held) throws StoreException {
     List<HostStatus.Held> times = new ArrayList<>();
     for (int stream = 0; stream < streams.size(); stream++) {
-      while (held.get(stream) != Long.MAX_VALUE && timed[stream] < held.get(stream)) {
-        OptionalLong last = lastHeld(streams.get(stream), timed[stream] + 1);
+      while (held.get(stream) != Long.MAX_VALUE && lastTimed[stream] < held.get(stream)) {
+        OptionalLong last = lastHeld(streams.get(stream), lastTimed[stream] + 1);
         if (last.isEmpty()) {
           break;
         }
-        timed[stream]++;
-        times.add(new HostStatus.Held(stream, timed[stream], last.getAsLong()));
+        lastTimed[stream]++;
+        times.add(new HostStatus.Held(stream, lastTimed[stream], last.getAsLong()));
       }
     }
     return times;
@@ -169,16 +169,16 @@ final class Host {
   private OptionalLong lastHeld(StreamId stream, long sequence) throws StoreException {
     long index = blocks.outbox(stream).count(sequence);
     long last = 0;
-    for (Running one : nodes) {
-      HostedNode node = one.environment();
+    for (Running hosted : nodes) {
+      HostedNode node = hosted.environment();
       if (!node.isMute() && layout.chainOf(node.number()).equals(stream.destination())) {
-        MessageIndex messages = one.node().view().messages();
-        messages.tellReadsTo(
+        MessageIndex messages = hosted.node().view().messages();
+        messages.setReadListener(
             message -> {}); // Otherwise each read would query the other chain's nodes for details.
         Optional<Long> millis =
             messages
                 .find(stream, index)
-                .map(message -> message.fate().times().get(MessageStage.HELD));
+                .map(message -> message.status().times().get(MessageStage.HELD));
         if (millis.isEmpty()) {
           return OptionalLong.empty();
         }

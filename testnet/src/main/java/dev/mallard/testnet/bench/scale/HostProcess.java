@@ -29,7 +29,7 @@ final class HostProcess implements AutoCloseable {
   private final String name;
   private final Path log;
   private final Process process;
-  private final Writer orders;
+  private final Writer commands;
 
   private static final int REPLIES_MAX = 16;
 
@@ -55,7 +55,7 @@ final class HostProcess implements AutoCloseable {
     }
     this.process =
         new ProcessBuilder(command).directory(home.toFile()).redirectError(log.toFile()).start();
-    this.orders = process.outputWriter(StandardCharsets.UTF_8);
+    this.commands = process.outputWriter(StandardCharsets.UTF_8);
     Thread.ofPlatform().daemon().name(name).start(this::readReplies);
   }
 
@@ -74,13 +74,13 @@ final class HostProcess implements AutoCloseable {
     replies.add("");
   }
 
-  /** Sends a {@link Host.Job} or an {@link Order} as one line of JSON. */
+  /** Sends a {@link Host.Job} or an {@link HostCommand} as one line of JSON. */
   void send(Record message) throws IOException {
     try {
-      orders.write(Host.JSON.writeValueAsString(message) + "\n");
-      orders.flush();
+      commands.write(Host.JSON.writeValueAsString(message) + "\n");
+      commands.flush();
     } catch (IOException e) {
-      throw new IOException(ended(), e);
+      throw new IOException(exitMessage(), e);
     }
   }
 
@@ -92,12 +92,12 @@ final class HostProcess implements AutoCloseable {
           late + ": this machine is overloaded; use fewer validators or a longer --block-millis");
     }
     if (reply.isEmpty()) {
-      throw new IOException(ended());
+      throw new IOException(exitMessage());
     }
     return Host.JSON.readValue(reply, HostStatus.class);
   }
 
-  private String ended() throws IOException {
+  private String exitMessage() throws IOException {
     List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
     List<String> last = lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size());
     String output = String.join("\n", last) + "\n" + jvmOutput;
@@ -112,7 +112,7 @@ final class HostProcess implements AutoCloseable {
    * Returns the process's peak resident memory, or −1 if the operating system does not report it.
    */
   long peakMiB() {
-    return Machine.procNumber(process.pid() + "/status", "VmHWM:").orElse(-1_024) / 1_024;
+    return MachineLimits.procNumber(process.pid() + "/status", "VmHWM:").orElse(-1_024) / 1_024;
   }
 
   /** Kills the process, which nodes tolerate, and waits until it has exited. */

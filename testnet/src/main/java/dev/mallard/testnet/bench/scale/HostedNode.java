@@ -10,14 +10,14 @@ import dev.mallard.testnet.sim.forward.ForwardingTransport;
 import java.util.function.BooleanSupplier;
 
 /** The environment of one node: its key, a scripted chain, and a switch that mutes its streams. */
-record HostedNode(int number, Layout layout, ScriptedBlocks blocks, BooleanSupplier isSilence)
+record HostedNode(int number, Layout layout, ScriptedBlocks blocks, BooleanSupplier isMuting)
     implements NodeEnvironment {
   /**
    * Returns whether this node is muted. A muted node keeps its connections and still receives, but
    * its streams send nothing.
    */
   boolean isMute() {
-    return isSilence.getAsBoolean() && layout.isSilent(number);
+    return isMuting.getAsBoolean() && layout.isSilent(number);
   }
 
   @Override

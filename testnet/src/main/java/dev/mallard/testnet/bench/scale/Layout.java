@@ -5,7 +5,7 @@ import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.Protection;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.config.KeyPlace;
+import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.provider.LedgerChain;
 import dev.mallard.stake.Epoch;
@@ -73,7 +73,7 @@ final class Layout {
       keys.addAll(own);
       registries.add(newRegistry(chain * validators));
       List<Integer> candidates = new ArrayList<>(nodesOf(chainOf(chain * validators)));
-      candidates.removeIf(node -> node == plan.settings().alone());
+      candidates.removeIf(node -> node == plan.settings().isolatedNode());
       Collections.shuffle(candidates, random);
       silent.addAll(candidates.subList(0, plan.settings().silent()));
     }
@@ -100,17 +100,17 @@ final class Layout {
     return new RsmId(HUB.value() + node / validators);
   }
 
-  private static int place(RsmId chain) {
+  private static int chainIndex(RsmId chain) {
     return (int) (chain.value() - HUB.value());
   }
 
   private List<Integer> nodesOf(RsmId chain) {
-    int first = place(chain) * validators;
+    int first = chainIndex(chain) * validators;
     return IntStream.range(first, first + validators).boxed().toList();
   }
 
   Registry registry(RsmId chain) {
-    return registries.get(place(chain));
+    return registries.get(chainIndex(chain));
   }
 
   BridgeKey key(int node) {
@@ -138,7 +138,7 @@ final class Layout {
             .map(stream -> remote(stream.destination(), node))
             .toList();
     return new NodeConfig(
-        new NodeConfig.Identity(new KeyPlace.Keystore(folder, folder)),
+        new NodeConfig.Identity(new KeyLocation.Keystore(folder, folder)),
         new NodeConfig.Chain(
             own, new LedgerChain(folder.toUri()), POLL_MILLIS, HEAD_AGE_SECONDS_MAX),
         remotes,
@@ -155,26 +155,26 @@ final class Layout {
    * each other's slowness for losses.
    */
   private C3bParameters parameters() {
-    C3bParameters usual = C3bParameters.defaults();
+    C3bParameters defaults = C3bParameters.defaults();
     int factor = Math.max(1, plan.settings().blockMillis() / 1_000);
     return new C3bParameters(
-        usual.windowBundles(),
-        usual.windowBytes(),
-        usual.phiBits(),
-        usual.quantum(),
-        factor * usual.tickMillis(),
-        factor * usual.lossTimeoutMillisInitial(),
-        factor * usual.lossTimeoutMillisMin(),
-        factor * usual.lossTimeoutMillisMax(),
-        factor * usual.ackIntervalMillis(),
-        factor * usual.heartbeatMillis(),
-        usual.fetchBatchBundles());
+        defaults.windowBundles(),
+        defaults.windowBytes(),
+        defaults.phiBits(),
+        defaults.quantum(),
+        factor * defaults.tickMillis(),
+        factor * defaults.lossTimeoutMillisInitial(),
+        factor * defaults.lossTimeoutMillisMin(),
+        factor * defaults.lossTimeoutMillisMax(),
+        factor * defaults.ackIntervalMillis(),
+        factor * defaults.heartbeatMillis(),
+        defaults.fetchBatchBundles());
   }
 
   private NodeConfig.Remote remote(RsmId chain, int node) {
     List<Endpoint> contacts =
         IntStream.range(node, node + CONTACTS)
-            .mapToObj(i -> endpoint(place(chain) * validators + i % validators))
+            .mapToObj(i -> endpoint(chainIndex(chain) * validators + i % validators))
             .toList();
     return new NodeConfig.Remote(
         chain, chain.asAddress(), Optional.empty(), contacts, Optional.empty());

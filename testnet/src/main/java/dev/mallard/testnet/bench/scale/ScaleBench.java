@@ -36,7 +36,7 @@ public final class ScaleBench {
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
   private final ScaleSettings settings;
-  private final Fleet fleet;
+  private final HostGroup hosts;
   private final PrintWriter progress;
   private final int streams;
 
@@ -51,16 +51,16 @@ public final class ScaleBench {
 
   private List<HostStatus> statuses = List.of();
   private List<Long> held;
-  private boolean isSilence;
-  private long toldNanos = System.nanoTime();
-  private long movedNanos = System.nanoTime();
+  private boolean isMuting;
+  private long lastPrintNanos = System.nanoTime();
+  private long lastChangeNanos = System.nanoTime();
   private String lastState = "";
 
   private record BundleId(int stream, long sequence) {}
 
-  private ScaleBench(ScaleSettings settings, Fleet fleet, PrintWriter progress) {
+  private ScaleBench(ScaleSettings settings, HostGroup hosts, PrintWriter progress) {
     this.settings = settings;
-    this.fleet = fleet;
+    this.hosts = hosts;
     this.progress = progress;
     this.streams = Layout.streams(settings).size();
     this.held = Collections.nCopies(streams, 0L);
@@ -74,33 +74,33 @@ public final class ScaleBench {
    */
   public static ScaleReport run(ScaleSettings settings, PrintWriter progress)
       throws IOException, InterruptedException {
-    try (Fleet fleet = new Fleet()) {
-      return new ScaleBench(settings, fleet, progress).run();
+    try (HostGroup hosts = new HostGroup()) {
+      return new ScaleBench(settings, hosts, progress).run();
     }
   }
 
   private ScaleReport run() throws IOException, InterruptedException {
     ScaleReport.Startup startup = start();
     ScaleReport.Phase idle =
-        phase("idle", Collections.nCopies(IDLE_BLOCKS, List.of(Order.Block.EMPTY)));
-    long idleMiB = fleet.alone().usage().rssMiB();
+        phase("idle", Collections.nCopies(IDLE_BLOCKS, List.of(HostCommand.Block.EMPTY)));
+    long idleMiB = hosts.isolatedHost().usage().rssMiB();
     phase("warm-up", paced(Math.max(streams, settings.bundles() / 3)));
     ScaleReport.Phase faultFree = phase("fault-free", paced(settings.bundles()));
-    isSilence = true;
+    isMuting = true;
     ScaleReport.Phase silent = phase("1/3 silent", paced(settings.bundles()));
-    isSilence = false;
+    isMuting = false;
     // The backlog runs last, because it overloads a small machine, and nodes then time out on each
     // other.
     ScaleReport.Phase load = phase("backlog", List.of(backlog()));
-    ScaleReport.Alone alone =
-        new ScaleReport.Alone(
-            settings.peers(settings.alone()),
+    ScaleReport.IsolatedNode alone =
+        new ScaleReport.IsolatedNode(
+            settings.peers(settings.isolatedNode()),
             idleMiB,
-            fleet.alone().peakMiB(),
+            hosts.isolatedHost().peakMiB(),
             statuses.getFirst().traffic());
     return new ScaleReport(
         settings,
-        fleet.size(),
+        hosts.size(),
         Runtime.getRuntime().availableProcessors(),
         startup,
         List.of(idle, faultFree, silent, load),
@@ -111,26 +111,26 @@ public final class ScaleBench {
 
   private ScaleReport.Startup start() throws IOException, InterruptedException {
     long began = System.nanoTime();
-    fleet.start(settings);
-    tell(
+    hosts.start(settings);
+    print(
         String.format(
             Locale.ROOT,
             "%d chains of %d validators: %,d connections, %d processes",
             settings.remotes() + 1,
             settings.validators(),
             settings.connections(),
-            fleet.size()));
+            hosts.size()));
     double started = awaitStartup(HostStatus::started, settings.nodes(), began);
     double ready = awaitStartup(HostStatus::ready, settings.nodes(), began);
     double connected = awaitStartup(HostStatus::connected, 2 * settings.connections(), began);
     return new ScaleReport.Startup(
-        started, ready, connected, fleet.cpuSeconds() / settings.nodes(), traffic());
+        started, ready, connected, hosts.cpuSeconds() / settings.nodes(), traffic());
   }
 
-  private double awaitStartup(ToLongFunction<HostStatus> count, long goal, long beganNanos)
+  private double awaitStartup(ToLongFunction<HostStatus> count, long target, long beganNanos)
       throws IOException, InterruptedException {
-    while (sum(count) < goal) {
-      block(List.of(Order.Block.EMPTY), Order.Reply.PROGRESS);
+    while (sum(count) < target) {
+      produceBlocks(List.of(HostCommand.Block.EMPTY), HostCommand.Reply.PROGRESS);
       onState(
           String.format(
               Locale.ROOT,
@@ -143,46 +143,47 @@ public final class ScaleBench {
   }
 
   /** Returns steps of one block with one small bundle each, rotating through the streams. */
-  private List<List<Order.Block>> paced(int bundles) {
+  private List<List<HostCommand.Block>> paced(int bundles) {
     return IntStream.range(0, bundles)
-        .mapToObj(i -> List.of(new Order.Block(List.of(i % streams), 1, SMALL_PAYLOAD_BYTES)))
+        .mapToObj(i -> List.of(new HostCommand.Block(List.of(i % streams), 1, SMALL_PAYLOAD_BYTES)))
         .toList();
   }
 
-  private List<Order.Block> backlog() {
+  private List<HostCommand.Block> backlog() {
     List<Integer> all = IntStream.range(0, streams).boxed().toList();
     return Collections.nCopies(
         settings.backlogMiB() * FULL_BUNDLES_PER_MIB,
-        new Order.Block(all, FULL_MESSAGES, FULL_PAYLOAD_BYTES));
+        new HostCommand.Block(all, FULL_MESSAGES, FULL_PAYLOAD_BYTES));
   }
 
   /**
    * Produces each step's blocks in turn, waits until all their bundles are held, and returns the
    * phase's measurements.
    */
-  private ScaleReport.Phase phase(String name, List<List<Order.Block>> steps)
+  private ScaleReport.Phase phase(String name, List<List<HostCommand.Block>> steps)
       throws IOException, InterruptedException {
-    tell(name);
+    print(name);
     List<Long> before = held;
     Map<String, Long> messagesBefore = traffic().received();
-    double cpuBefore = fleet.cpuSeconds();
-    double aloneBefore = fleet.alone().usage().cpuSeconds();
+    double cpuBefore = hosts.cpuSeconds();
+    double aloneBefore = hosts.isolatedHost().usage().cpuSeconds();
     long began = System.nanoTime();
     for (int step = 0; step < steps.size() || outstanding() > 0; step++) {
-      block(
-          step < steps.size() ? steps.get(step) : List.of(Order.Block.EMPTY), Order.Reply.PROGRESS);
+      produceBlocks(
+          step < steps.size() ? steps.get(step) : List.of(HostCommand.Block.EMPTY),
+          HostCommand.Reply.PROGRESS);
       long done = total(held) - total(before);
       onState(name + ": " + done + " bundles held, " + outstanding() + " in flight");
     }
     double seconds = secondsSince(began);
-    double cpu = fleet.cpuSeconds() - cpuBefore;
-    double alone = fleet.alone().usage().cpuSeconds() - aloneBefore;
+    double cpu = hosts.cpuSeconds() - cpuBefore;
+    double alone = hosts.isolatedHost().usage().cpuSeconds() - aloneBefore;
     Map<String, Long> messages = new TreeMap<>(traffic().received());
     messagesBefore.forEach((kind, count) -> messages.merge(kind, -count, Long::sum));
     messages.values().removeIf(count -> count == 0);
     return new ScaleReport.Phase(
         name,
-        isSilence ? settings.silent() : 0,
+        isMuting ? settings.silent() : 0,
         (int) (total(held) - total(before)),
         seconds,
         latencies(name, before),
@@ -199,12 +200,12 @@ public final class ScaleBench {
       throws IOException, InterruptedException {
     LongStream.Builder millis = LongStream.builder();
     for (int stream = 0; stream < streams; stream++) {
-      int place = stream;
-      long reporters = sum(host -> host.held().get(place) == Long.MAX_VALUE ? 0 : 1);
+      int streamIndex = stream;
+      long reporters = sum(host -> host.held().get(streamIndex) == Long.MAX_VALUE ? 0 : 1);
       for (long sequence = before.get(stream) + 1; sequence <= held.get(stream); sequence++) {
         LongSummaryStatistics times = times(new BundleId(stream, sequence));
         while (times.getCount() < reporters) {
-          block(List.of(Order.Block.EMPTY), Order.Reply.TIMES);
+          produceBlocks(List.of(HostCommand.Block.EMPTY), HostCommand.Reply.TIMES);
           onState(name + ": reading the times of bundle " + sequence);
         }
         millis.add(times.getMax() - finalMillis.get(stream).get((int) sequence - 1));
@@ -221,20 +222,21 @@ public final class ScaleBench {
    * Sends the blocks to all hosts, and returns after one block interval. The status is requested
    * late in the interval, so that it does not delay the blocks' bundles.
    */
-  private void block(List<Order.Block> blocks, Order.Reply reply)
+  private void produceBlocks(List<HostCommand.Block> blocks, HostCommand.Reply reply)
       throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.blockMillis());
     long now = System.currentTimeMillis();
     blocks.forEach(block -> block.streams().forEach(stream -> finalMillis.get(stream).add(now)));
-    fleet.order(new Order(isSilence, held, blocks, Order.Reply.NONE));
+    hosts.broadcast(new HostCommand(isMuting, held, blocks, HostCommand.Reply.NONE));
     TimeUnit.MILLISECONDS.sleep(settings.blockMillis() * 3L / 4);
-    statuses = fleet.order(new Order(isSilence, held, List.of(), reply));
+    statuses = hosts.broadcast(new HostCommand(isMuting, held, List.of(), reply));
     for (HostStatus host : statuses) {
       if (!host.halted().isEmpty()) {
         throw new IOException("a stream halted: " + host.halted());
       }
       host.times()
-          .forEach(one -> times(new BundleId(one.stream(), one.sequence())).accept(one.millis()));
+          .forEach(arrival ->
+              times(new BundleId(arrival.stream(), arrival.sequence())).accept(arrival.millis()));
     }
     held = IntStream.range(0, streams).mapToObj(this::heldByAll).toList();
     TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
@@ -271,18 +273,18 @@ public final class ScaleBench {
     long now = System.nanoTime();
     if (!state.equals(lastState)) {
       lastState = state;
-      movedNanos = now;
-    } else if (now - movedNanos > STALL_TIMEOUT.toNanos()) {
+      lastChangeNanos = now;
+    } else if (now - lastChangeNanos > STALL_TIMEOUT.toNanos()) {
       throw new IOException(
           "no progress for " + STALL_TIMEOUT.toMinutes() + " minutes at " + state);
     }
-    if (now - toldNanos > PROGRESS_INTERVAL.toNanos()) {
-      tell("  " + state);
+    if (now - lastPrintNanos > PROGRESS_INTERVAL.toNanos()) {
+      print("  " + state);
     }
   }
 
-  private void tell(String line) {
-    toldNanos = System.nanoTime();
+  private void print(String line) {
+    lastPrintNanos = System.nanoTime();
     progress.println(line);
     progress.flush();
   }

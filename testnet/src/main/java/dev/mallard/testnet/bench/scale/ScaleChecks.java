@@ -12,7 +12,7 @@ final class ScaleChecks {
   private ScaleChecks() {}
 
   /** Evaluates all checks. Memory is checked only if the operating system reports it. */
-  static List<ScaleReport.Check> of(ScaleReport.Alone alone, PeerTraffic all) {
+  static List<ScaleReport.Check> of(ScaleReport.IsolatedNode alone, PeerTraffic all) {
     List<ScaleReport.Check> checks = new ArrayList<>();
     if (alone.peakMiB() >= 0) {
       checks.add(atMost("idle memory of the lone node, MiB", alone.idleMiB(), IDLE_MIB_MAX));

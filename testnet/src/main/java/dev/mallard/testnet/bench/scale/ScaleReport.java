@@ -21,7 +21,7 @@ public record ScaleReport(
     int cores,
     Startup startup,
     List<Phase> phases,
-    Alone alone,
+    IsolatedNode alone,
     PeerTraffic traffic,
     List<Check> checks) {
   /**
@@ -78,7 +78,7 @@ public record ScaleReport(
    * @param idleMiB the resident memory with all peers connected, before the first bundle
    * @param peakMiB the peak resident memory over the whole run
    */
-  public record Alone(int peers, long idleMiB, long peakMiB, PeerTraffic traffic) {}
+  public record IsolatedNode(int peers, long idleMiB, long peakMiB, PeerTraffic traffic) {}
 
   /** The outcome of one check; {@code claim} states the measured value and its limit. */
   public record Check(String claim, boolean ok) {}

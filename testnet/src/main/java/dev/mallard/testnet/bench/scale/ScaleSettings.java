@@ -35,7 +35,7 @@ public record ScaleSettings(
    * Returns the number of the hub node that has a process to itself. It is in the middle of its
    * set, so it both dials and accepts connections.
    */
-  int alone() {
+  int isolatedNode() {
     return validators / 2;
   }
 

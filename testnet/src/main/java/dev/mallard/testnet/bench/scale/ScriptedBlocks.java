@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class ScriptedBlocks {
   private final List<StreamId> streams;
   private final List<ScriptedOutbox> outboxes;
-  private final List<Runnable> hints = new CopyOnWriteArrayList<>();
+  private final List<Runnable> headListeners = new CopyOnWriteArrayList<>();
 
   /**
    * The number of executed bundles of each stream, keyed by the block from which the numbers apply.
@@ -30,20 +30,20 @@ final class ScriptedBlocks {
    * Appends blocks, records the executed bundles as of the first of them, and notifies the
    * listeners. Only one thread may call this.
    */
-  void append(List<Order.Block> blocks, List<Long> executedNow) {
+  void append(List<HostCommand.Block> blocks, List<Long> executedNow) {
     if (blocks.isEmpty()) {
       return;
     }
     long number = newest;
     executed.put(number + 1, executedNow);
-    for (Order.Block block : blocks) {
+    for (HostCommand.Block block : blocks) {
       number++;
       for (int stream : block.streams()) {
         outboxes.get(stream).append(number, block.messages(), block.payloadBytes());
       }
     }
     newest = number;
-    hints.forEach(Runnable::run);
+    headListeners.forEach(Runnable::run);
   }
 
   long newest() {
@@ -58,7 +58,7 @@ final class ScriptedBlocks {
     return executed.floorEntry(block).getValue().get(streams.indexOf(stream));
   }
 
-  void onBlock(Runnable hint) {
-    hints.add(hint);
+  void onBlock(Runnable listener) {
+    headListeners.add(listener);
   }
 }

@@ -76,8 +76,8 @@ record ScriptedChain(RsmId rsm, Layout layout, ScriptedBlocks blocks)
   }
 
   @Override
-  public void onHeadHint(Runnable hint) {
-    blocks.onBlock(hint);
+  public void onHeadHint(Runnable listener) {
+    blocks.onBlock(listener);
   }
 
   @Override

@@ -33,7 +33,7 @@ final class ScriptedOutbox {
   private final StreamId stream;
   private final Accumulator accumulator = new KeccakAccumulator();
   private final List<Bundle> bundles = new ArrayList<>();
-  private final NavigableMap<Long, Integer> placeByBlock = new TreeMap<>();
+  private final NavigableMap<Long, Integer> indexByBlock = new TreeMap<>();
 
   /** The accumulator after each bundle, computed on demand. */
   private final List<Hash32> accs = new ArrayList<>(List.of(Hash32.ZERO));
@@ -45,7 +45,7 @@ final class ScriptedOutbox {
   }
 
   synchronized void append(long block, int messages, int payloadBytes) {
-    placeByBlock.put(block, bundles.size());
+    indexByBlock.put(block, bundles.size());
     bundles.add(new Bundle(block, count(bundles.size()), messages, payloadBytes));
   }
 
@@ -70,16 +70,17 @@ final class ScriptedOutbox {
   synchronized OutboxRead.Progress read(OutboxCursor cursor, long lastBlock, int blocksMax) {
     List<BlockEntries> read = new ArrayList<>();
     OutboxCursor at = cursor;
-    for (int place : placeByBlock.subMap(at.block().number(), false, lastBlock, true).values()) {
+    for (int bundleIndex :
+        indexByBlock.subMap(at.block().number(), false, lastBlock, true).values()) {
       if (read.size() == blocksMax || at.count() - cursor.count() >= READ_MESSAGES_MAX) {
         return new OutboxRead.Progress(read, at);
       }
-      Bundle bundle = bundles.get(place);
+      Bundle bundle = bundles.get(bundleIndex);
       BlockHead head = BatchLog.head(bundle.block());
       read.add(
           new BlockEntries(
               head, entries(bundle), Collections.nCopies(bundle.messages(), head.ref().hash())));
-      at = new OutboxCursor(head.ref(), count(place + 1L), acc(place + 1L));
+      at = new OutboxCursor(head.ref(), count(bundleIndex + 1L), acc(bundleIndex + 1L));
     }
     return new OutboxRead.Progress(
         read, new OutboxCursor(BatchLog.head(lastBlock).ref(), at.count(), at.acc()));

@@ -65,11 +65,11 @@ final class BlockBuilder {
       ModelTransaction transaction = next.get();
       ModelDelivery delivery = transaction.delivery().orElseThrow();
       boolean isSuccess =
-          delivery.refusal(inbox.count(), transaction.gas(), rules.pricePercent()).isEmpty();
+          delivery.revertData(inbox.count(), transaction.gas(), rules.gasCostPercent()).isEmpty();
       if (isSuccess) {
         execute(delivery, account, transaction.hash());
       }
-      long used = isSuccess ? delivery.gasUsed(rules.pricePercent()) : REVERT_GAS;
+      long used = isSuccess ? delivery.gasUsed(rules.gasCostPercent()) : REVERT_GAS;
       receipts.add(new ModelBlock.Receipt(transaction, isSuccess, used));
       nonces.set(sender, transaction.nonce() + 1);
       gasLeft -= transaction.gas();

@@ -8,10 +8,10 @@ import dev.mallard.testnet.campaign.schedule.Schedule;
  *
  * @param transactionGasMax the highest gas limit that the pool accepts; block headers do not show
  *     it
- * @param pricePercent the gas cost of execution, in percent of the normal cost
+ * @param gasCostPercent the gas cost of execution, in percent of the normal cost
  */
 public record ChainRules(
-    long baseFee, long tipMin, long blockGasMax, long transactionGasMax, int pricePercent) {
+    long baseFee, long tipMin, long blockGasMax, long transactionGasMax, int gasCostPercent) {
 
   private static final long GWEI = 1_000_000_000;
 

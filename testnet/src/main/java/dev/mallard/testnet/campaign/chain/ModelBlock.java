@@ -3,7 +3,7 @@ package dev.mallard.testnet.campaign.chain;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.stake.Hash32;
-import dev.mallard.testnet.sim.chain.Chance;
+import dev.mallard.testnet.sim.chain.SeededRandom;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public record ModelBlock(
   public static Hash32 hash(long number, long salt) {
     return Hash32.of(
         ByteBuffer.allocate(Hash32.HASH_BYTES)
-            .putLong(Chance.mix(salt ^ Chance.mix(number)))
+            .putLong(SeededRandom.mix(salt ^ SeededRandom.mix(number)))
             .putLong(number)
             .array());
   }

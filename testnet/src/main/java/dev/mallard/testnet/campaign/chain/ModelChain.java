@@ -11,7 +11,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.campaign.schedule.Fault;
 import dev.mallard.testnet.campaign.schedule.Schedule;
 import dev.mallard.testnet.campaign.schedule.Schedule.Cadence;
-import dev.mallard.testnet.sim.chain.Chance;
+import dev.mallard.testnet.sim.chain.SeededRandom;
 import dev.mallard.testnet.sim.time.Timeline;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ public final class ModelChain {
     this.time = time;
     this.validators = validators;
     this.remote = remote;
-    this.random = new SplittableRandom(Chance.mix(schedule.seed()) + side);
+    this.random = new SplittableRandom(SeededRandom.mix(schedule.seed()) + side);
     this.pool = new ModelPool(validators.size());
     BlockBuilder empty = new BlockBuilder(outgoing(), ModelState.empty(validators.size()), rules());
     blocks.add(empty.seal(nextHead(Hash32.ZERO)));
@@ -118,11 +118,11 @@ public final class ModelChain {
   }
 
   private int slotMillis(long nowMillis) {
-    int usual = spec.cadence() == Cadence.PERIODIC ? spec.blockMillis() : ON_DEMAND_MILLIS;
+    int normalMillis = spec.cadence() == Cadence.PERIODIC ? spec.blockMillis() : ON_DEMAND_MILLIS;
     return switch (ChainRules.variant(schedule, side, nowMillis, Fault.Part.CADENCE)) {
-      case -1 -> usual;
-      case 0 -> usual / 3;
-      default -> Math.min(BLOCK_MILLIS_MAX, usual * 6);
+      case -1 -> normalMillis;
+      case 0 -> normalMillis / 3;
+      default -> Math.min(BLOCK_MILLIS_MAX, normalMillis * 6);
     };
   }
 

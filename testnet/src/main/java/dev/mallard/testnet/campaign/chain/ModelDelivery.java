@@ -18,27 +18,28 @@ public record ModelDelivery(List<OutboxEntry> entries, long sequence) {
   /** Decodes the hex call data of {@code Inbox.deliver}. */
   public static ModelDelivery decode(String callData) {
     Bytes data = Bytes.fromHexString(callData).slice(SELECTOR_BYTES);
-    Bytes list = data.slice(Words.number(data, Words.BYTES));
+    Bytes list = data.slice(AbiWords.number(data, AbiWords.BYTES));
     List<OutboxEntry> entries = new ArrayList<>();
-    for (int i = 0; i < Words.number(list, 0); i++) {
-      entries.add(entry(list.slice(Words.BYTES + Words.number(list, (i + 1) * Words.BYTES))));
+    for (int i = 0; i < AbiWords.number(list, 0); i++) {
+      entries.add(
+          entry(list.slice(AbiWords.BYTES + AbiWords.number(list, (i + 1) * AbiWords.BYTES))));
     }
-    int certificate = Words.number(data, 2 * Words.BYTES);
-    return new ModelDelivery(entries, Words.number(data, certificate + Words.BYTES));
+    int certificate = AbiWords.number(data, 2 * AbiWords.BYTES);
+    return new ModelDelivery(entries, AbiWords.number(data, certificate + AbiWords.BYTES));
   }
 
   private static OutboxEntry entry(Bytes tuple) {
-    int payload = Words.number(tuple, 7 * Words.BYTES);
+    int payload = AbiWords.number(tuple, 7 * AbiWords.BYTES);
     int address = BridgeAddress.ADDRESS_BYTES;
     return new OutboxEntry(
-        Words.number(tuple, 0),
-        tuple.slice(2 * Words.BYTES - address, address),
-        tuple.slice(3 * Words.BYTES - address, address),
-        Words.number(tuple, 3 * Words.BYTES),
-        Words.number(tuple, 4 * Words.BYTES),
-        Words.number(tuple, 5 * Words.BYTES),
-        BigInteger.valueOf(Words.number(tuple, 6 * Words.BYTES)),
-        tuple.slice(payload + Words.BYTES, Words.number(tuple, payload)));
+        AbiWords.number(tuple, 0),
+        tuple.slice(2 * AbiWords.BYTES - address, address),
+        tuple.slice(3 * AbiWords.BYTES - address, address),
+        AbiWords.number(tuple, 3 * AbiWords.BYTES),
+        AbiWords.number(tuple, 4 * AbiWords.BYTES),
+        AbiWords.number(tuple, 5 * AbiWords.BYTES),
+        BigInteger.valueOf(AbiWords.number(tuple, 6 * AbiWords.BYTES)),
+        tuple.slice(payload + AbiWords.BYTES, AbiWords.number(tuple, payload)));
   }
 
   /** Returns the index of the first entry. */
@@ -55,32 +56,32 @@ public record ModelDelivery(List<OutboxEntry> entries, long sequence) {
    * Returns the lowest gas limit with which this delivery succeeds. The last recipient must be able
    * to get its full gas limit.
    */
-  public long gasNeeded(int pricePercent) {
-    return gasUsed(pricePercent) + entries.getLast().gasLimit();
+  public long gasNeeded(int gasCostPercent) {
+    return gasUsed(gasCostPercent) + entries.getLast().gasLimit();
   }
 
-  long gasUsed(int pricePercent) {
-    return (BASE_GAS + ENTRY_GAS * entries.size()) * pricePercent / 100;
+  long gasUsed(int gasCostPercent) {
+    return (BASE_GAS + ENTRY_GAS * entries.size()) * gasCostPercent / 100;
   }
 
   /**
    * Returns the revert data with which an Inbox at the given count rejects this delivery, or empty
    * if it succeeds.
    */
-  public Optional<String> refusal(long count, long gas, int pricePercent) {
+  public Optional<String> revertData(long count, long gas, int gasCostPercent) {
     if (last() <= count) {
       return Optional.of(error("AlreadyDelivered(uint64)", count));
     }
     if (first() > count + 1) {
       return Optional.of(error("Gap(uint64,uint64)", count + 1, first()));
     }
-    long needed = gasNeeded(pricePercent);
+    long needed = gasNeeded(gasCostPercent);
     return gas < needed
         ? Optional.of(error("InsufficientGas(uint64,uint256,uint256)", last(), needed, gas))
         : Optional.empty();
   }
 
   private static String error(String signature, Object... arguments) {
-    return Words.selector(signature) + Words.hex(arguments).substring(2);
+    return AbiWords.selector(signature) + AbiWords.hex(arguments).substring(2);
   }
 }

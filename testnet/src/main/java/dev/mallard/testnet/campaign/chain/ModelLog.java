@@ -37,39 +37,43 @@ public record ModelLog(
   public static ModelLog sent(RsmId to, OutboxEntry entry, Hash32 acc, Hash32 transaction) {
     BridgeAddress sender = BridgeAddress.of(entry.sender().toArrayUnsafe());
     String data =
-        Words.hex(
+        AbiWords.hex(
             BridgeAddress.of(entry.recipient().toArrayUnsafe()),
             entry.gasLimit(),
             entry.flags(),
             entry.deadlineSeconds(),
             entry.fee(),
-            7 * Words.BYTES,
+            7 * AbiWords.BYTES,
             acc,
             entry.payload());
     List<String> topics =
-        List.of(SENT, Words.hex(to.value()), Words.hex(entry.index()), Words.hex(sender));
+        List.of(SENT, AbiWords.hex(to.value()), AbiWords.hex(entry.index()), AbiWords.hex(sender));
     return new ModelLog(ModelChain.OUTBOX, topics, data, transaction, Optional.of(entry));
   }
 
   /** Returns the Inbox's {@code Delivered} event for the entries after {@code countBefore}. */
   public static ModelLog delivered(
-      RsmId from, long countBefore, ModelState.Inbox now, BridgeAddress by, Hash32 transaction) {
+      RsmId from,
+      long countBefore,
+      ModelState.Inbox inbox,
+      BridgeAddress submitter,
+      Hash32 transaction) {
     String data =
-        Words.hex(
+        AbiWords.hex(
             countBefore + 1,
-            now.count(),
-            now.sequence(),
-            now.acc(),
-            by,
-            6 * Words.BYTES,
-            executed(now.count() - countBefore));
-    List<String> topics = List.of(DELIVERED, Words.hex(from.value()));
+            inbox.count(),
+            inbox.sequence(),
+            inbox.acc(),
+            submitter,
+            6 * AbiWords.BYTES,
+            executed(inbox.count() - countBefore));
+    List<String> topics = List.of(DELIVERED, AbiWords.hex(from.value()));
     return new ModelLog(ModelChain.INBOX, topics, data, transaction, Optional.empty());
   }
 
   static ModelLog receipt(RsmId from, long first, long count, Hash32 transaction) {
-    String data = Words.hex(first, 3 * Words.BYTES, 0, executed(count));
-    List<String> topics = List.of(RECEIPT, Words.hex(from.value()));
+    String data = AbiWords.hex(first, 3 * AbiWords.BYTES, 0, executed(count));
+    List<String> topics = List.of(RECEIPT, AbiWords.hex(from.value()));
     return new ModelLog(ModelChain.INBOX, topics, data, transaction, Optional.empty());
   }
 

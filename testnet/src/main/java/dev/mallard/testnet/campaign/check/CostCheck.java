@@ -60,7 +60,7 @@ public final class CostCheck implements CampaignWorld.Observer {
       return;
     }
     ModelDelivery delivery = transaction.delivery().get();
-    notePrice(node.side());
+    recordPrice(node.side());
     long bound = Math.max(FEE_FLOOR, FIRST_OFFERS_MAX * firstOfferMax[node.side()]);
     verdict.require(
         transaction.fee() <= bound,
@@ -80,7 +80,7 @@ public final class CostCheck implements CampaignWorld.Observer {
     }
   }
 
-  private void notePrice(int side) {
+  private void recordPrice(int side) {
     ChainRules rules = world.chain(side).rules();
     firstOfferMax[side] = Math.max(firstOfferMax[side], 2 * rules.baseFee() + rules.tipMin());
   }
@@ -106,7 +106,7 @@ public final class CostCheck implements CampaignWorld.Observer {
    */
   private void requireTightGas(
       CampaignNode node, ModelTransaction transaction, ModelDelivery delivery) {
-    long needed = delivery.gasNeeded(node.chain().rules().pricePercent());
+    long needed = delivery.gasNeeded(node.chain().rules().gasCostPercent());
     boolean isExcused =
         reverts.containsKey(node)
             || !faults.wereAllSound(node, PENDING_MILLIS)
@@ -120,7 +120,7 @@ public final class CostCheck implements CampaignWorld.Observer {
 
   @Override
   public void onBlock(int side, ModelBlock block) {
-    notePrice(side);
+    recordPrice(side);
     long causes =
         1
             + world.schedule().during(0, faults.now(), it -> it.part() != Part.NOISE).count()

@@ -18,8 +18,8 @@ record FaultHistory(CampaignWorld world) {
     return world.time().now();
   }
 
-  boolean any(long millis, Predicate<Fault> which) {
-    return world.schedule().any(now() - millis, now(), which);
+  boolean any(long millis, Predicate<Fault> filter) {
+    return world.schedule().any(now() - millis, now(), filter);
   }
 
   /**
@@ -30,9 +30,9 @@ record FaultHistory(CampaignWorld world) {
     return any(millis, fault -> node.isAffectedBy(fault) && List.of(parts).contains(fault.part()));
   }
 
-  boolean had(ModelEndpoint endpoint, long millis, Predicate<Fault> which) {
+  boolean had(ModelEndpoint endpoint, long millis, Predicate<Fault> filter) {
     return endpoint.faults().stream()
-        .anyMatch(fault -> fault.overlaps(now() - millis, now()) && which.test(fault));
+        .anyMatch(fault -> fault.overlaps(now() - millis, now()) && filter.test(fault));
   }
 
   /**

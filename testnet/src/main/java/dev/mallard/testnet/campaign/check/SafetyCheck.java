@@ -38,7 +38,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
    * The time within which a node must detect a reorg of finalized blocks, counted from the end of
    * the faults or, for a sound node, from the reorg.
    */
-  private static final long NOTICE_MILLIS = 90_000;
+  private static final long DETECTION_MILLIS = 90_000;
 
   private final CampaignWorld world;
   private final Verdict verdict;
@@ -46,7 +46,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
   private final Map<CampaignNode, Long> attestedBlock = new HashMap<>();
 
   /** The nodes that attested a block which a reorg then replaced. */
-  private final Set<CampaignNode> betrayed = new LinkedHashSet<>();
+  private final Set<CampaignNode> reorgedNodes = new LinkedHashSet<>();
 
   private final Set<Hash32> replaced = new HashSet<>();
   private final boolean[] hadReorg = new boolean[2];
@@ -86,7 +86,8 @@ public final class SafetyCheck implements CampaignWorld.Observer {
       BundleHeader header = outbound.header();
       boolean wasInFlight = replaced.contains(header.blockHash());
       verdict.require(
-          wasInFlight || (bundles.get(node.side()).isTrue(header) && !betrayed.contains(node)),
+          wasInFlight
+              || (bundles.get(node.side()).isGenuine(header) && !reorgedNodes.contains(node)),
           Property.SAFETY,
           () -> node.name() + " attests a bundle that is false, or follows a reorg: " + header);
       attestedBlock.put(node, header.blockNumber());
@@ -110,7 +111,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
     bundles.set(side, newBundles(chain));
     world.nodes().stream()
         .filter(node -> node.side() == side && attestedBlock.getOrDefault(node, 0L) >= from)
-        .forEach(betrayed::add);
+        .forEach(reorgedNodes::add);
   }
 
   @Override
@@ -123,9 +124,9 @@ public final class SafetyCheck implements CampaignWorld.Observer {
 
   @Override
   public void onTick() {
-    boolean areFaultsOver = world.time().now() >= world.schedule().endMillis() + NOTICE_MILLIS;
-    for (CampaignNode node : betrayed) {
-      if (!areFaultsOver && !mustHaveNoticed(node)) {
+    boolean areFaultsOver = world.time().now() >= world.schedule().endMillis() + DETECTION_MILLIS;
+    for (CampaignNode node : reorgedNodes) {
+      if (!areFaultsOver && !mustHaveDetectedReorg(node)) {
         continue;
       }
       String halted =
@@ -144,9 +145,9 @@ public final class SafetyCheck implements CampaignWorld.Observer {
    * Returns whether a quorum of the node's endpoints has shown the reorg for long enough, while all
    * its other endpoints were unreachable.
    */
-  private boolean mustHaveNoticed(CampaignNode node) {
+  private boolean mustHaveDetectedReorg(CampaignNode node) {
     FaultHistory faults = new FaultHistory(world);
-    long since = faults.now() - NOTICE_MILLIS;
+    long since = faults.now() - DETECTION_MILLIS;
     long sinceReorg = faults.now() - reorgAtMillis[node.side()];
     Predicate<Fault> isDown =
         fault ->
@@ -156,11 +157,11 @@ public final class SafetyCheck implements CampaignWorld.Observer {
     // A lagging endpoint kept finalizing the old blocks, which the node takes as evidence against a
     // reorg.
     Predicate<Fault> isLagging = fault -> fault.mode() == Mode.LAG;
-    return sinceReorg > NOTICE_MILLIS
-        && faults.wasSound(node, sinceReorg + NOTICE_MILLIS)
+    return sinceReorg > DETECTION_MILLIS
+        && faults.wasSound(node, sinceReorg + DETECTION_MILLIS)
         && node.endpoints().stream()
             .allMatch(endpoint ->
-                faults.wasSound(endpoint, sinceReorg + NOTICE_MILLIS)
+                faults.wasSound(endpoint, sinceReorg + DETECTION_MILLIS)
                     || (faults.had(endpoint, 0, isDown)
                         && !faults.had(endpoint, sinceReorg, isLagging)));
   }

@@ -35,7 +35,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
   private static final long LINGER_MILLIS = 75_000;
 
   /** How long a node may take to become unready after a lasting fault begins. */
-  private static final long NOTICE_MILLIS = 100_000;
+  private static final long DETECTION_MILLIS = 100_000;
 
   private static final long OVERDUE_MILLIS = 60_000;
 
@@ -45,13 +45,13 @@ public final class TruthCheck implements CampaignWorld.Observer {
   private final CampaignWorld world;
   private final FaultHistory faults;
   private final Verdict verdict;
-  private final Map<NodeProcess, Knowledge> knowledge = new HashMap<>();
+  private final Map<NodeProcess, Observations> observations = new HashMap<>();
 
   /**
    * The observations of one process, including when it first reached each position of its outgoing
    * and incoming streams.
    */
-  private static final class Knowledge {
+  private static final class Observations {
     final NavigableMap<Long, Long> read = new TreeMap<>();
     final NavigableMap<Long, Long> held = new TreeMap<>();
     long pendingAt;
@@ -64,7 +64,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
     long refusalShownAt = -1;
 
     /** The wrong-network faults of endpoints that the node has had time to detect. */
-    final Set<Fault> exposedNetworks = new HashSet<>();
+    final Set<Fault> detectedNetworkFaults = new HashSet<>();
   }
 
   public TruthCheck(CampaignWorld world, Verdict verdict) {
@@ -82,36 +82,38 @@ public final class TruthCheck implements CampaignWorld.Observer {
   }
 
   private void check(CampaignNode node, NodeProcess process, BridgeReplica replica) {
-    Knowledge known = knowledge.computeIfAbsent(process, _ -> new Knowledge());
-    List<Health> rows = process.monitor().health();
+    Observations observed = observations.computeIfAbsent(process, _ -> new Observations());
+    List<Health> checks = process.monitor().health();
     List<Overdue> overdue = process.monitor().overdue();
-    trace(node, known, rows);
+    trace(node, observed, checks);
     if (faults.isAfterReorg()) {
       return;
     }
-    known.read.putIfAbsent(replica.source().status().count(), faults.now());
-    known.held.putIfAbsent(replica.destination().status().held(), faults.now());
-    findExposedNetworks(node, known);
-    requireSteadyRefusal(node, known, rows);
-    requireWarnings(node, process, known, overdue);
+    observed.read.putIfAbsent(replica.source().status().count(), faults.now());
+    observed.held.putIfAbsent(replica.destination().status().held(), faults.now());
+    recordDetectedNetworkFaults(node, observed);
+    requireSteadyRefusal(node, observed, checks);
+    requireWarnings(node, process, observed, overdue);
     if (!isSettled(0) || !isSettled(1)) {
-      known.pendingAt = faults.now();
+      observed.pendingAt = faults.now();
     }
     for (Overdue warning : overdue) {
       boolean isWaiting =
-          faults.now() - known.pendingAt < LINGER_MILLIS
+          faults.now() - observed.pendingAt < LINGER_MILLIS
               || !faults.wereAllSound(node, LINGER_MILLIS)
               || faults.any(LINGER_MILLIS, fault -> true);
       verdict.require(
           isWaiting
-              && isPossible(node, known, warning.cause())
+              && isPossible(node, observed, warning.cause())
               && namesRightChain(node, process, warning),
           Property.TRUTH,
           () -> node.name() + " gives a false warning: " + warning);
     }
-    rows.stream().filter(row -> !row.ok()).forEach(row -> requireCause(node, process, known, row));
+    checks.stream()
+        .filter(health -> !health.ok())
+        .forEach(item -> requireCause(node, process, observed, item));
     verdict.require(
-        !mustBeUnready(node, process) || rows.stream().anyMatch(row -> !row.ok()),
+        !mustBeUnready(node, process) || checks.stream().anyMatch(row -> !row.ok()),
         Property.TRUTH,
         () -> node.name() + " is ready during a lasting fault");
   }
@@ -120,14 +122,14 @@ public final class TruthCheck implements CampaignWorld.Observer {
    * Requires that a node which has reported a rejected transaction stays unready while the pools of
    * all its endpoints keep rejecting.
    */
-  private void requireSteadyRefusal(CampaignNode node, Knowledge known, List<Health> rows) {
-    List<Health> failing = rows.stream().filter(row -> !row.ok()).toList();
-    if (failing.stream().anyMatch(row -> row.detail().contains("the chain node says"))) {
-      known.refusalShownAt = faults.now();
+  private void requireSteadyRefusal(CampaignNode node, Observations observed, List<Health> checks) {
+    List<Health> failing = checks.stream().filter(health -> !health.ok()).toList();
+    if (failing.stream().anyMatch(item -> item.detail().contains("the chain node says"))) {
+      observed.refusalShownAt = faults.now();
     }
-    long since = known.refusalShownAt - REFUSAL_SETTLE_MILLIS;
+    long since = observed.refusalShownAt - REFUSAL_SETTLE_MILLIS;
     boolean isRefusedThroughout =
-        known.refusalShownAt >= 0
+        observed.refusalShownAt >= 0
             && node.endpoints().stream().allMatch(endpoint -> refusesSince(endpoint, since));
     verdict.require(
         !isRefusedThroughout || !failing.isEmpty(),
@@ -153,40 +155,41 @@ public final class TruthCheck implements CampaignWorld.Observer {
    * Records the wrong-network faults that the node must have detected, because its own chain has
    * advanced since they began.
    */
-  private void findExposedNetworks(CampaignNode node, Knowledge known) {
+  private void recordDetectedNetworkFaults(CampaignNode node, Observations observed) {
     if (node.chain().spec().cadence() != Schedule.Cadence.PERIODIC
-        || !faults.wasSound(node, NOTICE_MILLIS)
-        || faults.had(node, NOTICE_MILLIS, Part.HALT, Part.CADENCE)) {
+        || !faults.wasSound(node, DETECTION_MILLIS)
+        || faults.had(node, DETECTION_MILLIS, Part.HALT, Part.CADENCE)) {
       return;
     }
     for (ModelEndpoint endpoint : node.endpoints()) {
-      if (!faults.had(endpoint, NOTICE_MILLIS, fault -> fault.part() != Part.NETWORK)) {
+      if (!faults.had(endpoint, DETECTION_MILLIS, fault -> fault.part() != Part.NETWORK)) {
         endpoint.faults().stream()
             .filter(fault -> fault.part() == Part.NETWORK)
-            .filter(fault -> fault.fromMillis() < faults.now() - NOTICE_MILLIS)
-            .forEach(known.exposedNetworks::add);
+            .filter(fault -> fault.fromMillis() < faults.now() - DETECTION_MILLIS)
+            .forEach(observed.detectedNetworkFaults::add);
       }
     }
   }
 
-  private boolean mayLookLikeReorg(CampaignNode node, Knowledge known) {
+  private boolean mayLookLikeReorg(CampaignNode node, Observations observed) {
     return faults.any(
         faults.now(),
         fault ->
             node.isAffectedBy(fault)
                 && (fault.part() == Part.NETWORK || fault.part() == Part.FORGERY)
-                && !known.exposedNetworks.contains(fault));
+                && !observed.detectedNetworkFaults.contains(fault));
   }
 
-  private void trace(CampaignNode node, Knowledge known, List<Health> rows) {
-    List<Health> notable = rows.stream().filter(row -> !row.ok() || row.isNotice()).toList();
+  private void trace(CampaignNode node, Observations observed, List<Health> checks) {
+    List<Health> notable =
+        checks.stream().filter(health -> !health.ok() || health.isNotice()).toList();
     String shown = notable.stream().map(Health::component).collect(Collectors.joining(", "));
-    if (!shown.equals(known.shown)) {
-      known.shown = shown;
+    if (!shown.equals(observed.shown)) {
+      observed.shown = shown;
       world.trace(
           node.name()
               + " shows "
-              + notable.stream().map(row -> row.component() + ": " + row.detail()).toList());
+              + notable.stream().map(item -> item.component() + ": " + item.detail()).toList());
     }
   }
 
@@ -204,10 +207,10 @@ public final class TruthCheck implements CampaignWorld.Observer {
    * contract state is exempt, because it cannot know what is overdue.
    */
   private void requireWarnings(
-      CampaignNode node, NodeProcess process, Knowledge known, List<Overdue> overdue) {
-    long life = faults.now() - process.startedMillis();
+      CampaignNode node, NodeProcess process, Observations observed, List<Overdue> overdue) {
+    long uptime = faults.now() - process.startedMillis();
     if (faults.any(
-        life,
+        uptime,
         fault ->
             node.isAffectedBy(fault)
                 && (fault.is(Part.STATE, Mode.WRONG)
@@ -227,10 +230,10 @@ public final class TruthCheck implements CampaignWorld.Observer {
             .min();
     StreamId outgoing = node.chain().outgoing();
     if (oldest.isPresent()) {
-      requireWarning(node, outgoing, known.read.ceilingEntry(oldest.getAsLong()), overdue);
+      requireWarning(node, outgoing, observed.read.ceilingEntry(oldest.getAsLong()), overdue);
     }
     long delivered = node.chain().latest().state().inbox().sequence();
-    requireWarning(node, outgoing.reverse(), known.held.higherEntry(delivered), overdue);
+    requireWarning(node, outgoing.reverse(), observed.held.higherEntry(delivered), overdue);
   }
 
   private void requireWarning(
@@ -240,7 +243,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
       List<Overdue> shown) {
     long waited = since == null ? 0 : faults.now() - since.getValue();
     verdict.require(
-        waited <= OVERDUE_MILLIS + usualMillis()
+        waited <= OVERDUE_MILLIS + roundTripMillisMax()
             || shown.stream().anyMatch(warning -> warning.stream().equals(stream)),
         Property.TRUTH,
         () ->
@@ -253,7 +256,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
   }
 
   /** Returns an upper bound on a message's round trip without faults. */
-  private long usualMillis() {
+  private long roundTripMillisMax() {
     long millis = 35_000;
     for (Schedule.Chain chain : world.schedule().chains()) {
       boolean isPeriodic = chain.cadence() == Schedule.Cadence.PERIODIC;
@@ -273,11 +276,11 @@ public final class TruthCheck implements CampaignWorld.Observer {
     return warning.chain().equals(named.rsm()) && !(blamesOthers && mustBeUnready(node, process));
   }
 
-  private boolean isPossible(CampaignNode node, Knowledge known, Overdue.Cause cause) {
+  private boolean isPossible(CampaignNode node, Observations observed, Overdue.Cause cause) {
     boolean isRpcFaulty = !faults.wereAllSound(node, LINGER_MILLIS);
     return switch (cause) {
       // A halt lasts until the RPC works well enough to confirm the stored blocks.
-      case HALTED -> isRpcFaulty && mayLookLikeReorg(node, known);
+      case HALTED -> isRpcFaulty && mayLookLikeReorg(node, observed);
       case RPC -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.NOISE);
       case NO_BLOCKS -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT);
       case FINALITY -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT, Part.CADENCE);
@@ -292,13 +295,14 @@ public final class TruthCheck implements CampaignWorld.Observer {
    * Requires that a failing health check is explained by a fault that the node could not have
    * worked around.
    */
-  private void requireCause(CampaignNode node, NodeProcess process, Knowledge known, Health row) {
+  private void requireCause(
+      CampaignNode node, NodeProcess process, Observations observed, Health health) {
     boolean isRpcFaulty = isHindered(node);
     boolean isNew =
         faults.now() - process.startedMillis() < LINGER_MILLIS
-            && row.detail().startsWith("no block seen");
-    boolean isTrue =
-        switch (row.component().split(" ", -1)[0]) {
+            && health.detail().startsWith("no block seen");
+    boolean isJustified =
+        switch (health.component().split(" ", -1)[0]) {
           case "chain" -> isRpcFaulty || isNew || faults.had(node, LINGER_MILLIS, Part.HALT);
           // On an idle chain, or with a wrong clock, a stalled RPC looks like a forgery, and the
           // health check says so.
@@ -312,15 +316,15 @@ public final class TruthCheck implements CampaignWorld.Observer {
                   && faults.had(node, LINGER_MILLIS, Part.CLOCK);
           case "history" -> isRpcFaulty;
           case "clock" -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
-          case "transactions" -> isPossible(node, known, Overdue.Cause.TRANSACTIONS);
+          case "transactions" -> isPossible(node, observed, Overdue.Cause.TRANSACTIONS);
           case "stream" ->
-              row.detail().startsWith("halted")
-                  ? isPossible(node, known, Overdue.Cause.HALTED)
-                  : isPossible(node, known, Overdue.Cause.TRANSACTIONS);
+              health.detail().startsWith("halted")
+                  ? isPossible(node, observed, Overdue.Cause.HALTED)
+                  : isPossible(node, observed, Overdue.Cause.TRANSACTIONS);
           default -> false;
         };
     verdict.require(
-        isTrue, Property.TRUTH, () -> node.name() + " is unready without cause: " + row);
+        isJustified, Property.TRUTH, () -> node.name() + " is unready without cause: " + health);
   }
 
   /**
@@ -342,7 +346,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
   }
 
   private boolean mustBeUnready(CampaignNode node, NodeProcess process) {
-    long since = faults.now() - NOTICE_MILLIS;
+    long since = faults.now() - DETECTION_MILLIS;
     Predicate<Fault> isLasting =
         fault -> fault.fromMillis() < since && fault.untilMillis() > faults.now();
     Predicate<Fault> isDown = fault -> fault.part() == Part.TRANSPORT && fault.mode() != Mode.LAG;
@@ -352,7 +356,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
             .count();
     boolean isHalted =
         node.chain().spec().cadence() != Schedule.Cadence.NO_EMPTY
-            && faults.wereAllSound(node, NOTICE_MILLIS)
+            && faults.wereAllSound(node, DETECTION_MILLIS)
             && faults.any(0, isLasting.and(fault -> node.has(fault, Part.HALT)));
     return process.startedMillis() < since && (reachable < node.quorum() || isHalted);
   }

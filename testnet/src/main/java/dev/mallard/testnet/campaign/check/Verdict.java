@@ -36,9 +36,9 @@ public final class Verdict {
   }
 
   /** Records a violation unless the condition holds. */
-  public void require(boolean condition, Property property, Supplier<String> what) {
+  public void require(boolean condition, Property property, Supplier<String> description) {
     if (!condition && failure.isEmpty()) {
-      failure = Optional.of(new Failure(property, time.now(), what.get()));
+      failure = Optional.of(new Failure(property, time.now(), description.get()));
     }
   }
 

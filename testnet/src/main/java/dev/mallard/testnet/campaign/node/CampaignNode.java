@@ -5,7 +5,7 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.rpc.ModelEndpoint;
 import dev.mallard.testnet.campaign.schedule.Fault;
-import dev.mallard.testnet.sim.disk.CrashFate;
+import dev.mallard.testnet.sim.disk.CrashOutcome;
 import dev.mallard.testnet.sim.disk.VirtualDisk;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class CampaignNode {
   }
 
   /** Starts or kills the process, depending on whether a restart fault is active now. */
-  void followSchedule(CrashFate fate) {
+  void followSchedule(CrashOutcome fate) {
     long now = world.time().now();
     boolean isDown = world.schedule().any(now, now, fault -> has(fault, Fault.Part.RESTART));
     if (isDown && process != null) {

@@ -18,8 +18,8 @@ import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.chain.ModelTransaction;
 import dev.mallard.testnet.campaign.schedule.Fault;
 import dev.mallard.testnet.campaign.schedule.Schedule;
-import dev.mallard.testnet.sim.chain.Chance;
-import dev.mallard.testnet.sim.disk.CrashFate;
+import dev.mallard.testnet.sim.chain.SeededRandom;
+import dev.mallard.testnet.sim.disk.CrashOutcome;
 import dev.mallard.testnet.sim.plan.SimSignatures;
 import dev.mallard.testnet.sim.time.Fibers;
 import dev.mallard.testnet.sim.time.Timeline;
@@ -116,7 +116,7 @@ public final class CampaignWorld {
   public CampaignWorld(Schedule schedule, Consumer<String> trace) {
     this.schedule = schedule;
     this.trace = trace;
-    this.random = new SplittableRandom(Chance.mix(schedule.seed()) - 1);
+    this.random = new SplittableRandom(SeededRandom.mix(schedule.seed()) - 1);
     this.fibers = new Fibers(time, all::onCrash);
     for (int side = 0; side < 2; side++) {
       chains.add(new ModelChain(schedule, side, time, table(side), table(1 - side)));
@@ -147,8 +147,8 @@ public final class CampaignWorld {
    * Starts the chains, nodes and users, and schedules the faults that act at one moment, such as
    * restarts and reorgs.
    */
-  public void start(List<? extends Observer> watching) {
-    observers.addAll(watching);
+  public void start(List<? extends Observer> newObservers) {
+    observers.addAll(newObservers);
     for (int side = 0; side < 2; side++) {
       int own = side;
       chain(side).start(block -> observers.forEach(observer -> observer.onBlock(own, block)));
@@ -174,7 +174,7 @@ public final class CampaignWorld {
 
   private void startAndKillNodes() {
     for (CampaignNode node : nodes.values()) {
-      node.followSchedule(random.nextBoolean() ? CrashFate.KEPT : CrashFate.LOST);
+      node.followSchedule(random.nextBoolean() ? CrashOutcome.KEPT : CrashOutcome.LOST);
     }
   }
 

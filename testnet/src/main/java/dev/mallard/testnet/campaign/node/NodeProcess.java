@@ -35,7 +35,7 @@ import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.schedule.Schedule;
-import dev.mallard.testnet.sim.disk.CrashFate;
+import dev.mallard.testnet.sim.disk.CrashOutcome;
 import dev.mallard.testnet.sim.disk.VirtualJournal;
 import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import dev.mallard.testnet.sim.forward.ForwardingLoop;
@@ -150,7 +150,7 @@ public final class NodeProcess {
 
   private void follow() {
     while (isAlive) {
-      world.fibers().sleep(monitor.follower().look(false));
+      world.fibers().sleep(monitor.follower().poll(false));
     }
   }
 
@@ -198,12 +198,12 @@ public final class NodeProcess {
             chain.bundleLimits(outgoing),
             chain.namedOutboxes(outgoing),
             Routing.ALL_TO_ALL_MAX);
-    BridgeReplica made = new BridgeReplica(values, ports(outgoing));
+    BridgeReplica created = new BridgeReplica(values, ports(outgoing));
     topology.remotes().settle(trusted);
     topology.remotes().onTime(environment.wallMillis());
-    monitor.add(new ChainMonitor.Link(made, Optional.of(registry), 0, false, set -> {}));
-    router.add(made);
-    replica = made;
+    monitor.add(new ChainMonitor.Link(created, Optional.of(registry), 0, false, set -> {}));
+    router.add(created);
+    replica = created;
   }
 
   private ReplicaPorts ports(StreamId outgoing) {
@@ -245,7 +245,7 @@ public final class NodeProcess {
   }
 
   /** Kills the process abruptly, as {@code kill -9} does. */
-  void kill(CrashFate fate) {
+  void kill(CrashOutcome fate) {
     isAlive = false;
     journal.crash(fate);
     replica().ifPresent(BridgeReplica::close);

@@ -4,10 +4,10 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.TableUpdate;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
+import dev.mallard.testnet.campaign.chain.AbiWords;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.chain.ModelDelivery;
 import dev.mallard.testnet.campaign.chain.ModelState;
-import dev.mallard.testnet.campaign.chain.Words;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ final class ContractCalls {
               "tableEnd(uint64)",
               "tableUpdate(uint64)")
           .collect(
-              Collectors.toMap(Words::selector, signature -> signature.replaceAll("\\(.*", "")));
+              Collectors.toMap(AbiWords::selector, signature -> signature.replaceAll("\\(.*", "")));
 
   /** Bytecode that pushes each supported selector, as a contract's dispatcher does. */
   static final String CODE =
@@ -61,23 +61,24 @@ final class ContractCalls {
     boolean isInbox = params.get(0).get("to").stringValue().equals(ModelChain.INBOX.toHex());
     BundleLimits limits = BundleLimits.V1;
     return switch (FUNCTIONS.getOrDefault(data.substring(0, 10), "deliver")) {
-      case "VERSION" -> Words.hex(2, 0);
-      case "epoch", "firstEpoch" -> Words.hex(1);
-      case "feesHeld" -> Words.hex(state.unpaid());
-      case "inbox" -> Words.hex(ModelChain.INBOX);
-      case "outbox" -> Words.hex(ModelChain.OUTBOX);
-      case "outboxAt" -> Words.hex(0);
-      case "limits" -> Words.hex(limits.gasMax(), limits.entriesMax(), limits.payloadBytesMax(), 1);
-      case "recoveryOf" -> Words.hex(0, 0, 0, 0, 0);
+      case "VERSION" -> AbiWords.hex(2, 0);
+      case "epoch", "firstEpoch" -> AbiWords.hex(1);
+      case "feesHeld" -> AbiWords.hex(state.unpaid());
+      case "inbox" -> AbiWords.hex(ModelChain.INBOX);
+      case "outbox" -> AbiWords.hex(ModelChain.OUTBOX);
+      case "outboxAt" -> AbiWords.hex(0);
+      case "limits" ->
+          AbiWords.hex(limits.gasMax(), limits.entriesMax(), limits.payloadBytesMax(), 1);
+      case "recoveryOf" -> AbiWords.hex(0, 0, 0, 0, 0);
       case "stakeTable" -> remoteSet(view.chain().remote());
       case "table" -> localSet(view.chain().validators());
-      case "tableEnd" -> Words.hex(TRUSTED_UNTIL);
+      case "tableEnd" -> AbiWords.hex(TRUSTED_UNTIL);
       case "tableUpdate" ->
-          Words.hex(Words.BYTES, TableUpdate.write(view.chain().validators(), TRUSTED_UNTIL));
+          AbiWords.hex(AbiWords.BYTES, TableUpdate.write(view.chain().validators(), TRUSTED_UNTIL));
       case "stream" ->
           isInbox
-              ? Words.hex(inbox.count(), inbox.sequence(), 1, inbox.acc())
-              : Words.hex(state.sent(), state.sentAcc());
+              ? AbiWords.hex(inbox.count(), inbox.sequence(), 1, inbox.acc())
+              : AbiWords.hex(state.sent(), state.sentAcc());
       default -> {
         long _ = simulate(view, params);
         yield "0x";
@@ -95,9 +96,9 @@ final class ContractCalls {
     if (params.size() > 2) { // A state override applies the preceding deliveries to the Inbox.
       count = delivery.first() - 1;
     }
-    int price = view.chain().rules().pricePercent();
+    int price = view.chain().rules().gasCostPercent();
     long gas = Long.decode(params.get(0).get("gas").stringValue());
-    Optional<String> refusal = delivery.refusal(count, gas, price);
+    Optional<String> refusal = delivery.revertData(count, gas, price);
     if (refusal.isPresent()) {
       throw new RpcError("execution reverted", refusal.get());
     }
@@ -108,7 +109,7 @@ final class ContractCalls {
    * Returns the content of the storage slot in which the Inbox keeps a stream's position, in hex.
    */
   static String slot(ModelState.Inbox inbox) {
-    return Words.hex(
+    return AbiWords.hex(
         BigInteger.valueOf(inbox.count())
             .shiftLeft(COUNT_SHIFT)
             .add(BigInteger.valueOf(inbox.sequence()).shiftLeft(SEQUENCE_SHIFT)));
@@ -116,25 +117,25 @@ final class ContractCalls {
 
   private static String remoteSet(StakeTable table) {
     List<Object> words = new ArrayList<>();
-    words.addAll(List.of(4 * Words.BYTES, (5 + table.size()) * Words.BYTES));
+    words.addAll(List.of(4 * AbiWords.BYTES, (5 + table.size()) * AbiWords.BYTES));
     words.addAll(List.of(table.faultModel().u().units(), table.faultModel().r().units()));
     words.add(table.size());
     table.validators().forEach(validator -> words.add(validator.key()));
     words.add(table.size());
     table.validators().forEach(validator -> words.add(validator.stake().units()));
-    return Words.hex(words.toArray());
+    return AbiWords.hex(words.toArray());
   }
 
   private static String localSet(StakeTable table) {
-    List<Object> words = new ArrayList<>(List.of(3 * Words.BYTES));
+    List<Object> words = new ArrayList<>(List.of(3 * AbiWords.BYTES));
     words.addAll(List.of(table.faultModel().u().units(), table.faultModel().r().units()));
     words.add(table.size());
     for (int i = 0; i < table.size(); i++) {
-      words.add((table.size() + 4 * i) * Words.BYTES);
+      words.add((table.size() + 4 * i) * AbiWords.BYTES);
     }
     for (Validator validator : table.validators()) {
-      words.addAll(List.of(validator.key(), validator.stake().units(), 3 * Words.BYTES, 0));
+      words.addAll(List.of(validator.key(), validator.stake().units(), 3 * AbiWords.BYTES, 0));
     }
-    return Words.hex(words.toArray());
+    return AbiWords.hex(words.toArray());
   }
 }

@@ -37,17 +37,18 @@ final class FalseChains {
 
   /** Returns a block of a foreign network, which has the same contracts and no traffic. */
   ModelBlock foreign(long number) {
-    ModelBlock like = chain.latest();
+    ModelBlock template = chain.latest();
     BlockHead head =
         new BlockHead(
             new BlockRef(number, ModelBlock.hash(number, FOREIGN_SALT)),
             ModelBlock.hash(number - 1, FOREIGN_SALT),
             chain
-                .block(Math.clamp(number - FOREIGN_LEAD, 0, like.number()))
+                .block(Math.clamp(number - FOREIGN_LEAD, 0, template.number()))
                 .head()
                 .timestampSeconds());
     ModelState state = ModelState.empty(chain.validators().size());
-    return new ModelBlock(head, like.baseFee(), like.gasLimit(), state, List.of(), List.of());
+    return new ModelBlock(
+        head, template.baseFee(), template.gasLimit(), state, List.of(), List.of());
   }
 
   /**
@@ -89,16 +90,18 @@ final class FalseChains {
       }
     }
     ModelState.Inbox before = parent.state().inbox();
-    Hash32 own = ModelBlock.hash(real.number(), FORGED_SALT + real.head().ref().hash().hashCode());
-    ModelState.Inbox inbox = new ModelState.Inbox(before.count() + 3, before.sequence() + 3, own);
+    Hash32 forgedHash =
+        ModelBlock.hash(real.number(), FORGED_SALT + real.head().ref().hash().hashCode());
+    ModelState.Inbox inbox =
+        new ModelState.Inbox(before.count() + 3, before.sequence() + 3, forgedHash);
     logs.add(
         ModelLog.delivered(
-            stream.destination(), before.count(), inbox, chain.validators().keyOf(0), own));
+            stream.destination(), before.count(), inbox, chain.validators().keyOf(0), forgedHash));
     BlockHead head =
         keepsHash
             ? real.head()
             : new BlockHead(
-                new BlockRef(real.number(), own),
+                new BlockRef(real.number(), forgedHash),
                 parent.head().ref().hash(),
                 real.head().timestampSeconds());
     ModelState state = real.state();

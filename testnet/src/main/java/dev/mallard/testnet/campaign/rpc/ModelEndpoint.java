@@ -8,7 +8,7 @@ import dev.mallard.testnet.campaign.schedule.Fault;
 import dev.mallard.testnet.campaign.schedule.Fault.Mode;
 import dev.mallard.testnet.campaign.schedule.Fault.Part;
 import dev.mallard.testnet.campaign.schedule.Schedule;
-import dev.mallard.testnet.sim.chain.Chance;
+import dev.mallard.testnet.sim.chain.SeededRandom;
 import dev.mallard.testnet.sim.time.Fibers;
 import dev.mallard.testnet.sim.time.Timeline;
 import java.io.IOException;
@@ -71,7 +71,8 @@ public final class ModelEndpoint {
     this.time = time;
     this.fibers = fibers;
     this.random =
-        new SplittableRandom(Chance.mix(schedule.seed()) + 100L * side + 10L * node + position + 2);
+        new SplittableRandom(
+            SeededRandom.mix(schedule.seed()) + 100L * side + 10L * node + position + 2);
     this.falseChains = new FalseChains(chain);
     this.pool = new PoolMethods(chain, time, node);
   }

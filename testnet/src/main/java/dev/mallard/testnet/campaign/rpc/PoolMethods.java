@@ -51,9 +51,9 @@ final class PoolMethods {
       hold(transaction, holding.get());
       return transaction.hash().toHex();
     }
-    int wrong = view.variant(Part.POOL, 4);
+    int faultVariant = view.variant(Part.POOL, 4);
     Optional<String> refusal =
-        switch (wrong) {
+        switch (faultVariant) {
           case 0 -> Optional.of("transaction underpriced");
           case 1 -> Optional.of("nonce too low");
           case 2 -> relayAndRefuse(view, transaction);

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.campaign.rpc;
 
 import dev.mallard.chain.BlockHead;
+import dev.mallard.testnet.campaign.chain.AbiWords;
 import dev.mallard.testnet.campaign.chain.ModelBlock;
 import dev.mallard.testnet.campaign.chain.ModelLog;
-import dev.mallard.testnet.campaign.chain.Words;
 import dev.mallard.testnet.campaign.schedule.Fault.Part;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -84,20 +84,20 @@ final class ReadMethods {
     if (to - from >= rangeMax) {
       throw new RpcError("the query exceeds your plan");
     }
-    int wrong = view.variant(Part.LOGS, 4);
+    int faultVariant = view.variant(Part.LOGS, 4);
     List<Object> found = new ArrayList<>();
     long last = Math.min(to, view.heightOf(Part.LOGS));
-    for (long number = from; number <= last && wrong != 0; number++) {
+    for (long number = from; number <= last && faultVariant != 0; number++) {
       ModelBlock block = view.block(number).orElseThrow();
       for (int i = 0; i < block.logs().size(); i++) {
         if (matches(block.logs().get(i), filter)) {
-          found.add(log(block, i, wrong == 1));
+          found.add(log(block, i, faultVariant == 1));
         }
       }
     }
-    if (wrong == 2 && !found.isEmpty()) {
+    if (faultVariant == 2 && !found.isEmpty()) {
       found.removeLast();
-    } else if (wrong == 3 && !found.isEmpty()) {
+    } else if (faultVariant == 3 && !found.isEmpty()) {
       found.add(found.getFirst());
     }
     return found;
@@ -126,7 +126,7 @@ final class ReadMethods {
   private static Object log(ModelBlock block, int index, boolean isCorrupt) {
     ModelLog log = block.logs().get(index);
     char[] data = log.data().toCharArray();
-    int digit = 1 + 4 * Words.BYTES;
+    int digit = 1 + 4 * AbiWords.BYTES;
     if (isCorrupt) {
       data[digit] = Character.forDigit(Character.digit(data[digit], 16) ^ 1, 16);
     }

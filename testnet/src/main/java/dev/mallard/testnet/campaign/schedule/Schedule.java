@@ -54,15 +54,15 @@ public record Schedule(
   /**
    * Returns the faults that match the predicate and are active at any time in the given interval.
    */
-  public Stream<Fault> during(long fromMillis, long toMillis, Predicate<Fault> which) {
-    return faults.stream().filter(fault -> fault.overlaps(fromMillis, toMillis)).filter(which);
+  public Stream<Fault> during(long fromMillis, long toMillis, Predicate<Fault> predicate) {
+    return faults.stream().filter(fault -> fault.overlaps(fromMillis, toMillis)).filter(predicate);
   }
 
   /**
    * Returns whether a fault that matches the predicate is active at any time in the given interval.
    */
-  public boolean any(long fromMillis, long toMillis, Predicate<Fault> which) {
-    return during(fromMillis, toMillis, which).findAny().isPresent();
+  public boolean any(long fromMillis, long toMillis, Predicate<Fault> predicate) {
+    return during(fromMillis, toMillis, predicate).findAny().isPresent();
   }
 
   /** Returns a copy of this schedule with the faults replaced. */

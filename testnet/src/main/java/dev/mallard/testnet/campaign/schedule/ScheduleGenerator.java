@@ -3,7 +3,7 @@ package dev.mallard.testnet.campaign.schedule;
 import dev.mallard.testnet.campaign.schedule.Fault.Mode;
 import dev.mallard.testnet.campaign.schedule.Fault.Part;
 import dev.mallard.testnet.campaign.schedule.Schedule.Cadence;
-import dev.mallard.testnet.sim.chain.Chance;
+import dev.mallard.testnet.sim.chain.SeededRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -45,7 +45,7 @@ public final class ScheduleGenerator {
   private final List<Fault> faults = new ArrayList<>();
 
   private ScheduleGenerator(long seed) {
-    this.random = new SplittableRandom(Chance.mix(seed));
+    this.random = new SplittableRandom(SeededRandom.mix(seed));
   }
 
   /** Generates a schedule. The same seed always gives the same schedule. */

@@ -10,11 +10,14 @@ import java.util.List;
 /**
  * A simulated block, with the position of the contracts' state at its end.
  *
- * @param mix the 64-bit seed of the block's hash, from which its children's seeds are derived
+ * @param hashSeed the 64-bit seed of the block's hash, from which its children's seeds are derived
  * @param marks the position of the contracts' state for each remote chain
  */
 record Block(
-    BlockHead head, long mix, List<VirtualContracts.Mark> marks, List<Transaction> transactions) {
+    BlockHead head,
+    long hashSeed,
+    List<VirtualContracts.Mark> marks,
+    List<Transaction> transactions) {
 
   long number() {
     return head.ref().number();
@@ -23,22 +26,26 @@ record Block(
   /**
    * Returns the header of a child block.
    *
-   * @param mix the seed of the child's hash; its salt distinguishes the child from a block that it
-   *     replaces in a reorg
+   * @param hashSeed the seed of the child's hash; its salt distinguishes the child from a block
+   *     that it replaces in a reorg
    */
-  static BlockHead headAfter(BlockHead parent, long mix, long timestampSeconds) {
+  static BlockHead childHead(BlockHead parent, long hashSeed, long timestampSeconds) {
     return new BlockHead(
-        new BlockRef(parent.ref().number() + 1, hash(mix)), parent.ref().hash(), timestampSeconds);
+        new BlockRef(parent.ref().number() + 1, hash(hashSeed)),
+        parent.ref().hash(),
+        timestampSeconds);
   }
 
-  static long mixAfter(long parent, long number, long salt) {
-    return Chance.mix(Chance.mix(parent ^ number) ^ salt);
+  static long childSeed(long parent, long number, long salt) {
+    return SeededRandom.mix(SeededRandom.mix(parent ^ number) ^ salt);
   }
 
   /** Expands a seed into a hash that is unique in the simulation. */
   static Hash32 hash(long seed) {
     ByteBuffer bytes = ByteBuffer.allocate(Hash32.HASH_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    for (long state = Chance.mix(seed); bytes.hasRemaining(); state = Chance.mix(state)) {
+    for (long state = SeededRandom.mix(seed);
+        bytes.hasRemaining();
+        state = SeededRandom.mix(state)) {
       bytes.putLong(state);
     }
     return Hash32.of(bytes.array());

@@ -35,14 +35,14 @@ public record ChainProfile(
     if (production != BlockProduction.REGULAR && finalityBlocks != 0) {
       throw new IllegalArgumentException("a chain with blocks on demand needs finalityBlocks 0");
     }
-    requireChance(reorgPerMille);
-    requireChance(dropPerMille);
-    requireChance(stuckPerMille);
-    requireChance(delayPerMille);
+    requireProbability(reorgPerMille);
+    requireProbability(dropPerMille);
+    requireProbability(stuckPerMille);
+    requireProbability(delayPerMille);
   }
 
   /** Returns a profile with regular blocks, and without reorgs or pool faults. */
-  public static ChainProfile calm(long blockMillis, int finalityBlocks) {
+  public static ChainProfile faultFree(long blockMillis, int finalityBlocks) {
     return new ChainProfile(blockMillis, finalityBlocks, 0, 0, 0, 0, 0, 0, BlockProduction.REGULAR);
   }
 
@@ -64,7 +64,7 @@ public record ChainProfile(
    * Returns a copy whose pool drops, holds back and delays transactions with the given
    * probabilities.
    */
-  public ChainProfile withPool(int dropped, int stuck, int delayed, int delayedBlocksMax) {
+  public ChainProfile withPoolFaults(int dropped, int stuck, int delayed, int delayedBlocksMax) {
     return new ChainProfile(
         blockMillis,
         finalityBlocks,
@@ -95,11 +95,11 @@ public record ChainProfile(
   }
 
   /** Returns a copy without reorgs or pool faults. */
-  public ChainProfile calmed() {
-    return calm(blockMillis, finalityBlocks).withProduction(production);
+  public ChainProfile withoutFaults() {
+    return faultFree(blockMillis, finalityBlocks).withProduction(production);
   }
 
-  private static void requireChance(int perMille) {
+  private static void requireProbability(int perMille) {
     if (perMille < 0 || perMille > PER_MILLE) {
       throw new IllegalArgumentException(
           "a probability must be in 0..1000 thousandths, got " + perMille);

@@ -9,13 +9,14 @@ import dev.mallard.chain.Accumulator;
  * @param rules the Inbox's checks on a delivery
  * @param application the application that sends and receives the messages
  * @param accumulator the accumulator of the Outbox and the Inbox; for speed, share one {@link
- *     RememberedAccumulator} across a run
+ *     CachingAccumulator} across a run
  */
-public record ContractLogic(InboxRules rules, Transfers application, Accumulator accumulator) {
+public record ContractLogic(
+    InboxRules rules, TransferApplication application, Accumulator accumulator) {
 
   /** Returns the correct behaviour, with certificates checked by the node's own verifier. */
   public static ContractLogic of(CertificateVerifier verifier, Accumulator accumulator) {
-    return new ContractLogic(verifier::isValid, new Transfers(), accumulator);
+    return new ContractLogic(verifier::isValid, new TransferApplication(), accumulator);
   }
 
   /** Returns a copy with the given Inbox rules. */
@@ -24,7 +25,7 @@ public record ContractLogic(InboxRules rules, Transfers application, Accumulator
   }
 
   /** Returns a copy with the given application. */
-  public ContractLogic with(Transfers other) {
+  public ContractLogic with(TransferApplication other) {
     return new ContractLogic(rules, other, accumulator);
   }
 }

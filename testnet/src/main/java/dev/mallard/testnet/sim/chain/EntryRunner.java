@@ -15,13 +15,17 @@ import java.util.Optional;
  * order of execution.
  */
 final class EntryRunner {
-  private final Transfers application;
-  private final Ledger ledger;
+  private final TransferApplication application;
+  private final TokenLedger ledger;
   private final VirtualOutbox outbox;
   private final ChainObserver observer;
   private final List<Execution> executions = new ArrayList<>();
 
-  EntryRunner(Transfers application, Ledger ledger, VirtualOutbox outbox, ChainObserver observer) {
+  EntryRunner(
+      TransferApplication application,
+      TokenLedger ledger,
+      VirtualOutbox outbox,
+      ChainObserver observer) {
     this.application = application;
     this.ledger = ledger;
     this.outbox = outbox;
@@ -78,13 +82,13 @@ final class EntryRunner {
     if (TableUpdate.isIn(entry)) {
       return Outcome.EXECUTED; // The Inbox has already adopted the set.
     }
-    Optional<Receipt> receipt = Receipt.of(entry.payload());
+    Optional<Receipt> receipt = Receipt.decode(entry.payload());
     if (receipt.isEmpty()) {
       return Outcome.FAILED;
     }
     long index = receipt.get().firstIndex();
     for (Outcome outcome : receipt.get().outcomes()) {
-      if (index <= outbox.count() && isAskedFor(outbox.entry(index))) {
+      if (index <= outbox.count() && isReceiptRequested(outbox.entry(index))) {
         boolean refunded = application.onReceipt(outbox.entry(index), outcome, ledger);
         observer.onReceipt(index, outcome, refunded);
       }
@@ -93,7 +97,7 @@ final class EntryRunner {
     return Outcome.EXECUTED;
   }
 
-  static boolean isAskedFor(OutboxEntry entry) {
+  static boolean isReceiptRequested(OutboxEntry entry) {
     return (entry.flags() & OutboxEntry.RECEIPT) != 0;
   }
 }

@@ -15,8 +15,8 @@ public interface InboxRules {
    * accepted them.
    */
   default int skip(long count, Delivery delivery) {
-    long had = count + 1 - delivery.firstIndex();
-    return Math.clamp(had, 0, delivery.entries().size());
+    long accepted = count + 1 - delivery.firstIndex();
+    return Math.clamp(accepted, 0, delivery.entries().size());
   }
 
   /** Returns whether an entry has the next expected index. */
@@ -25,12 +25,12 @@ public interface InboxRules {
   }
 
   /** Returns whether a certificate's epoch is the Inbox's current one. */
-  default boolean isEpochInForce(Epoch inForce, Epoch found) {
-    return inForce.equals(found);
+  default boolean isCurrentEpoch(Epoch current, Epoch found) {
+    return current.equals(found);
   }
 
   /** Returns whether a delivery may continue past the last entry of an epoch ([EPOCH-1]). */
-  default boolean isEpochPassable() {
+  default boolean canCrossEpochEnd() {
     return false;
   }
 

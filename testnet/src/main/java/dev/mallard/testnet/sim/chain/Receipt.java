@@ -28,7 +28,7 @@ record Receipt(long firstIndex, List<Outcome> outcomes) {
   }
 
   /** Decodes a system entry's payload, or returns empty if it is not a valid receipt. */
-  static Optional<Receipt> of(Bytes payload) {
+  static Optional<Receipt> decode(Bytes payload) {
     if (payload.size() <= HEAD_BYTES
         || payload.getInt(Long.BYTES) != payload.size() - HEAD_BYTES
         || payload.getLong(0) < 1) {

@@ -12,18 +12,18 @@ import java.util.Objects;
  */
 public final class RpcFaults {
   private final Timeline time;
-  private final Chance chance;
+  private final SeededRandom random;
   private final Map<RpcFault, Active> faults = new EnumMap<>(RpcFault.class);
 
   private record Active(int strength, long until) {}
 
-  RpcFaults(Timeline time, Chance chance) {
+  RpcFaults(Timeline time, SeededRandom random) {
     this.time = time;
-    this.chance = chance;
+    this.random = random;
   }
 
   /** Activates a fault for the given time. {@link RpcFault} defines the meaning of the strength. */
-  public void during(RpcFault fault, int strength, long millis) {
+  public void inject(RpcFault fault, int strength, long millis) {
     long until = time.now() + Math.min(millis, Long.MAX_VALUE - time.now());
     Active before = faults.get(fault);
     faults.put(
@@ -52,11 +52,11 @@ public final class RpcFaults {
 
   /** Decides at random whether the fault affects the current call or log. */
   boolean hits(RpcFault fault) {
-    return chance.happens(strength(fault));
+    return random.happens(strength(fault));
   }
 
   /** Decides at random whether a failing call took effect nevertheless. */
-  boolean isDoneThough() {
-    return chance.below(2) == 1;
+  boolean isAppliedDespiteError() {
+    return random.nextInt(2) == 1;
   }
 }

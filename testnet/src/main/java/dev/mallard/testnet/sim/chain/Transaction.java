@@ -91,10 +91,10 @@ final class Transaction {
   }
 
   /** Returns whether this is the given replica's delivery with the given nonce. */
-  boolean isOf(int replica, long itsNonce) {
+  boolean matches(int replica, long expectedNonce) {
     return call instanceof Call.Deliver deliver
         && deliver.submitter() == replica
-        && nonce == itsNonce;
+        && nonce == expectedNonce;
   }
 
   boolean isReadyFor(long blockNumber) {
@@ -108,7 +108,7 @@ final class Transaction {
   }
 
   /** Makes the transaction pending again after its block was reorged. */
-  void onUndone() {
+  void onReorged() {
     state = State.POOLED;
     block = null;
   }
@@ -119,7 +119,7 @@ final class Transaction {
   }
 
   /** Records a resubmission with a higher fee, which has a new hash. */
-  void onSentAgain(Hash32 newHash, long newNonce) {
+  void onResubmitted(Hash32 newHash, long newNonce) {
     hash = newHash;
     nonce = newNonce;
     state = State.POOLED;

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The account from which one replica pays for deliveries, modelled on {@code FlightQueue}. All
+ * The account from which one replica pays for deliveries, modelled on {@code NonceQueue}. All
  * streams into the chain share it. Each delivery gets the next nonce, and all pending deliveries
  * are resubmitted if none is mined within a number of blocks or seconds.
  */
 final class VirtualAccount {
-  private static final int STILL_BLOCKS_MAX = 3;
-  private static final int STILL_SECONDS_MAX = 20;
+  private static final int RESEND_AFTER_BLOCKS = 3;
+  private static final int RESEND_AFTER_SECONDS = 20;
   private static final long GAS_USED = 100_000;
 
   private final VirtualChain chain;
@@ -27,17 +27,17 @@ final class VirtualAccount {
    * The tracked deliveries, in nonce order. Some may be mined already, if their status has not been
    * checked since.
    */
-  private final List<Flight> flights = new ArrayList<>();
+  private final List<PendingDelivery> pending = new ArrayList<>();
 
   /** The nonces of abandoned deliveries that have pending deliveries after them. */
-  private final TreeSet<Long> holes = new TreeSet<>();
+  private final TreeSet<Long> nonceGaps = new TreeSet<>();
 
   private long nextNonce;
   private long mined;
-  private long stillSinceBlock;
-  private long stillSinceSeconds;
+  private long waitStartBlock;
+  private long waitStartSeconds;
 
-  private record Flight(VirtualContracts to, Transaction transaction, long firstIndex) {
+  private record PendingDelivery(VirtualContracts to, Transaction transaction, long firstIndex) {
     boolean isOf(VirtualContracts contracts) {
       return to == contracts;
     }
@@ -47,7 +47,7 @@ final class VirtualAccount {
     this.chain = chain;
     this.rpc = rpc;
     this.replica = replica;
-    this.stillSinceSeconds = chain.nowSeconds();
+    this.waitStartSeconds = chain.nowSeconds();
     this.nextNonce = chain.pool().pendingCount(replica);
   }
 
@@ -57,27 +57,27 @@ final class VirtualAccount {
    * Abandons the deliveries to an Inbox that start at or after the given entry, and frees their
    * nonces.
    */
-  void giveUp(VirtualContracts to, long firstIndex) {
-    for (int i = flights.size() - 1; i >= 0; i--) {
-      Flight flight = flights.get(i);
-      if (flight.isOf(to) && flight.firstIndex() >= firstIndex) {
-        flights.remove(i);
-        long nonce = flight.transaction().nonce();
-        if (i == flights.size()) {
+  void abandon(VirtualContracts to, long firstIndex) {
+    for (int i = pending.size() - 1; i >= 0; i--) {
+      PendingDelivery tracked = pending.get(i);
+      if (tracked.isOf(to) && tracked.firstIndex() >= firstIndex) {
+        pending.remove(i);
+        long nonce = tracked.transaction().nonce();
+        if (i == pending.size()) {
           nextNonce = nonce;
         } else {
-          holes.add(nonce);
+          nonceGaps.add(nonce);
         }
       }
     }
-    holes.tailSet(nextNonce).clear();
+    nonceGaps.tailSet(nextNonce).clear();
   }
 
   /** Returns the newest pending delivery to an Inbox. */
   Optional<Transaction> last(VirtualContracts to) {
-    return flights.reversed().stream()
-        .filter(flight -> flight.isOf(to))
-        .map(Flight::transaction)
+    return pending.reversed().stream()
+        .filter(tracked -> tracked.isOf(to))
+        .map(PendingDelivery::transaction)
         .findFirst();
   }
 
@@ -89,11 +89,11 @@ final class VirtualAccount {
    */
   Submission send(VirtualContracts to, Delivery delivery) throws ChainUnavailableException {
     boolean isFailing = rpc.faults().hits(RpcFault.ERRORS);
-    if (isFailing && !rpc.faults().isDoneThough()) {
+    if (isFailing && !rpc.faults().isAppliedDespiteError()) {
       throw rpc.unavailable("it did not take the transaction");
     }
-    look();
-    long nonce = nonceBehind(last(to));
+    pollMinedCount();
+    long nonce = nextFreeNonce(last(to));
     long block = chain.latest().number();
     Transaction.Call.Deliver call = new Transaction.Call.Deliver(to, delivery, replica);
     Transaction sent =
@@ -108,35 +108,35 @@ final class VirtualAccount {
     if (nonce == mined) {
       restartWait();
     }
-    add(new Flight(to, sent, delivery.firstIndex()));
+    add(new PendingDelivery(to, sent, delivery.firstIndex()));
     return current(sent);
   }
 
   /** Returns the lowest free nonce after the stream's previous pending delivery. */
-  private long nonceBehind(Optional<Transaction> before) {
-    holes.headSet(mined).clear();
-    Long hole = holes.ceiling(before.map(flight -> flight.nonce() + 1).orElse(0L));
-    return hole == null ? Math.max(nextNonce, mined) : hole;
+  private long nextFreeNonce(Optional<Transaction> before) {
+    nonceGaps.headSet(mined).clear();
+    Long gap = nonceGaps.ceiling(before.map(tracked -> tracked.nonce() + 1).orElse(0L));
+    return gap == null ? Math.max(nextNonce, mined) : gap;
   }
 
-  private void add(Flight flight) {
-    long nonce = flight.transaction().nonce();
-    if (holes.remove(nonce)) {
-      int place = flights.size();
-      while (place > 0 && flights.get(place - 1).transaction().nonce() > nonce) {
-        place--;
+  private void add(PendingDelivery tracked) {
+    long nonce = tracked.transaction().nonce();
+    if (nonceGaps.remove(nonce)) {
+      int position = pending.size();
+      while (position > 0 && pending.get(position - 1).transaction().nonce() > nonce) {
+        position--;
       }
-      flights.add(place, flight);
+      pending.add(position, tracked);
     } else {
       nextNonce = nonce + 1;
-      flights.add(flight);
+      pending.add(tracked);
     }
   }
 
-  private void look() {
-    long now = chain.pool().minedCount(replica);
-    if (now != mined) {
-      mined = now;
+  private void pollMinedCount() {
+    long minedCount = chain.pool().minedCount(replica);
+    if (minedCount != mined) {
+      mined = minedCount;
       restartWait();
     }
   }
@@ -144,7 +144,7 @@ final class VirtualAccount {
   // --- Status checks ---
 
   SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
-    rpc.answer();
+    rpc.requireAvailable();
     Optional<Transaction> found = chain.pool().find(sent.transaction());
     if (found.isEmpty()) {
       return new SubmissionStatus.Dropped();
@@ -155,40 +155,40 @@ final class VirtualAccount {
       return new SubmissionStatus.Mined(
           transaction.hash(), transaction.minedIn(), transaction.isSuccess(), GAS_USED);
     }
-    look();
-    boolean isOurs = flights.stream().anyMatch(flight -> flight.transaction() == transaction);
+    pollMinedCount();
+    boolean isTracked = pending.stream().anyMatch(tracked -> tracked.transaction() == transaction);
     if (transaction.state() == Transaction.State.DROPPED
-        && (!isOurs || transaction.nonce() < mined)) {
+        && (!isTracked || transaction.nonce() < mined)) {
       forget(transaction);
       return new SubmissionStatus.Dropped();
     }
-    if (isOurs && isResendDue()) {
-      sendAgain();
+    if (isTracked && isResendDue()) {
+      resubmitAll();
     }
     return new SubmissionStatus.Pending(current(transaction));
   }
 
   private void restartWait() {
-    stillSinceBlock = chain.latest().number();
-    stillSinceSeconds = chain.nowSeconds();
+    waitStartBlock = chain.latest().number();
+    waitStartSeconds = chain.nowSeconds();
   }
 
   private boolean isResendDue() {
-    return chain.latest().number() - stillSinceBlock >= STILL_BLOCKS_MAX
-        || chain.nowSeconds() - stillSinceSeconds >= STILL_SECONDS_MAX;
+    return chain.latest().number() - waitStartBlock >= RESEND_AFTER_BLOCKS
+        || chain.nowSeconds() - waitStartSeconds >= RESEND_AFTER_SECONDS;
   }
 
   private void forget(Transaction transaction) {
-    flights.removeIf(flight -> flight.transaction() == transaction);
+    pending.removeIf(tracked -> tracked.transaction() == transaction);
   }
 
-  private void sendAgain() {
+  private void resubmitAll() {
     restartWait();
     nextNonce = mined;
-    holes.clear();
-    for (Flight flight : flights) {
-      if (flight.transaction().block() == null) {
-        chain.pool().sendAgain(flight.transaction(), replica, nextNonce);
+    nonceGaps.clear();
+    for (PendingDelivery tracked : pending) {
+      if (tracked.transaction().block() == null) {
+        chain.pool().resubmit(tracked.transaction(), replica, nextNonce);
         nextNonce++;
       }
     }

@@ -29,15 +29,15 @@ public final class VirtualChain {
   private final RsmId id;
   private final Timeline time;
   private final ChainProfile profile;
-  private final Chance chance;
+  private final SeededRandom reorgRandom;
   private final long rpcSeed;
-  private final Pool pool;
+  private final VirtualMempool pool;
   private final List<VirtualContracts> contracts = new ArrayList<>();
   private final List<Block> blocks = new ArrayList<>();
   private final List<RpcFaults> faults = new ArrayList<>();
   private final Runnable tick = this::tick;
   private ChainHeads heads;
-  private final List<VirtualRpc> hinted = new CopyOnWriteArrayList<>();
+  private final List<VirtualRpc> headSubscribers = new CopyOnWriteArrayList<>();
   private long haltedUntil;
   private long salt;
 
@@ -46,14 +46,14 @@ public final class VirtualChain {
     this.id = id;
     this.time = time;
     this.profile = profile;
-    this.chance = new Chance(random.nextLong());
-    this.pool = new Pool(profile, new Chance(random.nextLong()), id.value());
+    this.reorgRandom = new SeededRandom(random.nextLong());
+    this.pool = new VirtualMempool(profile, new SeededRandom(random.nextLong()), id.value());
     this.rpcSeed = random.nextLong();
-    long mix = Chance.mix(id.value());
+    long hashSeed = SeededRandom.mix(id.value());
     BlockHead genesis =
-        new BlockHead(new BlockRef(0, Block.hash(mix)), Hash32.ZERO, secondsAt(time.now()));
+        new BlockHead(new BlockRef(0, Block.hash(hashSeed)), Hash32.ZERO, secondsAt(time.now()));
     this.heads = new ChainHeads(genesis, genesis);
-    blocks.add(new Block(genesis, mix, List.of(), List.of()));
+    blocks.add(new Block(genesis, hashSeed, List.of(), List.of()));
   }
 
   /**
@@ -67,12 +67,13 @@ public final class VirtualChain {
     if (blocks.size() > 1) {
       throw new IllegalStateException("chain " + id + " makes blocks already");
     }
-    VirtualContracts made =
+    VirtualContracts deployed =
         new VirtualContracts(this, remote, contracts.size(), logic, observer, genesis.head().ref());
-    contracts.add(made);
-    List<VirtualContracts.Mark> marks = contracts.stream().map(VirtualContracts::now).toList();
-    blocks.set(0, new Block(genesis.head(), genesis.mix(), marks, List.of()));
-    return made;
+    contracts.add(deployed);
+    List<VirtualContracts.Mark> marks =
+        contracts.stream().map(VirtualContracts::currentMark).toList();
+    blocks.set(0, new Block(genesis.head(), genesis.hashSeed(), marks, List.of()));
+    return deployed;
   }
 
   // --- Controls for the simulation ---
@@ -110,7 +111,7 @@ public final class VirtualChain {
   /** Returns the faults of a replica's RPC endpoint. */
   public RpcFaults faults(int replica) {
     while (faults.size() <= replica) {
-      faults.add(new RpcFaults(time, new Chance(Chance.mix(rpcSeed + faults.size()))));
+      faults.add(new RpcFaults(time, new SeededRandom(SeededRandom.mix(rpcSeed + faults.size()))));
     }
     return faults.get(replica);
   }
@@ -137,56 +138,57 @@ public final class VirtualChain {
         || (production() != BlockProduction.REGULAR && !pool.hasExecutable())) {
       return;
     }
-    replaceSome();
+    maybeReorg();
     append(secondsAt(time.now()), Integer.MAX_VALUE);
     advanceFinality();
-    hinted.forEach(VirtualRpc::hint);
+    headSubscribers.forEach(VirtualRpc::hint);
   }
 
   /** Reorgs some unfinalized blocks, with the profile's probability. */
-  private void replaceSome() {
-    int depthMax = Math.min(open(), profile.reorgDepthMax());
-    if (depthMax == 0 || !chance.happens(profile.reorgPerMille())) {
+  private void maybeReorg() {
+    int depthMax = Math.min(unfinalizedCount(), profile.reorgDepthMax());
+    if (depthMax == 0 || !reorgRandom.happens(profile.reorgPerMille())) {
       return;
     }
-    reorg(1 + chance.below(depthMax));
+    reorg(1 + reorgRandom.nextInt(depthMax));
   }
 
   /** Returns the number of blocks that are not final yet. */
-  private int open() {
+  private int unfinalizedCount() {
     return (int) (latest().number() - heads.finalized().ref().number());
   }
 
   /** Replaces the newest {@code depth} blocks, none of which may be final. */
   public void reorg(int depth) {
-    if (depth < 1 || depth > open()) {
+    if (depth < 1 || depth > unfinalizedCount()) {
       throw new IllegalArgumentException(
-          depth + " blocks cannot be replaced where " + open() + " are not final");
+          depth + " blocks cannot be replaced where " + unfinalizedCount() + " are not final");
     }
     contracts.forEach(each -> each.onReorg(depth));
     int keep = blocks.size() - depth;
     List<Block> replaced = List.copyOf(blocks.subList(keep, blocks.size()));
     blocks.subList(keep, blocks.size()).clear();
     contracts.forEach(each -> each.undoTo(latest()));
-    pool.putBack(replaced.stream().flatMap(block -> block.transactions().stream()).toList());
+    pool.restore(replaced.stream().flatMap(block -> block.transactions().stream()).toList());
     salt++;
     for (Block block : replaced) {
-      append(block.head().timestampSeconds(), chance.below(pool.size() + 1));
+      append(block.head().timestampSeconds(), reorgRandom.nextInt(pool.size() + 1));
     }
   }
 
   private void append(long timestampSeconds, int transactionsMax) {
     Block parent = latest();
-    long mix = Block.mixAfter(parent.mix(), parent.number() + 1, salt);
-    BlockHead head = Block.headAfter(parent.head(), mix, timestampSeconds);
+    long hashSeed = Block.childSeed(parent.hashSeed(), parent.number() + 1, salt);
+    BlockHead head = Block.childHead(parent.head(), hashSeed, timestampSeconds);
     List<Transaction> transactions = pool.takeFor(head.ref().number(), transactionsMax);
     contracts.forEach(each -> each.onBlock(head.ref()));
     for (Transaction transaction : transactions) {
       boolean isSuccess = transaction.call().contracts().execute(transaction, head);
       transaction.onMined(head.ref(), isSuccess);
     }
-    List<VirtualContracts.Mark> marks = contracts.stream().map(each -> each.endBlock(mix)).toList();
-    blocks.add(new Block(head, mix, marks, transactions));
+    List<VirtualContracts.Mark> marks =
+        contracts.stream().map(each -> each.endBlock(hashSeed)).toList();
+    blocks.add(new Block(head, hashSeed, marks, transactions));
     heads = new ChainHeads(head, heads.finalized());
   }
 
@@ -239,16 +241,16 @@ public final class VirtualChain {
     return profile.production();
   }
 
-  Pool pool() {
+  VirtualMempool pool() {
     return pool;
   }
 
-  void addHinted(VirtualRpc rpc) {
-    hinted.add(rpc);
+  void addHeadSubscriber(VirtualRpc rpc) {
+    headSubscribers.add(rpc);
   }
 
-  void removeHinted(VirtualRpc rpc) {
-    hinted.remove(rpc);
+  void removeHeadSubscriber(VirtualRpc rpc) {
+    headSubscribers.remove(rpc);
   }
 
   private static long secondsAt(long millis) {

@@ -31,13 +31,13 @@ public final class VirtualContracts {
 
   private final VirtualChain chain;
   private final StakeTable remote;
-  private final int place;
-  private final Transfers application;
+  private final int markIndex;
+  private final TransferApplication application;
   private final ChainObserver observer;
   private final VirtualOutbox outbox;
   private final VirtualInbox inbox;
   private final EntryRunner runner;
-  private final Ledger ledger = new Ledger();
+  private final TokenLedger ledger = new TokenLedger();
 
   /**
    * The most recent accepted deliveries, in block order. Some may be in blocks that have since been
@@ -66,18 +66,18 @@ public final class VirtualContracts {
    * Deploys the contracts in the genesis block.
    *
    * @param remote the remote chain's first validator set
-   * @param place the index of these contracts in each block's list of marks
+   * @param markIndex the index of these contracts in each block's list of marks
    */
   VirtualContracts(
       VirtualChain chain,
       StakeTable remote,
-      int place,
+      int markIndex,
       ContractLogic logic,
       ChainObserver observer,
       BlockRef genesis) {
     this.chain = chain;
     this.remote = remote;
-    this.place = place;
+    this.markIndex = markIndex;
     this.application = logic.application();
     this.observer = observer;
     this.outbox = new VirtualOutbox(outgoing(), logic.accumulator());
@@ -131,7 +131,7 @@ public final class VirtualContracts {
   }
 
   /** Returns the application's token balances. */
-  public Ledger ledger() {
+  public TokenLedger ledger() {
     return ledger;
   }
 
@@ -154,33 +154,33 @@ public final class VirtualContracts {
    *
    * @param seconds the expiry in Unix seconds, by the chain's clock
    */
-  public void endTables(long seconds) {
-    inbox.endTables(seconds);
+  public void expireTablesAt(long seconds) {
+    inbox.expireTablesAt(seconds);
   }
 
   /**
    * Returns the end of the trusting period of an epoch's validator set, or empty if the set never
    * expires.
    */
-  public Optional<Instant> believesUntil(Epoch epoch) {
-    return inbox.end(epoch).map(Instant::ofEpochSecond);
+  public Optional<Instant> trustedUntil(Epoch epoch) {
+    return inbox.expirySeconds(epoch).map(Instant::ofEpochSecond);
   }
 
   /**
    * Submits the council's replacement of the remote validator set ([EPOCH-8]) for inclusion in the
    * next block.
    */
-  public void renewTable(StakeTable present) {
-    chain.pool().send(new Transaction.Call.Renew(this, present));
+  public void renewTable(StakeTable current) {
+    chain.pool().send(new Transaction.Call.Renew(this, current));
   }
 
   /** Returns the remote validator set that the Inbox trusts at the finalized block. */
-  public BelievedTable believed() {
+  public BelievedTable trustedTable() {
     InboxState at = inboxFinalized();
     StakeTable table = remote(at.epoch()).orElseThrow();
     return new BelievedTable(
         new EpochStart(table, at.sequence() + 1),
-        believesUntil(at.epoch()).map(Instant::toEpochMilli));
+        trustedUntil(at.epoch()).map(Instant::toEpochMilli));
   }
 
   // --- Access for connectors ---
@@ -195,12 +195,12 @@ public final class VirtualContracts {
   }
 
   Mark mark(Block block) {
-    return block.marks().get(place);
+    return block.marks().get(markIndex);
   }
 
   /** Returns the Inbox's verdict on a delivery in the given state, without changing anything. */
-  InboxVerdict judge(InboxState in, Delivery delivery) {
-    return inbox.judge(in, delivery);
+  InboxVerdict evaluate(InboxState state, Delivery delivery) {
+    return inbox.evaluate(state, delivery);
   }
 
   // --- Block execution ---
@@ -227,14 +227,14 @@ public final class VirtualContracts {
   }
 
   /** Ends the execution of a block, and returns the resulting mark. */
-  Mark endBlock(long mix) {
-    note(mix);
-    note(outbox.accAt(outbox.count()).hashCode());
-    note(inbox.state().acc().hashCode());
-    return now();
+  Mark endBlock(long hashSeed) {
+    mixIntoDigest(hashSeed);
+    mixIntoDigest(outbox.accAt(outbox.count()).hashCode());
+    mixIntoDigest(inbox.state().acc().hashCode());
+    return currentMark();
   }
 
-  Mark now() {
+  Mark currentMark() {
     return new Mark(inbox.state(), outbox.count(), runner.mark(), ledger.mark());
   }
 
@@ -279,7 +279,7 @@ public final class VirtualContracts {
   }
 
   private boolean deliver(Transaction.Call.Deliver call, Hash32 transaction, BlockHead block) {
-    return switch (inbox.judge(inbox.state(), call.delivery())) {
+    return switch (inbox.evaluate(inbox.state(), call.delivery())) {
       case InboxVerdict.Refused refused -> refuse(call, refused.reason());
       case InboxVerdict.AlreadyDelivered already -> refuse(call, "AlreadyDelivered");
       case InboxVerdict.Accepted accepted -> accept(call, accepted, transaction, block);
@@ -288,7 +288,7 @@ public final class VirtualContracts {
 
   private boolean refuse(Transaction.Call.Deliver call, String reason) {
     observer.onRefused(call.delivery(), call.submitter(), reason);
-    note(-call.submitter());
+    mixIntoDigest(-call.submitter());
     return false;
   }
 
@@ -300,8 +300,8 @@ public final class VirtualContracts {
     Delivery delivery = call.delivery();
     inbox.accept(delivery, accepted, block);
     List<Outcome> outcomes = runner.run(delivery, accepted.skip(), block);
-    note(call.submitter());
-    outcomes.forEach(outcome -> note(outcome.code()));
+    mixIntoDigest(call.submitter());
+    outcomes.forEach(outcome -> mixIntoDigest(outcome.code()));
     observer.onDelivered(delivery, call.submitter(), outcomes, block);
     long first = delivery.entries().get(accepted.skip()).index();
     arrivals.add(
@@ -309,7 +309,7 @@ public final class VirtualContracts {
     if (arrivals.size() > ARRIVALS_MAX) {
       arrivals.removeFirst();
     }
-    if (isReceiptAskedFor(delivery, accepted.skip())) {
+    if (needsReceipt(delivery, accepted.skip())) {
       append(new Receipt(first, outcomes).entry(outbox.count() + 1L), transaction, block);
     }
     return true;
@@ -319,11 +319,11 @@ public final class VirtualContracts {
    * Returns whether any new entry of a delivery requests a receipt. One receipt then covers the
    * whole delivery ([DLV-4]).
    */
-  private static boolean isReceiptAskedFor(Delivery delivery, int skip) {
-    return delivery.entries().stream().skip(skip).anyMatch(EntryRunner::isAskedFor);
+  private static boolean needsReceipt(Delivery delivery, int skip) {
+    return delivery.entries().stream().skip(skip).anyMatch(EntryRunner::isReceiptRequested);
   }
 
-  private void note(long what) {
-    digest = Chance.mix(digest ^ what);
+  private void mixIntoDigest(long value) {
+    digest = SeededRandom.mix(digest ^ value);
   }
 }

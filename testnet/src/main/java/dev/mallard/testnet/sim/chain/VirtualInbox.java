@@ -45,12 +45,12 @@ final class VirtualInbox {
   private InboxState state;
 
   /** The time, in Unix seconds, at which all validator sets adopted before it expire. */
-  private long end = Long.MAX_VALUE;
+  private long expirySeconds = Long.MAX_VALUE;
 
   /**
    * The first epoch adopted after the expiry. Its validator set and all later ones never expire.
    */
-  private Optional<Epoch> endless = Optional.empty();
+  private Optional<Epoch> firstUnexpiringEpoch = Optional.empty();
 
   /**
    * Creates an Inbox that has accepted no entry.
@@ -89,66 +89,70 @@ final class VirtualInbox {
     state = new InboxState(ref, state.count(), state.sequence(), state.epoch(), state.acc());
   }
 
-  void endTables(long seconds) {
-    end = seconds;
+  void expireTablesAt(long seconds) {
+    expirySeconds = seconds;
   }
 
   /** Returns when an epoch's validator set expires, in Unix seconds, or empty if it never does. */
-  Optional<Long> end(Epoch epoch) {
-    boolean ends = end < Long.MAX_VALUE && endless.filter(e -> e.compareTo(epoch) <= 0).isEmpty();
-    return ends ? Optional.of(end) : Optional.empty();
+  Optional<Long> expirySeconds(Epoch epoch) {
+    boolean expires =
+        expirySeconds < Long.MAX_VALUE
+            && firstUnexpiringEpoch.filter(e -> e.compareTo(epoch) <= 0).isEmpty();
+    return expires ? Optional.of(expirySeconds) : Optional.empty();
   }
 
   /** Adopts the source's current validator set, as named by the council. */
-  void renew(StakeTable present) {
-    takeUp(new EpochStart(present, state.sequence() + 1));
+  void renew(StakeTable current) {
+    adopt(new EpochStart(current, state.sequence() + 1));
     state =
-        new InboxState(state.at(), state.count(), state.sequence(), present.epoch(), state.acc());
+        new InboxState(state.at(), state.count(), state.sequence(), current.epoch(), state.acc());
   }
 
-  private void takeUp(EpochStart next) {
+  private void adopt(EpochStart next) {
     tables.add(next);
-    if (clock.getAsLong() >= end && endless.isEmpty()) {
-      endless = Optional.of(next.table().epoch());
+    if (clock.getAsLong() >= expirySeconds && firstUnexpiringEpoch.isEmpty()) {
+      firstUnexpiringEpoch = Optional.of(next.table().epoch());
     }
   }
 
   /** Returns the contract's verdict on a delivery in the given state, without changing anything. */
-  InboxVerdict judge(InboxState in, Delivery delivery) {
+  InboxVerdict evaluate(InboxState inbox, Delivery delivery) {
     if (!delivery.stream().equals(stream)) {
       return new InboxVerdict.Refused("UnknownSource");
     }
-    int skip = rules.skip(in.count(), delivery);
+    int skip = rules.skip(inbox.count(), delivery);
     if (skip >= delivery.entries().size()) {
       return new InboxVerdict.AlreadyDelivered();
     }
-    long count = in.count();
-    Hash32 acc = accBefore(in, delivery.entries().get(skip).index());
+    long count = inbox.count();
+    Hash32 acc = accBefore(inbox, delivery.entries().get(skip).index());
     for (int i = skip; i < delivery.entries().size(); i++) {
       OutboxEntry entry = delivery.entries().get(i);
       if (!rules.isNext(count + 1, entry.index())) {
         return new InboxVerdict.Refused("Gap(" + (count + 1) + ", " + entry.index() + ")");
       }
       boolean isLast = i + 1 == delivery.entries().size();
-      if (TableUpdate.isIn(entry) && !isLast && !rules.isEpochPassable()) {
+      if (TableUpdate.isIn(entry) && !isLast && !rules.canCrossEpochEnd()) {
         return new InboxVerdict.Refused("EpochEnds(" + entry.index() + ")");
       }
       count = entry.index();
       acc = accumulator.extend(stream, acc, entry);
     }
-    return verify(in, delivery, skip, count, acc);
+    return verify(inbox, delivery, skip, count, acc);
   }
 
-  private InboxVerdict verify(InboxState in, Delivery delivery, int skip, long count, Hash32 acc) {
-    if (!rules.isEpochInForce(in.epoch(), delivery.epoch())) {
-      return new InboxVerdict.Refused("WrongEpoch(" + in.epoch() + ", " + delivery.epoch() + ")");
+  private InboxVerdict verify(
+      InboxState inbox, Delivery delivery, int skip, long count, Hash32 acc) {
+    if (!rules.isCurrentEpoch(inbox.epoch(), delivery.epoch())) {
+      return new InboxVerdict.Refused(
+          "WrongEpoch(" + inbox.epoch() + ", " + delivery.epoch() + ")");
     }
-    if (end(in.epoch()).filter(at -> clock.getAsLong() > at).isPresent()) {
+    if (expirySeconds(inbox.epoch()).filter(at -> clock.getAsLong() > at).isPresent()) {
       return new InboxVerdict.Refused("TableEnded");
     }
-    if (!rules.isSequenceNew(in.sequence(), delivery.sequence())) {
+    if (!rules.isSequenceNew(inbox.sequence(), delivery.sequence())) {
       return new InboxVerdict.Refused(
-          "WrongSequence(" + in.sequence() + ", " + delivery.sequence() + ")");
+          "WrongSequence(" + inbox.sequence() + ", " + delivery.sequence() + ")");
     }
     Optional<Certificate> certificate = certificate(delivery, count, acc);
     if (certificate.isEmpty() || !rules.isCertified(certificate.get())) {
@@ -161,9 +165,9 @@ final class VirtualInbox {
    * Returns the accumulator that the entry with the given index extends. Only mutant rules ask for
    * an entry that was already accepted.
    */
-  private Hash32 accBefore(InboxState in, long index) {
-    boolean isBehind = index >= 1 && index <= in.count();
-    return isBehind && index <= accs.size() ? accs.get((int) index - 1) : in.acc();
+  private Hash32 accBefore(InboxState inbox, long index) {
+    boolean isAlreadyAccepted = index >= 1 && index <= inbox.count();
+    return isAlreadyAccepted && index <= accs.size() ? accs.get((int) index - 1) : inbox.acc();
   }
 
   private Optional<Certificate> certificate(Delivery delivery, long count, Hash32 acc) {
@@ -188,7 +192,7 @@ final class VirtualInbox {
     for (int i = verdict.skip(); i < delivery.entries().size(); i++) {
       OutboxEntry entry = delivery.entries().get(i);
       acc = accumulator.extend(stream, acc, entry);
-      remember(entry.index(), acc);
+      storeAccumulator(entry.index(), acc);
     }
     state =
         new InboxState(
@@ -203,7 +207,7 @@ final class VirtualInbox {
     Optional<StakeTable> next =
         TableUpdate.read(stream.source(), delivery.entries().getLast())
             .filter(table -> table.epoch().compareTo(state.epoch()) > 0);
-    next.ifPresent(table -> takeUp(new EpochStart(table, delivery.sequence() + 1)));
+    next.ifPresent(table -> adopt(new EpochStart(table, delivery.sequence() + 1)));
     return next.map(StakeTable::epoch).orElse(state.epoch());
   }
 
@@ -211,7 +215,7 @@ final class VirtualInbox {
    * Stores the accumulator after an entry. Mutant rules may skip indices, which are filled with the
    * zero hash; if the gap is too large, nothing is stored.
    */
-  private void remember(long index, Hash32 acc) {
+  private void storeAccumulator(long index, Hash32 acc) {
     if (index > accs.size() + GAP_MAX) {
       return;
     }

@@ -31,7 +31,7 @@ public final class VirtualOutbox {
   private final List<BlockEntries> finalized = new ArrayList<>();
 
   /** At index i, the position in {@link #finalized} of the block that holds entry i + 1. */
-  private final List<Integer> placeOf = new ArrayList<>();
+  private final List<Integer> blockOfEntry = new ArrayList<>();
 
   VirtualOutbox(StreamId stream, Accumulator accumulator) {
     this.stream = stream;
@@ -40,14 +40,14 @@ public final class VirtualOutbox {
 
   /** Returns the epoch of the last announced validator set ([EPOCH-1]). */
   Epoch epoch() {
-    return present().map(StakeTable::epoch).orElse(Epoch.FIRST);
+    return currentTable().map(StakeTable::epoch).orElse(Epoch.FIRST);
   }
 
   /**
    * Returns this chain's validator set as last announced on the stream, or empty in the first
    * epoch.
    */
-  public Optional<StakeTable> present() {
+  public Optional<StakeTable> currentTable() {
     return lastTable(count());
   }
 
@@ -55,7 +55,7 @@ public final class VirtualOutbox {
    * Returns the last validator set announced in a finalized block, which is the set that the
    * registry reports; empty in the first epoch.
    */
-  public Optional<StakeTable> presentFinally() {
+  public Optional<StakeTable> finalizedTable() {
     return lastTable(finalizedCount());
   }
 
@@ -98,11 +98,11 @@ public final class VirtualOutbox {
    * {@code count}.
    */
   void onFinalized(BlockHead head, int count) {
-    int from = placeOf.size();
+    int from = blockOfEntry.size();
     if (count > from) {
       finalized.add(
           new BlockEntries(head, entries.subList(from, count), transactions.subList(from, count)));
-      placeOf.addAll(Collections.nCopies(count - from, finalized.size() - 1));
+      blockOfEntry.addAll(Collections.nCopies(count - from, finalized.size() - 1));
     }
   }
 
@@ -113,7 +113,7 @@ public final class VirtualOutbox {
 
   /** Returns the number of entries in finalized blocks. */
   public int finalizedCount() {
-    return placeOf.size();
+    return blockOfEntry.size();
   }
 
   /**
@@ -124,8 +124,8 @@ public final class VirtualOutbox {
     if (cursor.count() >= count) {
       return List.of();
     }
-    int from = placeOf.get((int) cursor.count());
-    int to = placeOf.get((int) count - 1) + 1;
+    int from = blockOfEntry.get((int) cursor.count());
+    int to = blockOfEntry.get((int) count - 1) + 1;
     return finalized.subList(from, Math.min(to, from + blocksMax));
   }
 }

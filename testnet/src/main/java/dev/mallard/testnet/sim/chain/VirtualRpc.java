@@ -38,7 +38,7 @@ public final class VirtualRpc implements ChainConnector {
   private final boolean isTrusting;
   private long finalizedSeen;
   private long failures;
-  private long suspects;
+  private long suspectReads;
   private String lastError = "";
   private @Nullable Runnable hint;
   private final VirtualAccount account;
@@ -58,8 +58,8 @@ public final class VirtualRpc implements ChainConnector {
 
   @Override
   public ChainHeads heads() throws ChainUnavailableException {
-    answer();
-    ChainHeads heads = visible();
+    requireAvailable();
+    ChainHeads heads = visibleHeads();
     long finalized = heads.finalized().ref().number();
     if (finalized < finalizedSeen) {
       throw unavailable("its finalized head is behind what was seen");
@@ -81,7 +81,7 @@ public final class VirtualRpc implements ChainConnector {
 
   @Override
   public OutboxCursor start(StreamId stream) throws ChainUnavailableException {
-    answer();
+    requireAvailable();
     return new OutboxCursor(chain.block(0).head().ref(), 0, Hash32.ZERO);
   }
 
@@ -91,12 +91,12 @@ public final class VirtualRpc implements ChainConnector {
       throws ChainUnavailableException {
     VirtualContracts contracts = chain.contracts(stream.destination());
     requireStream(stream, contracts.outgoing());
-    answer();
+    requireAvailable();
     BlockRef head = finalized.ref();
     if (head.number() < cursor.block().number()) {
       return suspect("the finalized head " + head + " is behind the cursor " + cursor.block());
     }
-    if (head.number() > visible().finalized().ref().number()) {
+    if (head.number() > visibleHeads().finalized().ref().number()) {
       throw unavailable("it does not know block " + head + " as final");
     }
     if (faults.has(RpcFault.BREAKS_FINALITY) || !chain.isOnChain(cursor.block())) {
@@ -114,9 +114,9 @@ public final class VirtualRpc implements ChainConnector {
       return suspect("the Outbox does not have what was read up to " + cursor);
     }
     List<BlockEntries> blocks = outbox.after(cursor, target, Math.max(1, blocksMax));
-    OutboxCursor next = next(outbox, blocks, head, target);
+    OutboxCursor next = nextCursor(outbox, blocks, head, target);
     return faults.has(RpcFault.DROPS_LOGS)
-        ? judge(cursor, lossy(blocks), next)
+        ? checkComplete(cursor, dropLogs(blocks), next)
         : new OutboxRead.Progress(blocks, next);
   }
 
@@ -124,7 +124,7 @@ public final class VirtualRpc implements ChainConnector {
    * Returns the Outbox's actual cursor after the given blocks, or at the finalized head if nothing
    * is left to read.
    */
-  private static OutboxCursor next(
+  private static OutboxCursor nextCursor(
       VirtualOutbox outbox, List<BlockEntries> blocks, BlockRef head, long target) {
     BlockRef ref = head;
     long count = target;
@@ -139,7 +139,8 @@ public final class VirtualRpc implements ChainConnector {
    * Reports a read with missing logs as suspect, unless this is a mutant's trusting connector. A
    * real connector detects them from the indices and the accumulator ([OUT-2]).
    */
-  private OutboxRead judge(OutboxCursor cursor, List<BlockEntries> read, OutboxCursor claimed) {
+  private OutboxRead checkComplete(
+      OutboxCursor cursor, List<BlockEntries> read, OutboxCursor claimed) {
     long entries = read.stream().mapToLong(block -> block.entries().size()).sum();
     return isTrusting || entries == claimed.count() - cursor.count()
         ? new OutboxRead.Progress(read, claimed)
@@ -147,8 +148,8 @@ public final class VirtualRpc implements ChainConnector {
   }
 
   /** Returns the blocks with some of their logs dropped at random. */
-  private List<BlockEntries> lossy(List<BlockEntries> blocks) {
-    List<BlockEntries> left = new ArrayList<>();
+  private List<BlockEntries> dropLogs(List<BlockEntries> blocks) {
+    List<BlockEntries> remaining = new ArrayList<>();
     for (BlockEntries block : blocks) {
       List<OutboxEntry> entries = new ArrayList<>();
       List<Hash32> transactions = new ArrayList<>();
@@ -159,18 +160,18 @@ public final class VirtualRpc implements ChainConnector {
         }
       }
       if (!entries.isEmpty()) {
-        left.add(new BlockEntries(block.block(), entries, transactions));
+        remaining.add(new BlockEntries(block.block(), entries, transactions));
       }
     }
-    return left;
+    return remaining;
   }
 
   @Override
   public InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException {
     VirtualContracts contracts = chain.contracts(stream.source());
     requireStream(stream, contracts.incoming());
-    answer();
-    if (at.number() > visible().latest().ref().number() || !chain.isOnChain(at)) {
+    requireAvailable();
+    if (at.number() > visibleHeads().latest().ref().number() || !chain.isOnChain(at)) {
       throw unavailable("it does not know block " + at);
     }
     return contracts.mark(chain.block(at.number())).inbox();
@@ -183,7 +184,7 @@ public final class VirtualRpc implements ChainConnector {
   @Override
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
       throws ChainUnavailableException {
-    answer();
+    requireAvailable();
     return chain.contracts(incoming.source()).arrivals().stream()
         .filter(arrival -> {
           long number = arrival.block().ref().number();
@@ -212,7 +213,7 @@ public final class VirtualRpc implements ChainConnector {
 
   @Override
   public StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
-    answer();
+    requireAvailable();
     return chain
         .contracts(source)
         .remote(epoch)
@@ -224,7 +225,7 @@ public final class VirtualRpc implements ChainConnector {
   public Optional<Instant> believesUntil(RsmId source, BlockRef at)
       throws ChainUnavailableException {
     VirtualContracts contracts = chain.contracts(source);
-    return contracts.believesUntil(inbox(contracts.incoming(), at).epoch());
+    return contracts.trustedUntil(inbox(contracts.incoming(), at).epoch());
   }
 
   @Override
@@ -235,11 +236,11 @@ public final class VirtualRpc implements ChainConnector {
   }
 
   @Override
-  public void onHeadHint(Runnable whenMoved) {
+  public void onHeadHint(Runnable listener) {
     if (hint == null) {
-      chain.addHinted(this);
+      chain.addHeadSubscriber(this);
     }
-    hint = whenMoved;
+    hint = listener;
   }
 
   @Override
@@ -247,12 +248,12 @@ public final class VirtualRpc implements ChainConnector {
     return new ChainHealth(
         List.of(
             new ChainHealth.Endpoint("sim:" + rsm() + "/" + replica, true, failures, lastError)),
-        suspects);
+        suspectReads);
   }
 
   @Override
   public void close() {
-    chain.removeHinted(this);
+    chain.removeHeadSubscriber(this);
     hint = null;
   }
 
@@ -263,7 +264,7 @@ public final class VirtualRpc implements ChainConnector {
   }
 
   /** Throws if an injected fault makes the current call fail. */
-  void answer() throws ChainUnavailableException {
+  void requireAvailable() throws ChainUnavailableException {
     if (faults.has(RpcFault.DOWN)) {
       throw unavailable("it is down");
     }
@@ -277,7 +278,7 @@ public final class VirtualRpc implements ChainConnector {
   }
 
   /** Returns the chain heads as this endpoint sees them, which lag while it is stale. */
-  ChainHeads visible() {
+  ChainHeads visibleHeads() {
     int stale = faults.strength(RpcFault.STALE);
     if (stale == 0) {
       return chain.heads();
@@ -290,17 +291,18 @@ public final class VirtualRpc implements ChainConnector {
   /** Returns whether a transaction is in a block that this endpoint has seen. */
   boolean isMined(Transaction transaction) {
     BlockRef block = transaction.block();
-    return block != null && block.number() <= visible().latest().ref().number();
+    return block != null && block.number() <= visibleHeads().latest().ref().number();
   }
 
-  ChainUnavailableException unavailable(String why) {
+  ChainUnavailableException unavailable(String reason) {
     failures++;
-    lastError = why;
-    return new ChainUnavailableException("chain " + rsm() + " of replica " + replica + ": " + why);
+    lastError = reason;
+    return new ChainUnavailableException(
+        "chain " + rsm() + " of replica " + replica + ": " + reason);
   }
 
   private OutboxRead suspect(String reason) {
-    suspects++;
+    suspectReads++;
     return new OutboxRead.Suspect(reason);
   }
 

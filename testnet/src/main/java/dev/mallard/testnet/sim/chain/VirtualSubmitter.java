@@ -29,27 +29,28 @@ final class VirtualSubmitter implements DeliverySubmitter {
     if (rpc.faults().has(RpcFault.DOWN)) {
       throw rpc.unavailable("it is down");
     }
-    account.giveUp(contracts, delivery.firstIndex());
-    long latest = rpc.visible().latest().ref().number();
-    InboxState now = contracts.mark(contracts.chain().block(latest)).inbox();
+    account.abandon(contracts, delivery.firstIndex());
+    long latest = rpc.visibleHeads().latest().ref().number();
+    InboxState current = contracts.mark(contracts.chain().block(latest)).inbox();
     Optional<Transaction> before = account.last(contracts);
-    boolean isAhead = before.isPresent() && now.count() < delivery.firstIndex() - 1;
+    boolean isAhead = before.isPresent() && current.count() < delivery.firstIndex() - 1;
     if (isAhead && rpc.isMined(before.orElseThrow())) {
       return new Submission.NotYet("the delivery before it has failed");
     }
-    return switch (contracts.judge(isAhead ? asBefore(delivery, now) : now, delivery)) {
+    return switch (contracts.evaluate(
+        isAhead ? stateBefore(delivery, current) : current, delivery)) {
       case InboxVerdict.AlreadyDelivered already -> new Submission.AlreadyDelivered();
       case InboxVerdict.Refused refused -> new Submission.Refused(refused.reason());
       case InboxVerdict.Accepted accepted -> account.send(contracts, delivery);
     };
   }
 
-  private static InboxState asBefore(Delivery delivery, InboxState now) {
+  private static InboxState stateBefore(Delivery delivery, InboxState current) {
     return new InboxState(
-        now.at(),
+        current.at(),
         delivery.firstIndex() - 1,
         delivery.previousSequence(),
-        now.epoch(),
+        current.epoch(),
         delivery.previousAcc());
   }
 

@@ -12,7 +12,7 @@ import dev.mallard.testnet.sim.world.FinalizedBundles;
  *   <li>one at the start, and one each time the cumulative ack p grows;
  *   <li>one when a bundle is first missing, and then one per sweep, which takes at most eight steps
  *       an ack interval apart and then pauses for two intervals;
- *   <li>one in response when it shows that it lacks an ack ({@link #answersMax});
+ *   <li>one in response when it shows that it lacks an ack ({@link #responsesMax});
  *   <li>its share of the heartbeats.
  * </ul>
  *
@@ -63,18 +63,18 @@ final class AckRateBound {
   /**
    * Returns the maximum number of acks to one source replica up to the given time.
    *
-   * @param asks the number of that replica's messages that may have shown that it lacks an ack
+   * @param requests the number of that replica's messages that may have shown that it lacks an ack
    */
-  long acksMax(long asks, long now) {
+  long acksMax(long requests, long now) {
     long heartbeats = now / heartbeatMillis / sources + 1;
-    return 2 + growths + sweeps + Math.min(asks, answersMax(now)) + heartbeats;
+    return 2 + growths + sweeps + Math.min(requests, responsesMax(now)) + heartbeats;
   }
 
   /**
    * Returns the maximum number of acks sent in response. The pause between responses doubles from
    * two ack intervals up to the heartbeat interval, and resets when the cumulative ack grows.
    */
-  private long answersMax(long now) {
+  private long responsesMax(long now) {
     long doublings = 64L - Long.numberOfLeadingZeros(heartbeatMillis / (2 * ackIntervalMillis));
     return (growths + 1) * (1 + doublings) + now / heartbeatMillis;
   }

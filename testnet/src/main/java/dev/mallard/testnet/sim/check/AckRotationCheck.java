@@ -3,7 +3,7 @@ package dev.mallard.testnet.sim.check;
 import dev.mallard.stake.HamiltonApportionment;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.spec.Clause;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 
@@ -13,11 +13,11 @@ import dev.mallard.wire.PeerMessage;
  */
 final class AckRotationCheck extends PairCheck {
   private final int[][] slots = new int[2][];
-  private final boolean[][] told;
+  private final boolean[][] hasAcked;
 
-  AckRotationCheck(Pair pair) {
+  AckRotationCheck(ChainPair pair) {
     super(pair);
-    this.told = new boolean[plan.nodes()][plan.nodes()];
+    this.hasAcked = new boolean[plan.nodes()][plan.nodes()];
     for (int side = 0; side < 2; side++) {
       StakeTable table = plan.table(side);
       slots[side] = HamiltonApportionment.slots(table.stakes(), plan.c3b().quantum());
@@ -27,7 +27,7 @@ final class AckRotationCheck extends PairCheck {
   @Override
   public void onSend(SimReplica from, int to, PeerMessage message) {
     if (message instanceof PeerMessage.AckMessage) {
-      told[from.node()][to] = true;
+      hasAcked[from.node()][to] = true;
       if (slots[from.side()][from.index()] == 0) {
         count(Clause.SCHED_4);
       }
@@ -45,7 +45,7 @@ final class AckRotationCheck extends PairCheck {
       for (int to : plan.nodesOf(source).toArray()) {
         check(
             Clause.ACK_2,
-            told[from][to] || pair.bundles(source).count() == 0,
+            hasAcked[from][to] || pair.bundles(source).count() == 0,
             () -> name + " never acknowledges to " + plan.nameOf(to));
       }
     }

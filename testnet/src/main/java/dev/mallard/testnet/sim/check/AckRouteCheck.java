@@ -3,8 +3,8 @@ package dev.mallard.testnet.sim.check;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
-import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.BitSet;
@@ -18,15 +18,15 @@ import java.util.stream.LongStream;
 final class AckRouteCheck extends PairCheck {
   private final int nodes;
   private final long[] acks;
-  private final long[] asks;
+  private final long[] requests;
   private final long[] shared;
   private final BitSet wasBehind = new BitSet();
 
-  AckRouteCheck(Pair pair) {
+  AckRouteCheck(ChainPair pair) {
     super(pair);
     this.nodes = plan.nodes();
     this.acks = new long[nodes * nodes];
-    this.asks = new long[nodes * nodes];
+    this.requests = new long[nodes * nodes];
     this.shared = new long[nodes * nodes];
   }
 
@@ -61,7 +61,7 @@ final class AckRouteCheck extends PairCheck {
           default -> -1;
         };
     if (quacked >= 0 && running != null) {
-      asks[to.node() * nodes + from]++;
+      requests[to.node() * nodes + from]++;
       if (quacked > running.destination().core().held()) {
         wasBehind.set(to.node());
       }
@@ -104,15 +104,15 @@ final class AckRouteCheck extends PairCheck {
     plan.nodesOf(1 - side)
         .filter(from -> !wasBehind.get(from) && !plan.isReleased(from, to))
         .forEach(from -> {
-          long said = acks[from * nodes + to];
-          long most = 2 + 2 * collected + asks[from * nodes + to] + heartbeats;
+          long sent = acks[from * nodes + to];
+          long limit = 2 + 2 * collected + requests[from * nodes + to] + heartbeats;
           check(
               Clause.ACK_3,
-              said <= most,
+              sent <= limit,
               () ->
                   text(
                       "%s sends %s %s acks, %s are enough",
-                      plan.nameOf(from), plan.nameOf(to), said, most));
+                      plan.nameOf(from), plan.nameOf(to), sent, limit));
         });
   }
 }

@@ -10,7 +10,7 @@ import dev.mallard.testnet.sim.chain.RpcFault;
 import dev.mallard.testnet.sim.plan.Fault;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.spec.Violation;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 
 /**
@@ -23,7 +23,7 @@ final class BoundsCheck extends PairCheck {
   private final long[] held;
   private final long[] executed;
 
-  BoundsCheck(Pair pair) {
+  BoundsCheck(ChainPair pair) {
     super(pair);
     int nodes = plan.nodes();
     this.quacked = new long[nodes];
@@ -82,8 +82,8 @@ final class BoundsCheck extends PairCheck {
 
   @Override
   public void onHalt(SimReplica replica, Throwable cause) {
-    boolean isDiskSick = cause instanceof StoreException && replica.process().disk().isFailing();
-    if (!isDiskSick && !wasOnWrongFork(replica)) {
+    boolean hasDiskFailed = cause instanceof StoreException && replica.process().disk().isFailing();
+    if (!hasDiskFailed && !wasOnWrongFork(replica)) {
       throw new Violation("HALT", replica.name() + " halts a stream: " + cause);
     }
   }

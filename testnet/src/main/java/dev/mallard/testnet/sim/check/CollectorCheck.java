@@ -8,7 +8,7 @@ import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Clause;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.BitSet;
@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 final class CollectorCheck extends PairCheck {
   private record Key(int node, int life, long sequence) {
     Key(SimReplica replica, long sequence) {
-      this(replica.node(), replica.life(), sequence);
+      this(replica.node(), replica.incarnation(), sequence);
     }
   }
 
@@ -55,14 +55,14 @@ final class CollectorCheck extends PairCheck {
   /** The nodes that have had a timeout, and so may suspect collectors. */
   private final BitSet widened = new BitSet();
 
-  CollectorCheck(Pair pair) {
+  CollectorCheck(ChainPair pair) {
     super(pair);
     this.orders = orders(plan);
     this.isSteady = plan.isSteady();
     this.isConnected =
         plan.faults().isEmpty()
             && plan.byzantine().values().stream()
-                .noneMatch(acts -> acts.contains(Misbehaviour.HANGS_UP));
+                .noneMatch(misbehaviours -> misbehaviours.contains(Misbehaviour.HANGS_UP));
   }
 
   /** Returns the collector order of each chain's first validator set. */
@@ -72,20 +72,20 @@ final class CollectorCheck extends PairCheck {
         .toList();
   }
 
-  private boolean isWatched(SimReplica replica) {
+  private boolean isChecked(SimReplica replica) {
     return isSteady && plan.hasCollectors(replica.side());
   }
 
   @Override
   public void onSend(SimReplica from, int to, PeerMessage message) {
-    if (!isWatched(from) || !from.isLocal(to)) {
+    if (!isChecked(from) || !from.isLocal(to)) {
       return;
     }
     if (message instanceof PeerMessage.AttestationMessage(var signed)) {
       onAttestation(from, to, new Key(from, signed.attestation().sequence()));
-    } else if (message instanceof PeerMessage.CertificateMessage(var made)) {
+    } else if (message instanceof PeerMessage.CertificateMessage(var certified)) {
       shared
-          .computeIfAbsent(new Key(from, made.attestation().sequence()), any -> new BitSet())
+          .computeIfAbsent(new Key(from, certified.attestation().sequence()), any -> new BitSet())
           .set(to);
     }
   }
@@ -105,7 +105,7 @@ final class CollectorCheck extends PairCheck {
           sent.to().stream().filter(peer -> !plan.isReleased(from.node(), peer)).count();
       check(
           Clause.CERT_4,
-          collectors <= Collectors.FIRST,
+          collectors <= Collectors.FIRST_STAGE_SIZE,
           () ->
               text(
                   "%s attests bundle %s to %s collectors before any timeout",
@@ -144,15 +144,15 @@ final class CollectorCheck extends PairCheck {
 
   @Override
   public void onArrival(int from, SimReplica to, PeerMessage message) {
-    if (plan.isFaultless() && message instanceof PeerMessage.CertificateMessage(var made)) {
-      received.add(new Key(to, made.attestation().sequence()));
+    if (plan.isFaultless() && message instanceof PeerMessage.CertificateMessage(var certified)) {
+      received.add(new Key(to, certified.attestation().sequence()));
     }
   }
 
   @Override
   public void onDurable(SimReplica replica, StoreWrite write) {
-    if (write instanceof StoreWrite.OutboundCertified made && isWatched(replica)) {
-      onStored(replica, made.certificate());
+    if (write instanceof StoreWrite.OutboundCertified certified && isChecked(replica)) {
+      onStored(replica, certified.certificate());
     }
   }
 
@@ -160,7 +160,7 @@ final class CollectorCheck extends PairCheck {
     long sequence = certificate.attestation().sequence();
     check(
         Clause.CERT_2,
-        pair.judge(1 - replica.side()).isValid(certificate),
+        pair.verifier(1 - replica.side()).isValid(certificate),
         () ->
             replica.name() + " stores a certificate of bundle " + sequence + " that does not hold");
     Key key = new Key(replica, sequence);

@@ -31,7 +31,7 @@ import org.apache.tuweni.bytes.Bytes;
 record ControlSizes(int ack, int announcement, int attestation, int certificate, int envelope) {
   private static final Signature SIGNATURE = new Signature(Bytes.wrap(new byte[Signature.BYTES]));
 
-  private static final EncodedEntries NOTHING = new EncodedEntries(Bytes.EMPTY);
+  private static final EncodedEntries NO_ENTRIES = new EncodedEntries(Bytes.EMPTY);
 
   /**
    * Computes the sizes for a stream.
@@ -54,6 +54,6 @@ record ControlSizes(int ack, int announcement, int attestation, int certificate,
             new PeerMessage.AttestationMessage(new SignedAttestation(attestation, SIGNATURE))),
         MessageSize.bytes(new PeerMessage.CertificateMessage(full)),
         MessageSize.bytes(
-            new PeerMessage.BundleMessage(new OfferedBundle(header, NOTHING, full), 1, 1)));
+            new PeerMessage.BundleMessage(new OfferedBundle(header, NO_ENTRIES, full), 1, 1)));
   }
 }

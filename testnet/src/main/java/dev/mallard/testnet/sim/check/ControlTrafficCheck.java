@@ -3,8 +3,8 @@ package dev.mallard.testnet.sim.check;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
-import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.MessageSize;
 import dev.mallard.wire.PeerMessage;
@@ -27,7 +27,7 @@ final class ControlTrafficCheck extends PairCheck {
     long announcements;
     long attestations;
     long certificates;
-    long asks;
+    long requests;
     long laggingAcks;
     long repeated;
     final BitSet attested = new BitSet();
@@ -40,7 +40,7 @@ final class ControlTrafficCheck extends PairCheck {
   private final AckRateBound[] ackBounds;
   private final SourceRateBound[] sourceBounds;
 
-  ControlTrafficCheck(Pair pair) {
+  ControlTrafficCheck(ChainPair pair) {
     super(pair);
     this.nodes = plan.nodes();
     this.links = new Link[nodes * nodes];
@@ -66,26 +66,26 @@ final class ControlTrafficCheck extends PairCheck {
   public void onSend(SimReplica from, int to, PeerMessage message) {
     switch (message) {
       case PeerMessage.AckMessage ack ->
-          link(from.node(), to).acks += sized(from, ack, sizes[1 - from.side()].ack(), 0);
+          link(from.node(), to).acks += checkSize(from, ack, sizes[1 - from.side()].ack(), 0);
       case PeerMessage.AnnounceMessage announce ->
           link(from.node(), to).announcements +=
-              sized(from, announce, sizes[from.side()].announcement(), 0);
+              checkSize(from, announce, sizes[from.side()].announcement(), 0);
       case PeerMessage.AttestationMessage attestation ->
           link(from.node(), to).attestations +=
-              sized(from, attestation, sizes[from.side()].attestation(), 0);
+              checkSize(from, attestation, sizes[from.side()].attestation(), 0);
       case PeerMessage.CertificateMessage certificate ->
           link(from.node(), to).certificates +=
-              sized(from, certificate, sizes[from.side()].certificate(), 0);
+              checkSize(from, certificate, sizes[from.side()].certificate(), 0);
       case PeerMessage.BundleMessage bundle -> {
         int source = from.isLocal(to) ? 1 - from.side() : from.side();
-        sized(from, bundle, sizes[source].envelope(), bundle.bundle().body().sizeBytes());
+        checkSize(from, bundle, sizes[source].envelope(), bundle.bundle().body().sizeBytes());
       }
       default -> {}
     }
   }
 
   /** Checks a message's size without its payload, and returns that size. */
-  private int sized(SimReplica from, PeerMessage message, int bytesMax, int payloadBytes) {
+  private int checkSize(SimReplica from, PeerMessage message, int bytesMax, int payloadBytes) {
     int bytes = MessageSize.bytes(message) - payloadBytes;
     check(
         Clause.G_5,
@@ -100,8 +100,9 @@ final class ControlTrafficCheck extends PairCheck {
       return;
     }
     switch (message) {
-      case PeerMessage.BundleMessage bundle when !to.isLocal(from) -> link(from, to.node()).asks++;
-      case PeerMessage.AnnounceMessage announce -> link(from, to.node()).asks++;
+      case PeerMessage.BundleMessage bundle when !to.isLocal(from) ->
+          link(from, to.node()).requests++;
+      case PeerMessage.AnnounceMessage announce -> link(from, to.node()).requests++;
       case PeerMessage.AckMessage ack -> onAck(from, to, ack);
       case PeerMessage.AttestationMessage attestation -> {
         Link link = link(from, to.node());
@@ -155,28 +156,32 @@ final class ControlTrafficCheck extends PairCheck {
   private void checkLink(int from, int to) {
     int side = plan.sideOf(from);
     long now = now();
-    Link said = link(from, to);
-    Link heard = link(to, from);
+    Link sent = link(from, to);
+    Link received = link(to, from);
     ControlSizes own = sizes[side];
-    long acks = ackBounds[from].acksMax(heard.asks, now) * sizes[1 - side].ack();
-    long announcements = sourceBounds[from].announcementsMax(heard.laggingAcks, now);
+    long acks = ackBounds[from].acksMax(received.requests, now) * sizes[1 - side].ack();
+    long announcements = sourceBounds[from].announcementsMax(received.laggingAcks, now);
     long attestations = sourceBounds[from].attestationsMax(pair.bundles(side).count());
-    within(from, to, said.acks, acks, "acks");
-    within(from, to, said.announcements, announcements * own.announcement(), "announcements");
-    within(from, to, said.attestations, attestations * own.attestation(), "attestations");
+    checkWithin(from, to, sent.acks, acks, "acks");
+    checkWithin(from, to, sent.announcements, announcements * own.announcement(), "announcements");
+    checkWithin(from, to, sent.attestations, attestations * own.attestation(), "attestations");
     long shared =
         plan.hasCollectors(side) && !plan.isReleased(from, to) ? pair.bundles(side).count() : 0;
-    within(
-        from, to, said.certificates, (heard.repeated + shared) * own.certificate(), "certificates");
+    checkWithin(
+        from,
+        to,
+        sent.certificates,
+        (received.repeated + shared) * own.certificate(),
+        "certificates");
   }
 
-  private void within(int from, int to, long said, long most, String what) {
+  private void checkWithin(int from, int to, long sent, long limit, String messageType) {
     check(
         Clause.G_5,
-        said <= most,
+        sent <= limit,
         () ->
             text(
                 "%s tells %s %s bytes of %s, %s are enough",
-                plan.nameOf(from), plan.nameOf(to), said, what, most));
+                plan.nameOf(from), plan.nameOf(to), sent, messageType, limit));
   }
 }

@@ -3,7 +3,7 @@ package dev.mallard.testnet.sim.check;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.testnet.sim.spec.Clause;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.Arrays;
@@ -22,7 +22,7 @@ import java.util.Set;
  * verifies that the recipient requested each such copy.
  */
 final class CrossingCheck extends PairCheck {
-  private record Asked(int by, int of, long sequence) {}
+  private record SourceFetch(int by, int of, long sequence) {}
 
   private static final class Sends {
     int crossings;
@@ -30,19 +30,19 @@ final class CrossingCheck extends PairCheck {
     int fetches;
   }
 
-  private final BitSet[] missed;
+  private final BitSet[] reportedMissing;
   private final List<Map<Long, Sends>> sends = List.of(new HashMap<>(), new HashMap<>());
 
   /**
    * The bundles that replicas have requested from the source, because no local peer holds them
    * ([EPOCH-4]).
    */
-  private final Set<Asked> asked = new HashSet<>();
+  private final Set<SourceFetch> sourceFetches = new HashSet<>();
 
-  CrossingCheck(Pair pair) {
+  CrossingCheck(ChainPair pair) {
     super(pair);
-    this.missed = new BitSet[plan.nodes()];
-    Arrays.setAll(missed, node -> new BitSet());
+    this.reportedMissing = new BitSet[plan.nodes()];
+    Arrays.setAll(reportedMissing, node -> new BitSet());
     count(Clause.SCHED_1);
   }
 
@@ -85,9 +85,10 @@ final class CrossingCheck extends PairCheck {
     long sequence = header.sequence();
     check(
         Clause.CERT_2,
-        pair.judge(1 - from.side()).isValid(message.bundle().proof()),
+        pair.verifier(1 - from.side()).isValid(message.bundle().proof()),
         () -> from.name() + " sends " + sequence + " with a certificate that does not hold");
-    if (message.quacked() == 0 && asked.contains(new Asked(to, from.node(), sequence))) {
+    if (message.quacked() == 0
+        && sourceFetches.contains(new SourceFetch(to, from.node(), sequence))) {
       check(
           Clause.G_5,
           !plan.isFaultless(),
@@ -109,10 +110,10 @@ final class CrossingCheck extends PairCheck {
         Clause.SEND_2,
         sequence <= message.quacked() + plan.c3b().windowBundles(),
         () -> from.name() + " sends " + sequence + " with " + message.quacked() + " quacked");
-    Sends of = sendsOf(from.side(), sequence);
-    of.crossings++;
+    Sends counts = sendsOf(from.side(), sequence);
+    counts.crossings++;
     if (plan.isSteady()) {
-      onRepeat(from, sequence, ends, of, isSubstitute);
+      onRepeat(from, sequence, ends, counts, isSubstitute);
     }
   }
 
@@ -125,30 +126,32 @@ final class CrossingCheck extends PairCheck {
     if (message instanceof PeerMessage.FetchMessage fetch && !to.isLocal(from)) {
       long last = Math.min(fetch.from() + fetch.count() - 1L, pair.bundles(to.side()).count());
       for (long k = Math.max(1, fetch.from()); k <= last; k++) {
-        asked.add(new Asked(from, to.node(), k));
+        sourceFetches.add(new SourceFetch(from, to.node(), k));
       }
     }
     if (message instanceof PeerMessage.AckMessage ack && pair.replica(from).isHonest()) {
       long p = ack.ack().cumulative();
       for (int i = 0; i < ack.phi().length(); i++) {
         if (!ack.phi().isHeld(i)) {
-          missed[to.node()].set(Math.toIntExact(p + 1 + i));
+          reportedMissing[to.node()].set(Math.toIntExact(p + 1 + i));
         }
       }
     }
   }
 
   private void onRepeat(
-      SimReplica from, long sequence, SendPair ends, Sends of, boolean isSubstitute) {
+      SimReplica from, long sequence, SendPair ends, Sends counts, boolean isSubstitute) {
     SendPair first = pair.schedule(from.side()).firstPair(sequence);
-    if (of.crossings == 1 && ends.equals(first)) {
+    if (counts.crossings == 1 && ends.equals(first)) {
       count(Clause.SCHED_2);
       return;
     }
     count(isSubstitute ? Clause.DLV_5 : Clause.LOSS_2);
     check(
         Clause.LOSS_1,
-        ends.equals(first) || isSubstitute || missed[from.node()].get(Math.toIntExact(sequence)),
+        ends.equals(first)
+            || isSubstitute
+            || reportedMissing[from.node()].get(Math.toIntExact(sequence)),
         () ->
             text(
                 "%s resends %s, which only Byzantine replicas told it was missing",
@@ -168,15 +171,17 @@ final class CrossingCheck extends PairCheck {
     for (int side = 0; side < 2 && plan.isFaultless(); side++) {
       int peers = plan.table(1 - side).size() - 1;
       for (long k = 1; k <= pair.bundles(side).count(); k++) {
-        Sends of = sendsOf(side, k);
+        Sends counts = sendsOf(side, k);
         long sequence = k;
         check(
             Clause.G_5,
-            of.crossings == 1 && of.localCopies >= peers && of.localCopies <= peers + of.fetches,
+            counts.crossings == 1
+                && counts.localCopies >= peers
+                && counts.localCopies <= peers + counts.fetches,
             () ->
                 text(
                     "%s crossed %s times, with %s local copies for %s peers",
-                    sequence, of.crossings, of.localCopies, peers));
+                    sequence, counts.crossings, counts.localCopies, peers));
       }
     }
   }

@@ -5,7 +5,7 @@ import dev.mallard.certify.SignedAttestation;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.spec.Clause;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.HashMap;
@@ -20,11 +20,11 @@ import java.util.Set;
 final class EvidenceCheck extends PairCheck {
   private static final long MEMORY_BUNDLES = 100;
 
-  private final Map<String, SignedAttestation> heard = new HashMap<>();
-  private final Set<String> contradicted = new HashSet<>();
-  private final Set<String> kept = new HashSet<>();
+  private final Map<String, SignedAttestation> received = new HashMap<>();
+  private final Set<String> equivocationsSeen = new HashSet<>();
+  private final Set<String> evidenceStored = new HashSet<>();
 
-  EvidenceCheck(Pair pair) {
+  EvidenceCheck(ChainPair pair) {
     super(pair);
   }
 
@@ -40,10 +40,10 @@ final class EvidenceCheck extends PairCheck {
       return;
     }
     String key = to.node() + "/" + from + "/" + signed.attestation().sequence();
-    SignedAttestation before = heard.putIfAbsent(key, signed);
+    SignedAttestation before = received.putIfAbsent(key, signed);
     if (before != null
         && EquivocationEvidence.contradict(before.attestation(), signed.attestation())) {
-      contradicted.add(to.node() + "/" + from);
+      equivocationsSeen.add(to.node() + "/" + from);
     }
   }
 
@@ -57,7 +57,7 @@ final class EvidenceCheck extends PairCheck {
               && EquivocationEvidence.contradict(
                   evidence.one().attestation(), evidence.other().attestation()),
           () -> replica.name() + " accuses " + plan.nameOf(node) + " falsely");
-      kept.add(replica.node() + "/" + node);
+      evidenceStored.add(replica.node() + "/" + node);
     }
   }
 
@@ -83,8 +83,12 @@ final class EvidenceCheck extends PairCheck {
     if (plan.faults().isEmpty()) {
       check(
           Clause.CERT_3,
-          kept.containsAll(contradicted),
-          () -> "shown by Byzantine replicas " + contradicted + ", evidence is kept of " + kept);
+          evidenceStored.containsAll(equivocationsSeen),
+          () ->
+              "shown by Byzantine replicas "
+                  + equivocationsSeen
+                  + ", evidence is kept of "
+                  + evidenceStored);
     }
   }
 }

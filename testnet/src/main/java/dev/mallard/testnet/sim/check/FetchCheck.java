@@ -4,7 +4,7 @@ import dev.mallard.c3b.receive.FetchPlan;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.testnet.sim.spec.Clause;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
@@ -20,36 +20,36 @@ import java.util.List;
  */
 final class FetchCheck extends PairCheck {
   private record Request(int peer, long from, long to, long at) {
-    boolean meets(PeerMessage.FetchMessage fetch) {
+    boolean overlaps(PeerMessage.FetchMessage fetch) {
       return fetch.from() <= to && fetch.from() + fetch.count() - 1L >= from;
     }
   }
 
   /** One replica's outstanding requests and received bundles, since its last start. */
-  private static final class Asker {
+  private static final class Requester {
     final List<Request> open = new ArrayList<>();
     final BitSet arrived = new BitSet();
   }
 
   private final long batch;
   private final long timeoutMillis;
-  private final Asker[] askers;
+  private final Requester[] requesters;
   private final long[] quackedMax = new long[2];
 
-  FetchCheck(Pair pair) {
+  FetchCheck(ChainPair pair) {
     super(pair);
     this.batch = plan.c3b().fetchBatchBundles();
     this.timeoutMillis = plan.c3b().lossTimeoutMillisMin();
-    this.askers = new Asker[plan.nodes()];
-    Arrays.setAll(askers, _ -> new Asker());
+    this.requesters = new Requester[plan.nodes()];
+    Arrays.setAll(requesters, _ -> new Requester());
   }
 
   @Override
   public void onStart(
       SimReplica replica, RecoveredSource source, RecoveredDestination destination) {
-    Asker asker = new Asker();
-    destination.held().forEach(header -> asker.arrived.set(Math.toIntExact(header.sequence())));
-    askers[replica.node()] = asker;
+    Requester requester = new Requester();
+    destination.held().forEach(header -> requester.arrived.set(Math.toIntExact(header.sequence())));
+    requesters[replica.node()] = requester;
   }
 
   @Override
@@ -57,7 +57,7 @@ final class FetchCheck extends PairCheck {
     if (message instanceof PeerMessage.BundleMessage bundle) {
       long sequence = bundle.bundle().header().sequence();
       if (sequence >= 1 && sequence <= pair.bundles(1 - to.side()).count()) {
-        askers[to.node()].arrived.set((int) sequence);
+        requesters[to.node()].arrived.set((int) sequence);
       }
     }
   }
@@ -75,17 +75,17 @@ final class FetchCheck extends PairCheck {
   }
 
   private void onFetch(SimReplica from, int to, PeerMessage.FetchMessage fetch) {
-    long said = quackedMax[1 - from.side()];
+    long announced = quackedMax[1 - from.side()];
     check(
         Clause.GC_2,
-        fetch.count() <= batch && fetch.from() + fetch.count() - 1 <= said,
-        () -> from.name() + " asks " + fetch + ", honest senders said " + said);
-    List<Request> open = askers[from.node()].open;
-    open.removeIf(request -> isOver(from, request));
+        fetch.count() <= batch && fetch.from() + fetch.count() - 1 <= announced,
+        () -> from.name() + " asks " + fetch + ", honest senders said " + announced);
+    List<Request> open = requesters[from.node()].open;
+    open.removeIf(request -> isFinished(from, request));
     check(
         Clause.CATCH_1,
         open.size() < FetchPlan.REQUESTS_MAX
-            && open.stream().noneMatch(other -> other.peer() == to || other.meets(fetch)),
+            && open.stream().noneMatch(other -> other.peer() == to || other.overlaps(fetch)),
         () ->
             text(
                 "%s asks %s for %s bundles from %s on, and waits for %s",
@@ -97,13 +97,14 @@ final class FetchCheck extends PairCheck {
    * Returns whether a request no longer counts as outstanding: it has timed out, its bundles have
    * arrived or been executed, or it went to a remote peer that is no longer a validator.
    */
-  private boolean isOver(SimReplica asker, Request request) {
-    boolean isForgotten = !asker.isLocal(request.peer()) && !asker.isInOffice(request.peer());
+  private boolean isFinished(SimReplica requester, Request request) {
+    boolean isForgotten =
+        !requester.isLocal(request.peer()) && !requester.isCurrentValidator(request.peer());
     if (isForgotten || now() - request.at() >= timeoutMillis) {
       return true;
     }
-    long executed = pair.contracts(asker.side()).inboxFinalized().sequence();
+    long executed = pair.contracts(requester.side()).inboxFinalized().sequence();
     long first = Math.max(request.from(), executed + 1);
-    return askers[asker.node()].arrived.nextClearBit((int) first) > request.to();
+    return requesters[requester.node()].arrived.nextClearBit((int) first) > request.to();
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.check;
 
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.Checker;
-import dev.mallard.testnet.sim.world.Pair;
 import java.util.List;
 
 /** The standard set of checkers, which every run uses. */
@@ -9,7 +9,7 @@ public final class Guarantees {
   private Guarantees() {}
 
   /** Returns the checkers of all guarantees for one pair of chains. */
-  public static List<Checker> of(Pair pair) {
+  public static List<Checker> of(ChainPair pair) {
     ReceiveCheck receivers = new ReceiveCheck(pair);
     return List.of(
         receivers,

@@ -3,15 +3,15 @@ package dev.mallard.testnet.sim.check;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.spec.Violation;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.Checker;
-import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.Run;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** The base class of checkers for the two streams of a {@link Pair}. */
+/** The base class of checkers for the two streams of a {@link ChainPair}. */
 abstract class PairCheck implements Checker {
-  final Pair pair;
+  final ChainPair pair;
   final SimPlan plan;
 
   /**
@@ -20,7 +20,7 @@ abstract class PairCheck implements Checker {
    */
   final long connectedBy;
 
-  PairCheck(Pair pair) {
+  PairCheck(ChainPair pair) {
     this.pair = pair;
     this.plan = pair.plan();
     this.connectedBy =
@@ -36,8 +36,8 @@ abstract class PairCheck implements Checker {
    *
    * @throws Violation unless {@code holds}
    */
-  final void check(Clause clause, boolean holds, Supplier<String> what) {
-    pair.coverage().check(clause, holds, what);
+  final void check(Clause clause, boolean holds, Supplier<String> message) {
+    pair.coverage().check(clause, holds, message);
   }
 
   /** Counts the clause as covered, because an event occurred that it applies to. */

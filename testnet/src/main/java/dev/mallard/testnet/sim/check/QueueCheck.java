@@ -9,7 +9,7 @@ import dev.mallard.replica.SourceStream;
 import dev.mallard.store.journal.CommitQueue;
 import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.testnet.sim.spec.Clause;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.testnet.sim.world.World;
 import java.util.function.Supplier;
@@ -25,7 +25,7 @@ final class QueueCheck extends PairCheck {
    * The allowance for chain heads, delivery results and Outbox reads that are queued on an event
    * loop.
    */
-  private static final int CHAIN_NEWS_MAX = 64;
+  private static final int CHAIN_EVENTS_MAX = 64;
 
   private final int window;
   private final long windowBytes;
@@ -35,7 +35,7 @@ final class QueueCheck extends PairCheck {
   private final int offeredMax;
   private final StoreLimits storeLimits;
 
-  QueueCheck(Pair pair) {
+  QueueCheck(ChainPair pair) {
     super(pair);
     this.window = plan.c3b().windowBundles();
     this.windowBytes = plan.c3b().windowBytes();
@@ -43,7 +43,7 @@ final class QueueCheck extends PairCheck {
     this.attestedMax = Certifier.KEPT_MAX + window + unquackedMax;
     this.offeredMax = pair.world().plan.queueMax();
     this.storeLimits = plan.storeLimits();
-    this.completionsMax = 2 * unquackedMax + 4 * plan.nodes() + CHAIN_NEWS_MAX;
+    this.completionsMax = 2 * unquackedMax + 4 * plan.nodes() + CHAIN_EVENTS_MAX;
   }
 
   @Override
@@ -62,7 +62,7 @@ final class QueueCheck extends PairCheck {
     return receiver.pendingBundles() <= 2 * window
         && receiver.unverifiedCopies() <= 2 * window * (1 + PendingBundle.ALTERNATES_MAX)
         && (receiver.unverifiedBytes() <= 2 * windowBytes || receiver.unverifiedCopies() == 1)
-        && receiver.relaysRemembered() <= 2 * window;
+        && receiver.trackedRelays() <= 2 * window;
   }
 
   private boolean isWithin(SourceStream source, DestinationStream destination) {
@@ -96,6 +96,6 @@ final class QueueCheck extends PairCheck {
         receiver.pendingBundles(),
         receiver.unverifiedCopies(),
         receiver.unverifiedBytes(),
-        receiver.relaysRemembered());
+        receiver.trackedRelays());
   }
 }

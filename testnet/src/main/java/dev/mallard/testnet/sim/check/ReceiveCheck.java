@@ -7,7 +7,7 @@ import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.trace.Trace;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.Arrays;
@@ -23,7 +23,7 @@ final class ReceiveCheck extends PairCheck {
   private final long[] executed;
   private final long[] dropped;
 
-  ReceiveCheck(Pair pair) {
+  ReceiveCheck(ChainPair pair) {
     super(pair);
     int nodes = plan.nodes();
     this.held = new HeldBundles[nodes];
@@ -70,15 +70,15 @@ final class ReceiveCheck extends PairCheck {
     BundleHeader header = bundle.header();
     check(
         Clause.G_1,
-        pair.bundles(1 - replica.side()).isTrue(header),
+        pair.bundles(1 - replica.side()).isGenuine(header),
         () -> replica.name() + " takes a bundle that was never transmitted: " + header);
     check(
         Clause.RECV_1,
-        pair.judge(replica.side()).isValid(bundle.proof()),
+        pair.verifier(replica.side()).isValid(bundle.proof()),
         () -> replica.name() + " takes bundle " + header.sequence() + " without certificate");
     count(Clause.RECV_3);
     held[replica.node()].hold(header.sequence());
-    pair.trace().mark(Trace.Kind.HELD, replica.node(), header.sequence());
+    pair.trace().logWithoutText(Trace.Kind.HELD, replica.node(), header.sequence());
   }
 
   private void onExecuted(SimReplica replica, StoreWrite.InboundExecuted done) {
@@ -113,17 +113,17 @@ final class ReceiveCheck extends PairCheck {
   }
 
   private void onAck(SimReplica from, PeerMessage.AckMessage ack) {
-    HeldBundles mine = held[from.node()];
-    mine.execute(pair.contracts(from.side()).inboxFinalized().sequence());
+    HeldBundles bundles = held[from.node()];
+    bundles.execute(pair.contracts(from.side()).inboxFinalized().sequence());
     long p = ack.ack().cumulative();
     check(
         Clause.G_3,
-        p <= mine.upTo(),
-        () -> from.name() + " acknowledges " + p + " and has durably " + mine.upTo());
+        p <= bundles.upTo(),
+        () -> from.name() + " acknowledges " + p + " and has durably " + bundles.upTo());
     acked[from.node()] = Math.max(acked[from.node()], p);
     check(
         Clause.ACK_1,
-        ack.phi().length() <= plan.c3b().phiBits() && isPhiTrue(mine, ack),
+        ack.phi().length() <= plan.c3b().phiBits() && isPhiListAccurate(bundles, ack),
         () -> from.name() + " claims what it does not hold: " + p + " " + ack.phi());
     check(
         Clause.G_6,
@@ -131,9 +131,9 @@ final class ReceiveCheck extends PairCheck {
         () -> from.name() + " sends an ack that nobody can check");
   }
 
-  private static boolean isPhiTrue(HeldBundles mine, PeerMessage.AckMessage ack) {
+  private static boolean isPhiListAccurate(HeldBundles bundles, PeerMessage.AckMessage ack) {
     for (int i = 0; i < ack.phi().length(); i++) {
-      if (ack.phi().isHeld(i) && !mine.isHeld(ack.ack().cumulative() + 1 + i)) {
+      if (ack.phi().isHeld(i) && !bundles.isHeld(ack.ack().cumulative() + 1 + i)) {
         return false;
       }
     }
@@ -143,20 +143,20 @@ final class ReceiveCheck extends PairCheck {
   @Override
   public void onStart(
       SimReplica replica, RecoveredSource source, RecoveredDestination destination) {
-    HeldBundles mine = held[replica.node()];
-    mine.execute(destination.executedSequence());
-    destination.held().forEach(header -> mine.hold(header.sequence()));
-    HeldBundles found = new HeldBundles();
-    found.execute(destination.executedSequence());
-    destination.held().forEach(header -> found.hold(header.sequence()));
-    found.execute(pair.contracts(replica.side()).inboxFinalized().sequence());
+    HeldBundles bundles = held[replica.node()];
+    bundles.execute(destination.executedSequence());
+    destination.held().forEach(header -> bundles.hold(header.sequence()));
+    HeldBundles recovered = new HeldBundles();
+    recovered.execute(destination.executedSequence());
+    destination.held().forEach(header -> recovered.hold(header.sequence()));
+    recovered.execute(pair.contracts(replica.side()).inboxFinalized().sequence());
     check(
         Clause.G_3,
-        acked[replica.node()] <= found.upTo(),
+        acked[replica.node()] <= recovered.upTo(),
         () ->
             text(
                 "%s had acknowledged %s and finds on its disk %s",
-                replica.name(), acked[replica.node()], found.upTo()));
+                replica.name(), acked[replica.node()], recovered.upTo()));
     long dropped = destination.executedSequence() - retained();
     check(
         Clause.CATCH_1,

@@ -8,7 +8,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.spec.Clause;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.HashMap;
@@ -27,38 +27,38 @@ final class RelayCheck extends PairCheck {
    * The grace period at the end of a run, which may end before a statement relayed this late is
    * durable.
    */
-  private static final long LAST_MILLIS = 2_000;
+  private static final long GRACE_MILLIS = 2_000;
 
   private record Evidence(int node, int byzantine) {}
 
-  private record Told(int node, int byzantine, long sequence) {}
+  private record ReceivedStatement(int node, int byzantine, long sequence) {}
 
   private final List<CollectorOrder> orders;
   private final boolean isLossless;
   private final Map<Integer, Long> attested = new HashMap<>();
-  private final Set<Told> heard = new HashSet<>();
+  private final Set<ReceivedStatement> received = new HashSet<>();
   private final Set<Evidence> relayed = new HashSet<>();
-  private final Set<Evidence> kept = new HashSet<>();
+  private final Set<Evidence> stored = new HashSet<>();
 
   /**
    * The statements that a node has yet to relay, with the time at which each became due. The next
    * map does the same for evidence that a node has yet to store.
    */
-  private final Map<Told, Long> unrelayed = new HashMap<>();
+  private final Map<ReceivedStatement, Long> unrelayed = new HashMap<>();
 
-  private final Map<Evidence, Long> owed = new HashMap<>();
+  private final Map<Evidence, Long> expectedEvidence = new HashMap<>();
 
-  RelayCheck(Pair pair) {
+  RelayCheck(ChainPair pair) {
     super(pair);
     this.orders = CollectorCheck.orders(plan);
     this.isLossless =
         plan.faults().isEmpty()
             && plan.isAllTaken()
             && plan.byzantine().values().stream()
-                .noneMatch(acts -> acts.contains(Misbehaviour.FLOODS));
+                .noneMatch(misbehaviours -> misbehaviours.contains(Misbehaviour.FLOODS));
   }
 
-  private boolean isWatched(SimReplica replica) {
+  private boolean isChecked(SimReplica replica) {
     return isLossless && plan.hasCollectors(replica.side()) && now() > connectedBy;
   }
 
@@ -69,7 +69,8 @@ final class RelayCheck extends PairCheck {
     } else if (message instanceof PeerMessage.ConflictMessage(var signer, var statements)) {
       long sequence = statements.getFirst().attestation().sequence();
       nodesOf(from, signer)
-          .forEach(byzantine -> unrelayed.remove(new Told(from.node(), byzantine, sequence)));
+          .forEach(byzantine ->
+              unrelayed.remove(new ReceivedStatement(from.node(), byzantine, sequence)));
     }
   }
 
@@ -98,22 +99,22 @@ final class RelayCheck extends PairCheck {
    * that bundle.
    */
   private void onStatement(int byzantine, SimReplica to, SignedAttestation signed) {
-    Attestation said = signed.attestation();
-    long sequence = said.sequence();
-    Told told = new Told(to.node(), byzantine, sequence);
-    if (!heard.add(told)) {
-      unrelayed.remove(told);
-    } else if (isWatched(to)
+    Attestation attestation = signed.attestation();
+    long sequence = attestation.sequence();
+    ReceivedStatement statement = new ReceivedStatement(to.node(), byzantine, sequence);
+    if (!received.add(statement)) {
+      unrelayed.remove(statement);
+    } else if (isChecked(to)
         && attested.getOrDefault(to.node(), 0L) == sequence
-        && !said.equals(pair.bundles(to.side()).attestation(sequence))
+        && !attestation.equals(pair.bundles(to.side()).attestation(sequence))
         && orders.get(to.side()).of(sequence).stream()
-            .limit(Collectors.FIRST)
+            .limit(Collectors.FIRST_STAGE_SIZE)
             .map(pair::nodeOf)
             .anyMatch(peer ->
                 peer != to.node()
                     && pair.replica(peer).isHonest()
                     && !plan.isReleased(to.node(), peer))) {
-      unrelayed.put(told, now());
+      unrelayed.put(statement, now());
     }
   }
 
@@ -126,29 +127,31 @@ final class RelayCheck extends PairCheck {
 
   private void onEvidence(SimReplica replica, int byzantine) {
     Evidence own = new Evidence(replica.node(), byzantine);
-    kept.add(own);
-    boolean wasConnected = now() > connectedBy + LAST_MILLIS;
-    if (isWatched(replica) && wasConnected && !relayed.contains(own)) {
+    stored.add(own);
+    boolean wasConnected = now() > connectedBy + GRACE_MILLIS;
+    if (isChecked(replica) && wasConnected && !relayed.contains(own)) {
       plan.nodesOf(replica.side())
           .filter(peer -> pair.replica(peer).isHonest() && !plan.isReleased(replica.node(), peer))
-          .forEach(peer -> owed.putIfAbsent(new Evidence(peer, byzantine), now()));
+          .forEach(peer -> expectedEvidence.putIfAbsent(new Evidence(peer, byzantine), now()));
     }
   }
 
   @Override
   public void onEnd() {
-    unrelayed.forEach((told, since) ->
+    unrelayed.forEach((statement, since) ->
         check(
             Clause.CERT_5,
-            since > now() - LAST_MILLIS,
+            since > now() - GRACE_MILLIS,
             () ->
                 text(
                     "%s does not relay what %s says of bundle %s",
-                    plan.nameOf(told.node()), plan.nameOf(told.byzantine()), told.sequence())));
-    owed.forEach((evidence, since) ->
+                    plan.nameOf(statement.node()),
+                    plan.nameOf(statement.byzantine()),
+                    statement.sequence())));
+    expectedEvidence.forEach((evidence, since) ->
         check(
             Clause.CERT_5,
-            kept.contains(evidence) || since > now() - LAST_MILLIS,
+            stored.contains(evidence) || since > now() - GRACE_MILLIS,
             () ->
                 plan.nameOf(evidence.node())
                     + " has no evidence against "

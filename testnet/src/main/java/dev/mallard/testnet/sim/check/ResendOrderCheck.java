@@ -7,7 +7,7 @@ import dev.mallard.replica.BridgeReplica;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.testnet.sim.spec.Clause;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
@@ -26,38 +26,38 @@ import java.util.Set;
  */
 final class ResendOrderCheck extends PairCheck {
   /** The progress of one bundle through its resend order, at one sender since its last start. */
-  private static final class Walk {
+  private static final class ResendProgress {
     final long inFlightSince;
     final Set<SendPair> substituted = new HashSet<>();
     long round = -1;
 
-    Walk(long inFlightSince) {
+    ResendProgress(long inFlightSince) {
       this.inFlightSince = inFlightSince;
     }
   }
 
   /** The progress of each bundle that one sender has or had in flight. */
-  private static final class Walks {
-    final Map<Long, Walk> bySequence = new HashMap<>();
+  private static final class SenderProgress {
+    final Map<Long, ResendProgress> bySequence = new HashMap<>();
     long known;
   }
 
   private final long roundMillisMin;
-  private final List<Walks> ofNodes = new ArrayList<>();
+  private final List<SenderProgress> senders = new ArrayList<>();
 
-  ResendOrderCheck(Pair pair) {
+  ResendOrderCheck(ChainPair pair) {
     super(pair);
     C3bParameters c3b = plan.c3b();
     this.roundMillisMin = c3b.lossTimeoutMillisMin() + c3b.lossConfirmMillis();
     for (int node = 0; node < plan.nodes(); node++) {
-      ofNodes.add(new Walks());
+      senders.add(new SenderProgress());
     }
   }
 
   @Override
   public void onStart(
       SimReplica replica, RecoveredSource source, RecoveredDestination destination) {
-    ofNodes.set(replica.node(), new Walks());
+    senders.set(replica.node(), new SenderProgress());
   }
 
   /** Records the time at which each bundle is first in flight. */
@@ -65,11 +65,11 @@ final class ResendOrderCheck extends PairCheck {
   public void onStep(SimReplica replica, BridgeReplica running) {
     StreamSender sender = running.source().core();
     long last = sender.quacked() + sender.inFlight();
-    Walks walks = ofNodes.get(replica.node());
-    for (long k = Math.max(walks.known, sender.quacked()) + 1; k <= last; k++) {
-      walks.bySequence.computeIfAbsent(k, ignored -> new Walk(now()));
+    SenderProgress senderProgress = senders.get(replica.node());
+    for (long k = Math.max(senderProgress.known, sender.quacked()) + 1; k <= last; k++) {
+      senderProgress.bySequence.computeIfAbsent(k, ignored -> new ResendProgress(now()));
     }
-    walks.known = Math.max(walks.known, last);
+    senderProgress.known = Math.max(senderProgress.known, last);
   }
 
   @Override
@@ -85,33 +85,42 @@ final class ResendOrderCheck extends PairCheck {
   private void onCrossing(SimReplica from, int to, long sequence) {
     SendPair ends = new SendPair(from.index(), plan.indexOf(to));
     List<SendPair> pairs = pair.schedule(from.side()).pairs(sequence);
-    int place = pairs.indexOf(ends);
+    int position = pairs.indexOf(ends);
     long now = now();
-    Walk walk =
-        ofNodes.get(from.node()).bySequence.computeIfAbsent(sequence, ignored -> new Walk(now));
-    if (place < 0 || (Substitutes.isSubstitute(from, to, sequence) && walk.substituted.add(ends))) {
+    ResendProgress progress =
+        senders
+            .get(from.node())
+            .bySequence
+            .computeIfAbsent(sequence, ignored -> new ResendProgress(now));
+    if (position < 0
+        || (Substitutes.isSubstitute(from, to, sequence) && progress.substituted.add(ends))) {
       return; // Another checker covers [SEND-1], and a substitute's first send uses no round.
     }
-    walk.round = next(walk.round, place, pairs.size());
-    long passed = now - walk.inFlightSince;
+    progress.round = nextRound(progress.round, position, pairs.size());
+    long elapsedMillis = now - progress.inFlightSince;
     if (plan.hasCollectors(from.side()) && !plan.isReleased(from.node(), from.node())) {
-      long round = walk.round;
+      long round = progress.round;
       check(
           Clause.LOSS_3,
-          turnMillisMin(round, pairs.size()) <= passed,
+          turnMillisMin(round, pairs.size()) <= elapsedMillis,
           () ->
               text(
                   "%s sends %s at place %s of %s pairs, only %s ms after it came into flight",
-                  from.name(), sequence, round, pairs.size(), passed));
+                  from.name(), sequence, round, pairs.size(), elapsedMillis));
       return;
     }
     check(
         Clause.SCHED_3,
-        walk.round * roundMillisMin <= passed,
+        progress.round * roundMillisMin <= elapsedMillis,
         () ->
             text(
                 "%s sends %s in round %s of %s pairs, %s ms after it came into flight; a round takes at least %s ms",
-                from.name(), sequence, walk.round, pairs.size(), passed, roundMillisMin));
+                from.name(),
+                sequence,
+                progress.round,
+                pairs.size(),
+                elapsedMillis,
+                roundMillisMin));
   }
 
   /**
@@ -120,23 +129,23 @@ final class ResendOrderCheck extends PairCheck {
    * pairs are due a third of a timeout apart, then 8 per timeout, and after the last pair one per
    * timeout.
    */
-  private long turnMillisMin(long place, int pairs) {
+  private long turnMillisMin(long position, int pairs) {
     long timeout = plan.c3b().lossTimeoutMillisMin();
-    if (place >= pairs) {
-      return timeout * (2 + place - pairs);
+    if (position >= pairs) {
+      return timeout * (2 + position - pairs);
     }
-    if (place >= 16) {
-      return timeout * (2 + (place - 8) / 8);
+    if (position >= 16) {
+      return timeout * (2 + (position - 8) / 8);
     }
-    return place == 0 ? 0 : timeout + timeout * (63 - Long.numberOfLeadingZeros(place)) / 3;
+    return position == 0 ? 0 : timeout + timeout * (63 - Long.numberOfLeadingZeros(position)) / 3;
   }
 
   /**
    * Returns the first round after {@code round} that belongs to the pair at the given position in
    * the resend order.
    */
-  private static long next(long round, int place, int pairs) {
-    long ahead = Math.floorMod(place - (round + 1), (long) pairs);
+  private static long nextRound(long round, int position, int pairs) {
+    long ahead = Math.floorMod(position - (round + 1), (long) pairs);
     return round + 1 + ahead;
   }
 }

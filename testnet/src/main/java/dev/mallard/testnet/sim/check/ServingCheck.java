@@ -4,7 +4,7 @@ import dev.mallard.c3b.receive.ServeBudget;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.testnet.sim.spec.Clause;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.Arrays;
@@ -20,13 +20,13 @@ import java.util.Map;
  */
 final class ServingCheck extends PairCheck {
   /** The copies of one bundle that a replica may still send to each peer. */
-  private static final class Owed {
+  private static final class Allowance {
     final int[] broadcasts;
-    final int[] asked;
+    final int[] requested;
 
-    Owed(int nodes) {
+    Allowance(int nodes) {
       broadcasts = new int[nodes];
-      asked = new int[nodes];
+      requested = new int[nodes];
     }
   }
 
@@ -36,9 +36,9 @@ final class ServingCheck extends PairCheck {
   private final int nodes;
   private final long[] budget;
   private final long[] refilledAt;
-  private final Map<Long, Owed> owed = new HashMap<>();
+  private final Map<Long, Allowance> allowances = new HashMap<>();
 
-  ServingCheck(Pair pair) {
+  ServingCheck(ChainPair pair) {
     super(pair);
     this.batch = plan.c3b().fetchBatchBundles();
     this.refillMillis = plan.c3b().ackIntervalMillis();
@@ -66,14 +66,14 @@ final class ServingCheck extends PairCheck {
   @Override
   public void onArrival(int from, SimReplica to, PeerMessage message) {
     if (message instanceof PeerMessage.BundleMessage bundle && !to.isLocal(from)) {
-      Owed of = owedBy(to.node(), bundle.bundle().header().sequence());
+      Allowance allowance = allowanceOf(to.node(), bundle.bundle().header().sequence());
       for (int peer = 0; peer < nodes; peer++) {
-        of.broadcasts[peer]++;
+        allowance.broadcasts[peer]++;
       }
     } else if (message instanceof PeerMessage.FetchMessage fetch && to.isLocal(from)) {
       long last = Math.min(fetch.from() + fetch.count() - 1L, pair.bundles(1 - to.side()).count());
       for (long k = Math.max(1, fetch.from()); k <= last; k++) {
-        owedBy(to.node(), k).asked[from]++;
+        allowanceOf(to.node(), k).requested[from]++;
       }
     }
   }
@@ -86,19 +86,19 @@ final class ServingCheck extends PairCheck {
   }
 
   private void onCopy(SimReplica from, int to, long sequence) {
-    Owed of = owedBy(from.node(), sequence);
-    if (of.broadcasts[to] > 0) {
-      of.broadcasts[to]--;
+    Allowance allowance = allowanceOf(from.node(), sequence);
+    if (allowance.broadcasts[to] > 0) {
+      allowance.broadcasts[to]--;
       return;
     }
     check(
         Clause.CATCH_1,
-        of.asked[to] > 0,
+        allowance.requested[to] > 0,
         () ->
             text(
                 "%s shows %s bundle %s, which did not cross to it and was not asked for",
                 from.name(), plan.nameOf(to), sequence));
-    of.asked[to]--;
+    allowance.requested[to]--;
     onServed(from, to);
   }
 
@@ -116,7 +116,8 @@ final class ServingCheck extends PairCheck {
                 from.name(), plan.nameOf(to), batch, refillMillis));
   }
 
-  private Owed owedBy(int node, long sequence) {
-    return owed.computeIfAbsent(((long) node << 40) | sequence, ignored -> new Owed(nodes));
+  private Allowance allowanceOf(int node, long sequence) {
+    return allowances.computeIfAbsent(
+        ((long) node << 40) | sequence, ignored -> new Allowance(nodes));
   }
 }

@@ -7,7 +7,7 @@ import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.trace.Trace;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.testnet.sim.world.World;
 import dev.mallard.wire.PeerMessage;
@@ -24,9 +24,9 @@ final class SourceCheck extends PairCheck {
   private final ReceiveCheck receivers;
   private final long[] highWater;
   private final long[] attested;
-  private final Map<Long, Attestation> said = new HashMap<>();
+  private final Map<Long, Attestation> statements = new HashMap<>();
 
-  SourceCheck(Pair pair, ReceiveCheck receivers) {
+  SourceCheck(ChainPair pair, ReceiveCheck receivers) {
     super(pair);
     this.receivers = receivers;
     this.highWater = new long[plan.nodes()];
@@ -41,12 +41,12 @@ final class SourceCheck extends PairCheck {
         count(Clause.OUT_2);
         check(
             Clause.OUT_3,
-            pair.bundles(replica.side()).isTrue(built.header()),
+            pair.bundles(replica.side()).isGenuine(built.header()),
             () -> replica.name() + " built another bundle than the chain: " + built.header());
       }
-      case StoreWrite.OutboundCertified made -> {
-        long sequence = made.certificate().attestation().sequence();
-        pair.trace().show(Trace.Kind.CERTIFIED, replica.node(), sequence, "");
+      case StoreWrite.OutboundCertified certified -> {
+        long sequence = certified.certificate().attestation().sequence();
+        pair.trace().logForDisplay(Trace.Kind.CERTIFIED, replica.node(), sequence, "");
       }
       case StoreWrite.HighWater mark ->
           highWater[replica.node()] =
@@ -75,18 +75,18 @@ final class SourceCheck extends PairCheck {
             || new QuackCertificate(frontier.stream(), q, frontier.acks())
                 .isValid(plan.table(remote), pair.ackDigest(replica.side()), pair.world().scheme),
         () -> replica.name() + " cannot show why it drops up to " + q);
-    pair.trace().mark(Trace.Kind.QUACKED, replica.node(), q);
+    pair.trace().logWithoutText(Trace.Kind.QUACKED, replica.node(), q);
   }
 
   @Override
   public void onSend(SimReplica from, int to, PeerMessage message) {
     if (message instanceof PeerMessage.AttestationMessage attestation) {
-      Attestation said = attestation.signed().attestation();
-      onAttestation(from, first(from, said));
-    } else if (message instanceof PeerMessage.CertificateMessage made) {
+      Attestation statement = attestation.signed().attestation();
+      onAttestation(from, inOriginalEpoch(from, statement));
+    } else if (message instanceof PeerMessage.CertificateMessage certified) {
       check(
           Clause.CERT_2,
-          pair.judge(1 - from.side()).isValid(made.certificate()),
+          pair.verifier(1 - from.side()).isValid(certified.certificate()),
           () -> from.name() + " tells of a certificate that does not hold");
     }
   }
@@ -95,7 +95,7 @@ final class SourceCheck extends PairCheck {
    * Returns an attestation as it reads in the bundle's original epoch. Checks that a re-signed
    * attestation names a later epoch.
    */
-  private Attestation first(SimReplica from, Attestation renewed) {
+  private Attestation inOriginalEpoch(SimReplica from, Attestation renewed) {
     Attestation first = pair.bundles(from.side()).attestation(renewed.sequence());
     if (first == null || renewed.epoch().equals(first.epoch())) {
       return renewed;
@@ -105,12 +105,12 @@ final class SourceCheck extends PairCheck {
         renewed.epoch().compareTo(first.epoch()) > 0,
         () -> from.name() + " signs " + renewed + " in an epoch that was over");
     count(Clause.EPOCH_8);
-    return renewed.in(first.epoch());
+    return renewed.withEpoch(first.epoch());
   }
 
   private void onAttestation(SimReplica from, Attestation attestation) {
     long sequence = attestation.sequence();
-    Attestation before = said.putIfAbsent(((long) from.node() << 40) | sequence, attestation);
+    Attestation before = statements.putIfAbsent(((long) from.node() << 40) | sequence, attestation);
     check(
         Clause.CERT_1,
         before == null || before.equals(attestation),
@@ -132,15 +132,15 @@ final class SourceCheck extends PairCheck {
   @Override
   public void onStart(
       SimReplica replica, RecoveredSource source, RecoveredDestination destination) {
-    long remembered = source.highWater().map(Attestation::sequence).orElse(0L);
-    highWater[replica.node()] = Math.max(highWater[replica.node()], remembered);
+    long recovered = source.highWater().map(Attestation::sequence).orElse(0L);
+    highWater[replica.node()] = Math.max(highWater[replica.node()], recovered);
     check(
         Clause.CERT_1,
-        attested[replica.node()] <= remembered,
+        attested[replica.node()] <= recovered,
         () ->
             text(
                 "%s attested %s and remembers %s",
-                replica.name(), attested[replica.node()], remembered));
+                replica.name(), attested[replica.node()], recovered));
     int pendingMax = 2 * plan.c3b().windowBundles() + World.READING_BUNDLES_MAX;
     check(
         Clause.CATCH_1,

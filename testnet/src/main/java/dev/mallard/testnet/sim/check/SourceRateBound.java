@@ -13,9 +13,9 @@ final class SourceRateBound {
    * The certifier's first pause before it resends attestations that still lack a certificate. Each
    * further pause doubles, up to the maximum below.
    */
-  private static final long RETELL_MILLIS_MIN = 500;
+  private static final long RESEND_MILLIS_MIN = 500;
 
-  private static final long RETELL_MILLIS_MAX = 8_000;
+  private static final long RESEND_MILLIS_MAX = 8_000;
 
   private final long announceMillis;
   private final long heartbeatMillis;
@@ -29,7 +29,7 @@ final class SourceRateBound {
   private long busyBundles;
   private long built;
   private long certified;
-  private long retold;
+  private long resends;
 
   /**
    * Creates a bound for a replica that has sent nothing yet.
@@ -65,17 +65,17 @@ final class SourceRateBound {
    */
   void onDurable(StoreWrite write, long now) {
     switch (write) {
-      case StoreWrite.Outbound made when made.header().sequence() > built -> {
+      case StoreWrite.Outbound stored when stored.header().sequence() > built -> {
         if (built <= certified) {
           busySince = now;
           busyBundles = 0;
         }
-        built = made.header().sequence();
+        built = stored.header().sequence();
         busyBundles++;
         builtAt.add(now);
       }
-      case StoreWrite.OutboundCertified made ->
-          onCertified(made.certificate().attestation().sequence(), now);
+      case StoreWrite.OutboundCertified created ->
+          onCertified(created.certificate().attestation().sequence(), now);
       case StoreWrite.QuackFrontier made -> onCertified(made.quacked(), now);
       default -> {}
     }
@@ -87,17 +87,17 @@ final class SourceRateBound {
       certified++;
       Long since = builtAt.poll();
       if (since != null) {
-        retold += since <= connectedBy ? 1 : 0;
+        resends += since <= connectedBy ? 1 : 0;
       }
     }
     if (wasBusy && built <= certified) {
-      retold += busyBundles * retellings(now - busySince);
+      resends += busyBundles * resendsWithin(now - busySince);
     }
   }
 
-  private static long retellings(long millis) {
-    long doublings = 63L - Long.numberOfLeadingZeros(1 + millis / RETELL_MILLIS_MIN);
-    return doublings + millis / RETELL_MILLIS_MAX;
+  private static long resendsWithin(long millis) {
+    long doublings = 63L - Long.numberOfLeadingZeros(1 + millis / RESEND_MILLIS_MIN);
+    return doublings + millis / RESEND_MILLIS_MAX;
   }
 
   /**
@@ -109,8 +109,8 @@ final class SourceRateBound {
    */
   long announcementsMax(long laggingAcks, long now) {
     long doublings = 64L - Long.numberOfLeadingZeros(heartbeatMillis / announceMillis);
-    long answers = (quackGrowths + 1) * (1 + doublings) + now / heartbeatMillis;
-    return 1 + sweeps + Math.min(laggingAcks, answers);
+    long responses = (quackGrowths + 1) * (1 + doublings) + now / heartbeatMillis;
+    return 1 + sweeps + Math.min(laggingAcks, responses);
   }
 
   /**
@@ -118,6 +118,6 @@ final class SourceRateBound {
    * on connecting and, with back-off, while a bundle lacks a certificate.
    */
   long attestationsMax(long bundles) {
-    return bundles + retold;
+    return bundles + resends;
   }
 }

@@ -8,7 +8,7 @@ import dev.mallard.testnet.sim.chain.BlockProduction;
 import dev.mallard.testnet.sim.chain.ChainProfile;
 import dev.mallard.testnet.sim.plan.Fault;
 import dev.mallard.testnet.sim.spec.Clause;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.Arrays;
 
@@ -31,7 +31,7 @@ final class SubmissionCheck extends PairCheck {
 
   private final Account[] accounts;
 
-  SubmissionCheck(Pair pair) {
+  SubmissionCheck(ChainPair pair) {
     super(pair);
     this.accounts = new Account[plan.nodes()];
     Arrays.setAll(accounts, _ -> new Account());
@@ -51,11 +51,11 @@ final class SubmissionCheck extends PairCheck {
   public void onSubmitted(SimReplica replica, Delivery delivery) {
     Account account = accounts[replica.node()];
     account.sent = Math.max(account.sent, delivery.lastIndex());
-    boolean isOldBusiness =
+    boolean isResubmission =
         delivery.firstIndex() <= account.sentEarlier
             && accepted(replica) == account.acceptedAtStart
-            && isChainTrue(replica);
-    if (isOldBusiness) {
+            && isChainViewReliable(replica);
+    if (isResubmission) {
       long waited = latestBlock(replica) - account.startBlock;
       check(
           Clause.DLV_2,
@@ -88,7 +88,7 @@ final class SubmissionCheck extends PairCheck {
     return pair.contracts(replica.side()).inboxLatest().sequence();
   }
 
-  private boolean isChainTrue(SimReplica replica) {
+  private boolean isChainViewReliable(SimReplica replica) {
     return plan.chain(replica.side()).reorgPerMille() == 0
         && plan.faults().stream()
             .noneMatch(fault -> fault instanceof Fault.Rpc rpc && rpc.node() == replica.node());

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.check;
 
 import dev.mallard.c3b.schedule.SendPair;
-import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -16,7 +16,7 @@ final class Substitutes {
    * The tolerance for an idle event loop, which polls so rarely that a peer may have reconnected in
    * the meantime.
    */
-  private static final long LOOK_MILLIS = 2 * SimReplica.IDLE_TICK_MILLIS;
+  private static final long POLL_LAG_MILLIS = 2 * SimReplica.IDLE_TICK_MILLIS;
 
   private Substitutes() {}
 
@@ -25,28 +25,28 @@ final class Substitutes {
    * pair.
    */
   static boolean isSubstitute(SimReplica from, int to, long sequence) {
-    Pair pair = from.pair();
+    ChainPair pair = from.pair();
     int side = from.side();
     SendPair ends = new SendPair(from.index(), pair.plan().indexOf(to));
-    List<SendPair> walk = pair.schedule(side).pairs(sequence);
-    long since = pair.bundles(side).finalizedAt(sequence) - LOOK_MILLIS;
-    return !ends.equals(walk.getFirst())
-        && isNext(from, side, ends.sender(), walk, SendPair::sender, since)
-        && isNext(from, 1 - side, ends.receiver(), walk, SendPair::receiver, since);
+    List<SendPair> resendOrder = pair.schedule(side).pairs(sequence);
+    long since = pair.bundles(side).finalizedAt(sequence) - POLL_LAG_MILLIS;
+    return !ends.equals(resendOrder.getFirst())
+        && isNext(from, side, ends.sender(), resendOrder, SendPair::sender, since)
+        && isNext(from, 1 - side, ends.receiver(), resendOrder, SendPair::receiver, since);
   }
 
   private static boolean isNext(
       SimReplica from,
       int side,
       int replica,
-      List<SendPair> walk,
+      List<SendPair> resendOrder,
       ToIntFunction<SendPair> end,
       long since) {
-    return walk.stream().mapToInt(end).anyMatch(each -> each == replica)
-        && walk.stream()
+    return resendOrder.stream().mapToInt(end).anyMatch(each -> each == replica)
+        && resendOrder.stream()
             .mapToInt(end)
             .takeWhile(each -> each != replica)
             .map(each -> from.pair().plan().nodeOf(side, each))
-            .allMatch(each -> from.pair().lastGone(from.node(), each) >= since);
+            .allMatch(each -> from.pair().lastDisconnectedAt(from.node(), each) >= since);
   }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DiskRecords {
   private final Map<Family, SortedMap<byte[], byte[]>> families = new HashMap<>();
-  private @Nullable List<Change> undone;
+  private @Nullable List<Change> undoLog;
 
   /** One operation of a write batch. */
   interface Change {
@@ -36,31 +36,31 @@ final class DiskRecords {
   /** Applies the changes, and returns the changes that undo them. */
   List<Change> applyReversibly(List<Change> changes) {
     List<Change> reverse = new ArrayList<>(changes.size());
-    undone = reverse;
+    undoLog = reverse;
     apply(changes);
-    undone = null;
+    undoLog = null;
     return reverse.reversed();
   }
 
   void put(Family family, byte[] key, byte[] value) {
-    remember(family, key, of(family).put(key, value));
+    recordUndo(family, key, of(family).put(key, value));
   }
 
   void delete(Family family, byte[] key) {
-    remember(family, key, of(family).remove(key));
+    recordUndo(family, key, of(family).remove(key));
   }
 
   void deleteRange(Family family, byte[] from, byte[] to) {
     SortedMap<byte[], byte[]> dropped = of(family).subMap(from, to);
-    if (undone != null) {
-      dropped.forEach((key, value) -> remember(family, key, value));
+    if (undoLog != null) {
+      dropped.forEach((key, value) -> recordUndo(family, key, value));
     }
     dropped.clear();
   }
 
-  private void remember(Family family, byte[] key, byte @Nullable [] before) {
-    if (undone != null) {
-      undone.add(
+  private void recordUndo(Family family, byte[] key, byte @Nullable [] before) {
+    if (undoLog != null) {
+      undoLog.add(
           before == null
               ? records -> records.delete(family, key)
               : records -> records.put(family, key, before));

@@ -27,8 +27,8 @@ final class VirtualBatch implements RecordBatch {
     this.disk = disk;
   }
 
-  boolean isOf(VirtualDisk asked) {
-    return disk == asked;
+  boolean belongsTo(VirtualDisk owner) {
+    return disk == owner;
   }
 
   List<Change> changes() {
@@ -62,17 +62,17 @@ final class VirtualBatch implements RecordBatch {
 
   @Override
   public void rollbackToSavePoint() throws StoreException {
-    SavePoint point = popped();
+    SavePoint point = takeSavePoint();
     changes.subList(point.changes(), changes.size()).clear();
     bytes = point.bytes();
   }
 
   @Override
   public void popSavePoint() throws StoreException {
-    popped();
+    takeSavePoint();
   }
 
-  private SavePoint popped() throws StoreException {
+  private SavePoint takeSavePoint() throws StoreException {
     SavePoint point = savePoints.poll();
     if (point == null) {
       throw new StoreException("store " + disk.name() + ": the batch has no save point");

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory disk that survives its replica's crashes. It behaves as RocksDB does, and can be
- * made to fill up or fail reads. At a crash, a {@link CrashFate} decides which unsynced batches
+ * made to fill up or fail reads. At a crash, a {@link CrashOutcome} decides which unsynced batches
  * survive. It is deterministic and not thread-safe.
  */
 public final class VirtualDisk implements RecordStore {
   private final String name;
   private final DiskRecords records = new DiskRecords();
-  private final ArrayDeque<Unconfirmed> unconfirmed = new ArrayDeque<>();
+  private final ArrayDeque<UnsyncedBatch> unsynced = new ArrayDeque<>();
   private final VisitedRow row = new VisitedRow();
   private @Nullable StoreException failure;
   private boolean full;
@@ -33,7 +33,7 @@ public final class VirtualDisk implements RecordStore {
    * @param reverse the changes that undo it; empty if the write failed, in which case the batch may
    *     be on disk but is not visible before a restart
    */
-  private record Unconfirmed(List<Change> changes, Optional<List<Change>> reverse) {}
+  private record UnsyncedBatch(List<Change> changes, Optional<List<Change>> reverse) {}
 
   private static final class VisitedRow implements Row {
     private byte[] key = {};
@@ -84,29 +84,29 @@ public final class VirtualDisk implements RecordStore {
   }
 
   /** Returns the number of unsynced batches, which a crash could undo. */
-  public int unconfirmed() {
-    return unconfirmed.size();
+  public int unsynced() {
+    return unsynced.size();
   }
 
   /**
    * Simulates a crash, and leaves the disk as the restarted replica finds it. A write failure is
    * cleared, but a full disk stays full.
    *
-   * @param kept how many of the oldest {@link #unconfirmed} batches survive
+   * @param kept how many of the oldest {@link #unsynced} batches survive
    */
   public void crash(int kept) {
-    if (kept < 0 || kept > unconfirmed.size()) {
-      throw new IllegalArgumentException(kept + " of " + unconfirmed.size() + " batches kept");
+    if (kept < 0 || kept > unsynced.size()) {
+      throw new IllegalArgumentException(kept + " of " + unsynced.size() + " batches kept");
     }
-    while (unconfirmed.size() > kept) {
-      unconfirmed.removeLast().reverse().ifPresent(records::apply);
+    while (unsynced.size() > kept) {
+      unsynced.removeLast().reverse().ifPresent(records::apply);
     }
-    for (Unconfirmed survivor : unconfirmed) {
+    for (UnsyncedBatch survivor : unsynced) {
       if (survivor.reverse().isEmpty()) {
         records.apply(survivor.changes());
       }
     }
-    unconfirmed.clear();
+    unsynced.clear();
     failure = null;
   }
 
@@ -149,7 +149,7 @@ public final class VirtualDisk implements RecordStore {
 
   @Override
   public void write(RecordBatch batch, boolean sync) throws StoreException {
-    if (!(batch instanceof VirtualBatch filled && filled.isOf(this))) {
+    if (!(batch instanceof VirtualBatch filled && filled.belongsTo(this))) {
       throw new IllegalArgumentException("not a batch of disk " + name);
     }
     if (failure != null) {
@@ -157,15 +157,15 @@ public final class VirtualDisk implements RecordStore {
     }
     if (full) {
       fail(new StoreException("store " + name + ": cannot write: no space left"));
-      unconfirmed.add(new Unconfirmed(List.copyOf(filled.changes()), Optional.empty()));
+      unsynced.add(new UnsyncedBatch(List.copyOf(filled.changes()), Optional.empty()));
       throw failure;
     }
     if (sync) {
-      unconfirmed.clear();
+      unsynced.clear();
       records.apply(filled.changes());
     } else {
       List<Change> changes = List.copyOf(filled.changes());
-      unconfirmed.add(new Unconfirmed(changes, Optional.of(records.applyReversibly(changes))));
+      unsynced.add(new UnsyncedBatch(changes, Optional.of(records.applyReversibly(changes))));
     }
   }
 

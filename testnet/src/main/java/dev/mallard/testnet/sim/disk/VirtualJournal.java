@@ -81,8 +81,8 @@ public final class VirtualJournal extends StoredJournal {
   }
 
   @Override
-  public boolean hasRoom(long bytes) {
-    return state != State.CRASHED && queue.hasRoom(bytes);
+  public boolean hasCapacity(long bytes) {
+    return state != State.CRASHED && queue.hasCapacity(bytes);
   }
 
   @Override
@@ -107,17 +107,17 @@ public final class VirtualJournal extends StoredJournal {
    * Simulates a crash, after which no pending future completes. A group whose fsync is in flight
    * counts as the newest unsynced batch when the survivors are chosen.
    */
-  public void crash(CrashFate fate) {
+  public void crash(CrashOutcome outcome) {
     if (state == State.CRASHED) {
       throw new IllegalStateException("the journal over " + disk.name() + " has crashed before");
     }
     boolean isSyncing = state == State.SYNCING;
     state = State.CRASHED;
-    int unconfirmed = disk.unconfirmed() + (isSyncing ? 1 : 0);
-    int kept = unconfirmed == 0 ? 0 : fate.kept(unconfirmed);
-    if (isSyncing && kept == unconfirmed) {
-      List<JournalSteps.Settled> _ = steps.write();
-      kept = disk.unconfirmed();
+    int unsynced = disk.unsynced() + (isSyncing ? 1 : 0);
+    int kept = unsynced == 0 ? 0 : outcome.kept(unsynced);
+    if (isSyncing && kept == unsynced) {
+      List<JournalSteps.CommitResult> _ = steps.write();
+      kept = disk.unsynced();
     }
     disk.crash(kept);
   }
@@ -143,12 +143,12 @@ public final class VirtualJournal extends StoredJournal {
     if (state == State.CRASHED) {
       return;
     }
-    List<JournalSteps.Settled> settled = steps.write();
+    List<JournalSteps.CommitResult> settled = steps.write();
     queue.release(inFlight);
     inFlight = List.of();
     state = State.IDLE;
     beginIfIdle();
-    for (JournalSteps.Settled commit : settled) {
+    for (JournalSteps.CommitResult commit : settled) {
       if (state == State.CRASHED) {
         return;
       }

@@ -30,8 +30,8 @@ public class ForwardingJournal implements Journal {
   }
 
   @Override
-  public boolean hasRoom(long bytes) {
-    return delegate.hasRoom(bytes);
+  public boolean hasCapacity(long bytes) {
+    return delegate.hasCapacity(bytes);
   }
 
   @Override

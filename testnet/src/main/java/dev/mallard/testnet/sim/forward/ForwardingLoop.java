@@ -13,17 +13,17 @@ public class ForwardingLoop implements StreamLoop {
     this.delegate = delegate;
   }
 
-  /** Returns a loop that runs {@code more} after each tick of {@code delegate}. */
-  public static StreamLoop ticking(StreamLoop delegate, Runnable more) {
+  /** Returns a loop that runs {@code action} after each tick of {@code delegate}. */
+  public static StreamLoop withTickAction(StreamLoop delegate, Runnable action) {
     return new ForwardingLoop(delegate) {
       @Override
-      public void start(Driven driven) {
+      public void start(Handler driven) {
         super.start(
-            new Driven() {
+            new Handler() {
               @Override
               public void onTick(long nowMillis) {
                 driven.onTick(nowMillis);
-                more.run();
+                action.run();
               }
 
               @Override
@@ -41,7 +41,7 @@ public class ForwardingLoop implements StreamLoop {
   }
 
   @Override
-  public void start(Driven driven) {
+  public void start(Handler driven) {
     delegate.start(driven);
   }
 

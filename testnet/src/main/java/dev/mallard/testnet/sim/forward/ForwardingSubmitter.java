@@ -10,7 +10,7 @@ import dev.mallard.chain.SubmissionStatus;
  * A submitter that replaces {@link #submit} with the given function, and forwards every other call
  * to its delegate.
  */
-public record ForwardingSubmitter(DeliverySubmitter delegate, Submit instead)
+public record ForwardingSubmitter(DeliverySubmitter delegate, Submit replacement)
     implements DeliverySubmitter {
   /** The function that replaces the delegate's {@code submit}. */
   public interface Submit {
@@ -20,7 +20,7 @@ public record ForwardingSubmitter(DeliverySubmitter delegate, Submit instead)
 
   @Override
   public Submission submit(Delivery delivery) throws ChainUnavailableException {
-    return instead.submit(delivery);
+    return replacement.submit(delivery);
   }
 
   @Override

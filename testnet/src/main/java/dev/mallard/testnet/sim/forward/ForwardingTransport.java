@@ -31,8 +31,8 @@ public class ForwardingTransport implements PeerTransport {
   }
 
   @Override
-  public void expect(StakeTable validators) {
-    delegate.expect(validators);
+  public void addPeers(StakeTable validators) {
+    delegate.addPeers(validators);
   }
 
   @Override
@@ -56,7 +56,7 @@ public class ForwardingTransport implements PeerTransport {
   }
 
   @Override
-  public boolean isHeard(ReplicaId peer) {
-    return delegate.isHeard(peer);
+  public boolean acceptsMessagesFrom(ReplicaId peer) {
+    return delegate.acceptsMessagesFrom(peer);
   }
 }

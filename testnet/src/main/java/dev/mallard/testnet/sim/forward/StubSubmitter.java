@@ -6,11 +6,11 @@ import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 
 /** A submitter that sends no transaction and returns the same result for every delivery. */
-public record StubSubmitter(Submission answer, boolean hasEmptyBlocks)
+public record StubSubmitter(Submission result, boolean hasEmptyBlocks)
     implements DeliverySubmitter {
   @Override
   public Submission submit(Delivery delivery) {
-    return answer;
+    return result;
   }
 
   @Override

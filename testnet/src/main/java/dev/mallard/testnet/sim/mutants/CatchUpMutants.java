@@ -21,38 +21,38 @@ final class CatchUpMutants {
   private CatchUpMutants() {}
 
   /** Returns a mutant that serves every fetch of a local peer, ignoring the rate limit. */
-  static Mutant unlimited() {
-    return serving(asked -> asked);
+  static Mutant servingUnlimited() {
+    return serving(requested -> requested);
   }
 
   /**
    * Returns a mutant that answers a fetch with all held bundles from the first requested bundle on.
    */
-  static Mutant everything() {
-    return serving(asked -> ALL_BUNDLES);
+  static Mutant servingEverything() {
+    return serving(requested -> ALL_BUNDLES);
   }
 
-  private static Mutant serving(IntUnaryOperator generosity) {
+  private static Mutant serving(IntUnaryOperator countToServe) {
     return new Mutant() {
       private final Map<Integer, ReplicaPorts> ports = new HashMap<>();
 
       @Override
-      public ReplicaPorts ports(SimReplica replica, ReplicaPorts sound) {
-        ports.put(replica.node(), sound);
-        return sound;
+      public ReplicaPorts ports(SimReplica replica, ReplicaPorts original) {
+        ports.put(replica.node(), original);
+        return original;
       }
 
       @Override
       public @Nullable PeerMessage arrival(SimReplica to, int from, PeerMessage message) {
-        ReplicaPorts of = ports.get(to.node());
-        if (of == null
-            || !(message instanceof PeerMessage.FetchMessage asked)
+        ReplicaPorts replicaPorts = ports.get(to.node());
+        if (replicaPorts == null
+            || !(message instanceof PeerMessage.FetchMessage requested)
             || !to.isLocal(from)
-            || asked.count() > to.values().c3b().fetchBatchBundles()) {
+            || requested.count() > to.values().c3b().fetchBatchBundles()) {
           return message;
         }
-        int count = generosity.applyAsInt(asked.count());
-        serve(of, to, from, asked.from(), asked.from() + count);
+        int count = countToServe.applyAsInt(requested.count());
+        serve(replicaPorts, to, from, requested.from(), requested.from() + count);
         return null;
       }
     };
@@ -80,17 +80,17 @@ final class CatchUpMutants {
   static Mutant announcedIsQuacked() {
     return Replacing.arrival((to, from, message) -> {
       return switch (message) {
-        case PeerMessage.AnnounceMessage said ->
-            new PeerMessage.AnnounceMessage(said.stream(), said.top(), said.top());
-        case PeerMessage.BundleMessage said ->
-            new PeerMessage.BundleMessage(said.bundle(), said.top(), said.top());
+        case PeerMessage.AnnounceMessage received ->
+            new PeerMessage.AnnounceMessage(received.stream(), received.top(), received.top());
+        case PeerMessage.BundleMessage reported ->
+            new PeerMessage.BundleMessage(reported.bundle(), reported.top(), reported.top());
         default -> message;
       };
     });
   }
 
   /** Returns a mutant that sends each fetch to all local peers. */
-  static Mutant askingAll() {
+  static Mutant fetchingFromAllPeers() {
     return MessageMutants.sending((from, to, message) -> {
       if (message instanceof PeerMessage.FetchMessage) {
         from.sendToLocalPeers(message);

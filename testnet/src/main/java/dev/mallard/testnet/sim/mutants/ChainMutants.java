@@ -14,8 +14,8 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.sim.chain.ContractLogic;
 import dev.mallard.testnet.sim.chain.InboxRules;
-import dev.mallard.testnet.sim.chain.Ledger;
-import dev.mallard.testnet.sim.chain.Transfers;
+import dev.mallard.testnet.sim.chain.TokenLedger;
+import dev.mallard.testnet.sim.chain.TransferApplication;
 import dev.mallard.testnet.sim.forward.ForwardingConnector;
 import dev.mallard.testnet.sim.world.Mutant;
 import java.util.function.UnaryOperator;
@@ -25,11 +25,11 @@ final class ChainMutants {
   private ChainMutants() {}
 
   /** Returns a mutant that alters the Inbox or application logic on every chain. */
-  static Mutant contracts(UnaryOperator<ContractLogic> wrong) {
+  static Mutant contracts(UnaryOperator<ContractLogic> mutation) {
     return new Mutant() {
       @Override
-      public ContractLogic contracts(ContractLogic sound) {
-        return wrong.apply(sound);
+      public ContractLogic contracts(ContractLogic original) {
+        return mutation.apply(original);
       }
     };
   }
@@ -38,8 +38,8 @@ final class ChainMutants {
    * Returns an Inbox that executes every delivery in full, including entries that it has already
    * executed.
    */
-  static ContractLogic recounting(ContractLogic sound) {
-    return sound.with(
+  static ContractLogic reexecuting(ContractLogic original) {
+    return original.with(
         new InboxRules() {
           @Override
           public int skip(long count, Delivery delivery) {
@@ -58,7 +58,7 @@ final class ChainMutants {
 
           @Override
           public boolean isCertified(Certificate certificate) {
-            return sound.rules().isCertified(certificate);
+            return original.rules().isCertified(certificate);
           }
         });
   }
@@ -66,32 +66,32 @@ final class ChainMutants {
   /**
    * Returns an Inbox that accepts certificates of any known epoch, not only of the epoch in force.
    */
-  static ContractLogic timeless(ContractLogic sound) {
-    return sound.with(
+  static ContractLogic acceptingAnyEpoch(ContractLogic original) {
+    return original.with(
         new InboxRules() {
           @Override
-          public boolean isEpochInForce(Epoch inForce, Epoch found) {
+          public boolean isCurrentEpoch(Epoch inForce, Epoch found) {
             return true;
           }
 
           @Override
           public boolean isCertified(Certificate certificate) {
-            return sound.rules().isCertified(certificate);
+            return original.rules().isCertified(certificate);
           }
         });
   }
 
   /** Returns an Inbox that accepts any certificate. */
-  static ContractLogic trusting(ContractLogic sound) {
-    return sound.with(certificate -> true);
+  static ContractLogic acceptingAnyCertificate(ContractLogic original) {
+    return original.with(certificate -> true);
   }
 
   /** Returns an application that refunds on every receipt, whatever the outcome. */
-  static ContractLogic refundingAlways(ContractLogic sound) {
-    return sound.with(
-        new Transfers() {
+  static ContractLogic refundingAlways(ContractLogic original) {
+    return original.with(
+        new TransferApplication() {
           @Override
-          public boolean onReceipt(OutboxEntry sent, Outcome outcome, Ledger ledger) {
+          public boolean onReceipt(OutboxEntry sent, Outcome outcome, TokenLedger ledger) {
             super.onReceipt(sent, Outcome.FAILED, ledger);
             return true;
           }
@@ -100,17 +100,17 @@ final class ChainMutants {
 
   /** Returns a mutant that treats every RPC response as complete, even if logs are missing. */
   static Mutant trustingReader() {
-    return Replacing.chain((node, sound) -> node.trustingConnector());
+    return Replacing.chain((node, original) -> node.trustingConnector());
   }
 
   /** Returns a mutant that reports the latest block as finalized. */
-  static Mutant hastyReader() {
-    return Replacing.chain((node, sound) -> new HastyReader(sound));
+  static Mutant latestAsFinalized() {
+    return Replacing.chain((node, original) -> new LatestAsFinalizedConnector(original));
   }
 
-  private static final class HastyReader extends ForwardingConnector {
-    HastyReader(ChainConnector sound) {
-      super(sound);
+  private static final class LatestAsFinalizedConnector extends ForwardingConnector {
+    LatestAsFinalizedConnector(ChainConnector original) {
+      super(original);
     }
 
     @Override

@@ -26,7 +26,7 @@ final class CollectorMutants {
         new NamedMutant(
             "attests-to-all",
             "attestations go to every peer in a large set too",
-            routing(sound -> Routing.ALL_TO_ALL)),
+            routing(original -> Routing.ALL_TO_ALL)),
         new NamedMutant(
             "released-left-out",
             "released nodes are taken for collectors, and miss attestations",
@@ -40,7 +40,7 @@ final class CollectorMutants {
         new NamedMutant(
             "never-widens",
             "attestations go to the first collectors only",
-            attestingTo(rank -> rank >= 0 && rank < Collectors.FIRST)),
+            attestingTo(rank -> rank >= 0 && rank < Collectors.FIRST_STAGE_SIZE)),
         new NamedMutant(
             "never-shares",
             "collectors keep certificates to themselves",
@@ -52,7 +52,7 @@ final class CollectorMutants {
         new NamedMutant(
             "collectors-believed",
             "a collector's certificate needs only half of the stake",
-            trusting()),
+            acceptingHalfTheStake()),
         new NamedMutant(
             "conflicts-unrelayed",
             "a statement that differs from the own bundle is not relayed",
@@ -63,12 +63,12 @@ final class CollectorMutants {
             withoutConflictsOf(2)));
   }
 
-  private static Mutant routing(UnaryOperator<Routing> wrong) {
+  private static Mutant routing(UnaryOperator<Routing> mutation) {
     return Replacing.machines(
         new StateMachines() {
           @Override
           public Routing routing(ReplicaValues values, PeerTransport peers) {
-            return wrong.apply(StateMachines.super.routing(values, peers));
+            return mutation.apply(StateMachines.super.routing(values, peers));
           }
         });
   }
@@ -81,13 +81,13 @@ final class CollectorMutants {
   private static Mutant attestingTo(IntPredicate ranks) {
     return MessageMutants.sending((from, to, message) ->
         message instanceof PeerMessage.AttestationMessage(var signed)
-                && isCollected(from, to)
+                && usesCollectors(from, to)
                 && !ranks.test(rank(from.values(), signed.attestation().sequence(), to))
             ? null
             : message);
   }
 
-  private static boolean isCollected(SimReplica from, ReplicaId to) {
+  private static boolean usesCollectors(SimReplica from, ReplicaId to) {
     StakeTable table = from.values().topology().localTable();
     return to.rsm().equals(table.rsm()) && table.size() > from.values().allToAllMax();
   }
@@ -98,14 +98,14 @@ final class CollectorMutants {
         .indexOf(peer);
   }
 
-  private static Mutant trusting() {
+  private static Mutant acceptingHalfTheStake() {
     return Replacing.machines(
         new StateMachines() {
           @Override
           public CertificateVerifier localVerifier(ReplicaValues values, SignerRecovery scheme) {
             return StateMachines.super
                 .localVerifier(values, scheme)
-                .trusting(Models.crashOnly(values.topology().localTable()));
+                .trusting(MutatedTables.crashOnly(values.topology().localTable()));
           }
         });
   }

@@ -21,34 +21,35 @@ final class ControlTrafficMutants {
 
   /**
    * Returns a mutant that, on every tick, resends to each peer the last message that matched {@code
-   * which}.
+   * filter}.
    */
-  static Mutant eachTick(Predicate<PeerMessage> which) {
-    return Replacing.ports((replica, sound) -> {
+  static Mutant eachTick(Predicate<PeerMessage> filter) {
+    return Replacing.ports((replica, original) -> {
       Map<ReplicaId, PeerMessage> last = new LinkedHashMap<>();
-      PeerTransport remembering =
+      PeerTransport recording =
           new ForwardingTransport(
-              sound.peers(),
+              original.peers(),
               (to, message) -> {
-                if (which.test(message)) {
+                if (filter.test(message)) {
                   last.put(to, message);
                 }
-                return sound.peers().send(to, message);
+                return original.peers().send(to, message);
               });
-      Runnable repeat = () -> last.forEach(sound.peers()::send);
-      StreamLoop.Factory loops = name -> ForwardingLoop.ticking(sound.loops().create(name), repeat);
-      return Altered.of(sound, Map.of("peers", remembering, "loops", loops));
+      Runnable repeat = () -> last.forEach(original.peers()::send);
+      StreamLoop.Factory loops =
+          name -> ForwardingLoop.withTickAction(original.loops().create(name), repeat);
+      return Altered.of(original, Map.of("peers", recording, "loops", loops));
     });
   }
 
   /** Returns a mutant that sees the local peer with the given index as disconnected. */
-  static Mutant blindTo(int local) {
-    return Replacing.transport((replica, sound) -> {
-      ReplicaId unseen = replica.values().topology().localTable().replica(local);
-      return new ForwardingTransport(sound, sound::send) {
+  static Mutant seeingAsDisconnected(int local) {
+    return Replacing.transport((replica, original) -> {
+      ReplicaId disconnected = replica.values().topology().localTable().replica(local);
+      return new ForwardingTransport(original, original::send) {
         @Override
         public boolean isConnected(ReplicaId peer) {
-          return !peer.equals(unseen) && super.isConnected(peer);
+          return !peer.equals(disconnected) && super.isConnected(peer);
         }
 
         @Override
@@ -63,7 +64,8 @@ final class ControlTrafficMutants {
    * Replaces an ack's phi-list with an empty list that is long enough to start at the first bundle,
    * instead of after the cumulative number.
    */
-  static @Nullable PeerMessage phiOfAll(SimReplica from, ReplicaId to, PeerMessage message) {
+  static @Nullable PeerMessage phiFromFirstBundle(
+      SimReplica from, ReplicaId to, PeerMessage message) {
     if (!(message instanceof PeerMessage.AckMessage ack)) {
       return message;
     }

@@ -43,7 +43,7 @@ final class EpochMutants {
    * relabels such a bundle with the current epoch, and makes signature recovery attribute the
    * signatures to the current validators.
    */
-  static Mutant receivers() {
+  static Mutant acceptingOtherEpoch() {
     return new Mutant() {
       private final Map<Signed, BridgeAddress> accepted = new HashMap<>();
 
@@ -70,25 +70,27 @@ final class EpochMutants {
           return offered;
         }
         BundleHeader header = Altered.of(offered.header(), "epoch", table.epoch());
-        Certificate theirs = offered.proof();
+        Certificate certificate = offered.proof();
         Attestation attestation = Attestations.of(header);
         Hash32 digest = digests.of(attestation);
-        BitSet signers = theirs.signers();
+        BitSet signers = certificate.signers();
         int next = 0;
         for (int i = signers.nextSetBit(0); i >= 0; i = signers.nextSetBit(i + 1)) {
-          accepted.put(new Signed(digest, theirs.signatures().get(next++)), table.keyOf(i));
+          accepted.put(new Signed(digest, certificate.signatures().get(next++)), table.keyOf(i));
         }
         return new OfferedBundle(
-            header, offered.body(), new Certificate(attestation, signers, theirs.signatures()));
+            header,
+            offered.body(),
+            new Certificate(attestation, signers, certificate.signatures()));
       }
 
       @Override
       public ReplicaPorts ports(SimReplica replica, ReplicaPorts ports) {
-        SignerRecovery sound = ports.scheme();
+        SignerRecovery original = ports.scheme();
         SignerRecovery trusting =
             (digest, signature) ->
                 Optional.ofNullable(accepted.get(new Signed(digest, signature)))
-                    .or(() -> sound.recover(digest, signature));
+                    .or(() -> original.recover(digest, signature));
         return Altered.of(ports, "scheme", trusting);
       }
     };
@@ -98,9 +100,9 @@ final class EpochMutants {
    * Returns a mutant that never adopts a new remote validator set from its own Inbox, which always
    * seems to be in the first epoch.
    */
-  static Mutant deafToInbox() {
-    return Replacing.chain((node, sound) -> {
-      return new ForwardingConnector(sound) {
+  static Mutant ignoringInboxEpoch() {
+    return Replacing.chain((node, original) -> {
+      return new ForwardingConnector(original) {
         @Override
         public InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException {
           return Altered.of(super.inbox(stream, at), "epoch", Epoch.FIRST);

@@ -25,32 +25,36 @@ final class MachineMutants {
   private MachineMutants() {}
 
   /** Returns a copy of {@code values} with altered local and remote validator sets. */
-  private static ReplicaValues with(
+  private static ReplicaValues withTables(
       ReplicaValues values, UnaryOperator<StakeTable> local, UnaryOperator<StakeTable> remote) {
-    Topology sound = values.topology();
-    Topology wrong =
+    Topology original = values.topology();
+    Topology altered =
         new Topology(
-            new EpochTables(local.apply(sound.localTable())),
-            new EpochTables(remote.apply(sound.remoteTable())),
-            sound.key());
-    return Altered.of(values, "topology", wrong);
+            new EpochTables(local.apply(original.localTable())),
+            new EpochTables(remote.apply(original.remoteTable())),
+            original.key());
+    return Altered.of(values, "topology", altered);
   }
 
   /** Returns a mutant whose sender weighs acks by an altered destination validator set. */
-  static Mutant sender(UnaryOperator<StakeTable> wrong) {
+  static Mutant sender(UnaryOperator<StakeTable> mutation) {
     return Replacing.sender((values, quacked) -> {
-      StakeTable judged = wrong.apply(values.topology().remoteTable());
-      return newSender(values, judged, sound(values), quacked);
+      StakeTable destination = mutation.apply(values.topology().remoteTable());
+      return newSender(values, destination, correctSchedule(values), quacked);
     });
   }
 
   /** Returns a mutant whose sender follows an altered schedule. */
-  static Mutant schedule(UnaryOperator<Schedule> wrong) {
+  static Mutant schedule(UnaryOperator<Schedule> mutation) {
     return Replacing.sender((values, quacked) ->
-        newSender(values, values.topology().remoteTable(), wrong.apply(sound(values)), quacked));
+        newSender(
+            values,
+            values.topology().remoteTable(),
+            mutation.apply(correctSchedule(values)),
+            quacked));
   }
 
-  private static Schedule sound(ReplicaValues values) {
+  private static Schedule correctSchedule(ReplicaValues values) {
     Topology topology = values.topology();
     return new TransmissionSchedule(
         topology.localTable(), topology.remoteTable(), values.c3b().quantum());
@@ -69,33 +73,34 @@ final class MachineMutants {
   }
 
   /** Returns a mutant whose receiver weighs announcements by an altered source validator set. */
-  static Mutant receiver(UnaryOperator<StakeTable> wrong) {
-    return Replacing.receiver(
-        (values, held) -> Replacing.SOUND.receiver(with(values, same -> same, wrong), held));
+  static Mutant receiver(UnaryOperator<StakeTable> mutation) {
+    return Replacing.receiver((values, held) ->
+        Replacing.UNMUTATED.receiver(withTables(values, same -> same, mutation), held));
   }
 
   /** Returns a mutant whose certifier weighs attestations by an altered local validator set. */
-  static Mutant certifier(UnaryOperator<StakeTable> wrong) {
-    return Replacing.certifier(values -> with(values, wrong, same -> same));
+  static Mutant certifier(UnaryOperator<StakeTable> mutation) {
+    return Replacing.certifier(values -> withTables(values, mutation, same -> same));
   }
 
   /**
    * Returns a mutant that verifies incoming certificates against an altered source validator set.
    */
-  static Mutant verifier(UnaryOperator<StakeTable> wrong) {
+  static Mutant verifier(UnaryOperator<StakeTable> mutation) {
     return Replacing.machines(
         new StateMachines() {
           @Override
           public CertificateVerifier verifier(ReplicaValues values, SignerRecovery scheme) {
-            return StateMachines.super.verifier(with(values, same -> same, wrong), scheme);
+            return StateMachines.super.verifier(withTables(values, same -> same, mutation), scheme);
           }
         });
   }
 
   /** Returns a mutant in which every replica considers itself the only submitter. */
-  static Mutant everybodySubmits() {
+  static Mutant allReplicasSubmit() {
     return Replacing.turns(values -> {
-      StakeTable alone = Models.alone(values.topology().localTable(), values.topology().self());
+      StakeTable alone =
+          MutatedTables.soleStaker(values.topology().localTable(), values.topology().self());
       return new DeliveryTurns(StakeTables.only(alone), 8, 1);
     });
   }
@@ -118,33 +123,33 @@ final class MachineMutants {
    * Returns a schedule that moves each first transmission to the receiver with the next lower
    * index, if there is one. The last receiver then gets none.
    */
-  static Schedule skippingLastReceiver(Schedule sound) {
+  static Schedule skippingLastReceiver(Schedule original) {
     return new Schedule() {
       @Override
       public SendPair firstPair(long sequence) {
-        SendPair pair = sound.firstPair(sequence);
+        SendPair pair = original.firstPair(sequence);
         return pair.receiver() == 0 ? pair : new SendPair(pair.sender(), pair.receiver() - 1);
       }
 
       @Override
       public List<SendPair> pairs(long sequence) {
-        return sound.pairs(sequence);
+        return original.pairs(sequence);
       }
     };
   }
 
   /** Returns a schedule that omits each bundle's last resend pair, unless that is the only pair. */
-  static Schedule withoutLastPair(Schedule sound) {
-    return pairs(sound, pairs -> pairs.subList(0, Math.max(1, pairs.size() - 1)));
+  static Schedule withoutLastPair(Schedule original) {
+    return pairs(original, pairs -> pairs.subList(0, Math.max(1, pairs.size() - 1)));
   }
 
   /**
    * Returns a schedule that omits each resend pair whose predecessor used up the stake of both its
    * sender and its receiver. With equal stakes, only the first pair remains.
    */
-  static Schedule equalStakesLost(Schedule sound) {
+  static Schedule equalStakesLost(Schedule original) {
     return pairs(
-        sound,
+        original,
         pairs ->
             IntStream.range(0, pairs.size())
                 .filter(i ->
@@ -156,20 +161,20 @@ final class MachineMutants {
   }
 
   /** Returns a schedule in which the first pair makes every resend. */
-  static Schedule firstPairOnly(Schedule sound) {
-    return pairs(sound, pairs -> pairs.subList(0, 1));
+  static Schedule firstPairOnly(Schedule original) {
+    return pairs(original, pairs -> pairs.subList(0, 1));
   }
 
-  static Schedule pairs(Schedule sound, UnaryOperator<List<SendPair>> wrong) {
+  static Schedule pairs(Schedule original, UnaryOperator<List<SendPair>> mutation) {
     return new Schedule() {
       @Override
       public SendPair firstPair(long sequence) {
-        return sound.firstPair(sequence);
+        return original.firstPair(sequence);
       }
 
       @Override
       public List<SendPair> pairs(long sequence) {
-        return wrong.apply(sound.pairs(sequence));
+        return mutation.apply(original.pairs(sequence));
       }
     };
   }

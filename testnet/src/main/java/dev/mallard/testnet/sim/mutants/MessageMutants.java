@@ -25,18 +25,18 @@ final class MessageMutants {
   private MessageMutants() {}
 
   /** Maps an outgoing message to the message that is actually sent, or to null to drop it. */
-  interface Instead {
-    @Nullable PeerMessage of(SimReplica from, ReplicaId to, PeerMessage message);
+  interface Interceptor {
+    @Nullable PeerMessage intercept(SimReplica from, ReplicaId to, PeerMessage message);
   }
 
-  /** Returns a mutant that passes every outgoing message through {@code instead}. */
-  static Mutant sending(Instead instead) {
-    return Replacing.transport((replica, sound) -> {
+  /** Returns a mutant that passes every outgoing message through {@code interceptor}. */
+  static Mutant sending(Interceptor interceptor) {
+    return Replacing.transport((replica, original) -> {
       return new ForwardingTransport(
-          sound,
+          original,
           (to, message) -> {
-            PeerMessage said = instead.of(replica, to, message);
-            return said == null || sound.send(to, said);
+            PeerMessage replacement = interceptor.intercept(replica, to, message);
+            return replacement == null || original.send(to, replacement);
           });
     });
   }
@@ -60,12 +60,12 @@ final class MessageMutants {
     if (!(message instanceof PeerMessage.AckMessage ack)) {
       return message;
     }
-    SignedAck said = ack.ack();
-    long more = said.cumulative() + 1;
-    AckDigest digests = new AckDigest(said.stream().source());
-    Signature signature = from.key().sign(digests.of(said.stream(), said.epoch(), more));
+    SignedAck signed = ack.ack();
+    long more = signed.cumulative() + 1;
+    AckDigest digests = new AckDigest(signed.stream().source());
+    Signature signature = from.key().sign(digests.of(signed.stream(), signed.epoch(), more));
     return Altered.of(
-        ack, "ack", Altered.of(said, Map.of("cumulative", more, "signature", signature)));
+        ack, "ack", Altered.of(signed, Map.of("cumulative", more, "signature", signature)));
   }
 
   static @Nullable PeerMessage noBroadcast(SimReplica from, ReplicaId to, PeerMessage message) {
@@ -78,7 +78,7 @@ final class MessageMutants {
   }
 
   /** Returns a mutant that sends no messages of the given type to former validators. */
-  static Mutant forgettingFormer(Class<? extends PeerMessage> kind) {
+  static Mutant notSendingToFormer(Class<? extends PeerMessage> kind) {
     return sending((from, to, message) -> {
       Topology topology = from.values().topology();
       StakeTable now = isRemote(from, to) ? topology.remoteTable() : topology.localTable();
@@ -87,10 +87,10 @@ final class MessageMutants {
   }
 
   /** Returns a mutant that fetches only from current local validators. */
-  static Mutant askingNeighboursOnly() {
+  static Mutant fetchingFromCurrentLocalsOnly() {
     return sending((from, to, message) -> {
-      boolean isNeighbour = from.values().topology().localTable().indexOf(to).isPresent();
-      return message instanceof PeerMessage.FetchMessage && !isNeighbour ? null : message;
+      boolean isLocalValidator = from.values().topology().localTable().indexOf(to).isPresent();
+      return message instanceof PeerMessage.FetchMessage && !isLocalValidator ? null : message;
     });
   }
 
@@ -98,7 +98,7 @@ final class MessageMutants {
    * Returns a mutant whose replicas stop sending messages of the given type once they leave the
    * validator set.
    */
-  static Mutant leaverSilent(Class<? extends PeerMessage> kind) {
+  static Mutant silentAfterExit(Class<? extends PeerMessage> kind) {
     return sending((from, to, message) -> {
       Topology topology = from.values().topology();
       boolean hasLeft = topology.localTable().indexOf(topology.self()).isEmpty();
@@ -107,8 +107,8 @@ final class MessageMutants {
   }
 
   /** Returns a mutant that drops all messages from former validators. */
-  static Mutant deafToFormer() {
-    return Replacing.arrival((to, from, message) -> to.isInOffice(from) ? message : null);
+  static Mutant ignoringFormer() {
+    return Replacing.arrival((to, from, message) -> to.isCurrentValidator(from) ? message : null);
   }
 
   /**
@@ -130,11 +130,11 @@ final class MessageMutants {
 
   /** Returns a mutant that rebroadcasts, once, each bundle that it receives from a local peer. */
   static Mutant rebroadcasting() {
-    Set<String> passedOn = new HashSet<>();
+    Set<String> relayed = new HashSet<>();
     return Replacing.arrival((to, from, message) -> {
       if (message instanceof PeerMessage.BundleMessage bundle
           && to.isLocal(from)
-          && passedOn.add(to.name() + bundle.bundle().header())) {
+          && relayed.add(to.name() + bundle.bundle().header())) {
         to.sendToLocalPeers(message);
       }
       return message;

@@ -20,14 +20,14 @@ public final class Mutants {
             parameters(),
             disks(),
             messages(),
-            counts(),
+            controlTraffic(),
             CollectorMutants.all(),
             QuackMutants.all(),
             queues(),
             catchUp(),
             chains(),
             epochs(),
-            neighbours())
+            remoteChainMixUps())
         .flatMap(List::stream)
         .toList();
   }
@@ -37,35 +37,35 @@ public final class Mutants {
         new NamedMutant(
             "quack-at-u",
             "a quack takes u stake instead of more than u",
-            MachineMutants.sender(Models::oneLess)),
+            MachineMutants.sender(MutatedTables::oneLess)),
         new NamedMutant(
             "quack-at-one",
             "the ack of one replica lets the source forget",
-            MachineMutants.sender(Models::trusting)),
+            MachineMutants.sender(MutatedTables::faultFree)),
         new NamedMutant(
             "quack-by-heads",
             "acks are counted by heads and not by stake",
-            MachineMutants.sender(Models::byHeads)),
+            MachineMutants.sender(MutatedTables::equalStakes)),
         new NamedMutant(
             "complaint-at-r",
             "complaints of r stake open a resend round",
-            MachineMutants.sender(Models::oneByzantineLess)),
+            MachineMutants.sender(MutatedTables::oneByzantineLess)),
         new NamedMutant(
             "announcements-believed",
             "what one sender says was quacked is fetched",
-            MachineMutants.receiver(Models::trusting)),
+            MachineMutants.receiver(MutatedTables::faultFree)),
         new NamedMutant(
             "certificate-of-half",
             "attestations of just over half the stake are taken for a certificate",
-            MachineMutants.certifier(Models::crashOnly)),
+            MachineMutants.certifier(MutatedTables::crashOnly)),
         new NamedMutant(
             "certificate-by-heads",
             "the certifier counts heads and not stake",
-            MachineMutants.certifier(Models::byHeads)),
+            MachineMutants.certifier(MutatedTables::equalStakes)),
         new NamedMutant(
             "verify-by-heads",
             "the receiver counts signers and not their stake",
-            MachineMutants.verifier(Models::byHeads)));
+            MachineMutants.verifier(MutatedTables::equalStakes)));
   }
 
   private static List<NamedMutant> schedules() {
@@ -101,11 +101,11 @@ public final class Mutants {
         new NamedMutant(
             "impatient",
             "bundles count as lost before an ack can be there",
-            ValueMutants.parameters(ValueMutants::impatient)),
+            ValueMutants.parameters(ValueMutants::shortLossTimeout)),
         new NamedMutant(
             "fetches-too-much",
             "who catches up asks for more than a batch",
-            ValueMutants.parameters(ValueMutants::greedy)),
+            ValueMutants.parameters(ValueMutants::oversizedFetches)),
         new NamedMutant(
             "retention-short",
             "inbound bundles are dropped one too early",
@@ -117,35 +117,38 @@ public final class Mutants {
         new NamedMutant(
             "ack-before-fsync",
             "bundles are acknowledged before they are durable",
-            WrongJournal.early(StoreWrite.Inbound.class)),
+            JournalMutants.completingEarly(StoreWrite.Inbound.class)),
         new NamedMutant(
             "sign-before-fsync",
             "attestations leave before the high-water mark is durable",
-            WrongJournal.early(StoreWrite.HighWater.class)),
+            JournalMutants.completingEarly(StoreWrite.HighWater.class)),
         new NamedMutant(
             "no-high-water",
             "the high-water mark is not written",
-            WrongJournal.without(StoreWrite.HighWater.class)),
+            JournalMutants.without(StoreWrite.HighWater.class)),
         new NamedMutant(
             "never-forgets",
             "what was executed long ago is never dropped from the disk",
-            WrongJournal.without(StoreWrite.InboundDropped.class)),
+            JournalMutants.without(StoreWrite.InboundDropped.class)),
         new NamedMutant(
             "evidence-lost",
             "proofs of equivocation are not kept",
-            WrongJournal.without(StoreWrite.Evidence.class)),
+            JournalMutants.without(StoreWrite.Evidence.class)),
         new NamedMutant(
             "accumulator-forgotten",
             "after a restart the accumulator is reset",
-            WrongJournal.in(j -> WrongJournal.remembering(j, Mutants::withoutAccumulator))),
+            JournalMutants.wrapping(
+                j -> JournalMutants.withAlteredRecovery(j, Mutants::withoutAccumulator))),
         new NamedMutant(
             "sequence-skipped",
             "after a restart a bundle number is left out",
-            WrongJournal.in(j -> WrongJournal.remembering(j, Mutants::aheadByOne))),
+            JournalMutants.wrapping(
+                j -> JournalMutants.withAlteredRecovery(j, Mutants::aheadByOne))),
         new NamedMutant(
             "outbound-forgotten",
             "what was built and not quacked is forgotten at a restart",
-            WrongJournal.in(j -> WrongJournal.remembering(j, Mutants::withoutOutbound))));
+            JournalMutants.wrapping(
+                j -> JournalMutants.withAlteredRecovery(j, Mutants::withoutOutbound))));
   }
 
   private static List<NamedMutant> messages() {
@@ -181,14 +184,14 @@ public final class Mutants {
         new NamedMutant(
             "other-epoch-taken",
             "replicas take certificates of another epoch's validators",
-            EpochMutants.receivers()),
+            EpochMutants.acceptingOtherEpoch()),
         new NamedMutant(
             "signatures-unbound",
             "signatures are not compared with what was signed",
             MessageMutants.unboundSignatures()));
   }
 
-  private static List<NamedMutant> counts() {
+  private static List<NamedMutant> controlTraffic() {
     return List.of(
         new NamedMutant(
             "acks-repeated",
@@ -201,11 +204,11 @@ public final class Mutants {
         new NamedMutant(
             "down-unseen",
             "a replica stands in for a peer that is up",
-            ControlTrafficMutants.blindTo(0)),
+            ControlTrafficMutants.seeingAsDisconnected(0)),
         new NamedMutant(
             "phi-of-all",
             "the phi-list begins at the first bundle and grows with the stream",
-            MessageMutants.sending(ControlTrafficMutants::phiOfAll)),
+            MessageMutants.sending(ControlTrafficMutants::phiFromFirstBundle)),
         new NamedMutant(
             "attests-each-tick",
             "the last attestation is told to all again with every tick",
@@ -221,25 +224,27 @@ public final class Mutants {
         new NamedMutant(
             "inbox-unbounded",
             "a loop takes whatever peers send, however much waits",
-            QueueMutants.endlessInbox()),
+            QueueMutants.unboundedLoopQueue()),
         new NamedMutant(
             "copies-unbounded",
             "unverified copies are kept, however many bytes they have",
-            QueueMutants.endlessCopies()),
+            QueueMutants.unboundedCopies()),
         new NamedMutant(
             "attested-unbounded",
             "attestations are kept, however far ahead their bundle is",
-            QueueMutants.endlessAttestations()));
+            QueueMutants.unboundedAttestations()));
   }
 
   private static List<NamedMutant> catchUp() {
     return List.of(
         new NamedMutant(
-            "serves-unlimited", "a peer is served as often as it asks", CatchUpMutants.unlimited()),
+            "serves-unlimited",
+            "a peer is served as often as it asks",
+            CatchUpMutants.servingUnlimited()),
         new NamedMutant(
             "serves-everything",
             "a peer that asks for some bundles is shown all that follow too",
-            CatchUpMutants.everything()),
+            CatchUpMutants.servingEverything()),
         new NamedMutant(
             "fetches-unquacked",
             "what was only announced is fetched from local peers",
@@ -247,13 +252,15 @@ public final class Mutants {
         new NamedMutant(
             "asks-everybody",
             "who catches up asks all its peers at once for the same",
-            CatchUpMutants.askingAll()));
+            CatchUpMutants.fetchingFromAllPeers()));
   }
 
   private static List<NamedMutant> chains() {
     return List.of(
         new NamedMutant(
-            "hasty-reader", "the newest block is taken for final", ChainMutants.hastyReader()),
+            "hasty-reader",
+            "the newest block is taken for final",
+            ChainMutants.latestAsFinalized()),
         new NamedMutant(
             "logs-believed", "what an RPC left out is not noticed", ChainMutants.trustingReader()),
         new NamedMutant(
@@ -267,7 +274,7 @@ public final class Mutants {
         new NamedMutant(
             "everybody-submits",
             "every replica submits everything",
-            MachineMutants.everybodySubmits()),
+            MachineMutants.allReplicasSubmit()),
         new NamedMutant(
             "sent-forgotten",
             "after a crash between sending and recording, what was sent is sent again at once",
@@ -275,11 +282,11 @@ public final class Mutants {
         new NamedMutant(
             "inbox-recounts",
             "the Inbox executes again what it has executed",
-            ChainMutants.contracts(ChainMutants::recounting)),
+            ChainMutants.contracts(ChainMutants::reexecuting)),
         new NamedMutant(
             "inbox-trusts",
             "the Inbox takes any certificate",
-            ChainMutants.contracts(ChainMutants::trusting)),
+            ChainMutants.contracts(ChainMutants::acceptingAnyCertificate)),
         new NamedMutant(
             "refunds-always",
             "a receipt refunds whatever it says",
@@ -295,15 +302,15 @@ public final class Mutants {
         new NamedMutant(
             "inbox-timeless",
             "the Inbox takes certificates of former validators",
-            ChainMutants.contracts(ChainMutants::timeless)),
+            ChainMutants.contracts(ChainMutants::acceptingAnyEpoch)),
         new NamedMutant(
             "formers-untold",
             "who validates no more hears no acks for what it still sends",
-            MessageMutants.forgettingFormer(PeerMessage.AckMessage.class)),
+            MessageMutants.notSendingToFormer(PeerMessage.AckMessage.class)),
         new NamedMutant(
             "only-neighbours-asked",
             "what no present neighbour has is fetched from nobody: neither from those who left nor from the source",
-            MessageMutants.askingNeighboursOnly()),
+            MessageMutants.fetchingFromCurrentLocalsOnly()),
         new NamedMutant(
             "renewals-unasked",
             "bundles certified by an expired validator set are not re-signed",
@@ -311,84 +318,84 @@ public final class Mutants {
         new NamedMutant(
             "epochs-forgotten",
             "after a restart it is not known who certifies",
-            WrongJournal.without(StoreWrite.Stakes.class)),
+            JournalMutants.without(StoreWrite.Stakes.class)),
         new NamedMutant(
             "certifiers-of-today",
             "what was built in a former epoch is certified by those who validate now",
-            TableMutants.certifierOfToday()),
+            TableMutants.certifierOfNewestEpoch()),
         new NamedMutant(
             "schedule-of-today",
             "what was built in a former epoch crosses by today's schedule",
-            TableMutants.scheduleOfToday()),
+            TableMutants.scheduleOfNewestEpoch()),
         new NamedMutant(
             "acks-of-formers",
             "acks weigh as in the first epoch, whoever validates now",
-            TableMutants.acksOfFormers()),
+            TableMutants.acksOfFirstEpoch()),
         new NamedMutant(
             "announcements-of-formers",
             "announcements weigh as in the first epoch, whoever validates now",
-            TableMutants.announcementsOfFormers()),
+            TableMutants.announcementsOfFirstEpoch()),
         new NamedMutant(
             "turns-of-formers",
             "turns to submit stay with those of the first epoch",
-            TableMutants.turnsOfFormers()),
+            TableMutants.turnsOfFirstEpoch()),
         new NamedMutant(
             "schedule-of-formers",
             "whatever is built crosses, and is resent, by the first epoch's schedule",
-            TableMutants.scheduleOfFormers()),
+            TableMutants.scheduleOfFirstEpoch()),
         new NamedMutant(
             "inbox-unheard",
             "a node does not adopt the current validator set from its own Inbox",
-            EpochMutants.deafToInbox()),
+            EpochMutants.ignoringInboxEpoch()),
         new NamedMutant(
             "leavers-stop-at-once",
             "who validates no more says nothing from that moment on",
-            MessageMutants.leaverSilent(PeerMessage.class)),
+            MessageMutants.silentAfterExit(PeerMessage.class)),
         new NamedMutant(
             "leavers-sign-nothing",
             "who validates no more does not attest what was built in its epoch",
-            MessageMutants.leaverSilent(PeerMessage.AttestationMessage.class)),
+            MessageMutants.silentAfterExit(PeerMessage.AttestationMessage.class)),
         new NamedMutant(
             "leavers-send-nothing",
             "who validates no more neither sends nor serves bundles",
-            MessageMutants.leaverSilent(PeerMessage.BundleMessage.class)),
+            MessageMutants.silentAfterExit(PeerMessage.BundleMessage.class)),
         new NamedMutant(
             "leavers-unheard",
             "what those say who validate no more is passed over",
-            MessageMutants.deafToFormer()));
+            MessageMutants.ignoringFormer()));
   }
 
-  private static List<NamedMutant> neighbours() {
+  private static List<NamedMutant> remoteChainMixUps() {
     return List.of(
         new NamedMutant(
             "outbox-of-another",
             "a node reads the Outbox towards another chain",
-            NeighbourMutants.wrongOutbox()),
+            RemoteChainMutants.wrongOutbox()),
         new NamedMutant(
             "inbox-of-another",
             "a node takes deliveries of another chain for those of this one",
-            NeighbourMutants.wrongInbox()),
+            RemoteChainMutants.wrongInbox()),
         new NamedMutant(
             "records-of-another",
             "a node goes on with what it remembers of another chain",
-            NeighbourMutants.wrongRecords()),
+            RemoteChainMutants.wrongRecords()),
         new NamedMutant(
             "speaks-for-another",
             "a chain's replicas are trusted about the traffic with another one",
-            NeighbourMutants.wrongSpeaker()));
+            RemoteChainMutants.wrongSender()));
   }
 
-  private static RecoveredSource withoutAccumulator(RecoveredSource sound) {
+  private static RecoveredSource withoutAccumulator(RecoveredSource original) {
     return Altered.of(
-        sound, "cursor", sound.cursor().map(read -> Altered.of(read, "acc", Hash32.ZERO)));
+        original, "cursor", original.cursor().map(read -> Altered.of(read, "acc", Hash32.ZERO)));
   }
 
-  private static RecoveredSource aheadByOne(RecoveredSource sound) {
-    long last = sound.lastSequence() == 0 ? 0 : sound.lastSequence() + 1;
-    return Altered.of(sound, "lastSequence", last);
+  private static RecoveredSource aheadByOne(RecoveredSource original) {
+    long last = original.lastSequence() == 0 ? 0 : original.lastSequence() + 1;
+    return Altered.of(original, "lastSequence", last);
   }
 
-  private static RecoveredSource withoutOutbound(RecoveredSource sound) {
-    return Altered.of(sound, Map.of("acks", Map.of(), "outbound", List.of()));
+  private static RecoveredSource withoutOutbound(RecoveredSource original) {
+    return Altered.of(original, Map.of("acks", Map.of(), "outbound", List.of()));
   }
 }

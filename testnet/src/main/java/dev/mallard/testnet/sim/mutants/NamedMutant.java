@@ -6,6 +6,6 @@ import dev.mallard.testnet.sim.world.Mutant;
  * A mutant with its name and description.
  *
  * @param name the name that selects the mutant on the command line
- * @param what a sentence that describes the bug
+ * @param description a sentence that describes the bug
  */
-public record NamedMutant(String name, String what, Mutant mutant) {}
+public record NamedMutant(String name, String description, Mutant mutant) {}

@@ -40,7 +40,7 @@ final class QuackMutants {
         new NamedMutant(
             "acks-beside-collectors",
             "what a collector is told goes to every source replica too",
-            MessageMutants.sending(QuackMutants::toEverybody)),
+            MessageMutants.sending(QuackMutants::toAllSources)),
         new NamedMutant(
             "never-polls",
             "in a set with collectors no sender asks for acks",
@@ -48,7 +48,7 @@ final class QuackMutants {
         new NamedMutant(
             "last-turn-first",
             "in a set with collectors the last resend pair comes due first",
-            backwards()));
+            reversedResendOrder()));
   }
 
   private static boolean hasCollectors(SimReplica replica) {
@@ -90,7 +90,7 @@ final class QuackMutants {
     return acks.isEmpty() ? message : with(quack, acks);
   }
 
-  private static PeerMessage toEverybody(SimReplica from, ReplicaId to, PeerMessage message) {
+  private static PeerMessage toAllSources(SimReplica from, ReplicaId to, PeerMessage message) {
     List<ReplicaId> sources = from.values().topology().remoteTable().replicas();
     if (message instanceof PeerMessage.AckMessage && sources.size() > from.values().allToAllMax()) {
       sources.stream()
@@ -108,19 +108,19 @@ final class QuackMutants {
     return isPoll && hasCollectors(from) ? null : message;
   }
 
-  private static Mutant backwards() {
-    Mutant wrong = MachineMutants.schedule(QuackMutants::reversed);
+  private static Mutant reversedResendOrder() {
+    Mutant mutant = MachineMutants.schedule(QuackMutants::reversed);
     return new Mutant() {
       @Override
-      public StateMachines machines(SimReplica replica, StateMachines sound) {
-        return hasCollectors(replica) ? wrong.machines(replica, sound) : sound;
+      public StateMachines machines(SimReplica replica, StateMachines original) {
+        return hasCollectors(replica) ? mutant.machines(replica, original) : original;
       }
     };
   }
 
-  private static Schedule reversed(Schedule sound) {
+  private static Schedule reversed(Schedule original) {
     return MachineMutants.pairs(
-        sound,
+        original,
         pairs -> {
           List<SendPair> walk = new ArrayList<>(pairs);
           Collections.reverse(walk.subList(1, walk.size()));

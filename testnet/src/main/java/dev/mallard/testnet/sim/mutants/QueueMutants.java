@@ -11,14 +11,16 @@ final class QueueMutants {
   private QueueMutants() {}
 
   /** Returns a mutant whose loops accept every peer message, however long the queue is. */
-  static Mutant endlessInbox() {
-    return Replacing.ports((replica, sound) ->
+  static Mutant unboundedLoopQueue() {
+    return Replacing.ports((replica, original) ->
         Altered.of(
-            sound, "loops", (StreamLoop.Factory) name -> takingAll(sound.loops().create(name))));
+            original,
+            "loops",
+            (StreamLoop.Factory) name -> acceptingAll(original.loops().create(name))));
   }
 
-  private static StreamLoop takingAll(StreamLoop sound) {
-    return new ForwardingLoop(sound) {
+  private static StreamLoop acceptingAll(StreamLoop original) {
+    return new ForwardingLoop(original) {
       @Override
       public boolean offer(Runnable work, Runnable done) {
         post(() -> {
@@ -31,15 +33,15 @@ final class QueueMutants {
   }
 
   /** Returns a mutant that keeps unverified bundle copies without a byte limit. */
-  static Mutant endlessCopies() {
+  static Mutant unboundedCopies() {
     return Replacing.receiver((values, held) -> {
-      C3bParameters endless = Altered.of(values.c3b(), "windowBytes", Long.MAX_VALUE / 2);
-      return Replacing.SOUND.receiver(Altered.of(values, "c3b", endless), held);
+      C3bParameters unbounded = Altered.of(values.c3b(), "windowBytes", Long.MAX_VALUE / 2);
+      return Replacing.UNMUTATED.receiver(Altered.of(values, "c3b", unbounded), held);
     });
   }
 
   /** Returns a mutant that keeps attestations for bundles arbitrarily far ahead. */
-  static Mutant endlessAttestations() {
+  static Mutant unboundedAttestations() {
     return Replacing.certifier(values ->
         Altered.of(values, "c3b", Altered.of(values.c3b(), "windowBundles", Integer.MAX_VALUE)));
   }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Factory methods for mutants that replace one component of a node. */
 final class Replacing {
   /** The unmutated state machines. */
-  static final StateMachines SOUND = new StateMachines() {};
+  static final StateMachines UNMUTATED = new StateMachines() {};
 
   private Replacing() {}
 
@@ -34,89 +34,91 @@ final class Replacing {
    * Maps an arriving message to the message that the replica actually gets, or to null to drop it.
    */
   interface Arrival {
-    @Nullable PeerMessage of(SimReplica to, int from, PeerMessage message);
+    @Nullable PeerMessage intercept(SimReplica to, int from, PeerMessage message);
   }
 
-  static Mutant arrival(Arrival wrong) {
+  static Mutant arrival(Arrival replacement) {
     return new Mutant() {
       @Override
       public @Nullable PeerMessage arrival(SimReplica to, int from, PeerMessage message) {
-        return wrong.of(to, from, message);
+        return replacement.intercept(to, from, message);
       }
     };
   }
 
-  static Mutant ports(BiFunction<SimReplica, ReplicaPorts, ReplicaPorts> wrong) {
+  static Mutant ports(BiFunction<SimReplica, ReplicaPorts, ReplicaPorts> replacement) {
     return new Mutant() {
       @Override
-      public ReplicaPorts ports(SimReplica replica, ReplicaPorts sound) {
-        return wrong.apply(replica, sound);
+      public ReplicaPorts ports(SimReplica replica, ReplicaPorts original) {
+        return replacement.apply(replica, original);
       }
     };
   }
 
-  static Mutant transport(BiFunction<SimReplica, PeerTransport, PeerTransport> wrong) {
-    return ports(
-        (replica, sound) -> Altered.of(sound, "peers", wrong.apply(replica, sound.peers())));
+  static Mutant transport(BiFunction<SimReplica, PeerTransport, PeerTransport> replacement) {
+    return ports((replica, original) ->
+        Altered.of(original, "peers", replacement.apply(replica, original.peers())));
   }
 
-  static Mutant chain(BiFunction<SimNode, ChainConnector, ChainConnector> wrong) {
+  static Mutant chain(BiFunction<SimNode, ChainConnector, ChainConnector> replacement) {
     return new Mutant() {
       @Override
-      public ChainConnector chain(SimNode node, ChainConnector sound) {
-        return wrong.apply(node, sound);
+      public ChainConnector chain(SimNode node, ChainConnector original) {
+        return replacement.apply(node, original);
       }
     };
   }
 
-  static Mutant machines(StateMachines wrong) {
+  static Mutant machines(StateMachines replacement) {
     return new Mutant() {
       @Override
-      public StateMachines machines(SimReplica replica, StateMachines sound) {
-        return wrong;
+      public StateMachines machines(SimReplica replica, StateMachines original) {
+        return replacement;
       }
     };
   }
 
-  static Mutant sender(BiFunction<ReplicaValues, Long, StreamSender> wrong) {
+  static Mutant sender(BiFunction<ReplicaValues, Long, StreamSender> replacement) {
     return machines(
         new StateMachines() {
           @Override
           public StreamSender sender(ReplicaValues values, long quacked) {
-            return wrong.apply(values, quacked);
+            return replacement.apply(values, quacked);
           }
         });
   }
 
-  static Mutant receiver(BiFunction<ReplicaValues, RecoveredDestination, StreamReceiver> wrong) {
+  static Mutant receiver(
+      BiFunction<ReplicaValues, RecoveredDestination, StreamReceiver> replacement) {
     return machines(
         new StateMachines() {
           @Override
           public StreamReceiver receiver(ReplicaValues values, RecoveredDestination held) {
-            return wrong.apply(values, held);
+            return replacement.apply(values, held);
           }
         });
   }
 
   /** Returns a mutant that builds the certifier from altered values. */
-  static Mutant certifier(UnaryOperator<ReplicaValues> wrong) {
+  static Mutant certifier(UnaryOperator<ReplicaValues> replacement) {
     return machines(
         new StateMachines() {
           @Override
           public Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
-            return SOUND.certifier(wrong.apply(values), quacked, routing);
+            return UNMUTATED.certifier(replacement.apply(values), quacked, routing);
           }
         });
   }
 
   /** Returns a mutant that submits deliveries according to the given turns. */
-  static Mutant turns(Function<ReplicaValues, DeliveryTurns> wrong) {
+  static Mutant turns(Function<ReplicaValues, DeliveryTurns> replacement) {
     return machines(
         new StateMachines() {
           @Override
           public DeliveryPlan plan(ReplicaValues values, long held, long highest) {
             ReplicaId self = values.topology().self();
-            return new DeliveryPlan(wrong.apply(values), values.delivery(), self, held, highest);
+            return new DeliveryPlan(
+                replacement.apply(values), values.delivery(), self, held, highest);
           }
         });
   }

@@ -29,13 +29,13 @@ final class TableMutants {
         new StateMachines() {
           @Override
           public StreamReceiver receiver(ReplicaValues values, RecoveredDestination held) {
-            return newReceiver(values, endless(values.topology().remotes()), held);
+            return newReceiver(values, ignoringEpochEnds(values.topology().remotes()), held);
           }
 
           @Override
           public CertificateVerifier verifier(ReplicaValues values, SignerRecovery scheme) {
             return new CertificateVerifier(
-                endless(values.topology().remotes()),
+                ignoringEpochEnds(values.topology().remotes()),
                 incomingDigest(values),
                 scheme,
                 accumulator());
@@ -47,14 +47,14 @@ final class TableMutants {
    * Returns a mutant that certifies every bundle with the newest validator set, whatever the
    * bundle's epoch.
    */
-  static Mutant certifierOfToday() {
+  static Mutant certifierOfNewestEpoch() {
     return Replacing.machines(
         new StateMachines() {
           @Override
           public Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
             Topology topology = values.topology();
             return new Certifier(
-                ofToday(topology.locals()),
+                newestForEveryEpoch(topology.locals()),
                 topology.self(),
                 values.c3b().windowBundles(),
                 quacked,
@@ -64,26 +64,26 @@ final class TableMutants {
   }
 
   /** Returns a mutant that weighs acks by the first epoch's validator set. */
-  static Mutant acksOfFormers() {
-    return sender(same -> same, TableMutants::first);
+  static Mutant acksOfFirstEpoch() {
+    return sender(same -> same, TableMutants::firstAsNewest);
   }
 
   /** Returns a mutant that sends every bundle by the first epoch's schedule. */
-  static Mutant scheduleOfFormers() {
+  static Mutant scheduleOfFirstEpoch() {
     return sender(locals -> StakeTables.only(locals.known().getFirst()), same -> same);
   }
 
   /** Returns a mutant that weighs announcements by the first epoch's validator set. */
-  static Mutant announcementsOfFormers() {
+  static Mutant announcementsOfFirstEpoch() {
     return Replacing.receiver(
-        (values, held) -> newReceiver(values, first(values.topology().remotes()), held));
+        (values, held) -> newReceiver(values, firstAsNewest(values.topology().remotes()), held));
   }
 
   /** Returns a mutant that assigns delivery turns by the first epoch's validator set. */
-  static Mutant turnsOfFormers() {
+  static Mutant turnsOfFirstEpoch() {
     return Replacing.turns(values ->
         new DeliveryTurns(
-            first(values.topology().locals()),
+            firstAsNewest(values.topology().locals()),
             values.c3b().quantum(),
             values.delivery().turnBundles()));
   }
@@ -91,7 +91,7 @@ final class TableMutants {
   /**
    * Returns a mutant that sends bundles of former epochs by the newest validator set's schedule.
    */
-  static Mutant scheduleOfToday() {
+  static Mutant scheduleOfNewestEpoch() {
     return sender(TableMutants::newestOnly, same -> same);
   }
 
@@ -122,46 +122,46 @@ final class TableMutants {
   /**
    * Forwards to a history of validator sets. Subclasses override a lookup to return a wrong set.
    */
-  private static class Tables implements StakeTables {
-    private final StakeTables sound;
+  private static class ForwardingTables implements StakeTables {
+    private final StakeTables delegate;
 
-    Tables(StakeTables sound) {
-      this.sound = sound;
+    ForwardingTables(StakeTables original) {
+      this.delegate = original;
     }
 
     @Override
     public Optional<StakeTable> of(Epoch epoch) {
-      return sound.of(epoch);
+      return delegate.of(epoch);
     }
 
     @Override
     public Optional<StakeTable> of(Epoch epoch, long bundle) {
-      return sound.of(epoch, bundle);
+      return delegate.of(epoch, bundle);
     }
 
     @Override
     public boolean isBelieved(Epoch epoch) {
-      return sound.isBelieved(epoch);
+      return delegate.isBelieved(epoch);
     }
 
     @Override
     public Optional<StakeTable> signers(Epoch epoch, long bundle) {
-      return sound.signers(epoch, bundle);
+      return delegate.signers(epoch, bundle);
     }
 
     @Override
     public StakeTable newest() {
-      return sound.newest();
+      return delegate.newest();
     }
 
     @Override
     public List<StakeTable> known() {
-      return sound.known();
+      return delegate.known();
     }
   }
 
-  private static StakeTables endless(StakeTables sound) {
-    return new Tables(sound) {
+  private static StakeTables ignoringEpochEnds(StakeTables original) {
+    return new ForwardingTables(original) {
       @Override
       public Optional<StakeTable> of(Epoch epoch, long bundle) {
         return of(epoch);
@@ -175,8 +175,8 @@ final class TableMutants {
   }
 
   /** Returns a view that reports the oldest known validator set as the newest. */
-  private static StakeTables first(StakeTables sound) {
-    return new Tables(sound) {
+  private static StakeTables firstAsNewest(StakeTables original) {
+    return new ForwardingTables(original) {
       @Override
       public StakeTable newest() {
         return known().getFirst();
@@ -185,8 +185,8 @@ final class TableMutants {
   }
 
   /** Returns a view that reports the newest validator set for every epoch. */
-  private static StakeTables ofToday(StakeTables sound) {
-    return new Tables(sound) {
+  private static StakeTables newestForEveryEpoch(StakeTables original) {
+    return new ForwardingTables(original) {
       @Override
       public Optional<StakeTable> of(Epoch epoch) {
         return Optional.of(newest());
@@ -195,8 +195,8 @@ final class TableMutants {
   }
 
   /** Returns a view whose lookup by epoch finds only the newest validator set. */
-  private static StakeTables newestOnly(StakeTables sound) {
-    return new Tables(sound) {
+  private static StakeTables newestOnly(StakeTables original) {
+    return new ForwardingTables(original) {
       @Override
       public Optional<StakeTable> of(Epoch epoch) {
         return Optional.of(newest()).filter(table -> table.epoch().equals(epoch));

@@ -12,17 +12,17 @@ import java.util.function.UnaryOperator;
 final class ValueMutants {
   private ValueMutants() {}
 
-  private static Mutant of(UnaryOperator<ReplicaValues> wrong) {
+  private static Mutant of(UnaryOperator<ReplicaValues> mutation) {
     return new Mutant() {
       @Override
-      public ReplicaValues values(SimReplica replica, ReplicaValues sound) {
-        return wrong.apply(sound);
+      public ReplicaValues values(SimReplica replica, ReplicaValues original) {
+        return mutation.apply(original);
       }
     };
   }
 
-  static Mutant parameters(UnaryOperator<C3bParameters> wrong) {
-    return of(v -> Altered.of(v, "c3b", wrong.apply(v.c3b())));
+  static Mutant parameters(UnaryOperator<C3bParameters> mutation) {
+    return of(v -> Altered.of(v, "c3b", mutation.apply(v.c3b())));
   }
 
   static Mutant retention(int change) {
@@ -63,7 +63,7 @@ final class ValueMutants {
   }
 
   /** Sets the loss timeout to 1 ms, so that bundles count as lost before an ack can arrive. */
-  static C3bParameters impatient(C3bParameters p) {
+  static C3bParameters shortLossTimeout(C3bParameters p) {
     return Altered.of(
         p,
         Map.of(
@@ -74,7 +74,7 @@ final class ValueMutants {
    * Raises the size of the fetches that are requested and served to 1,000 bundles, and sets the ack
    * interval to 1 ms.
    */
-  static C3bParameters greedy(C3bParameters p) {
+  static C3bParameters oversizedFetches(C3bParameters p) {
     return Altered.of(p, Map.of("ackIntervalMillis", 1, "fetchBatchBundles", 1_000));
   }
 }

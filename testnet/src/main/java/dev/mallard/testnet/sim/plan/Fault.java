@@ -11,7 +11,7 @@ public sealed interface Fault {
   /** Returns the time at which the fault begins. */
   long from();
 
-  /** Returns the time at which the fault ends, or {@link #FOR_EVER} if it is permanent. */
+  /** Returns the time at which the fault ends, or {@link #FOREVER} if it is permanent. */
   long to();
 
   /** Returns the affected nodes, or an empty set if the fault affects a chain. */
@@ -35,7 +35,7 @@ public sealed interface Fault {
   }
 
   /** The end time of a permanent fault. */
-  long FOR_EVER = Long.MAX_VALUE;
+  long FOREVER = Long.MAX_VALUE;
 
   /** A node's process is killed, and restarted when the fault ends. */
   record Crash(int node, long from, long to) implements Fault {}
@@ -73,7 +73,7 @@ public sealed interface Fault {
    * @param places the number of positions by which the stakes rotate
    * @param away the nodes that are not in the new validator set
    * @param to the time from which this side's exited validators stop their nodes as soon as they
-   *     may, or {@link #FOR_EVER} if their nodes keep running
+   *     may, or {@link #FOREVER} if their nodes keep running
    */
   record NewEpoch(int side, int places, Set<Integer> away, long from, long to) implements Fault {
     public NewEpoch {

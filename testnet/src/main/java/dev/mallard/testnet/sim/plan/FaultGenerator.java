@@ -34,15 +34,15 @@ final class FaultGenerator {
    */
   Map<Integer, Set<Misbehaviour>> byzantine(SimPlan plan) {
     Map<Integer, Set<Misbehaviour>> byzantine = new TreeMap<>();
-    boolean isLeague = random.nextBoolean();
+    boolean isColluding = random.nextBoolean();
     if (plan.sides().size() > 2) {
       acts.add(Misbehaviour.MEDDLES);
     }
-    Set<Misbehaviour> common = kinds.size() == 1 ? EnumSet.of(anyAct()) : acts();
+    Set<Misbehaviour> common = kinds.size() == 1 ? EnumSet.of(randomMisbehaviour()) : acts();
     for (int side = 0; side < plan.sides().size(); side++) {
       StakeTable table = plan.table(side);
       for (int index : withStakeUpTo(table, table.faultModel().r().units())) {
-        byzantine.put(plan.nodeOf(side, index), isLeague ? common : acts());
+        byzantine.put(plan.nodeOf(side, index), isColluding ? common : acts());
       }
     }
     return byzantine;
@@ -52,12 +52,12 @@ final class FaultGenerator {
     Set<Misbehaviour> acts = EnumSet.noneOf(Misbehaviour.class);
     int count = 1 + random.nextInt(4);
     for (int i = 0; i < count; i++) {
-      acts.add(anyAct());
+      acts.add(randomMisbehaviour());
     }
     return acts;
   }
 
-  private Misbehaviour anyAct() {
+  private Misbehaviour randomMisbehaviour() {
     return acts.get(random.nextInt(acts.size()));
   }
 
@@ -81,7 +81,7 @@ final class FaultGenerator {
   List<Fault> faults(SimPlan plan, Map<Integer, Set<Misbehaviour>> byzantine) {
     List<Fault> faults = new ArrayList<>();
     if (kinds.contains(FaultKind.CRASHES_FOR_EVER)) {
-      crashesForEver(plan, byzantine, faults);
+      addPermanentCrashes(plan, byzantine, faults);
     }
     draw(faults, FaultKind.CRASHES, 6, () -> new Fault.Crash(node(plan), start(plan), 0));
     draw(faults, FaultKind.PARTITIONS, 3, () -> partition(plan));
@@ -94,7 +94,7 @@ final class FaultGenerator {
     draw(faults, FaultKind.CHAIN_HALTS, 2, () -> new Fault.ChainHalt(side(plan), start(plan), 0));
     draw(faults, FaultKind.DISK_FULL, 2, () -> new Fault.DiskFull(node(plan), start(plan), 0));
     draw(faults, FaultKind.DISK_READS, 2, () -> new Fault.DiskReads(node(plan), start(plan), 0));
-    return faults.stream().map(fault -> lasting(plan, fault)).toList();
+    return faults.stream().map(fault -> withRandomEnd(plan, fault)).toList();
   }
 
   /** Adds between one and {@code countMax} faults if their kind is enabled for this run. */
@@ -104,17 +104,18 @@ final class FaultGenerator {
     }
   }
 
-  private Fault lasting(SimPlan plan, Fault fault) {
-    long room = plan.healAtMillis() - fault.from();
-    long to = fault.from() + 1 + random.nextInt((int) Math.max(1, Math.min(room, 12_000)));
-    return fault.to() == Fault.FOR_EVER ? fault : fault.until(to);
+  private Fault withRandomEnd(SimPlan plan, Fault fault) {
+    long millisUntilHeal = plan.healAtMillis() - fault.from();
+    long to =
+        fault.from() + 1 + random.nextInt((int) Math.max(1, Math.min(millisUntilHeal, 12_000)));
+    return fault.to() == Fault.FOREVER ? fault : fault.until(to);
   }
 
   /**
    * Adds permanent crashes, such that the crashed and the Byzantine replicas of a side together
    * have at most {@code u} stake.
    */
-  private void crashesForEver(
+  private void addPermanentCrashes(
       SimPlan plan, Map<Integer, Set<Misbehaviour>> byzantine, List<Fault> faults) {
     for (int side = 0; side < plan.sides().size(); side++) {
       StakeTable table = plan.table(side);
@@ -124,7 +125,7 @@ final class FaultGenerator {
       for (int index : withStakeUpTo(table, left)) {
         int node = plan.nodeOf(side, index);
         if (!byzantine.containsKey(node)) {
-          faults.add(new Fault.Crash(node, start(plan), Fault.FOR_EVER));
+          faults.add(new Fault.Crash(node, start(plan), Fault.FOREVER));
         }
       }
     }

@@ -63,18 +63,18 @@ public final class PlanBuilder {
         wire);
   }
 
-  void removeNode(int gone) {
+  void removeNode(int removed) {
     SimPlan plan = plan();
-    List<Stake> stakes = new ArrayList<>(plan.table(plan.sideOf(gone)).stakes());
-    stakes.remove(plan.indexOf(gone));
-    setStakes(plan.sideOf(gone), stakes);
-    renumber(without(gone, 1), Optional::of);
+    List<Stake> stakes = new ArrayList<>(plan.table(plan.sideOf(removed)).stakes());
+    stakes.remove(plan.indexOf(removed));
+    setStakes(plan.sideOf(removed), stakes);
+    renumber(without(removed, 1), Optional::of);
   }
 
-  void removeSide(int gone) {
-    int first = plan().nodeOf(gone, 0);
-    int size = sides.remove(gone).table().size();
-    renumber(without(first, size), without(gone, 1));
+  void removeSide(int removed) {
+    int first = plan().nodeOf(removed, 0);
+    int size = sides.remove(removed).table().size();
+    renumber(without(first, size), without(removed, 1));
     int nodes = plan().nodes();
     faults.removeIf(fault -> fault instanceof Fault.Partition cut && cut.group().size() == nodes);
   }
@@ -93,7 +93,7 @@ public final class PlanBuilder {
     healAtMillis = millis;
     faults.removeIf(fault -> fault.from() >= millis);
     faults.replaceAll(
-        fault -> fault.to() == Fault.FOR_EVER ? fault : fault.until(Math.min(fault.to(), millis)));
+        fault -> fault.to() == Fault.FOREVER ? fault : fault.until(Math.min(fault.to(), millis)));
   }
 
   private void setStakes(int side, List<Stake> stakes) {
@@ -161,8 +161,8 @@ public final class PlanBuilder {
           chains.of(halt.side()).map(side -> Altered.of(fault, "side", side));
       case Fault.TablesEnd end ->
           chains.of(end.side()).map(side -> Altered.of(fault, "side", side));
-      case Fault.NewEpoch(int side, int places, Set<Integer> away, long from, long to) ->
-          chains.of(side).map(now -> new Fault.NewEpoch(now, places, nodes.of(away), from, to));
+      case Fault.NewEpoch(int side, int places, Set<Integer> excluded, long from, long to) ->
+          chains.of(side).map(now -> new Fault.NewEpoch(now, places, nodes.of(excluded), from, to));
       default ->
           nodes.of(fault.nodes().iterator().next()).map(node -> Altered.of(fault, "node", node));
     };

@@ -96,14 +96,16 @@ public final class PlanFile {
   /** Returns the plan as JSON, from which {@code read} restores an equal plan. */
   public static String write(SimPlan plan) {
     DefaultPrettyPrinter lines =
-        new DefaultPrettyPrinter().withObjectIndenter(new Lines(1)).withArrayIndenter(new Lines(2));
+        new DefaultPrettyPrinter()
+            .withObjectIndenter(new ShallowIndenter(1))
+            .withArrayIndenter(new ShallowIndenter(2));
     return JSON.writer().with(lines).writeValueAsString(plan) + "\n";
   }
 
   /**
    * Breaks lines only up to a nesting depth, so that each deeper object or array stays on one line.
    */
-  private record Lines(int depthMax) implements DefaultPrettyPrinter.Indenter {
+  private record ShallowIndenter(int depthMax) implements DefaultPrettyPrinter.Indenter {
     @Override
     public void writeIndentation(JsonGenerator json, int level) {
       json.writeRaw(level > depthMax ? " " : "\n" + "  ".repeat(level));
@@ -123,17 +125,19 @@ public final class PlanFile {
   public static SimPlan read(String text) throws PlanException {
     try {
       SimPlan plan = JSON.readValue(withDefaults(text), SimPlan.class);
-      String objection = PlanRules.objection(plan);
-      if (!objection.isEmpty()) {
-        throw new PlanException(objection);
+      String error = PlanRules.validationError(plan);
+      if (!error.isEmpty()) {
+        throw new PlanException(error);
       }
       return plan;
-    } catch (JacksonException wrong) {
+    } catch (JacksonException malformed) {
       String where =
-          wrong.getLocation() == null ? "" : "line " + wrong.getLocation().getLineNr() + ": ";
-      throw new PlanException(where + wrong.getOriginalMessage());
-    } catch (IllegalArgumentException unsound) {
-      throw new PlanException(String.valueOf(unsound.getMessage()));
+          malformed.getLocation() == null
+              ? ""
+              : "line " + malformed.getLocation().getLineNr() + ": ";
+      throw new PlanException(where + malformed.getOriginalMessage());
+    } catch (IllegalArgumentException invalid) {
+      throw new PlanException(String.valueOf(invalid.getMessage()));
     }
   }
 
@@ -142,11 +146,11 @@ public final class PlanFile {
    * that errors keep their line numbers.
    */
   private static String withDefaults(String text) {
-    String whole = NO_PRODUCTION.matcher(text).replaceAll("$0\"production\": \"REGULAR\", ");
-    return whole.contains("\"wire\"")
-        ? whole
+    String completed = NO_PRODUCTION.matcher(text).replaceAll("$0\"production\": \"REGULAR\", ");
+    return completed.contains("\"wire\"")
+        ? completed
         : START
-            .matcher(whole)
+            .matcher(completed)
             .replaceFirst("$0\"wire\": " + JSON.writeValueAsString(WirePlan.CURRENT) + ", ");
   }
 }

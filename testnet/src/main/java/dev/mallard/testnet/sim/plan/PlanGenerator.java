@@ -104,7 +104,7 @@ public final class PlanGenerator {
     }
     TrafficPlan traffic = traffic(isBig);
     long healAt = 2_000 + (long) traffic.transfers() * traffic.gapMillis() + random.nextInt(8_000);
-    SimPlan peaceful =
+    SimPlan faultFree =
         new SimPlan(
             seed,
             sides,
@@ -119,11 +119,11 @@ public final class PlanGenerator {
             healAt,
             wire());
     FaultGenerator faults = new FaultGenerator(random, kinds);
-    PlanBuilder draft = new PlanBuilder(peaceful);
+    PlanBuilder draft = new PlanBuilder(faultFree);
     if (has(FaultKind.BYZANTINE)) {
-      draft.byzantine.putAll(faults.byzantine(peaceful));
+      draft.byzantine.putAll(faults.byzantine(faultFree));
     }
-    draft.faults.addAll(faults.faults(peaceful, draft.byzantine));
+    draft.faults.addAll(faults.faults(faultFree, draft.byzantine));
     if (seed % (2 * COLLECTORS_ONE_IN) == 1) {
       // Half of the runs with collectors exercise conflict relaying.
       addToByzantine(draft, Misbehaviour.EQUIVOCATES);
@@ -139,36 +139,39 @@ public final class PlanGenerator {
    * model's bounds.
    */
   private static void addEpochs(PlanBuilder draft) {
-    Random itsOwn = new Random(draft.seed);
+    Random epochRandom = new Random(draft.seed);
     for (int i = 0; i < EPOCHS_MAX; i++) {
-      int side = itsOwn.nextInt(draft.sides.size());
-      int places = 1 + itsOwn.nextInt(Math.max(1, draft.sides.get(side).table().size() - 1));
-      long at = 100L + itsOwn.nextInt((int) draft.healAtMillis - 200);
+      int side = epochRandom.nextInt(draft.sides.size());
+      int places = 1 + epochRandom.nextInt(Math.max(1, draft.sides.get(side).table().size() - 1));
+      long at = 100L + epochRandom.nextInt((int) draft.healAtMillis - 200);
       Fault next =
-          new Fault.NewEpoch(side, places, away(draft.plan(), side, itsOwn), at, Fault.FOR_EVER);
+          new Fault.NewEpoch(
+              side, places, excludedNodes(draft.plan(), side, epochRandom), at, Fault.FOREVER);
       draft.faults.add(next);
-      if (!canTell(draft.sides.get(side)) || !PlanRules.objection(draft.plan()).isEmpty()) {
+      if (!fitsTableUpdate(draft.sides.get(side))
+          || !PlanRules.validationError(draft.plan()).isEmpty()) {
         draft.faults.remove(next);
       }
     }
     if (draft.seed / EPOCHS_ONE_IN % TABLES_END_ONE_IN == 0) {
-      addTablesEnd(draft, itsOwn);
+      addTablesEnd(draft, epochRandom);
     }
-    if (itsOwn.nextBoolean()) { // Byzantine replicas obtain the keys of exited validators.
+    if (epochRandom.nextBoolean()) { // Byzantine replicas obtain the keys of exited validators.
       addToByzantine(draft, Misbehaviour.OTHER_EPOCH);
     }
-    if (itsOwn.nextBoolean()) {
+    if (epochRandom.nextBoolean()) {
       draft.faults.replaceAll(
           fault -> fault instanceof Fault.NewEpoch ? fault.until(fault.from()) : fault);
     }
   }
 
-  private static void addToByzantine(PlanBuilder draft, Misbehaviour act) {
-    draft.byzantine.replaceAll((_, acts) -> EnumSet.of(act, acts.toArray(Misbehaviour[]::new)));
+  private static void addToByzantine(PlanBuilder draft, Misbehaviour misbehaviour) {
+    draft.byzantine.replaceAll(
+        (_, acts) -> EnumSet.of(misbehaviour, acts.toArray(Misbehaviour[]::new)));
   }
 
   /** Returns whether the side's stakes are small enough to be encoded in a validator set update. */
-  private static boolean canTell(SimPlan.Side side) {
+  private static boolean fitsTableUpdate(SimPlan.Side side) {
     return side.table().total().units().bitLength() <= TableUpdate.STAKE_BITS_MAX;
   }
 
@@ -177,20 +180,20 @@ public final class PlanGenerator {
    * other chains end their epochs at the same time, because the council can install only a newer
    * set.
    */
-  private static void addTablesEnd(PlanBuilder draft, Random itsOwn) {
-    int council = itsOwn.nextInt(draft.sides.size());
-    long end = 100L + itsOwn.nextInt((int) draft.healAtMillis - 200);
-    long renewed = end + itsOwn.nextInt((int) (draft.healAtMillis - end));
+  private static void addTablesEnd(PlanBuilder draft, Random epochRandom) {
+    int council = epochRandom.nextInt(draft.sides.size());
+    long end = 100L + epochRandom.nextInt((int) draft.healAtMillis - 200);
+    long renewed = end + epochRandom.nextInt((int) (draft.healAtMillis - end));
     List<Fault> faults = new ArrayList<>();
     faults.add(new Fault.TablesEnd(council, end, renewed));
     for (int side = 0; side < draft.sides.size(); side++) {
       if (side != council) {
-        faults.add(new Fault.NewEpoch(side, 0, Set.of(), end, Fault.FOR_EVER));
+        faults.add(new Fault.NewEpoch(side, 0, Set.of(), end, Fault.FOREVER));
       }
     }
     draft.faults.addAll(faults);
-    if (!draft.sides.stream().allMatch(PlanGenerator::canTell)
-        || !PlanRules.objection(draft.plan()).isEmpty()) {
+    if (!draft.sides.stream().allMatch(PlanGenerator::fitsTableUpdate)
+        || !PlanRules.validationError(draft.plan()).isEmpty()) {
       draft.faults.removeAll(faults);
     }
   }
@@ -199,7 +202,7 @@ public final class PlanGenerator {
    * Chooses the nodes to exclude from an epoch. Half of the epochs exclude none; the others exclude
    * each node with probability 1/3, or 2/3 in some runs.
    */
-  private static Set<Integer> away(SimPlan plan, int side, Random random) {
+  private static Set<Integer> excludedNodes(SimPlan plan, int side, Random random) {
     if (random.nextBoolean()) {
       return Set.of();
     }
@@ -271,12 +274,13 @@ public final class PlanGenerator {
 
   private ChainProfile chain() {
     int[] blockMillis = {200, 400, 1_000};
-    ChainProfile chain = ChainProfile.calm(blockMillis[random.nextInt(3)], random.nextInt(4));
+    ChainProfile chain = ChainProfile.faultFree(blockMillis[random.nextInt(3)], random.nextInt(4));
     if (has(FaultKind.REORGS)) {
       chain = chain.withReorgs(random.nextInt(150), 3);
     }
     if (has(FaultKind.POOL)) {
-      chain = chain.withPool(random.nextInt(200), random.nextInt(150), random.nextInt(300), 3);
+      chain =
+          chain.withPoolFaults(random.nextInt(200), random.nextInt(150), random.nextInt(300), 3);
     }
     return chain;
   }

@@ -19,14 +19,14 @@ public final class PlanRules {
   private PlanRules() {}
 
   /** Returns the reason why the plan is invalid, or an empty string if it is valid. */
-  public static String objection(SimPlan plan) {
-    String size = sizes(plan);
+  public static String validationError(SimPlan plan) {
+    String size = rangeError(plan);
     if (!size.isEmpty()) {
       return size;
     }
     for (int side = 0; side < plan.sides().size(); side++) {
       for (StakeTable table : plan.tables(side)) {
-        String stakes = stakes(plan, side, table);
+        String stakes = stakeError(plan, side, table);
         if (!stakes.isEmpty()) {
           return stakes;
         }
@@ -44,24 +44,24 @@ public final class PlanRules {
    * Returns an error if too much stake is Byzantine or permanently crashed in one epoch of a side,
    * or else an empty string.
    */
-  private static String stakes(SimPlan plan, int side, StakeTable table) {
+  private static String stakeError(SimPlan plan, int side, StakeTable table) {
     FaultModel model = table.faultModel();
-    String who = "Byzantine replicas of side " + plan.sideName(side);
+    String subject = "Byzantine replicas of side " + plan.sideName(side);
     IntPredicate isByzantine = plan.byzantine()::containsKey;
     BigInteger byzantine = stake(plan, table, plan.nodesOf(side).filter(isByzantine));
     if (byzantine.compareTo(model.r().units()) > 0) {
-      return who + " have stake " + byzantine + ", at most r = " + model.r();
+      return subject + " have stake " + byzantine + ", at most r = " + model.r();
     }
     BigInteger failing =
         stake(plan, table, plan.nodesOf(side).filter(isByzantine.or(plan::isLostForEver)));
-    who += " and replicas that never come back";
+    subject += " and replicas that never come back";
     return failing.compareTo(model.u().units()) <= 0
         ? ""
-        : who + " have stake " + failing + ", at most u = " + model.u();
+        : subject + " have stake " + failing + ", at most u = " + model.u();
   }
 
   /** Returns an error if a count, time or node number is out of range, or else an empty string. */
-  private static String sizes(SimPlan plan) {
+  private static String rangeError(SimPlan plan) {
     List<Integer> counts =
         List.of(
             plan.takeoverBlocks(),

@@ -13,7 +13,7 @@ public enum Reduction {
   /** Removes faults: all of them, then halves, quarters and so on, down to single faults. */
   FAULTS {
     @Override
-    public List<SimPlan> of(SimPlan plan) {
+    public List<SimPlan> candidates(SimPlan plan) {
       List<SimPlan> smaller = new ArrayList<>();
       int count = plan.faults().size();
       for (int size = count; size >= 1; size /= 2) {
@@ -29,7 +29,7 @@ public enum Reduction {
   /** Makes all Byzantine replicas honest, or one of them. */
   BYZANTINE {
     @Override
-    public List<SimPlan> of(SimPlan plan) {
+    public List<SimPlan> candidates(SimPlan plan) {
       List<SimPlan> smaller = new ArrayList<>();
       smaller.add(plan.with(draft -> draft.byzantine.clear()));
       for (int node : plan.byzantine().keySet()) {
@@ -41,15 +41,15 @@ public enum Reduction {
   /** Removes half of a side's replicas, or a single replica. */
   REPLICAS {
     @Override
-    public List<SimPlan> of(SimPlan plan) {
+    public List<SimPlan> candidates(SimPlan plan) {
       List<SimPlan> smaller = new ArrayList<>();
       for (int side = 1; side >= 0; side--) {
         halved(plan, side, smaller);
       }
       for (int node = plan.nodes() - 1; node >= 0; node--) {
         if (plan.table(plan.sideOf(node)).size() > 1) {
-          int gone = node;
-          smaller.add(plan.with(draft -> draft.removeNode(gone)));
+          int removed = node;
+          smaller.add(plan.with(draft -> draft.removeNode(removed)));
         }
       }
       return smaller;
@@ -68,16 +68,16 @@ public enum Reduction {
   /** Reduces the number of transfers or probes. */
   TRANSFERS {
     @Override
-    public List<SimPlan> of(SimPlan plan) {
-      TrafficPlan now = plan.traffic();
+    public List<SimPlan> candidates(SimPlan plan) {
+      TrafficPlan current = plan.traffic();
       List<SimPlan> smaller = new ArrayList<>();
-      for (int transfers : new int[] {0, 1, now.transfers() / 2, now.transfers() - 1}) {
-        if (transfers >= 0 && transfers < now.transfers()) {
+      for (int transfers : new int[] {0, 1, current.transfers() / 2, current.transfers() - 1}) {
+        if (transfers >= 0 && transfers < current.transfers()) {
           smaller.add(plan.with(d -> d.traffic = Altered.of(d.traffic, "transfers", transfers)));
         }
       }
       for (int probes : new int[] {0, 1}) {
-        if (probes < now.probes()) {
+        if (probes < current.probes()) {
           smaller.add(plan.with(d -> d.traffic = Altered.of(d.traffic, "probes", probes)));
         }
       }
@@ -87,13 +87,14 @@ public enum Reduction {
   /** Removes one misbehaviour from a Byzantine replica that has several. */
   ACTS {
     @Override
-    public List<SimPlan> of(SimPlan plan) {
+    public List<SimPlan> candidates(SimPlan plan) {
       List<SimPlan> smaller = new ArrayList<>();
       for (int node : plan.byzantine().keySet()) {
-        Set<Misbehaviour> acts = plan.byzantine().getOrDefault(node, Set.of());
-        for (Misbehaviour act : acts.size() < 2 ? Set.<Misbehaviour>of() : acts) {
-          Set<Misbehaviour> fewer = EnumSet.copyOf(acts);
-          fewer.remove(act);
+        Set<Misbehaviour> misbehaviours = plan.byzantine().getOrDefault(node, Set.of());
+        for (Misbehaviour misbehaviour :
+            misbehaviours.size() < 2 ? Set.<Misbehaviour>of() : misbehaviours) {
+          Set<Misbehaviour> fewer = EnumSet.copyOf(misbehaviours);
+          fewer.remove(misbehaviour);
           smaller.add(plan.with(draft -> draft.byzantine.put(node, fewer)));
         }
       }
@@ -106,7 +107,7 @@ public enum Reduction {
    */
   WEATHER {
     @Override
-    public List<SimPlan> of(SimPlan plan) {
+    public List<SimPlan> candidates(SimPlan plan) {
       int delay = Math.min(plan.net().delayMillis(), 1);
       MachinePlan slowDiskOnly =
           new MachinePlan(0, 0, plan.machine().fsyncMillis(), 0, plan.machine().journalCommits());
@@ -120,9 +121,9 @@ public enum Reduction {
           plan.with(d -> d.machine = new MachinePlan(0, 0, 0, 0, MachinePlan.JOURNAL_COMMITS_MAX)),
           plan.with(d -> d.machine = slowDiskOnly),
           plan.with(d -> d.wire = Altered.of(d.wire, "releasedEvery", 0)),
-          plan.with(d -> d.sides.replaceAll(Reduction::calm)),
-          plan.with(d -> d.sides.set(0, calm(d.sides.get(0)))),
-          plan.with(d -> d.sides.set(1, calm(d.sides.get(1)))),
+          plan.with(d -> d.sides.replaceAll(Reduction::withoutChainFaults)),
+          plan.with(d -> d.sides.set(0, withoutChainFaults(d.sides.get(0)))),
+          plan.with(d -> d.sides.set(1, withoutChainFaults(d.sides.get(1)))),
           plan.with(d -> d.traffic = Altered.of(d.traffic, "paddingBytesMax", 0)),
           plan.with(d -> d.traffic = Altered.of(d.traffic, "failPermille", 0)),
           plan.with(d -> d.traffic = Altered.of(d.traffic, "deadlinePermille", 0)));
@@ -131,7 +132,7 @@ public enum Reduction {
   /** Heals earlier, or halves the duration of a fault. */
   TIME {
     @Override
-    public List<SimPlan> of(SimPlan plan) {
+    public List<SimPlan> candidates(SimPlan plan) {
       List<SimPlan> smaller = new ArrayList<>();
       long heal = plan.healAtMillis();
       long last = plan.faults().stream().mapToLong(Fault::from).max().orElse(0);
@@ -144,7 +145,7 @@ public enum Reduction {
         Fault fault = plan.faults().get(i);
         int at = i;
         long length = Math.min(fault.to(), heal) - fault.from();
-        if (fault.to() != Fault.FOR_EVER && length >= FAULT_MILLIS_MIN) {
+        if (fault.to() != Fault.FOREVER && length >= FAULT_MILLIS_MIN) {
           long to = fault.from() + length / 2;
           smaller.add(plan.with(draft -> draft.faults.set(at, fault.until(to))));
         }
@@ -155,7 +156,7 @@ public enum Reduction {
   /** Equalizes the stakes of a side. */
   STAKES {
     @Override
-    public List<SimPlan> of(SimPlan plan) {
+    public List<SimPlan> candidates(SimPlan plan) {
       return List.of(
           plan.with(draft -> draft.equalStakes(0)), plan.with(draft -> draft.equalStakes(1)));
     }
@@ -168,9 +169,9 @@ public enum Reduction {
    * Returns candidate simplifications of the plan. A candidate may equal the plan if there is
    * nothing to simplify.
    */
-  public abstract List<SimPlan> of(SimPlan plan);
+  public abstract List<SimPlan> candidates(SimPlan plan);
 
-  private static SimPlan.Side calm(SimPlan.Side side) {
-    return new SimPlan.Side(side.table(), side.chain().calmed());
+  private static SimPlan.Side withoutChainFaults(SimPlan.Side side) {
+    return new SimPlan.Side(side.table(), side.chain().withoutFaults());
   }
 }

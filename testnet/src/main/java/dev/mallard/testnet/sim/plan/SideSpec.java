@@ -75,12 +75,12 @@ public final class SideSpec {
       FaultModel faults = model(model, total);
       faults.requireFor(total);
       return faults;
-    } catch (IllegalArgumentException unsound) {
-      String message = String.valueOf(unsound.getMessage());
+    } catch (IllegalArgumentException invalid) {
+      String message = String.valueOf(invalid.getMessage());
       throw message.startsWith("--models")
-          ? unsound
+          ? invalid
           : new IllegalArgumentException(
-              "--models '" + model + "' with --stakes '" + stakes + "': " + message, unsound);
+              "--models '" + model + "' with --stakes '" + stakes + "': " + message, invalid);
     }
   }
 

@@ -71,8 +71,8 @@ public record SimPlan(
     sides = List.copyOf(sides);
     faults = List.copyOf(faults);
     Map<Integer, Set<Misbehaviour>> sorted = new TreeMap<>();
-    byzantine.forEach(
-        (node, acts) -> sorted.put(node, Collections.unmodifiableSet(new TreeSet<>(acts))));
+    byzantine.forEach((node, misbehaviours) ->
+        sorted.put(node, Collections.unmodifiableSet(new TreeSet<>(misbehaviours))));
     byzantine = Collections.unmodifiableMap(sorted);
   }
 
@@ -129,11 +129,11 @@ public record SimPlan(
    * Returns an epoch's validator set without the nodes in {@code away}, or with all nodes if no
    * stake would remain.
    */
-  private StakeTable without(Set<Integer> away, int side, List<Stake> stakes, Epoch epoch) {
+  private StakeTable without(Set<Integer> excluded, int side, List<Stake> stakes, Epoch epoch) {
     StakeTable all = table(side);
     List<Validator> validators = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
-      if (!away.contains(nodeOf(side, i))) {
+      if (!excluded.contains(nodeOf(side, i))) {
         validators.add(new Validator(validators.size(), all.keyOf(i), stakes.get(i)));
       }
     }
@@ -141,7 +141,7 @@ public record SimPlan(
     if (total.isZero()) {
       return without(Set.of(), side, stakes, epoch);
     }
-    FaultModel model = away.isEmpty() ? all.faultModel() : PlanBuilder.rescaled(all, total);
+    FaultModel model = excluded.isEmpty() ? all.faultModel() : PlanBuilder.rescaled(all, total);
     return new StakeTable(all.rsm(), epoch, validators, model);
   }
 
@@ -201,8 +201,8 @@ public record SimPlan(
   /** Returns whether a node crashes permanently during the run. */
   public boolean isLostForEver(int node) {
     return faults.stream()
-        .anyMatch(f ->
-            f instanceof Fault.Crash crash && crash.node() == node && f.to() == Fault.FOR_EVER);
+        .anyMatch(
+            f -> f instanceof Fault.Crash crash && crash.node() == node && f.to() == Fault.FOREVER);
   }
 
   /**
@@ -244,7 +244,7 @@ public record SimPlan(
   /** Returns whether a side's chain has no reorgs and no transaction pool faults. */
   public boolean isCalm(int side) {
     ChainProfile chain = chain(side);
-    return chain.equals(chain.calmed());
+    return chain.equals(chain.withoutFaults());
   }
 
   /**
@@ -276,8 +276,12 @@ public record SimPlan(
     faults.stream()
         .sorted(Comparator.comparingLong(Fault::from))
         .forEach(f -> text.append(f).append('\n'));
-    byzantine.forEach((node, acts) ->
-        text.append("Byzantine ").append(nameOf(node)).append(' ').append(acts).append('\n'));
+    byzantine.forEach((node, misbehaviours) ->
+        text.append("Byzantine ")
+            .append(nameOf(node))
+            .append(' ')
+            .append(misbehaviours)
+            .append('\n'));
     return text.append("healed at ").append(healAtMillis).append(" ms").toString();
   }
 

@@ -4,7 +4,7 @@ import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
-import dev.mallard.testnet.sim.chain.Chance;
+import dev.mallard.testnet.sim.chain.SeededRandom;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -30,9 +30,9 @@ public final class SimSignatures implements SignatureScheme {
     // Addresses ascend with the index, as in a validator set.
     long place = (long) replica << (Long.SIZE - PLACE_BITS);
     return ByteBuffer.allocate(KEY_BYTES)
-        .putLong(Chance.mix(rsm))
+        .putLong(SeededRandom.mix(rsm))
         .position(ADDRESS_AT)
-        .putLong(place | (Chance.mix(Chance.mix(rsm) + replica) >>> PLACE_BITS))
+        .putLong(place | (SeededRandom.mix(SeededRandom.mix(rsm) + replica) >>> PLACE_BITS))
         .putLong(rsm)
         .putInt(replica)
         .array();
@@ -71,11 +71,11 @@ public final class SimSignatures implements SignatureScheme {
   /** Computes the 64-bit tag from the digest and the address at the start of {@code compact}. */
   private static long tag(Hash32 digest, byte[] compact) {
     ByteBuffer address = ByteBuffer.wrap(compact);
-    long tag = Chance.mix(SECRET ^ address.getLong(0));
-    tag = Chance.mix(tag ^ address.getLong(Long.BYTES));
-    tag = Chance.mix(tag ^ address.getLong(BridgeAddress.ADDRESS_BYTES - Long.BYTES));
+    long tag = SeededRandom.mix(SECRET ^ address.getLong(0));
+    tag = SeededRandom.mix(tag ^ address.getLong(Long.BYTES));
+    tag = SeededRandom.mix(tag ^ address.getLong(BridgeAddress.ADDRESS_BYTES - Long.BYTES));
     for (ByteBuffer words = ByteBuffer.wrap(digest.toBytes()); words.hasRemaining(); ) {
-      tag = Chance.mix(tag ^ words.getLong());
+      tag = SeededRandom.mix(tag ^ words.getLong());
     }
     return tag;
   }

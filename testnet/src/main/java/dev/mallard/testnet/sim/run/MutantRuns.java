@@ -24,7 +24,7 @@ public final class MutantRuns {
    * @param seeds the number of seeds that were run, including the first that caused a violation
    * @param violation the first violation, or empty if the mutant survived
    */
-  public record Caught(NamedMutant named, long seeds, Optional<Violation> violation) {
+  public record SearchResult(NamedMutant named, long seeds, Optional<Violation> violation) {
     /** Formats this result as a row of the text report. */
     public String describe() {
       return String.format(
@@ -33,7 +33,7 @@ public final class MutantRuns {
           named.name(),
           violation.isPresent() ? "seed " + seeds : "NOT in " + seeds,
           violation.map(Violation::clause).orElse("-"),
-          named.what());
+          named.description());
     }
   }
 
@@ -47,41 +47,41 @@ public final class MutantRuns {
    * Runs each mutant with seeds from 1 up, until it is detected or {@code seedsMax} is reached.
    * Blocks until all searches have finished.
    */
-  public List<Caught> run(List<NamedMutant> all, long seedsMax, int jobs)
+  public List<SearchResult> run(List<NamedMutant> all, long seedsMax, int jobs)
       throws InterruptedException {
     try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
-      List<Future<Caught>> hunts = new ArrayList<>();
+      List<Future<SearchResult>> searches = new ArrayList<>();
       for (NamedMutant named : all) {
-        hunts.add(threads.submit(() -> hunt(named, seedsMax)));
+        searches.add(threads.submit(() -> search(named, seedsMax)));
       }
-      List<Caught> caught = new ArrayList<>();
-      for (Future<Caught> hunt : hunts) {
-        caught.add(hunt.get());
-        log.say(caught.getLast().describe());
+      List<SearchResult> results = new ArrayList<>();
+      for (Future<SearchResult> future : searches) {
+        results.add(future.get());
+        log.print(results.getLast().describe());
       }
-      return caught;
+      return results;
     } catch (ExecutionException bug) {
       throw new IllegalStateException("the simulator itself failed", bug.getCause());
     }
   }
 
-  private Caught hunt(NamedMutant named, long seedsMax) {
+  private SearchResult search(NamedMutant named, long seedsMax) {
     for (long seed = 1; seed <= seedsMax; seed++) {
       Optional<Violation> found =
           Simulation.run(plans.apply(seed), named.mutant(), false).violation();
       if (found.isPresent()) {
-        return new Caught(named, seed, found);
+        return new SearchResult(named, seed, found);
       }
     }
-    return new Caught(named, seedsMax, Optional.empty());
+    return new SearchResult(named, seedsMax, Optional.empty());
   }
 
   /**
    * Returns the median number of seeds needed. A surviving mutant counts with the number of seeds
    * tried.
    */
-  public static long median(List<Caught> caught) {
-    List<Long> seeds = caught.stream().map(Caught::seeds).sorted().toList();
+  public static long median(List<SearchResult> results) {
+    List<Long> seeds = results.stream().map(SearchResult::seeds).sorted().toList();
     return seeds.get(seeds.size() / 2);
   }
 }

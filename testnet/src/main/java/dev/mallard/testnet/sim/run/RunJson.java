@@ -46,14 +46,15 @@ public final class RunJson {
   }
 
   /** Returns the results of the mutant searches as JSON. */
-  public static String of(List<MutantRuns.Caught> runs) {
+  public static String of(List<MutantRuns.SearchResult> runs) {
     List<Row> rows = runs.stream().map(RunJson::row).toList();
     long caught = rows.stream().filter(Row::caught).count();
     return Json.writePretty(new Mutants(rows.size(), caught, MutantRuns.median(runs), rows));
   }
 
-  private static Row row(MutantRuns.Caught run) {
+  private static Row row(MutantRuns.SearchResult run) {
     Optional<String> clause = run.violation().map(found -> found.clause());
-    return new Row(run.named().name(), run.named().what(), clause.isPresent(), run.seeds(), clause);
+    return new Row(
+        run.named().name(), run.named().description(), clause.isPresent(), run.seeds(), clause);
   }
 }

@@ -14,7 +14,7 @@ public final class RunLog {
   }
 
   /** Prints a line without throttling. */
-  public synchronized void say(String line) {
+  public synchronized void print(String line) {
     out.println(line);
     out.flush();
   }
@@ -24,7 +24,7 @@ public final class RunLog {
     long now = System.nanoTime();
     if (now - lastAt >= GAP_NANOS) {
       lastAt = now;
-      say(line);
+      print(line);
     }
   }
 }

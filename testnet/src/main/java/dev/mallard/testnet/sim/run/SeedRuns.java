@@ -65,12 +65,12 @@ public final class SeedRuns {
    * have finished.
    */
   public Report run(long from, long count, int jobs) throws InterruptedException {
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     next.set(from);
     try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
       List<Future<?>> workers = new ArrayList<>();
       for (int i = 0; i < jobs; i++) {
-        workers.add(threads.submit(() -> work(from, count, begun)));
+        workers.add(threads.submit(() -> work(from, count, startNanos)));
       }
       for (Future<?> worker : workers) {
         worker.get();
@@ -86,11 +86,11 @@ public final class SeedRuns {
         events.get(),
         bundles.get(),
         cpuNanos.get() / NANOS_PER_MILLI,
-        (System.nanoTime() - begun) / NANOS_PER_MILLI,
+        (System.nanoTime() - startNanos) / NANOS_PER_MILLI,
         coverage);
   }
 
-  private void work(long from, long count, long begun) {
+  private void work(long from, long count, long startNanos) {
     for (long seed = next.getAndIncrement(); seed < from + count; seed = next.getAndIncrement()) {
       long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
       Simulation.Result result = Simulation.run(plans.apply(seed), Mutant.NONE, false);
@@ -103,14 +103,14 @@ public final class SeedRuns {
       if (result.violation().isPresent()) {
         onFailure(seed, result.violation().get(), result.endMillis());
       }
-      progress(done.incrementAndGet(), count, begun);
+      progress(done.incrementAndGet(), count, startNanos);
     }
   }
 
   private void onFailure(long seed, Violation violation, long atMillis) {
-    String what = String.valueOf(violation.getMessage());
-    failures.add(new Failure(seed, violation.clause(), what, atMillis));
-    log.say("seed " + seed + " at " + atMillis + " ms: " + firstLine(what));
+    String message = String.valueOf(violation.getMessage());
+    failures.add(new Failure(seed, violation.clause(), message, atMillis));
+    log.print("seed " + seed + " at " + atMillis + " ms: " + firstLine(message));
   }
 
   private static String firstLine(String text) {
@@ -118,8 +118,8 @@ public final class SeedRuns {
     return line.length() <= 300 ? line : line.substring(0, 300) + "…";
   }
 
-  private void progress(long runs, long count, long begun) {
-    double seconds = (System.nanoTime() - begun) / 1e9;
+  private void progress(long runs, long count, long startNanos) {
+    double seconds = (System.nanoTime() - startNanos) / 1e9;
     log.progress(
         String.format(
             Locale.ROOT,

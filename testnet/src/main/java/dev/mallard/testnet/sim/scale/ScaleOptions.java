@@ -80,9 +80,9 @@ public record ScaleOptions(
     return new ScaleOptions(sizes, stakes, silentPercents, transfers, Long.MAX_VALUE);
   }
 
-  private static void check(String what, int value, int min, int max) {
+  private static void check(String label, int value, int min, int max) {
     if (value < min || value > max) {
-      throw new IllegalArgumentException(value + " " + what + ", must be " + min + " to " + max);
+      throw new IllegalArgumentException(value + " " + label + ", must be " + min + " to " + max);
     }
   }
 
@@ -90,10 +90,10 @@ public record ScaleOptions(
    * Returns a plan with two fault-free chains of {@code size} replicas each, of which up to {@code
    * silentPercent} percent of the stake is silent.
    */
-  SimPlan plan(int size, ScaleStakes spread, int silentPercent) {
+  SimPlan plan(int size, ScaleStakes distribution, int silentPercent) {
     int transfers = Math.clamp(messagesMax / (8L * size * size), TRANSFERS_MIN, transfersMax);
-    SimPlan.Side left = side(1, size, spread);
-    SimPlan.Side right = side(2, size, spread);
+    SimPlan.Side left = side(1, size, distribution);
+    SimPlan.Side right = side(2, size, distribution);
     Map<Integer, Set<Misbehaviour>> silent = new HashMap<>();
     for (int side = 0; side < 2; side++) {
       StakeTable table = (side == 0 ? left : right).table();
@@ -116,9 +116,10 @@ public record ScaleOptions(
         WirePlan.CURRENT);
   }
 
-  private static SimPlan.Side side(long rsm, int size, ScaleStakes spread) {
+  private static SimPlan.Side side(long rsm, int size, ScaleStakes distribution) {
     return new SimPlan.Side(
-        SimPlan.newTable(rsm, spread.of(size), FaultModel::bft), ChainProfile.calm(GAP_MILLIS, 0));
+        SimPlan.newTable(rsm, distribution.of(size), FaultModel::bft),
+        ChainProfile.faultFree(GAP_MILLIS, 0));
   }
 
   /**

@@ -36,19 +36,19 @@ public record ScaleRow(
     long heldMillisMax,
     long runMillis) {
 
-  double messagesOfABundle(Trace.Kind kind) {
+  double messagesPerBundle(Trace.Kind kind) {
     return (double) messages.getOrDefault(kind.label(), 0L) / bundles;
   }
 
   /**
    * Returns the mean number of control messages per bundle, excluding each stream's first bundle.
    */
-  double controlOfABundle() {
+  double controlMessagesPerBundle() {
     return (double) laterControl / Math.max(1, bundles - 2);
   }
 
   /** Returns the mean number of control bytes that an honest replica sends per bundle. */
-  double bytesOfABundle() {
+  double bytesPerReplicaAndBundle() {
     return (double) bytes.values().stream().mapToLong(Long::longValue).sum() / bundles / honest;
   }
 }

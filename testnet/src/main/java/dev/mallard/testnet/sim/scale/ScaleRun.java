@@ -27,9 +27,10 @@ public final class ScaleRun {
         for (int percent : options.silentPercents()) {
           SimPlan plan = options.plan(size, stakes, percent);
           if (percent == 0 || !plan.byzantine().isEmpty()) {
-            long begun = System.nanoTime();
-            Tally tally = Simulation.watch(plan, Tally::new);
-            ScaleRow run = tally.row(stakes, percent, (System.nanoTime() - begun) / 1_000_000);
+            long startNanos = System.nanoTime();
+            ScaleRecorder recorder = Simulation.runWithChecker(plan, ScaleRecorder::new);
+            ScaleRow run =
+                recorder.row(stakes, percent, (System.nanoTime() - startNanos) / 1_000_000);
             runs.add(run);
             progress.println(
                 String.format(

@@ -17,13 +17,13 @@ public enum ScaleStakes {
    */
   ZIPF;
 
-  private static final BigInteger RICHEST =
+  private static final BigInteger STAKE_MAX =
       BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(32_000));
 
   /** Returns the stakes of {@code size} replicas. */
   List<Stake> of(int size) {
     return IntStream.rangeClosed(1, size)
-        .mapToObj(i -> this == EQUAL ? RICHEST : RICHEST.divide(BigInteger.valueOf(i)))
+        .mapToObj(i -> this == EQUAL ? STAKE_MAX : STAKE_MAX.divide(BigInteger.valueOf(i)))
         .map(Stake::new)
         .toList();
   }

@@ -13,10 +13,10 @@ public final class Coverage {
    *
    * @throws Violation if {@code holds} is false
    */
-  public void check(Clause clause, boolean holds, Supplier<String> what) {
+  public void check(Clause clause, boolean holds, Supplier<String> message) {
     count(clause);
     if (!holds) {
-      throw new Violation(clause.tag(), what.get());
+      throw new Violation(clause.tag(), message.get());
     }
   }
 

@@ -11,8 +11,8 @@ public final class Violation extends RuntimeException {
    *
    * @param clause the clause's tag, such as {@code G-1}
    */
-  public Violation(String clause, String what) {
-    super("[" + clause + "] " + what);
+  public Violation(String clause, String message) {
+    super("[" + clause + "] " + message);
     this.clause = clause;
   }
 

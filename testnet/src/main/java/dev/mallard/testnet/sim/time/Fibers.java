@@ -51,7 +51,7 @@ public final class Fibers {
         onCrash.accept(bug);
       } finally {
         live.remove(this);
-        handBack();
+        yieldToDriver();
       }
     }
 
@@ -86,7 +86,7 @@ public final class Fibers {
   public void sleep(long millis) {
     Fiber fiber = Objects.requireNonNull(running, "only a fiber may sleep");
     time.after(millis, () -> resume(fiber));
-    handBack();
+    yieldToDriver();
     fiber.awaitTurn();
   }
 
@@ -107,7 +107,7 @@ public final class Fibers {
     }
   }
 
-  private void handBack() {
+  private void yieldToDriver() {
     Thread waiting = driver;
     running = null;
     LockSupport.unpark(waiting);

@@ -11,7 +11,7 @@ public final class FollowerTimer {
   private final Timeline time;
   private final ChainConnector chain;
   private final ChainFollower follower;
-  private int planned;
+  private int latestPollId;
   private boolean isHinted;
   private boolean isClosed;
 
@@ -37,20 +37,20 @@ public final class FollowerTimer {
 
   /** Schedules an immediate poll, which replaces the pending poll. */
   public void wake() {
-    lookAfter(0);
+    pollAfter(0);
   }
 
-  private void lookAfter(long millis) {
-    int mine = ++planned;
+  private void pollAfter(long millis) {
+    int pollId = ++latestPollId;
     time.after(
         millis,
         () -> {
-          if (mine == planned && !isClosed) {
+          if (pollId == latestPollId && !isClosed) {
             boolean hinted = isHinted;
             isHinted = false;
-            int wait = follower.look(hinted);
-            if (mine == planned) { // No wake-up has scheduled another poll meanwhile.
-              lookAfter(wait);
+            int wait = follower.poll(hinted);
+            if (pollId == latestPollId) { // No wake-up has scheduled another poll meanwhile.
+              pollAfter(wait);
             }
           }
         });

@@ -16,16 +16,17 @@ public final class Timeline {
   /** The size of the ring of near events, in milliseconds. It must be a power of two. */
   private static final int NEAR_MILLIS = 1024;
 
-  private record Due(long at, long order, Runnable event) implements Comparable<Due> {
+  private record ScheduledEvent(long at, long order, Runnable event)
+      implements Comparable<ScheduledEvent> {
     @Override
-    public int compareTo(Due that) {
+    public int compareTo(ScheduledEvent that) {
       int byTime = Long.compare(at, that.at);
       return byTime != 0 ? byTime : Long.compare(order, that.order);
     }
   }
 
   private final List<ArrayDeque<Runnable>> near = new ArrayList<>(NEAR_MILLIS);
-  private final PriorityQueue<Due> far = new PriorityQueue<>();
+  private final PriorityQueue<ScheduledEvent> far = new PriorityQueue<>();
   private int nearCount;
   private long now;
   private long order;
@@ -50,7 +51,7 @@ public final class Timeline {
       nearAt(now + delayMillis).add(event);
       nearCount++;
     } else {
-      far.add(new Due(now + delayMillis, order++, event));
+      far.add(new ScheduledEvent(now + delayMillis, order++, event));
     }
   }
 
@@ -59,7 +60,7 @@ public final class Timeline {
    * moves the clock to that time and returns false.
    */
   public boolean advance(long untilMillis) {
-    Due first = far.peek();
+    ScheduledEvent first = far.peek();
     long farAt = first == null ? Long.MAX_VALUE : first.at();
     long next = nearCount == 0 ? farAt : Math.min(farAt, firstNear(Math.min(farAt, untilMillis)));
     if (next > untilMillis) {

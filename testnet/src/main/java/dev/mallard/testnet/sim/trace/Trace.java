@@ -19,7 +19,7 @@ public final class Trace {
   /**
    * An event of a run. It is a message if {@code to} is a node number.
    *
-   * @param node a node number, {@link #NOBODY}, or a value returned by {@link #chain}
+   * @param node a node number, {@link #NO_NODE}, or a value returned by {@link #chain}
    * @param until the time at which a message arrives or is found to be lost; equal to {@code at}
    *     for other events
    */
@@ -60,15 +60,15 @@ public final class Trace {
     /** A Byzantine replica withholds the message. */
     WITHHELD("withheld");
 
-    private final String words;
+    private final String displayText;
 
-    Fate(String words) {
-      this.words = words;
+    Fate(String displayText) {
+      this.displayText = displayText;
     }
 
     /** Returns the text that describes this outcome in a trace. */
-    public String words() {
-      return words;
+    public String displayText() {
+      return displayText;
     }
   }
 
@@ -87,7 +87,7 @@ public final class Trace {
     WITHHELD;
 
     /** Returns the text that describes this tampering in a trace. */
-    public String words() {
+    public String displayText() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
@@ -132,22 +132,22 @@ public final class Trace {
     REFUSED(18, "refused delivery");
 
     private final int code;
-    private final String words;
+    private final String displayText;
 
-    Kind(int code, String words) {
+    Kind(int code, String displayText) {
       this.code = code;
-      this.words = words;
+      this.displayText = displayText;
     }
 
     /** Returns the text that names this kind in a trace. */
-    public String words() {
-      return words;
+    public String displayText() {
+      return displayText;
     }
 
     /** Returns a count with this kind's name in singular or plural, such as "3 acks". */
-    public String words(int times) {
-      String plural = words.replaceFirst("y$", "ie").replaceFirst("h$", "he") + "s";
-      return times + " " + (times == 1 ? words : plural);
+    public String displayText(int times) {
+      String plural = displayText.replaceFirst("y$", "ie").replaceFirst("h$", "he") + "s";
+      return times + " " + (times == 1 ? displayText : plural);
     }
 
     /** Returns the name of this kind in JSON. */
@@ -157,7 +157,7 @@ public final class Trace {
   }
 
   /** The node number of an event that belongs to no node or chain. */
-  public static final int NOBODY = -1;
+  public static final int NO_NODE = -1;
 
   /** A tampered message that a Byzantine replica is about to send. */
   private record Tampered(PeerMessage message, Tampering how, String text) {}
@@ -168,7 +168,7 @@ public final class Trace {
   private final SimPlan plan;
   private final boolean isTraced;
   private final List<Event> events = new ArrayList<>();
-  private @Nullable Tampered expected;
+  private @Nullable Tampered pendingTampering;
   private long digest = 1;
   private long count;
 
@@ -184,32 +184,32 @@ public final class Trace {
   }
 
   /** Records a free-text note and adds it to the digest. */
-  public void tell(int node, String text) {
-    tell(Kind.NOTE, node, 0, text);
+  public void log(int node, String text) {
+    log(Kind.NOTE, node, 0, text);
   }
 
   /** Records an event with a text, and adds both to the digest. */
-  public void tell(Kind kind, int node, long sequence, String text) {
-    digest(kind, node, NOBODY, sequence);
+  public void log(Kind kind, int node, long sequence, String text) {
+    digest(kind, node, NO_NODE, sequence);
     digest = (digest ^ text.hashCode()) * PRIME;
-    show(kind, node, sequence, text);
+    logForDisplay(kind, node, sequence, text);
   }
 
   /**
    * Records an event without a text and adds it to the digest. This is the cheap variant for
    * frequent events.
    */
-  public void mark(Kind kind, int node, long sequence) {
-    digest(kind, node, NOBODY, sequence);
-    show(kind, node, sequence, "");
+  public void logWithoutText(Kind kind, int node, long sequence) {
+    digest(kind, node, NO_NODE, sequence);
+    logForDisplay(kind, node, sequence, "");
   }
 
   /** Records a display-only event if the run is traced. The digest does not change. */
-  public void show(Kind kind, int node, long sequence, String text) {
+  public void logForDisplay(Kind kind, int node, long sequence, String text) {
     if (isTraced) {
       long now = time.now();
       events.add(
-          new Event(now, kind, node, NOBODY, sequence, text, Fate.ARRIVES, Tampering.NONE, now));
+          new Event(now, kind, node, NO_NODE, sequence, text, Fate.ARRIVES, Tampering.NONE, now));
     }
   }
 
@@ -217,7 +217,10 @@ public final class Trace {
     return plan;
   }
 
-  /** Returns whether events are kept, which is necessary for {@link #show} to have an effect. */
+  /**
+   * Returns whether events are kept, which is necessary for {@link #logForDisplay} to have an
+   * effect.
+   */
   public boolean isTraced() {
     return isTraced;
   }
@@ -227,12 +230,12 @@ public final class Trace {
   /** Records that a message is sent. A call of {@link #onFate} then records its outcome. */
   public void onSend(int from, int to, PeerMessage message) {
     digest(kindOf(from, to, message), from, to, sequenceOf(message));
-    if (expected != null && expected.message().equals(message)) {
-      add(from, to, message, expected.text(), Fate.ARRIVES, expected.how());
+    if (pendingTampering != null && pendingTampering.message().equals(message)) {
+      add(from, to, message, pendingTampering.text(), Fate.ARRIVES, pendingTampering.how());
     } else if (isTraced) {
       add(from, to, message, "", Fate.ARRIVES, Tampering.NONE);
     }
-    expected = null;
+    pendingTampering = null;
   }
 
   /**
@@ -254,25 +257,26 @@ public final class Trace {
   }
 
   /**
-   * Records that a Byzantine replica is about to send {@code said} instead of {@code meant}. A null
-   * {@code said} means that the message is withheld.
+   * Records that a Byzantine replica is about to send {@code actual} instead of {@code intended}. A
+   * null {@code actual} means that the message is withheld.
    */
-  public void onSaid(int from, int to, PeerMessage meant, @Nullable PeerMessage said) {
-    if (!isTraced || meant.equals(said)) {
+  public void onTampered(int from, int to, PeerMessage intended, @Nullable PeerMessage actual) {
+    if (!isTraced || intended.equals(actual)) {
       return;
     }
-    if (said == null) {
-      add(from, to, meant, "", Fate.WITHHELD, Tampering.WITHHELD);
+    if (actual == null) {
+      add(from, to, intended, "", Fate.WITHHELD, Tampering.WITHHELD);
       return;
     }
-    String text = sequenceOf(meant) == sequenceOf(said) ? "" : "instead of " + sequenceOf(meant);
-    expected = new Tampered(said, Tampering.CHANGED, text);
+    String text =
+        sequenceOf(intended) == sequenceOf(actual) ? "" : "instead of " + sequenceOf(intended);
+    pendingTampering = new Tampered(actual, Tampering.CHANGED, text);
   }
 
   /** Records that a Byzantine replica is about to send an unsolicited message. */
-  public void onMischief(PeerMessage said) {
+  public void onUnsolicited(PeerMessage message) {
     if (isTraced) {
-      expected = new Tampered(said, Tampering.UNASKED, "");
+      pendingTampering = new Tampered(message, Tampering.UNASKED, "");
     }
   }
 

@@ -27,46 +27,46 @@ import org.jspecify.annotations.Nullable;
  * key.
  */
 final class ByzantineReplica {
-  private static final int REMEMBERED_MAX = 64;
+  private static final int BUFFERED_MESSAGES_MAX = 64;
   private static final int FLOOD_MESSAGES = 8;
   private static final int FLOOD_ATTESTATIONS = 256;
   private static final int ATTESTING_ONE_IN = 64;
-  private static final int TORRENT_NODES_MAX = 16;
-  private static final int TORRENT_ONE_IN = 8;
-  private static final int TORRENT_QUEUES = 4;
-  private static final int TORRENTS_A_LIFE = 1;
+  private static final int BURST_NODES_MAX = 16;
+  private static final int BURST_ONE_IN = 8;
+  private static final int BURST_QUEUE_LENGTHS = 4;
+  private static final int BURSTS_PER_START = 1;
   private static final int FLOOD_FETCHES = 3 * ServeBudget.BURST_REQUESTS;
-  private static final long MISCHIEF_MILLIS = 300;
+  private static final long MISBEHAVE_INTERVAL_MILLIS = 300;
   private static final long SLEEP_MILLIS = 4_000;
   private static final int HANG_UP_MILLIS_MAX = 3_000;
 
   /** A message that is held back to be sent out of order. */
-  private record Late(int to, PeerMessage message) {}
+  private record DelayedMessage(int to, PeerMessage message) {}
 
-  private final Pair pair;
+  private final ChainPair pair;
   private final SimReplica self;
-  private final Set<Misbehaviour> acts;
+  private final Set<Misbehaviour> misbehaviours;
   private final Random random;
   private final Forgery forgery;
-  private final List<PeerMessage> heard = new ArrayList<>();
-  private final List<Late> keptBack = new ArrayList<>();
-  private int torrents;
-  private int heardNext;
+  private final List<PeerMessage> received = new ArrayList<>();
+  private final List<DelayedMessage> delayed = new ArrayList<>();
+  private int burstsLeft;
+  private int receivedNext;
 
-  ByzantineReplica(Pair pair, SimReplica self, Set<Misbehaviour> acts) {
+  ByzantineReplica(ChainPair pair, SimReplica self, Set<Misbehaviour> misbehaviours) {
     this.pair = pair;
     this.self = self;
-    this.acts = acts;
+    this.misbehaviours = misbehaviours;
     this.random = new Random(pair.plan().seed() * 31 + self.node());
     this.forgery = new Forgery(pair, self, random);
   }
 
-  private boolean does(Misbehaviour act) {
-    return acts.contains(act);
+  private boolean has(Misbehaviour misbehaviour) {
+    return misbehaviours.contains(misbehaviour);
   }
 
   private boolean isAsleep() {
-    return does(Misbehaviour.SLEEPS) && pair.time().now() / SLEEP_MILLIS % 2 == 0;
+    return has(Misbehaviour.SLEEPS) && pair.time().now() / SLEEP_MILLIS % 2 == 0;
   }
 
   // --- tampering with the state machines' messages ---
@@ -75,58 +75,64 @@ final class ByzantineReplica {
     return new ForwardingTransport(
         honest,
         (to, message) -> {
-          @Nullable PeerMessage said = isAsleep() ? null : instead(pair.nodeOf(to), message);
-          pair.trace().onSaid(self.node(), pair.nodeOf(to), message, said);
-          return said == null || isKeptBack(pair.nodeOf(to), said) || honest.send(to, said);
+          @Nullable PeerMessage outgoing = isAsleep() ? null : tamper(pair.nodeOf(to), message);
+          pair.trace().onTampered(self.node(), pair.nodeOf(to), message, outgoing);
+          return outgoing == null
+              || tryDelay(pair.nodeOf(to), outgoing)
+              || honest.send(to, outgoing);
         });
   }
 
-  private boolean isKeptBack(int to, PeerMessage message) {
-    boolean isKept =
-        does(Misbehaviour.REORDERS) && keptBack.size() < REMEMBERED_MAX && random.nextBoolean();
-    if (isKept) {
-      keptBack.add(new Late(to, message));
+  private boolean tryDelay(int to, PeerMessage message) {
+    boolean isDelayed =
+        has(Misbehaviour.REORDERS)
+            && delayed.size() < BUFFERED_MESSAGES_MAX
+            && random.nextBoolean();
+    if (isDelayed) {
+      delayed.add(new DelayedMessage(to, message));
     }
-    return isKept;
+    return isDelayed;
   }
 
-  private @Nullable PeerMessage instead(int to, PeerMessage message) {
-    PeerMessage said =
-        does(Misbehaviour.MUTATES) && random.nextInt(4) == 0 ? forgery.mutated(message) : message;
-    return switch (said) {
+  private @Nullable PeerMessage tamper(int to, PeerMessage message) {
+    PeerMessage outgoing =
+        has(Misbehaviour.MUTATES) && random.nextInt(4) == 0 ? forgery.mutated(message) : message;
+    return switch (outgoing) {
       case PeerMessage.AckMessage ack -> ack(ack);
       case PeerMessage.BundleMessage bundle -> bundle(to, bundle);
       case PeerMessage.AttestationMessage attestation -> attestation(to, attestation);
       case PeerMessage.CertificateMessage made when pair.plan().hasCollectors(self.side()) ->
           certificate(to, made);
       case PeerMessage.ConflictMessage conflict ->
-          does(Misbehaviour.NO_ATTESTATIONS) ? null : conflict;
+          has(Misbehaviour.NO_ATTESTATIONS) ? null : conflict;
       case PeerMessage.QuackMessage quack -> quack(to, quack);
-      case PeerMessage.AnnounceMessage announce when acts.containsAll(Misbehaviour.SILENCE) -> null;
+      case PeerMessage.AnnounceMessage announce
+          when misbehaviours.containsAll(Misbehaviour.SILENCE) ->
+          null;
       case PeerMessage.AnnounceMessage announce ->
-          does(Misbehaviour.FALSE_ANNOUNCEMENTS) ? announcement(announce.stream()) : announce;
-      default -> said;
+          has(Misbehaviour.FALSE_ANNOUNCEMENTS) ? announcement(announce.stream()) : announce;
+      default -> outgoing;
     };
   }
 
   private @Nullable PeerMessage ack(PeerMessage.AckMessage ack) {
     long p = ack.ack().cumulative();
     int bits = Math.min(Long.SIZE, pair.plan().c3b().phiBits());
-    if (does(Misbehaviour.NO_ACKS)) {
+    if (has(Misbehaviour.NO_ACKS)) {
       return null;
     }
-    if (does(Misbehaviour.ACKS_HIGH)) {
+    if (has(Misbehaviour.ACKS_HIGH)) {
       long higher = random.nextInt(10) == 0 ? Long.MAX_VALUE : p + random.nextInt(100);
       return forgery.ack(ack.ack().stream(), higher, PhiList.EMPTY);
     }
-    if (does(Misbehaviour.ACKS_LOW)) {
+    if (has(Misbehaviour.ACKS_LOW)) {
       return forgery.ack(ack.ack().stream(), 0, PhiList.of(new long[1], bits));
     }
-    if (does(Misbehaviour.ACKS_RANDOM)) {
+    if (has(Misbehaviour.ACKS_RANDOM)) {
       long any = random.nextInt((int) Math.min(p + 10, 1 << 20) + 1);
       return forgery.ack(ack.ack().stream(), any, PhiList.of(new long[] {random.nextLong()}, bits));
     }
-    return does(Misbehaviour.PHI_LIES)
+    return has(Misbehaviour.PHI_LIES)
         ? new PeerMessage.AckMessage(
             ack.ack(), PhiList.of(new long[] {random.nextLong()}, bits), ack.crossing())
         : ack;
@@ -137,37 +143,37 @@ final class ByzantineReplica {
    * the quack.
    */
   private @Nullable PeerMessage quack(int to, PeerMessage.QuackMessage message) {
-    if (does(Misbehaviour.NO_ACKS) || (does(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {
+    if (has(Misbehaviour.NO_ACKS) || (has(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {
       return null;
     }
-    return does(Misbehaviour.ACKS_HIGH) || does(Misbehaviour.FALSE_ANNOUNCEMENTS)
+    return has(Misbehaviour.ACKS_HIGH) || has(Misbehaviour.FALSE_ANNOUNCEMENTS)
         ? Forgery.raised(message, 1 + random.nextInt(20))
         : message;
   }
 
   private @Nullable PeerMessage bundle(int to, PeerMessage.BundleMessage message) {
     if (pair.plan().sideOf(to) != self.side()) {
-      return does(Misbehaviour.SILENT_SENDER) ? null : withAnnouncement(message);
+      return has(Misbehaviour.SILENT_SENDER) ? null : withAnnouncement(message);
     }
-    if (does(Misbehaviour.NO_BROADCAST)) {
+    if (has(Misbehaviour.NO_BROADCAST)) {
       return null;
     }
     boolean isChosen = to % 3 == pair.time().now() % 3;
-    return does(Misbehaviour.SINGLE_BROADCAST) && !isChosen ? null : message;
+    return has(Misbehaviour.SINGLE_BROADCAST) && !isChosen ? null : message;
   }
 
   private PeerMessage withAnnouncement(PeerMessage.BundleMessage message) {
-    return does(Misbehaviour.FALSE_ANNOUNCEMENTS)
+    return has(Misbehaviour.FALSE_ANNOUNCEMENTS)
         ? new PeerMessage.BundleMessage(message.bundle(), random.nextLong(1 << 20), 1 << 20)
         : message;
   }
 
   private @Nullable PeerMessage attestation(int to, PeerMessage.AttestationMessage message) {
-    if (does(Misbehaviour.NO_ATTESTATIONS)) {
+    if (has(Misbehaviour.NO_ATTESTATIONS)) {
       return null;
     }
-    return does(Misbehaviour.EQUIVOCATES) && (to + random.nextInt(2)) % 2 == 0
-        ? forgery.otherAttestation(message.signed().attestation())
+    return has(Misbehaviour.EQUIVOCATES) && (to + random.nextInt(2)) % 2 == 0
+        ? forgery.conflictingAttestation(message.signed().attestation())
         : message;
   }
 
@@ -176,11 +182,10 @@ final class ByzantineReplica {
    * withholds the certificate.
    */
   private @Nullable PeerMessage certificate(int to, PeerMessage.CertificateMessage message) {
-    if (does(Misbehaviour.NO_ATTESTATIONS)
-        || (does(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {
+    if (has(Misbehaviour.NO_ATTESTATIONS) || (has(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {
       return null;
     }
-    return does(Misbehaviour.SHORT_CERTIFICATES)
+    return has(Misbehaviour.SHORT_CERTIFICATES)
         ? Forgery.withoutASigner(message.certificate())
         : message;
   }
@@ -195,68 +200,68 @@ final class ByzantineReplica {
 
   // --- unsolicited messages ---
 
-  void onHeard(PeerMessage message) {
-    if (heard.size() < REMEMBERED_MAX) {
-      heard.add(message);
+  void onReceived(PeerMessage message) {
+    if (received.size() < BUFFERED_MESSAGES_MAX) {
+      received.add(message);
     } else {
-      heard.set(heardNext++ % REMEMBERED_MAX, message);
+      received.set(receivedNext++ % BUFFERED_MESSAGES_MAX, message);
     }
   }
 
-  void start(int life) {
-    keptBack.clear();
-    torrents = TORRENTS_A_LIFE;
-    again(life);
+  void start(int incarnation) {
+    delayed.clear();
+    burstsLeft = BURSTS_PER_START;
+    scheduleMisbehaviour(incarnation);
   }
 
-  private void again(int life) {
+  private void scheduleMisbehaviour(int incarnation) {
     pair.time()
         .after(
-            MISCHIEF_MILLIS,
+            MISBEHAVE_INTERVAL_MILLIS,
             () -> {
-              if (self.isUp() && self.life() == life) {
+              if (self.isUp() && self.incarnation() == incarnation) {
                 if (!isAsleep()) {
-                  mischief();
+                  misbehave();
                 }
-                again(life);
+                scheduleMisbehaviour(incarnation);
               }
             });
   }
 
-  private void mischief() {
-    Collections.shuffle(keptBack, random);
-    keptBack.forEach(late -> self.send(late.to(), late.message()));
-    keptBack.clear();
-    if (heard.isEmpty()) {
+  private void misbehave() {
+    Collections.shuffle(delayed, random);
+    delayed.forEach(pending -> self.send(pending.to(), pending.message()));
+    delayed.clear();
+    if (received.isEmpty()) {
       return;
     }
-    if (does(Misbehaviour.REPLAYS)) {
-      say(anybody(), heard.get(random.nextInt(heard.size())));
+    if (has(Misbehaviour.REPLAYS)) {
+      sendUnsolicited(randomNode(), received.get(random.nextInt(received.size())));
     }
-    if (does(Misbehaviour.FLOODS)) {
+    if (has(Misbehaviour.FLOODS)) {
       flood();
     }
-    if (does(Misbehaviour.FALSE_ANNOUNCEMENTS)) {
-      say(remote(), announcement(self.values().outgoing()));
+    if (has(Misbehaviour.FALSE_ANNOUNCEMENTS)) {
+      sendUnsolicited(randomRemoteNode(), announcement(self.values().outgoing()));
     }
-    if (does(Misbehaviour.MEDDLES)) {
-      meddle(remote());
+    if (has(Misbehaviour.MEDDLES)) {
+      sendAboutThirdChain(randomRemoteNode());
     }
-    if (does(Misbehaviour.FETCH_FLOOD)) {
+    if (has(Misbehaviour.FETCH_FLOOD)) {
       fetchFlood();
     }
-    if (does(Misbehaviour.HANGS_UP)) {
-      hangUp(anybody());
+    if (has(Misbehaviour.HANGS_UP)) {
+      hangUp(randomNode());
     }
-    if (does(Misbehaviour.FORGED_BUNDLES)) {
-      forgery.falseCopy(heard).ifPresent(copy -> say(anybody(), copy));
+    if (has(Misbehaviour.FORGED_BUNDLES)) {
+      forgery.corruptedCopy(received).ifPresent(copy -> sendUnsolicited(randomNode(), copy));
     }
-    if (does(Misbehaviour.SHORT_CERTIFICATES)) {
-      forgery.shortCertificate().ifPresent(copy -> say(remote(), copy));
+    if (has(Misbehaviour.SHORT_CERTIFICATES)) {
+      forgery.shortCertificate().ifPresent(copy -> sendUnsolicited(randomRemoteNode(), copy));
     }
-    if (does(Misbehaviour.OTHER_EPOCH)) {
-      forgery.ofAnotherEpoch().ifPresent(copy -> say(remote(), copy));
-      speakForLeavers();
+    if (has(Misbehaviour.OTHER_EPOCH)) {
+      forgery.ofAnotherEpoch().ifPresent(copy -> sendUnsolicited(randomRemoteNode(), copy));
+      impersonateExitedValidators();
     }
   }
 
@@ -264,54 +269,55 @@ final class ByzantineReplica {
    * Uses the keys of this side's exited validators to send the same false announcement and ack to
    * one remote peer from each of them.
    */
-  private void speakForLeavers() {
-    List<SimReplica> leavers = pair.leavers(self.side());
-    if (leavers.isEmpty()) {
+  private void impersonateExitedValidators() {
+    List<SimReplica> exitedValidators = pair.exitedValidators(self.side());
+    if (exitedValidators.isEmpty()) {
       return;
     }
-    int victim = remote();
+    int victim = randomRemoteNode();
     long high = 1L + random.nextInt(500);
     PeerMessage announcement =
         new PeerMessage.AnnounceMessage(self.values().outgoing(), high, high);
-    for (SimReplica leaver : leavers) {
-      Forgery theirs = new Forgery(pair, leaver, random);
-      pair.speakAs(leaver, victim, announcement);
-      pair.speakAs(leaver, victim, theirs.ack(self.values().incoming(), high, PhiList.EMPTY));
+    for (SimReplica exited : exitedValidators) {
+      Forgery exitedForgery = new Forgery(pair, exited, random);
+      pair.impersonate(exited, victim, announcement);
+      pair.impersonate(
+          exited, victim, exitedForgery.ack(self.values().incoming(), high, PhiList.EMPTY));
     }
   }
 
   /**
    * Sends several copies of a received message. Occasionally it also sends many attestations for
-   * future bundles, and at most {@code TORRENTS_A_LIFE} times per process start more announcements
+   * future bundles, and at most {@code BURSTS_PER_START} times per process start more announcements
    * than a loop can queue.
    */
   private void flood() {
-    repeat(FLOOD_MESSAGES, anybody(), heard.get(random.nextInt(heard.size())));
+    repeat(FLOOD_MESSAGES, randomNode(), received.get(random.nextInt(received.size())));
     if (random.nextInt(ATTESTING_ONE_IN) == 0) {
-      int peer = anyNodeOf(self.side());
+      int peer = randomNodeOf(self.side());
       for (int i = 0; i < FLOOD_ATTESTATIONS; i++) {
-        say(peer, forgery.attestationFarAhead());
+        sendUnsolicited(peer, forgery.attestationFarAhead());
       }
     }
-    if (torrents > 0
-        && random.nextInt(TORRENT_ONE_IN) == 0
-        && pair.plan().nodes() <= TORRENT_NODES_MAX) {
-      torrents--;
+    if (burstsLeft > 0
+        && random.nextInt(BURST_ONE_IN) == 0
+        && pair.plan().nodes() <= BURST_NODES_MAX) {
+      burstsLeft--;
       repeat(
-          TORRENT_QUEUES * pair.world().plan.queueMax(),
-          remote(),
+          BURST_QUEUE_LENGTHS * pair.world().plan.queueMax(),
+          randomRemoteNode(),
           new PeerMessage.AnnounceMessage(self.values().outgoing(), 0, 0));
     }
   }
 
   private void repeat(int times, int to, PeerMessage message) {
     for (int i = 0; i < times; i++) {
-      say(to, message);
+      sendUnsolicited(to, message);
     }
   }
 
-  private void say(int to, PeerMessage message) {
-    pair.trace().onMischief(message);
+  private void sendUnsolicited(int to, PeerMessage message) {
+    pair.trace().onUnsolicited(message);
     self.send(to, message);
   }
 
@@ -330,61 +336,63 @@ final class ByzantineReplica {
    * the batch size.
    */
   private void fetchFlood() {
-    int victim = anyNodeOf(self.side());
+    int victim = randomNodeOf(self.side());
     int batch = self.values().c3b().fetchBatchBundles();
     for (int i = 0; i < FLOOD_FETCHES; i++) {
       long from = 1L + random.nextInt(50);
       int count = random.nextInt(8) == 0 ? 1 + random.nextInt(100) : batch;
-      say(victim, new PeerMessage.FetchMessage(self.values().incoming(), from, count));
+      sendUnsolicited(victim, new PeerMessage.FetchMessage(self.values().incoming(), from, count));
     }
   }
 
   /**
    * Sends a remote peer a false announcement or ack about that peer's stream with a third chain.
    */
-  private void meddle(int peer) {
+  private void sendAboutThirdChain(int peer) {
     SimNode victim = pair.replica(peer).process();
     if (random.nextBoolean()) {
-      say(peer, announcement(victim.otherThan(self.values().outgoing())));
+      sendUnsolicited(peer, announcement(victim.otherThan(self.values().outgoing())));
     } else {
-      say(peer, forgery.ack(victim.otherThan(self.values().incoming()), 1 << 20, PhiList.EMPTY));
+      sendUnsolicited(
+          peer, forgery.ack(victim.otherThan(self.values().incoming()), 1 << 20, PhiList.EMPTY));
     }
   }
 
-  private int anybody() {
-    return random.nextBoolean() ? anyNodeOf(self.side()) : remote();
+  private int randomNode() {
+    return random.nextBoolean() ? randomNodeOf(self.side()) : randomRemoteNode();
   }
 
-  private int remote() {
-    return anyNodeOf(1 - self.side());
+  private int randomRemoteNode() {
+    return randomNodeOf(1 - self.side());
   }
 
-  private int anyNodeOf(int side) {
+  private int randomNodeOf(int side) {
     return pair.plan().nodeOf(side, random.nextInt(pair.plan().table(side).size()));
   }
 
   // --- deliveries ---
 
   DeliverySubmitter submitter(DeliverySubmitter honest) {
-    if (does(Misbehaviour.SILENT_SUBMITTER)) {
+    if (has(Misbehaviour.SILENT_SUBMITTER)) {
       Submission withheld = new Submission.CannotPay("a Byzantine replica withholds the delivery");
       return new StubSubmitter(withheld, /* hasEmptyBlocks= */ true);
     }
-    if (does(Misbehaviour.RUDE_SUBMITTER)) {
-      return rude(honest, forgery::wronglyCertified);
+    if (has(Misbehaviour.RUDE_SUBMITTER)) {
+      return falsifying(honest, forgery::wronglyCertified);
     }
-    return does(Misbehaviour.OTHER_EPOCH) ? rude(honest, forgery::ofAnotherEpoch) : honest;
+    return has(Misbehaviour.OTHER_EPOCH) ? falsifying(honest, forgery::ofAnotherEpoch) : honest;
   }
 
   /**
    * Returns a submitter that submits a falsified delivery first. Unless that transaction is sent,
    * it then submits the genuine delivery twice.
    */
-  private static DeliverySubmitter rude(DeliverySubmitter chain, UnaryOperator<Delivery> falsely) {
+  private static DeliverySubmitter falsifying(
+      DeliverySubmitter chain, UnaryOperator<Delivery> falsify) {
     return new ForwardingSubmitter(
         chain,
         delivery -> {
-          Submission wrong = chain.submit(falsely.apply(delivery));
+          Submission wrong = chain.submit(falsify.apply(delivery));
           if (wrong instanceof Submission.Sent) {
             return wrong; // A further submission would replace the falsified transaction.
           }

@@ -18,11 +18,11 @@ import java.util.function.Supplier;
  * ([DLV-3]), and receipts must conserve value ([DLV-4]).
  */
 final class ChainCheck implements ChainObserver {
-  private final Pair pair;
+  private final ChainPair pair;
   private final int side;
   private int executionsSeen;
 
-  ChainCheck(Pair pair, int side) {
+  ChainCheck(ChainPair pair, int side) {
     this.pair = pair;
     this.side = side;
   }
@@ -41,7 +41,7 @@ final class ChainCheck implements ChainObserver {
     long last = pair.bundles(side).count();
     long entries = pair.bundles(side).entriesUpTo(last) - pair.bundles(side).entriesUpTo(before);
     String text = last == before ? "" : (before + 1) + " " + last + " " + entries;
-    pair.trace().show(Trace.Kind.BLOCK, Trace.chain(side), block.ref().number(), text);
+    pair.trace().logForDisplay(Trace.Kind.BLOCK, Trace.chain(side), block.ref().number(), text);
   }
 
   /**
@@ -59,8 +59,8 @@ final class ChainCheck implements ChainObserver {
           execution.index() == expected,
           () -> "entry " + expected + " of side " + side + " is executed as " + execution);
     }
-    String broken = pair.supply().violation().orElse("");
-    check(Clause.DLV_4, broken.isEmpty(), () -> broken);
+    String supplyViolation = pair.supply().violation().orElse("");
+    check(Clause.DLV_4, supplyViolation.isEmpty(), () -> supplyViolation);
   }
 
   @Override
@@ -68,7 +68,7 @@ final class ChainCheck implements ChainObserver {
       Delivery delivery, int submitter, List<Outcome> outcomes, BlockHead block) {
     pair.coverage().count(Clause.DLV_2);
     pair.trace()
-        .tell(Trace.Kind.DELIVERED, pair.plan().nodeOf(side, submitter), delivery.sequence(), "");
+        .log(Trace.Kind.DELIVERED, pair.plan().nodeOf(side, submitter), delivery.sequence(), "");
     check(
         Clause.DLV_3,
         pair.bundles(1 - side).entriesUpTo(delivery.sequence()) == delivery.lastIndex()
@@ -84,7 +84,7 @@ final class ChainCheck implements ChainObserver {
   public void onRefused(Delivery delivery, int submitter, String reason) {
     int node = pair.plan().nodeOf(side, submitter);
     pair.coverage().count(Clause.DLV_3);
-    pair.trace().tell(Trace.Kind.REFUSED, node, delivery.sequence(), reason);
+    pair.trace().log(Trace.Kind.REFUSED, node, delivery.sequence(), reason);
     SimPlan plan = pair.plan();
     check(
         Clause.DLV_2,
@@ -95,10 +95,10 @@ final class ChainCheck implements ChainObserver {
 
   @Override
   public void onReorg(int depth) {
-    pair.trace().tell(Trace.Kind.REORG, Trace.chain(side), depth, "");
+    pair.trace().log(Trace.Kind.REORG, Trace.chain(side), depth, "");
   }
 
-  private void check(Clause clause, boolean holds, Supplier<String> what) {
-    pair.world().guard(() -> pair.coverage().check(clause, holds, what));
+  private void check(Clause clause, boolean holds, Supplier<String> message) {
+    pair.world().guard(() -> pair.coverage().check(clause, holds, message));
   }
 }

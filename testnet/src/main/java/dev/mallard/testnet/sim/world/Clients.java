@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.world;
 
 import dev.mallard.testnet.sim.chain.SendRequest;
-import dev.mallard.testnet.sim.chain.Transfers;
+import dev.mallard.testnet.sim.chain.TransferApplication;
 import dev.mallard.testnet.sim.chain.VirtualContracts;
 import dev.mallard.testnet.sim.plan.TrafficPlan;
 import java.util.Random;
@@ -15,11 +15,11 @@ final class Clients {
   private static final int AMOUNT_MAX = 1_000;
   private static final int DEADLINE_SECONDS_MAX = 5;
 
-  private final Pair pair;
+  private final ChainPair pair;
   private final Random random;
   private long lastSendAt;
 
-  Clients(Pair pair) {
+  Clients(ChainPair pair) {
     this.pair = pair;
     this.random = new Random(pair.plan().seed() * 131 + 17);
   }
@@ -53,13 +53,13 @@ final class Clients {
     long amount = 1L + random.nextInt(AMOUNT_MAX);
     int kind = random.nextInt(1000);
     if (kind < plan.failPermille()) {
-      return Transfers.reverting(amount, bytes);
+      return TransferApplication.reverting(amount, bytes);
     }
     if (kind < plan.failPermille() + plan.deadlinePermille()) {
-      return Transfers.expiring(
+      return TransferApplication.expiring(
           amount, bytes, contracts.chain().nowSeconds() + random.nextInt(DEADLINE_SECONDS_MAX));
     }
-    return Transfers.good(amount, bytes);
+    return TransferApplication.good(amount, bytes);
   }
 
   /**

@@ -18,7 +18,7 @@ final class Connections {
 
   private static final class Link {
     private boolean isUp;
-    private long goneUntil;
+    private long connectedAt;
     private boolean willBeUp;
     private int changes;
   }
@@ -56,20 +56,20 @@ final class Connections {
    * Returns the last time at which two nodes were disconnected, which is the current time if they
    * still are.
    */
-  long lastGone(int one, int other) {
+  long lastDisconnectedAt(int one, int other) {
     Link link = link(one, other);
-    return link.isUp ? link.goneUntil : time.now();
+    return link.isUp ? link.connectedAt : time.now();
   }
 
   /** Resets all connections of a node whose process has just started. */
   void onStart(int node) {
     for (int other = 0; other < nodes; other++) {
-      onHungUp(node, other);
+      onClosed(node, other);
     }
   }
 
   /** Closes the connection between two nodes immediately. */
-  void onHungUp(int one, int other) {
+  void onClosed(int one, int other) {
     Link link = link(one, other);
     link.changes++;
     link.willBeUp = false;
@@ -90,7 +90,7 @@ final class Connections {
    * Closes the connection after the silence timeout, because a partition blocks at least one
    * direction.
    */
-  void onCut(int one, int other) {
+  void onPartitioned(int one, int other) {
     change(one, other, /* willBeUp= */ false, SILENCE_MILLIS);
   }
 
@@ -110,7 +110,7 @@ final class Connections {
           boolean isNew = willBeUp && !link.isUp;
           link.isUp = willBeUp;
           if (isNew) {
-            link.goneUntil = time.now();
+            link.connectedAt = time.now();
             onUp.accept(one, other);
           }
         });

@@ -3,7 +3,7 @@ package dev.mallard.testnet.sim.world;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.chain.RpcFault;
 import dev.mallard.testnet.sim.chain.VirtualChain;
-import dev.mallard.testnet.sim.disk.CrashFate;
+import dev.mallard.testnet.sim.disk.CrashOutcome;
 import dev.mallard.testnet.sim.disk.VirtualDisk;
 import dev.mallard.testnet.sim.plan.Fault;
 import java.util.Set;
@@ -17,14 +17,14 @@ final class FaultInjector {
   private static final int PER_MILLE_OF_CALLS = 200;
 
   private final World world;
-  private final ValidatorExits leavers;
+  private final ValidatorExits exits;
 
   /** The number of epochs that each side has ended. */
   private final int[] epochs;
 
   FaultInjector(World world) {
     this.world = world;
-    this.leavers = new ValidatorExits(world);
+    this.exits = new ValidatorExits(world);
     this.epochs = new int[world.plan.sides().size()];
   }
 
@@ -33,57 +33,57 @@ final class FaultInjector {
       if (fault instanceof Fault.TablesEnd end) {
         // The expiry is part of the validator sets, so it is set in advance.
         long seconds = VirtualChain.EPOCH_SECONDS + end.from() / 1000;
-        pairsOf(end.side()).forEach(pair -> pair.endTables(end.side(), seconds));
+        pairsOf(end.side()).forEach(pair -> pair.expireTables(end.side(), seconds));
       }
       world.time.after(fault.from(), () -> begin(fault));
-      if (fault.to() != Fault.FOR_EVER) {
+      if (fault.to() != Fault.FOREVER) {
         world.time.after(Math.min(fault.to(), world.plan.healAtMillis()), () -> end(fault));
       }
     }
   }
 
-  private Stream<Pair> pairsOf(int side) {
+  private Stream<ChainPair> pairsOf(int side) {
     return world.pairs.stream().filter(pair -> pair.has(side));
   }
 
   private void begin(Fault fault) {
     switch (fault) {
-      case Fault.Crash crash -> world.node(crash.node()).crash(anyFate());
+      case Fault.Crash crash -> world.node(crash.node()).crash(randomCrashFate());
       case Fault.Partition partition -> {
-        world.tell(
+        world.log(
             "a partition begins: "
                 + names(partition.group())
                 + (partition.isOneWay() ? " are not heard by the others" : " and the others"));
         cut(partition, 1);
       }
       case Fault.SlowLinks slow -> {
-        world.tell("links of " + name(fault) + " are slow by " + slow.extraMillis() + " ms");
+        world.log("links of " + name(fault) + " are slow by " + slow.extraMillis() + " ms");
         world.network.slow(slow.node(), slow.extraMillis());
       }
       case Fault.Rpc rpc -> {
-        world.tell("the chain RPC of " + name(fault) + ": " + rpc.kind());
+        world.log("the chain RPC of " + name(fault) + ": " + rpc.kind());
         world
             .chain(world.plan.sideOf(rpc.node()))
             .faults(world.plan.indexOf(rpc.node()))
-            .during(rpc.kind(), strength(rpc.kind()), rpc.to() - rpc.from());
+            .inject(rpc.kind(), strength(rpc.kind()), rpc.to() - rpc.from());
       }
       case Fault.ChainHalt halt -> {
-        world.tell(chain(halt.side()) + " makes no blocks");
+        world.log(chain(halt.side()) + " makes no blocks");
         world.chain(halt.side()).halt(halt.to() - halt.from());
       }
       case Fault.TablesEnd end ->
-          world.tell(chain(end.side()) + " no longer trusts any validator set");
+          world.log(chain(end.side()) + " no longer trusts any validator set");
       case Fault.NewEpoch next -> {
         StakeTable table = world.plan.tables(next.side()).get(++epochs[next.side()]);
-        world.tell(chain(next.side()) + " ends its epoch: " + table.stakes());
+        world.log(chain(next.side()) + " ends its epoch: " + table.stakes());
         world.chain(next.side()).endEpoch(table);
       }
       case Fault.DiskFull full -> {
-        world.tell("the disk of " + name(fault) + " is full");
+        world.log("the disk of " + name(fault) + " is full");
         world.node(full.node()).disk().fill();
       }
       case Fault.DiskReads reads -> {
-        world.tell("the disk of " + name(fault) + " cannot be read");
+        world.log("the disk of " + name(fault) + " cannot be read");
         world.node(reads.node()).disk().failReads(Integer.MAX_VALUE);
       }
     }
@@ -93,26 +93,26 @@ final class FaultInjector {
     switch (fault) {
       case Fault.Crash crash -> world.node(crash.node()).start();
       case Fault.Partition partition -> {
-        world.tell("a partition ends");
+        world.log("a partition ends");
         cut(partition, -1);
       }
       case Fault.SlowLinks slow -> {
-        world.tell("links of " + name(fault) + " are as before");
+        world.log("links of " + name(fault) + " are as before");
         world.network.slow(slow.node(), -slow.extraMillis());
       }
-      case Fault.Rpc rpc -> world.tell("the chain RPC of " + name(fault) + " is well");
-      case Fault.ChainHalt halt -> world.tell(chain(halt.side()) + " goes on");
+      case Fault.Rpc rpc -> world.log("the chain RPC of " + name(fault) + " is well");
+      case Fault.ChainHalt halt -> world.log(chain(halt.side()) + " goes on");
       case Fault.TablesEnd end -> {
-        world.tell(chain(end.side()) + "'s council names the present validators");
+        world.log(chain(end.side()) + "'s council names the present validators");
         pairsOf(end.side()).forEach(pair -> pair.renewTable(end.side()));
       }
-      case Fault.NewEpoch next -> leavers.watch(next.side());
+      case Fault.NewEpoch next -> exits.watch(next.side());
       case Fault.DiskFull full -> {
-        world.tell("the disk of " + name(fault) + " has room again");
+        world.log("the disk of " + name(fault) + " has room again");
         restart(world.node(full.node()), disk -> disk.freeSpace());
       }
       case Fault.DiskReads reads -> {
-        world.tell("the disk of " + name(fault) + " can be read again");
+        world.log("the disk of " + name(fault) + " can be read again");
         restart(world.node(reads.node()), disk -> disk.failReads(0));
       }
     }
@@ -120,7 +120,7 @@ final class FaultInjector {
 
   private static void restart(SimNode node, Consumer<VirtualDisk> repair) {
     boolean wasUp = node.isUp() || node.isUnreadable();
-    node.crash(CrashFate.LOST);
+    node.crash(CrashOutcome.LOST);
     repair.accept(node.disk());
     if (wasUp) {
       node.start();
@@ -136,10 +136,10 @@ final class FaultInjector {
     };
   }
 
-  private CrashFate anyFate() {
+  private CrashOutcome randomCrashFate() {
     return switch (world.random.nextInt(3)) {
-      case 0 -> CrashFate.LOST;
-      case 1 -> CrashFate.KEPT;
+      case 0 -> CrashOutcome.LOST;
+      case 1 -> CrashOutcome.KEPT;
       default -> inFlight -> world.random.nextInt(inFlight + 1);
     };
   }

@@ -50,7 +50,7 @@ public final class FinalizedBundles {
       }
       if (!bundles.isEmpty()) {
         acc = bundles.getLast().header().accAfter();
-        builder = builder.in(bundles.getLast().epochAfter());
+        builder = builder.withEpoch(bundles.getLast().epochAfter());
       }
     }
   }
@@ -80,7 +80,7 @@ public final class FinalizedBundles {
   }
 
   /** Returns whether a header equals that of the finalized bundle with the same sequence number. */
-  public boolean isTrue(BundleHeader header) {
+  public boolean isGenuine(BundleHeader header) {
     BuiltBundle bundle = bundle(header.sequence());
     return bundle != null && bundle.header().equals(header);
   }

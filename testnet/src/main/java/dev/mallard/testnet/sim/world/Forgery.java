@@ -43,13 +43,13 @@ import org.apache.tuweni.bytes.Bytes;
  * with the keys of colluding or former validators.
  */
 final class Forgery {
-  private final Pair pair;
+  private final ChainPair pair;
   private final SimReplica self;
   private final Random random;
   private final AttestationDigest attestations;
   private final AckDigest acks;
 
-  Forgery(Pair pair, SimReplica self, Random random) {
+  Forgery(ChainPair pair, SimReplica self, Random random) {
     this.pair = pair;
     this.self = self;
     this.random = random;
@@ -64,7 +64,7 @@ final class Forgery {
     Epoch epoch = self.values().topology().localTable().epoch();
     Signature signature = self.key().sign(acks.of(stream, epoch, cumulative));
     return new PeerMessage.AckMessage(
-        new SignedAck(stream, epoch, cumulative, signature), phi, anyCrossing(cumulative));
+        new SignedAck(stream, epoch, cumulative, signature), phi, randomCrossing(cumulative));
   }
 
   /** Returns the quack with its number raised by {@code more}, but with the original signatures. */
@@ -78,8 +78,8 @@ final class Forgery {
   }
 
   /** Returns a validly signed attestation for the same bundle with a random accumulator. */
-  PeerMessage otherAttestation(Attestation honest) {
-    return new PeerMessage.AttestationMessage(signed(Altered.of(honest, "acc", anyHash())));
+  PeerMessage conflictingAttestation(Attestation honest) {
+    return new PeerMessage.AttestationMessage(signed(Altered.of(honest, "acc", randomHash())));
   }
 
   /**
@@ -104,22 +104,22 @@ final class Forgery {
     return new PeerMessage.AttestationMessage(
         signed(
             new Attestation(
-                self.values().outgoing(), epoch, sequence, sequence, anyHash(), anyHash())));
+                self.values().outgoing(), epoch, sequence, sequence, randomHash(), randomHash())));
   }
 
   private SignedAttestation signed(Attestation attestation) {
     return new SignedAttestation(attestation, self.key().sign(attestations.of(attestation)));
   }
 
-  private Hash32 anyHash() {
+  private Hash32 randomHash() {
     byte[] bytes = new byte[32];
     random.nextBytes(bytes);
     return Hash32.of(bytes);
   }
 
-  /** Returns a corrupted copy of the first bundle message in {@code heard}, if there is one. */
-  Optional<PeerMessage> falseCopy(List<PeerMessage> heard) {
-    return heard.stream()
+  /** Returns a corrupted copy of the first bundle message in {@code received}, if there is one. */
+  Optional<PeerMessage> corruptedCopy(List<PeerMessage> received) {
+    return received.stream()
         .filter(m -> m instanceof PeerMessage.BundleMessage)
         .findFirst()
         .map(this::mutated);
@@ -129,7 +129,7 @@ final class Forgery {
    * Returns a false claim that a bundle has just arrived from a random source replica. Senders wait
    * longer for pairs that such claims mark as slow ([LOSS-1]).
    */
-  private LastCrossing anyCrossing(long cumulative) {
+  private LastCrossing randomCrossing(long cumulative) {
     StakeTable sources = self.values().topology().remoteTable();
     BridgeAddress sender = sources.keyOf(random.nextInt(sources.size()));
     return new LastCrossing(sender, Math.max(0, cumulative - random.nextInt(4)));
@@ -153,7 +153,7 @@ final class Forgery {
         long sequence = said.sequence() + random.nextInt(3);
         long count = said.count() + random.nextInt(3);
         Attestation other =
-            Altered.of(said, Map.of("sequence", sequence, "count", count, "acc", anyHash()));
+            Altered.of(said, Map.of("sequence", sequence, "count", count, "acc", randomHash()));
         yield Altered.of(m, "signed", Altered.of(m.signed(), "attestation", other));
       }
       case PeerMessage.AnnounceMessage m -> Altered.of(m, "stream", m.stream().reverse());
@@ -169,7 +169,7 @@ final class Forgery {
       case 0 -> with(bundle, "sequence", header.sequence() + 1);
       case 1 -> with(bundle, "stream", header.stream().reverse());
       case 2 -> with(bundle, "epoch", FormerValidators.EPOCH);
-      default -> new OfferedBundle(header, falseBody(bundle), bundle.proof());
+      default -> new OfferedBundle(header, corruptedBody(bundle), bundle.proof());
     };
   }
 
@@ -178,7 +178,7 @@ final class Forgery {
     return new OfferedBundle(header, bundle.body(), bundle.proof());
   }
 
-  private static EncodedEntries falseBody(OfferedBundle bundle) {
+  private static EncodedEntries corruptedBody(OfferedBundle bundle) {
     byte[] bytes = bundle.body().encoded().toArray();
     bytes[bytes.length - 1] ^= 1;
     return new EncodedEntries(Bytes.wrap(bytes));
@@ -190,7 +190,7 @@ final class Forgery {
    * The result is empty if the randomly chosen genuine bundle belongs to the first epoch.
    */
   Optional<PeerMessage> shortCertificate() {
-    return falseBundle(Epoch.FIRST, this::ofTheLeague);
+    return forgedBundle(Epoch.FIRST, this::certifyByColluders);
   }
 
   /**
@@ -199,7 +199,7 @@ final class Forgery {
    */
   Optional<PeerMessage> ofAnotherEpoch() {
     FormerValidators former = former(self.side());
-    return falseBundle(
+    return forgedBundle(
         former.table().epoch(), header -> former.certify(Attestations.of(header), attestations));
   }
 
@@ -208,13 +208,13 @@ final class Forgery {
    * that all nodes know to have ended ([EPOCH-5]).
    */
   private FormerValidators former(int side) {
-    int over = pair.epochsOver(side);
-    return over == 0 || random.nextBoolean()
+    int endedEpochs = pair.endedEpochCount(side);
+    return endedEpochs == 0 || random.nextBoolean()
         ? FormerValidators.of(pair.plan().table(side))
-        : FormerValidators.ended(pair.plan().tables(side).get(over - 1));
+        : FormerValidators.ended(pair.plan().tables(side).get(endedEpochs - 1));
   }
 
-  private Optional<PeerMessage> falseBundle(
+  private Optional<PeerMessage> forgedBundle(
       Epoch epoch, Function<BundleHeader, Certificate> certify) {
     long count = pair.bundles(self.side()).count();
     if (count == 0) {
@@ -224,7 +224,7 @@ final class Forgery {
     if (real == null || real.header().epoch().equals(epoch)) {
       return Optional.empty(); // All replicas already have the bundles of an ended epoch.
     }
-    List<OutboxEntry> entries = richer(real.entries());
+    List<OutboxEntry> entries = withRaisedGasLimit(real.entries());
     Hash32 acc = accAfter(real.header().stream(), real.header().accBefore(), entries);
     BundleHeader header = Altered.of(real.header(), Map.of("epoch", epoch, "accAfter", acc));
     return Optional.of(
@@ -235,7 +235,7 @@ final class Forgery {
   }
 
   /** Returns a copy of the entries in which the first entry's gas limit is raised by one. */
-  private static List<OutboxEntry> richer(List<OutboxEntry> sent) {
+  private static List<OutboxEntry> withRaisedGasLimit(List<OutboxEntry> sent) {
     List<OutboxEntry> entries = new ArrayList<>(sent);
     entries.set(0, Altered.of(sent.getFirst(), "gasLimit", sent.getFirst().gasLimit() + 1));
     return entries;
@@ -245,7 +245,7 @@ final class Forgery {
     return new KeccakAccumulator().chain(stream, before, entries).getLast();
   }
 
-  private Certificate ofTheLeague(BundleHeader header) {
+  private Certificate certifyByColluders(BundleHeader header) {
     Attestation attestation = Attestations.of(header);
     Hash32 digest = attestations.of(attestation);
     BitSet signers = new BitSet();
@@ -269,7 +269,7 @@ final class Forgery {
     if (inbox.count() != delivery.firstIndex() - 1) {
       return delivery; // The delivery does not continue the Inbox's current accumulator.
     }
-    List<OutboxEntry> entries = richer(delivery.entries());
+    List<OutboxEntry> entries = withRaisedGasLimit(delivery.entries());
     Hash32 acc = accAfter(delivery.stream(), inbox.acc(), entries);
     FormerValidators former = former(1 - self.side());
     Epoch epoch = former.table().epoch();

@@ -15,7 +15,7 @@ import java.util.List;
  */
 final class LivenessBound {
   /** The certifier's longest interval between retransmissions of an attestation. */
-  private static final long RETELL_MILLIS = 8_000;
+  private static final long ATTESTATION_RESEND_MILLIS = 8_000;
 
   /** The longest back-off of a repeatedly failing delivery, in blocks. */
   private static final long DELIVERY_BACKOFF_BLOCKS = 32;
@@ -23,7 +23,7 @@ final class LivenessBound {
   private LivenessBound() {}
 
   /** Returns the bound for the slowest pair of chains. */
-  static long millis(List<Pair> pairs) {
+  static long millis(List<ChainPair> pairs) {
     long oneWay =
         pairs.stream()
             .mapToLong(pair -> Math.max(oneWay(pair, 0), oneWay(pair, 1)))
@@ -33,11 +33,11 @@ final class LivenessBound {
     return (isSteady ? 2 : 4) * oneWay + 3L * ChainFollower.BACKOFF_MILLIS_MAX;
   }
 
-  private static long oneWay(Pair pair, int side) {
+  private static long oneWay(ChainPair pair, int side) {
     SimPlan plan = pair.plan();
     ChainProfile from = plan.chain(side);
     return from.blockMillis() * (from.finalityBlocks() + 2)
-        + 2 * RETELL_MILLIS
+        + 2 * ATTESTATION_RESEND_MILLIS
         + resends(plan.c3b(), plan.table(side), pair.schedule(side).pairs(1).size())
         + 4L * plan.c3b().lossTimeoutMillisMax()
         + delivery(plan, plan.table(1 - side), plan.chain(1 - side));

@@ -17,19 +17,19 @@ public interface Mutant {
   /** The unmutated code. */
   Mutant NONE = new Mutant() {};
 
-  /** Returns the configuration values that a replica gets instead of {@code sound}. */
-  default ReplicaValues values(SimReplica replica, ReplicaValues sound) {
-    return sound;
+  /** Returns the configuration values that a replica gets instead of {@code original}. */
+  default ReplicaValues values(SimReplica replica, ReplicaValues original) {
+    return original;
   }
 
-  /** Returns the ports that a replica gets instead of {@code sound}. */
-  default ReplicaPorts ports(SimReplica replica, ReplicaPorts sound) {
-    return sound;
+  /** Returns the ports that a replica gets instead of {@code original}. */
+  default ReplicaPorts ports(SimReplica replica, ReplicaPorts original) {
+    return original;
   }
 
-  /** Returns the state machines that a replica gets instead of {@code sound}. */
-  default StateMachines machines(SimReplica replica, StateMachines sound) {
-    return sound;
+  /** Returns the state machines that a replica gets instead of {@code original}. */
+  default StateMachines machines(SimReplica replica, StateMachines original) {
+    return original;
   }
 
   /** Returns the message that a replica gets instead of an arriving message, or null to drop it. */
@@ -37,18 +37,18 @@ public interface Mutant {
     return message;
   }
 
-  /** Returns the contract logic that the chains run instead of {@code sound}. */
-  default ContractLogic contracts(ContractLogic sound) {
-    return sound;
+  /** Returns the contract logic that the chains run instead of {@code original}. */
+  default ContractLogic contracts(ContractLogic original) {
+    return original;
   }
 
-  /** Returns the chain connector that a node gets instead of {@code sound}. */
-  default ChainConnector chain(SimNode node, ChainConnector sound) {
-    return sound;
+  /** Returns the chain connector that a node gets instead of {@code original}. */
+  default ChainConnector chain(SimNode node, ChainConnector original) {
+    return original;
   }
 
   /** Returns the replica to which a node attributes a message that {@code from} sent. */
-  default ReplicaId speaker(SimNode node, ReplicaId from, PeerMessage message) {
+  default ReplicaId apparentSender(SimNode node, ReplicaId from, PeerMessage message) {
     return from;
   }
 }

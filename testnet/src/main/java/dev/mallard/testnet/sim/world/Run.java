@@ -3,7 +3,7 @@ package dev.mallard.testnet.sim.world;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.testnet.sim.chain.VirtualChain;
 import dev.mallard.testnet.sim.chain.VirtualOutbox;
-import dev.mallard.testnet.sim.disk.CrashFate;
+import dev.mallard.testnet.sim.disk.CrashOutcome;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.spec.Violation;
@@ -41,21 +41,21 @@ public final class Run {
   public void toEnd() {
     begin();
     long deadline = plan.healAtMillis() + LivenessBound.millis(world.pairs);
-    long nextLook = 0;
-    while (!isHealed || time.now() < nextLook || !isDone()) {
-      if (isHealed && time.now() >= nextLook) {
-        nextLook = time.now() + DONE_CHECK_MILLIS;
+    long nextCheckAt = 0;
+    while (!isHealed || time.now() < nextCheckAt || !isDone()) {
+      if (isHealed && time.now() >= nextCheckAt) {
+        nextCheckAt = time.now() + DONE_CHECK_MILLIS;
       }
       boolean hasMore = time.advance(deadline);
       world.throwIfViolated();
       if (!hasMore) {
         throw new Violation(
-            "G-2", "not everything was delivered by " + deadline + " ms: " + owed());
+            "G-2", "not everything was delivered by " + deadline + " ms: " + describeOutstanding());
       }
     }
-    for (Pair pair : world.pairs) {
+    for (ChainPair pair : world.pairs) {
       pair.replicas().stream()
-          .filter(Run::isOwed)
+          .filter(Run::mustCatchUp)
           .forEach(settled -> world.coverage.count(Clause.G_2));
       pair.observe(Checker::onEnd);
     }
@@ -73,15 +73,15 @@ public final class Run {
 
   private void heal() {
     isHealed = true;
-    world.tell("all faults are over");
+    world.log("all faults are over");
     world.network.heal();
     for (SimNode node : world.nodes) {
       if (!plan.isLostForEver(node.number())) {
         world.chain(node.side()).faults(node.index()).heal();
         node.disk().freeSpace();
         node.disk().failReads(0);
-        if (node.isSick()) {
-          node.crash(CrashFate.LOST);
+        if (node.hasHalted()) {
+          node.crash(CrashOutcome.LOST);
         }
         node.start();
       }
@@ -93,7 +93,7 @@ public final class Run {
         && world.pairs.stream().allMatch(Run::isSettled);
   }
 
-  private static boolean isSettled(Pair pair) {
+  private static boolean isSettled(ChainPair pair) {
     for (int side = 0; side < 2; side++) {
       VirtualOutbox outbox = pair.contracts(side).outbox();
       if (outbox.finalizedCount() != outbox.count()
@@ -104,14 +104,14 @@ public final class Run {
     return pair.replicas().stream().allMatch(replica -> isSettled(pair, replica));
   }
 
-  private static boolean isOwed(SimReplica replica) {
+  private static boolean mustCatchUp(SimReplica replica) {
     return replica.isHonest()
         && !replica.process().hasLeft()
         && !replica.pair().plan().isLostForEver(replica.node());
   }
 
-  private static boolean isSettled(Pair pair, SimReplica replica) {
-    if (!isOwed(replica)) {
+  private static boolean isSettled(ChainPair pair, SimReplica replica) {
+    if (!mustCatchUp(replica)) {
       return true;
     }
     BridgeReplica running = replica.replica();
@@ -120,9 +120,9 @@ public final class Run {
         && running.source().core().quacked() == pair.bundles(replica.side()).count();
   }
 
-  private String owed() {
+  private String describeOutstanding() {
     StringBuilder text = new StringBuilder();
-    for (Pair pair : world.pairs) {
+    for (ChainPair pair : world.pairs) {
       for (int side = 0; side < 2; side++) {
         text.append(
             String.format(

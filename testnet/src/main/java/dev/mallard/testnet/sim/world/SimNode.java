@@ -12,7 +12,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.store.journal.CommitQueue;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.StoreException;
-import dev.mallard.testnet.sim.disk.CrashFate;
+import dev.mallard.testnet.sim.disk.CrashOutcome;
 import dev.mallard.testnet.sim.disk.VirtualDisk;
 import dev.mallard.testnet.sim.disk.VirtualJournal;
 import dev.mallard.testnet.sim.time.FollowerTimer;
@@ -43,10 +43,10 @@ public final class SimNode {
   private @Nullable PeerRouter router;
   private @Nullable FollowerTimer follower;
   private boolean isUp;
-  private boolean isSick;
+  private boolean hasHalted;
   private boolean isUnreadable;
   private boolean hasLeft;
-  private int life;
+  private int incarnation;
 
   SimNode(World world, int number, BridgeKey key) {
     this.world = world;
@@ -68,9 +68,9 @@ public final class SimNode {
       return;
     }
     isUp = true;
-    isSick = false;
+    hasHalted = false;
     isUnreadable = false;
-    life++;
+    incarnation++;
     try {
       startProcess();
     } catch (StoreException unreadable) {
@@ -78,7 +78,7 @@ public final class SimNode {
       isUnreadable = true;
       journal = null;
       end();
-      replicas.forEach(replica -> replica.tell("cannot start: " + unreadable.getMessage()));
+      replicas.forEach(replica -> replica.log("cannot start: " + unreadable.getMessage()));
     }
   }
 
@@ -108,10 +108,10 @@ public final class SimNode {
       routes.add(replica.open(opened, workers, chain));
     }
     router = routes;
-    ChainFollower follows = new ChainFollower(chain, POLL_MILLIS, new ChainListener() {});
-    follower = new FollowerTimer(world.time, chain, follows);
+    ChainFollower chainFollower = new ChainFollower(chain, POLL_MILLIS, new ChainListener() {});
+    follower = new FollowerTimer(world.time, chain, chainFollower);
     for (SimReplica replica : replicas) {
-      follows.add(replica.start(chain));
+      chainFollower.add(replica.start(chain));
     }
     follower.start();
     world.onUp(this);
@@ -120,12 +120,12 @@ public final class SimNode {
 
   /** Returns a worker pool whose pending tasks are dropped when the current process ends. */
   VirtualWorkers workers(LongSupplier millis) {
-    int born = life;
+    int owner = incarnation;
     return new VirtualWorkers(
-        world.time, millis, world.plan.queueMax(), () -> isUp && life == born);
+        world.time, millis, world.plan.queueMax(), () -> isUp && incarnation == owner);
   }
 
-  void crash(CrashFate fate) {
+  void crash(CrashOutcome fate) {
     if (!isUp) {
       return;
     }
@@ -140,7 +140,7 @@ public final class SimNode {
   /** Stops the node permanently, after it has left the validator set and no peer needs it. */
   void leave() {
     hasLeft = true;
-    crash(CrashFate.KEPT);
+    crash(CrashOutcome.KEPT);
   }
 
   private void end() {
@@ -153,8 +153,8 @@ public final class SimNode {
   }
 
   /** Records that one of the node's streams has halted. */
-  void onSick() {
-    isSick = true;
+  void onStreamHalted() {
+    hasHalted = true;
   }
 
   // --- peers and chain ---
@@ -164,11 +164,11 @@ public final class SimNode {
     if (routes == null) {
       return;
     }
-    Pair pair = world.pairOf(from, number, message);
-    PeerMessage taken = pair.replica(pair.nodeOf(number)).onArrival(pair.nodeOf(from), message);
-    if (taken != null) {
-      ReplicaId speaker = mutant().speaker(this, world.plan.replicaOf(from), taken);
-      routes.onMessages(speaker, List.of(taken), () -> {});
+    ChainPair pair = world.pairOf(from, number, message);
+    PeerMessage delivered = pair.replica(pair.nodeOf(number)).onArrival(pair.nodeOf(from), message);
+    if (delivered != null) {
+      ReplicaId sender = mutant().apparentSender(this, world.plan.replicaOf(from), delivered);
+      routes.onMessages(sender, List.of(delivered), () -> {});
     }
   }
 
@@ -238,7 +238,7 @@ public final class SimNode {
    * Returns the validator at the remote end of {@code stream} that has the same index as {@code
    * from} has on its own chain. Returns {@code from} if it is local or there is no such validator.
    */
-  public ReplicaId namesake(ReplicaId from, StreamId stream) {
+  public ReplicaId sameIndexReplica(ReplicaId from, StreamId stream) {
     if (from.rsm().equals(table().rsm())) {
       return from;
     }
@@ -276,8 +276,8 @@ public final class SimNode {
   }
 
   /** Returns whether one of the node's streams has halted since the last start. */
-  boolean isSick() {
-    return isSick;
+  boolean hasHalted() {
+    return hasHalted;
   }
 
   /** Returns whether the node was stopped permanently after leaving the validator set. */
@@ -291,8 +291,8 @@ public final class SimNode {
   }
 
   /** Returns how many times the node has been started, which identifies its current process. */
-  int life() {
-    return life;
+  int incarnation() {
+    return incarnation;
   }
 
   BridgeKey key() {

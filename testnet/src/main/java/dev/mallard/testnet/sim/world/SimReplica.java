@@ -47,17 +47,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link SimNode}'s replica in one {@link Pair}: the real {@link BridgeReplica}, running on
+ * A {@link SimNode}'s replica in one {@link ChainPair}: the real {@link BridgeReplica}, running on
  * virtual loops, network and chain. Node numbers in this class are those of the pair.
  */
 public final class SimReplica {
-  private static final int ENTRIES_OF_A_DELIVERY_MAX = 128;
+  private static final int DELIVERY_ENTRIES_MAX = 128;
 
-  private static final int REGISTRY_MILLIS = 15_000;
+  private static final int REGISTRY_POLL_MILLIS = 15_000;
 
   public static final int IDLE_TICK_MILLIS = 1_000;
 
-  private final Pair pair;
+  private final ChainPair pair;
   private final World world;
   private final SimNode process;
   private final int node;
@@ -73,7 +73,7 @@ public final class SimReplica {
   private @Nullable BridgeReplica replica;
   private @Nullable RecoveredDestination held;
 
-  SimReplica(Pair pair, SimNode process, int node) {
+  SimReplica(ChainPair pair, SimNode process, int node) {
     this.pair = pair;
     this.world = pair.world();
     this.process = process;
@@ -93,7 +93,7 @@ public final class SimReplica {
     return new ReplicaValues(
         Topology.of(local, remote, index()),
         plan.c3b(),
-        new DeliveryLimits(ENTRIES_OF_A_DELIVERY_MAX, plan.turnBundles(), plan.takeoverBlocks()),
+        new DeliveryLimits(DELIVERY_ENTRIES_MAX, plan.turnBundles(), plan.takeoverBlocks()),
         pair.inboxOf(side),
         pair.inboxOf(1 - side),
         plan.retentionBundles(),
@@ -109,7 +109,7 @@ public final class SimReplica {
       throws StoreException {
     values = newValues();
     EpochTables remotes = values.topology().remotes();
-    remotes.settle(pair.contracts(side()).believed());
+    remotes.settle(pair.contracts(side()).trustedTable());
     remotes.onTime(VirtualLoop.wallMillis(world.time));
     Mutant mutant = process.mutant();
     ReplicaPorts ports =
@@ -126,28 +126,28 @@ public final class SimReplica {
             world.scheme,
             process::wakeFollower,
             StreamMemory.unshared());
-    BridgeReplica made =
+    BridgeReplica created =
         new BridgeReplica(
             mutant.values(this, values),
             mutant.ports(this, ports),
             mutant.machines(this, world.machines()));
-    replica = made;
+    replica = created;
     held = disk.loadDestination(values.incoming());
-    return made;
+    return created;
   }
 
   /** Starts the bridge replica and returns the follower that reads the chain for it. */
   LinkFollower start(ChainConnector chain) {
-    BridgeReplica made = Objects.requireNonNull(replica);
-    observe(each -> each.onStart(this, made.recovered(), Objects.requireNonNull(held)));
-    made.start();
-    lookAtRegistry(made);
+    BridgeReplica created = Objects.requireNonNull(replica);
+    observe(each -> each.onStart(this, created.recovered(), Objects.requireNonNull(held)));
+    created.start();
+    pollRegistry(created);
     return new LinkFollower(
         chain,
-        made.source().stream(),
-        made.recovered().cursor(),
+        created.source().stream(),
+        created.recovered().cursor(),
         0,
-        new Reading(made),
+        new ChainEventForwarder(created),
         OutboxRecovery.NONE);
   }
 
@@ -155,18 +155,18 @@ public final class SimReplica {
    * Periodically passes the finalized local validator set to a source with uncertified bundles, as
    * a real node does.
    */
-  private void lookAtRegistry(BridgeReplica running) {
+  private void pollRegistry(BridgeReplica running) {
     if (running == replica) {
       if (running.source().isUncertified()) {
-        pair.contracts(side()).outbox().presentFinally().ifPresent(running.source()::onRegistry);
+        pair.contracts(side()).outbox().finalizedTable().ifPresent(running.source()::onRegistry);
       }
-      world.time.after(REGISTRY_MILLIS, () -> lookAtRegistry(running));
+      world.time.after(REGISTRY_POLL_MILLIS, () -> pollRegistry(running));
     }
   }
 
   void startMisbehaving() {
     if (byzantine != null) {
-      byzantine.start(life());
+      byzantine.start(incarnation());
     }
   }
 
@@ -180,10 +180,10 @@ public final class SimReplica {
    * Forwards chain events to the replica as a real node does, but omits those that serve only for
    * display.
    */
-  private final class Reading implements LinkListener {
+  private final class ChainEventForwarder implements LinkListener {
     private final BridgeReplica replica;
 
-    Reading(BridgeReplica replica) {
+    ChainEventForwarder(BridgeReplica replica) {
       this.replica = replica;
     }
 
@@ -213,8 +213,8 @@ public final class SimReplica {
     }
 
     @Override
-    public void onInboxEpoch(BelievedTable believed) {
-      replica.destination().onInboxEpoch(believed);
+    public void onInboxEpoch(BelievedTable trusted) {
+      replica.destination().onInboxEpoch(trusted);
     }
 
     @Override
@@ -259,8 +259,8 @@ public final class SimReplica {
   }
 
   private void onHalt(Throwable cause) {
-    process.onSick();
-    tell("a stream halts: " + cause.getMessage());
+    process.onStreamHalted();
+    log("a stream halts: " + cause.getMessage());
     observe(each -> each.onHalt(this, cause));
   }
 
@@ -286,8 +286,8 @@ public final class SimReplica {
   }
 
   /** Adds a free-text note about this replica to the trace. */
-  void tell(String what) {
-    pair.trace().tell(node, what);
+  void log(String text) {
+    pair.trace().log(node, text);
   }
 
   // --- peers and chain ---
@@ -342,7 +342,7 @@ public final class SimReplica {
     }
     observe(each -> each.onSend(this, to, message));
     pair.trace().onSend(node, to, message);
-    return world.network.send(process.number(), pair.numberOf(to), message);
+    return world.network.send(process.number(), pair.worldNodeOf(to), message);
   }
 
   /**
@@ -352,7 +352,7 @@ public final class SimReplica {
   @Nullable PeerMessage onArrival(int from, PeerMessage message) {
     observe(each -> each.onArrival(from, this, message));
     if (byzantine != null) {
-      byzantine.onHeard(message);
+      byzantine.onReceived(message);
     }
     return process.mutant().arrival(this, from, message);
   }
@@ -360,7 +360,7 @@ public final class SimReplica {
   // --- accessors ---
 
   /** Returns the pair of chains that this replica serves. */
-  public Pair pair() {
+  public ChainPair pair() {
     return pair;
   }
 
@@ -399,8 +399,8 @@ public final class SimReplica {
   }
 
   /** Returns how many times the node has been started, which identifies its current process. */
-  public int life() {
-    return process.life();
+  public int incarnation() {
+    return process.incarnation();
   }
 
   /** Returns the running bridge replica, or null while the node is down. */
@@ -426,7 +426,7 @@ public final class SimReplica {
    * Returns whether a node is in the newest validator set that this replica knows for the node's
    * chain.
    */
-  public boolean isInOffice(int other) {
+  public boolean isCurrentValidator(int other) {
     Topology topology = values.topology();
     StakeTable now = isLocal(other) ? topology.localTable() : topology.remoteTable();
     return now.indexOf(pair.plan().replicaOf(other)).isPresent();

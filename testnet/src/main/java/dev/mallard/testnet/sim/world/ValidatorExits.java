@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * as {@code mallard validator status} allows it ([EPOCH-4]).
  */
 final class ValidatorExits {
-  private static final int LOOK_MILLIS = 500;
+  private static final int POLL_MILLIS = 500;
 
   private final World world;
 
@@ -27,12 +27,12 @@ final class ValidatorExits {
   void watch(int side) {
     for (SimNode node : world.nodes) {
       if (node.side() == side && node.isHonest() && mayStop(node)) {
-        world.tell(node.name() + " has left and is stopped");
+        world.log(node.name() + " has left and is stopped");
         world.coverage.count(Clause.EPOCH_4);
         node.leave();
       }
     }
-    world.time.after(LOOK_MILLIS, () -> watch(side));
+    world.time.after(POLL_MILLIS, () -> watch(side));
   }
 
   /**

@@ -29,14 +29,14 @@ public final class VirtualLoop implements StreamLoop {
   private final Runnable onStep;
   private final Consumer<Throwable> onHalt;
   private final ArrayDeque<Work> queue = new ArrayDeque<>();
-  private @Nullable Driven driven;
+  private @Nullable Handler driven;
   private int offered;
   private boolean isRunning;
   private boolean isEnded;
   private boolean isDrainDue;
   private long lastTickAt;
   private long nextTickAt;
-  private int tickPlan;
+  private int latestTickId;
 
   /**
    * Creates a loop that calls {@code onStep} after every step and {@code onHalt} when it halts, so
@@ -50,12 +50,12 @@ public final class VirtualLoop implements StreamLoop {
   }
 
   @Override
-  public void start(Driven toDrive) {
+  public void start(Handler toDrive) {
     driven = toDrive;
     lastTickAt = time.now() - pace.tickMillis();
     nextTickAt = time.now();
     drain();
-    planTick(time.now());
+    scheduleTick(time.now());
   }
 
   @Override
@@ -119,7 +119,7 @@ public final class VirtualLoop implements StreamLoop {
         work.done().run();
       }
     }
-    hasten();
+    tickSoonerIfBusy();
   }
 
   private void step(Runnable step) {
@@ -139,28 +139,28 @@ public final class VirtualLoop implements StreamLoop {
   private void tick() {
     lastTickAt = time.now();
     if (driven != null) {
-      Driven drives = driven;
-      step(() -> drives.onTick(time.now()));
+      Handler target = driven;
+      step(() -> target.onTick(time.now()));
       drain();
-      planTick(time.now() + (driven.isIdle() ? pace.idleTickMillis() : pace.tickMillis()));
+      scheduleTick(time.now() + (driven.isIdle() ? pace.idleTickMillis() : pace.tickMillis()));
     }
   }
 
   /** Moves the next tick earlier if work has made an idle loop busy. */
-  private void hasten() {
+  private void tickSoonerIfBusy() {
     long due = Math.max(time.now(), lastTickAt + pace.tickMillis());
     if (driven != null && due < nextTickAt && !driven.isIdle()) {
-      planTick(due);
+      scheduleTick(due);
     }
   }
 
-  private void planTick(long at) {
-    int plan = ++tickPlan;
+  private void scheduleTick(long at) {
+    int tickId = ++latestTickId;
     nextTickAt = at;
     time.after(
         at - time.now(),
         () -> {
-          if (plan == tickPlan && !isEnded) {
+          if (tickId == latestTickId && !isEnded) {
             tick();
           }
         });

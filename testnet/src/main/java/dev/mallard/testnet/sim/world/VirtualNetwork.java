@@ -42,7 +42,7 @@ final class VirtualNetwork {
     Arrays.fill(cuts, 0);
     Arrays.fill(slowMillis, 0);
     for (int node = 0; node < nodes; node++) {
-      reviewAll(node);
+      updateConnections(node);
     }
   }
 
@@ -52,7 +52,7 @@ final class VirtualNetwork {
    */
   void onStart(int node) {
     connections.onStart(node);
-    reviewAll(node);
+    updateConnections(node);
   }
 
   /** Closes the connections of a killed node, after one network delay. */
@@ -67,21 +67,21 @@ final class VirtualNetwork {
 
   /** Closes a node's connection to a peer, and lets them reconnect after {@code millis}. */
   void hangUp(int node, int peer, int millis) {
-    connections.onHungUp(node, peer);
-    time.after(millis, () -> review(node, peer));
+    connections.onClosed(node, peer);
+    time.after(millis, () -> updateConnection(node, peer));
   }
 
-  private void reviewAll(int node) {
-    others(node).forEach(other -> review(node, other));
+  private void updateConnections(int node) {
+    others(node).forEach(other -> updateConnection(node, other));
   }
 
   private IntStream others(int node) {
     return IntStream.range(0, nodes).filter(other -> other != node);
   }
 
-  private void review(int one, int other) {
+  private void updateConnection(int one, int other) {
     if (cuts[one * nodes + other] > 0 || cuts[other * nodes + one] > 0) {
-      connections.onCut(one, other);
+      connections.onPartitioned(one, other);
     } else if (world.node(one).isUp() && world.node(other).isUp()) {
       connections.onReachable(one, other);
     }
@@ -94,7 +94,7 @@ final class VirtualNetwork {
   void cut(int from, int to, int change) {
     int link = from * nodes + to;
     cuts[link] = Math.max(0, cuts[link] + change);
-    review(from, to);
+    updateConnection(from, to);
   }
 
   void slow(int node, int extraMillis) {
@@ -115,13 +115,13 @@ final class VirtualNetwork {
       return false;
     }
     boolean isCut = cuts[from * nodes + to] > 0;
-    if (isCut || isPermille(plan.lossPermille())) {
+    if (isCut || drawPermille(plan.lossPermille())) {
       Trace.Fate fate = isCut ? Trace.Fate.CUT : Trace.Fate.LOST;
       onFate(from, to, message, fate, time.now());
       return true; // The sender cannot detect the loss.
     }
     deliver(from, to, message, Trace.Fate.ARRIVES);
-    if (isPermille(plan.duplicatePermille())) {
+    if (drawPermille(plan.duplicatePermille())) {
       deliver(from, to, message, Trace.Fate.DUPLICATE);
     }
     return true;
@@ -136,12 +136,12 @@ final class VirtualNetwork {
       at = Math.max(at, lastArrival[link]);
       lastArrival[link] = at;
     }
-    int life = world.node(to).life();
+    int incarnation = world.node(to).incarnation();
     onFate(from, to, message, fate, at);
     time.after(
         at - time.now(),
         () -> {
-          if (world.node(to).isUp() && world.node(to).life() == life) {
+          if (world.node(to).isUp() && world.node(to).incarnation() == incarnation) {
             world.node(to).onMessage(from, message);
           } else {
             onFate(from, to, message, Trace.Fate.ENDED, time.now());
@@ -150,11 +150,11 @@ final class VirtualNetwork {
   }
 
   private void onFate(int from, int to, PeerMessage message, Trace.Fate fate, long until) {
-    Pair pair = world.pairOf(from, to, message);
+    ChainPair pair = world.pairOf(from, to, message);
     pair.trace().onFate(pair.nodeOf(from), pair.nodeOf(to), message, fate, until);
   }
 
-  private boolean isPermille(int permille) {
+  private boolean drawPermille(int permille) {
     return permille > 0 && random.nextInt(1000) < permille;
   }
 }

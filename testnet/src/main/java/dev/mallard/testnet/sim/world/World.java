@@ -9,7 +9,7 @@ import dev.mallard.replica.StateMachines;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.sim.chain.RememberedAccumulator;
+import dev.mallard.testnet.sim.chain.CachingAccumulator;
 import dev.mallard.testnet.sim.chain.VirtualChain;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.plan.SimSignatures;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The complete state of a simulation in virtual time: two or more chains, their validators' node
- * processes and the network. A {@link Pair} holds the state of the streams between two of the
+ * processes and the network. A {@link ChainPair} holds the state of the streams between two of the
  * chains.
  */
 public final class World {
@@ -43,7 +43,7 @@ public final class World {
   public final Timeline time = new Timeline();
   final Random random;
   public final Coverage coverage = new Coverage();
-  final RememberedAccumulator accumulator = new RememberedAccumulator();
+  final CachingAccumulator accumulator = new CachingAccumulator();
   public final SimSignatures scheme = new SimSignatures();
   final SignerCheck signers = new SignerCheck(scheme);
 
@@ -52,11 +52,11 @@ public final class World {
   private final List<AttestationDigest> attestationDigests = new ArrayList<>();
   final List<VirtualChain> chains = new ArrayList<>();
   final List<SimNode> nodes = new ArrayList<>();
-  public final List<Pair> pairs = new ArrayList<>();
+  public final List<ChainPair> pairs = new ArrayList<>();
   private @Nullable Violation violation;
 
   public World(
-      SimPlan plan, Mutant mutant, boolean isTraced, Function<Pair, List<Checker>> checkers) {
+      SimPlan plan, Mutant mutant, boolean isTraced, Function<ChainPair, List<Checker>> checkers) {
     this.plan = plan;
     this.mutant = mutant;
     this.random = new Random(plan.seed() ^ 0x5DEECE66DL);
@@ -66,15 +66,15 @@ public final class World {
       RsmId id = plan.table(side).rsm();
       ackDigests.add(new AckDigest(id));
       attestationDigests.add(new AttestationDigest(id, inboxOf(side)));
-      Random itsOwn = new Random(plan.seed() * 7 + side);
-      chains.add(new VirtualChain(id, time, plan.chain(side), itsOwn));
+      Random chainRandom = new Random(plan.seed() * 7 + side);
+      chains.add(new VirtualChain(id, time, plan.chain(side), chainRandom));
     }
     for (int node = 0; node < plan.nodes(); node++) {
       nodes.add(new SimNode(this, node, keyOf(node)));
     }
     for (int one = 0; one < sides; one++) {
       for (int other = one + 1; other < sides; other++) {
-        pairs.add(new Pair(this, one, other, isTraced, checkers));
+        pairs.add(new ChainPair(this, one, other, isTraced, checkers));
       }
     }
   }
@@ -116,39 +116,40 @@ public final class World {
   // --- processes and messages ---
 
   void onUp(SimNode node) {
-    tell(node, Trace.Kind.STARTS);
+    log(node, Trace.Kind.STARTS);
     network.onStart(node.number());
   }
 
   void onDown(SimNode node) {
-    tell(node, Trace.Kind.KILLED);
+    log(node, Trace.Kind.KILLED);
     network.onKilled(node.number());
   }
 
-  private void tell(SimNode node, Trace.Kind kind) {
-    node.replicas().forEach(each -> each.pair().trace().tell(kind, each.node(), 0, ""));
+  private void log(SimNode node, Trace.Kind kind) {
+    node.replicas().forEach(each -> each.pair().trace().log(kind, each.node(), 0, ""));
   }
 
   /** Records the start or end of a fault in the trace of every pair. */
-  void tell(String what) {
-    pairs.forEach(pair -> pair.trace().tell(Trace.Kind.FAULT, Trace.NOBODY, 0, what));
+  void log(String text) {
+    pairs.forEach(pair -> pair.trace().log(Trace.Kind.FAULT, Trace.NO_NODE, 0, text));
   }
 
   /**
    * Returns the pair that a message belongs to. For a message within one chain, the message's
    * stream selects among that chain's pairs.
    */
-  Pair pairOf(int from, int to, PeerMessage message) {
+  ChainPair pairOf(int from, int to, PeerMessage message) {
     if (pairs.size() == 1) {
       return pairs.getFirst();
     }
     int one = plan.sideOf(from);
     int other = plan.sideOf(to);
-    List<Pair> theirs = pairs.stream().filter(pair -> pair.has(one) && pair.has(other)).toList();
-    return theirs.stream()
+    List<ChainPair> candidates =
+        pairs.stream().filter(pair -> pair.has(one) && pair.has(other)).toList();
+    return candidates.stream()
         .filter(pair -> pair.isAbout(message))
         .findFirst()
-        .orElseGet(theirs::getFirst);
+        .orElseGet(candidates::getFirst);
   }
 
   /** Returns a supplier of random delays from 0 to {@code millisMax}, inclusive. */

@@ -25,26 +25,28 @@ final class ScaleLimitsTest {
 
   @Test
   void nodesAreSpreadSoThatNoProcessRunsOutOfDescriptors() throws IOException {
-    List<List<Integer>> hosts = new Machine(4_096, PLENTY, PLENTY, PLENTY, PLENTY).spread(HUNDRED);
+    List<List<Integer>> hosts =
+        new MachineLimits(4_096, PLENTY, PLENTY, PLENTY, PLENTY).spread(HUNDRED);
 
     assertEquals(19_900, HUNDRED.connections());
     assertTrue(hosts.stream().allMatch(nodes -> nodes.size() * 199 < 4_096));
     assertEquals(
-        IntStream.range(0, 200).filter(node -> node != HUNDRED.alone()).boxed().toList(),
+        IntStream.range(0, 200).filter(node -> node != HUNDRED.isolatedNode()).boxed().toList(),
         hosts.stream().flatMap(List::stream).sorted().toList());
   }
 
   @Test
-  void aMachineThatIsTooSmallIsToldWhatItLacks() {
+  void errorNamesTheResourceThatTheMachineLacks() {
     Map.of(
-            "raise 'ulimit -n'", new Machine(1_024, PLENTY, PLENTY, PLENTY, PLENTY),
-            "raise fs.file-max", new Machine(PLENTY, 30_000, PLENTY, PLENTY, PLENTY),
-            "199 outgoing ports", new Machine(PLENTY, PLENTY, 100, PLENTY, PLENTY),
-            "MiB of memory", new Machine(PLENTY, PLENTY, PLENTY, 2_000, PLENTY),
-            "MiB of disk", new Machine(PLENTY, PLENTY, PLENTY, PLENTY, 100))
+            "raise 'ulimit -n'", new MachineLimits(1_024, PLENTY, PLENTY, PLENTY, PLENTY),
+            "raise fs.file-max", new MachineLimits(PLENTY, 30_000, PLENTY, PLENTY, PLENTY),
+            "199 outgoing ports", new MachineLimits(PLENTY, PLENTY, 100, PLENTY, PLENTY),
+            "MiB of memory", new MachineLimits(PLENTY, PLENTY, PLENTY, 2_000, PLENTY),
+            "MiB of disk", new MachineLimits(PLENTY, PLENTY, PLENTY, PLENTY, 100))
         .forEach((remedy, machine) -> {
-          String said = assertThrows(IOException.class, () -> machine.spread(HUNDRED)).toString();
-          assertTrue(said.contains(remedy), said);
+          String message =
+              assertThrows(IOException.class, () -> machine.spread(HUNDRED)).toString();
+          assertTrue(message.contains(remedy), message);
         });
   }
 
@@ -53,11 +55,11 @@ final class ScaleLimitsTest {
     Layout layout = new Layout(new Layout.Plan(HUNDRED, 1, 20_000));
     List<Integer> silent = IntStream.range(0, 200).filter(layout::isSilent).boxed().toList();
     assertEquals(66, silent.size());
-    assertFalse(silent.contains(HUNDRED.alone()));
-    AtomicBoolean isSilence = new AtomicBoolean();
+    assertFalse(silent.contains(HUNDRED.isolatedNode()));
+    AtomicBoolean isMuting = new AtomicBoolean();
     List<PeerMessage> sent = new ArrayList<>();
     PeerTransport transport =
-        new HostedNode(silent.getFirst(), layout, new ScriptedBlocks(List.of()), isSilence::get)
+        new HostedNode(silent.getFirst(), layout, new ScriptedBlocks(List.of()), isMuting::get)
             .transport(
                 new PeerTransport() {
                   @Override
@@ -73,7 +75,7 @@ final class ScaleLimitsTest {
     ReplicaId peer = layout.registry(layout.chainOf(0)).table().replica(0);
 
     assertTrue(transport.send(peer, new PeerMessage.Ping()));
-    isSilence.set(true);
+    isMuting.set(true);
     assertTrue(transport.send(peer, new PeerMessage.Ping()));
 
     assertEquals(1, sent.size());
@@ -86,12 +88,14 @@ final class ScaleLimitsTest {
     PeerTraffic over = new PeerTraffic(Map.of(), 0, 1, 1, 1);
 
     assertEquals(
-        Collections.nCopies(5, true), verdicts(new ScaleReport.Alone(199, 250, 512, none), none));
+        Collections.nCopies(5, true),
+        verdicts(new ScaleReport.IsolatedNode(199, 250, 512, none), none));
     assertEquals(
-        Collections.nCopies(5, false), verdicts(new ScaleReport.Alone(199, 251, 513, over), over));
+        Collections.nCopies(5, false),
+        verdicts(new ScaleReport.IsolatedNode(199, 251, 513, over), over));
   }
 
-  private static List<Boolean> verdicts(ScaleReport.Alone alone, PeerTraffic all) {
+  private static List<Boolean> verdicts(ScaleReport.IsolatedNode alone, PeerTraffic all) {
     return ScaleChecks.of(alone, all).stream().map(ScaleReport.Check::ok).toList();
   }
 }

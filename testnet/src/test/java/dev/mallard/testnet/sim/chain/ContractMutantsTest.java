@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that mutant contracts cause damage, and that the supply invariant detects it. */
 final class ContractMutantsTest {
-  private static final ChainProfile CALM = ChainProfile.calm(TwoChains.BLOCK_MILLIS, 2);
+  private static final ChainProfile FAULT_FREE = ChainProfile.faultFree(TwoChains.BLOCK_MILLIS, 2);
 
-  private static TwoChains world(ContractLogic ofLeft, ContractLogic ofRight) {
-    TwoChains world = new TwoChains(CALM, 3, ofLeft, ofRight);
-    world.left.send(Transfers.good(5, 8));
-    world.left.send(Transfers.reverting(6, 8));
-    world.left.send(Transfers.good(7, 8));
-    world.blocks(4);
+  private static TwoChains world(ContractLogic leftLogic, ContractLogic rightLogic) {
+    TwoChains world = new TwoChains(FAULT_FREE, 3, leftLogic, rightLogic);
+    world.left.send(TransferApplication.good(5, 8));
+    world.left.send(TransferApplication.reverting(6, 8));
+    world.left.send(TransferApplication.good(7, 8));
+    world.advanceBlocks(4);
     return world;
   }
 
@@ -40,15 +40,15 @@ final class ContractMutantsTest {
     chain.chain().rpc(0).submitter(chain.incoming()).submit(delivery);
   }
 
-  private static void assertCaught(String what, TwoChains world) {
-    Exception caught = assertThrows(IllegalStateException.class, () -> world.blocks(1));
-    assertTrue(String.valueOf(caught.getMessage()).contains(what), caught.getMessage());
+  private static void assertCaught(String expectedMessage, TwoChains world) {
+    Exception caught = assertThrows(IllegalStateException.class, () -> world.advanceBlocks(1));
+    assertTrue(String.valueOf(caught.getMessage()).contains(expectedMessage), caught.getMessage());
   }
 
   @Test
   void anInboxThatDoesNotCheckTheCountExecutesTwice() throws ChainUnavailableException {
     InboxRules good = TwoChains.rules(1, 2);
-    InboxRules countless =
+    InboxRules ignoresCount =
         new InboxRules() {
           @Override
           public int skip(long count, Delivery delivery) {
@@ -65,17 +65,18 @@ final class ContractMutantsTest {
             return good.isCertified(certificate);
           }
         };
-    TwoChains world = world(TwoChains.contracts(2, 1), TwoChains.contracts(1, 2).with(countless));
-    submit(world.right, world.delivery(world.left, 1, 2, TwoChains.ENOUGH));
-    world.blocks(1);
-    submit(world.right, world.delivery(world.left, 1, 3, TwoChains.ENOUGH));
+    TwoChains world =
+        world(TwoChains.contracts(2, 1), TwoChains.contracts(1, 2).with(ignoresCount));
+    submit(world.right, world.delivery(world.left, 1, 2, TwoChains.QUORUM));
+    world.advanceBlocks(1);
+    submit(world.right, world.delivery(world.left, 1, 3, TwoChains.QUORUM));
     assertCaught("1 transfers of stream 1-2 were executed twice", world);
   }
 
   @Test
-  void anInboxThatVerifiesNothingExecutesWhatWasNeverSent() throws ChainUnavailableException {
-    InboxRules blind = certificate -> true;
-    TwoChains world = world(TwoChains.contracts(2, 1), TwoChains.contracts(1, 2).with(blind));
+  void anInboxThatVerifiesNothingExecutesForgedEntries() throws ChainUnavailableException {
+    InboxRules acceptsAll = certificate -> true;
+    TwoChains world = world(TwoChains.contracts(2, 1), TwoChains.contracts(1, 2).with(acceptsAll));
     List<OutboxEntry> forged = List.of(entry(1), entry(2), entry(3), entry(4));
     Attestation attestation =
         new Attestation(world.left.outgoing(), Epoch.FIRST, 4, 4, Hash32.ZERO, Hash32.ZERO);
@@ -84,69 +85,72 @@ final class ContractMutantsTest {
   }
 
   private static OutboxEntry entry(long index) {
-    return Transfers.good(1000, 8).entry(index);
+    return TransferApplication.good(1000, 8).entry(index);
   }
 
   @Test
-  void anInboxThatAcceptsAnOldEpochTakesItsCertificates() throws ChainUnavailableException {
+  void anInboxWithoutTheEpochCheckAcceptsAnotherEpochsCertificate()
+      throws ChainUnavailableException {
     StakeTable now = TwoChains.table(1);
     StakeTable before = new StakeTable(now.rsm(), new Epoch(2), now.validators(), now.faultModel());
-    CertificateVerifier ofBefore =
+    CertificateVerifier otherVerifier =
         new CertificateVerifier(
             StakeTables.only(before),
             new AttestationDigest(new RsmId(2), TwoChains.INBOX),
             new SimSignatures(),
             new KeccakAccumulator());
-    InboxRules forgetful =
+    InboxRules ignoresEpoch =
         new InboxRules() {
           @Override
-          public boolean isEpochInForce(Epoch inForce, Epoch found) {
+          public boolean isCurrentEpoch(Epoch inForce, Epoch found) {
             return true;
           }
 
           @Override
           public boolean isCertified(Certificate certificate) {
-            return ofBefore.isValid(certificate);
+            return otherVerifier.isValid(certificate);
           }
         };
-    TwoChains world = world(TwoChains.contracts(2, 1), TwoChains.contracts(1, 2).with(forgetful));
-    submit(world.right, world.delivery(world.left, 1, 3, 3, new Epoch(2), TwoChains.ENOUGH));
-    world.blocks(1);
+    TwoChains world =
+        world(TwoChains.contracts(2, 1), TwoChains.contracts(1, 2).with(ignoresEpoch));
+    submit(world.right, world.delivery(world.left, 1, 3, 3, new Epoch(2), TwoChains.QUORUM));
+    world.advanceBlocks(1);
     assertEquals(3, world.right.inboxLatest().count());
   }
 
   @Test
-  void anApplicationThatRefundsTwiceMakesMoney() throws ChainUnavailableException {
-    Transfers good = new Transfers();
-    Transfers generous =
-        new Transfers() {
+  void aDoubleRefundIsDetected() throws ChainUnavailableException {
+    TransferApplication good = new TransferApplication();
+    TransferApplication refundsTwice =
+        new TransferApplication() {
           @Override
-          public boolean onReceipt(OutboxEntry sent, Outcome outcome, Ledger ledger) {
+          public boolean onReceipt(OutboxEntry sent, Outcome outcome, TokenLedger ledger) {
             good.onReceipt(sent, outcome, ledger);
             return good.onReceipt(sent, outcome, ledger);
           }
         };
-    TwoChains world = world(TwoChains.contracts(2, 1).with(generous), TwoChains.contracts(1, 2));
-    submit(world.right, world.delivery(world.left, 1, 3, TwoChains.ENOUGH));
-    world.blocks(4);
-    submit(world.left, world.delivery(world.right, 1, 1, TwoChains.ENOUGH));
+    TwoChains world =
+        world(TwoChains.contracts(2, 1).with(refundsTwice), TwoChains.contracts(1, 2));
+    submit(world.right, world.delivery(world.left, 1, 3, TwoChains.QUORUM));
+    world.advanceBlocks(4);
+    submit(world.left, world.delivery(world.right, 1, 1, TwoChains.QUORUM));
     assertCaught("1 transfers of stream 1-2 were refunded twice", world);
   }
 
   @Test
-  void anApplicationThatRefundsWhatWasExecutedIsSeen() throws ChainUnavailableException {
-    Transfers good = new Transfers();
-    Transfers confused =
-        new Transfers() {
+  void aRefundOfAnExecutedTransferIsDetected() throws ChainUnavailableException {
+    TransferApplication good = new TransferApplication();
+    TransferApplication refundsAll =
+        new TransferApplication() {
           @Override
-          public boolean onReceipt(OutboxEntry sent, Outcome outcome, Ledger ledger) {
+          public boolean onReceipt(OutboxEntry sent, Outcome outcome, TokenLedger ledger) {
             return good.onReceipt(sent, Outcome.FAILED, ledger);
           }
         };
-    TwoChains world = world(TwoChains.contracts(2, 1).with(confused), TwoChains.contracts(1, 2));
-    submit(world.right, world.delivery(world.left, 1, 3, TwoChains.ENOUGH));
-    world.blocks(4);
-    submit(world.left, world.delivery(world.right, 1, 1, TwoChains.ENOUGH));
+    TwoChains world = world(TwoChains.contracts(2, 1).with(refundsAll), TwoChains.contracts(1, 2));
+    submit(world.right, world.delivery(world.left, 1, 3, TwoChains.QUORUM));
+    world.advanceBlocks(4);
+    submit(world.left, world.delivery(world.right, 1, 1, TwoChains.QUORUM));
     assertCaught("2 transfers of stream 1-2 were refunded though executed", world);
   }
 }

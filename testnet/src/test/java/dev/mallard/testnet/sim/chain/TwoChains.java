@@ -29,44 +29,45 @@ import org.apache.tuweni.bytes.Bytes;
  */
 final class TwoChains {
   static final int VALIDATORS = 4;
-  static final int ENOUGH = 3;
+  static final int QUORUM = 3;
   static final long BLOCK_MILLIS = 1000;
   static final BridgeAddress INBOX = BridgeAddress.fromHex("0x" + "1b".repeat(20));
   private static final Hash32 HEADER = Hash32.fromHex("0x" + "ab".repeat(32));
 
   final SimSignatures scheme = new SimSignatures();
   final Timeline time = new Timeline();
-  final Recorder leftSeen = new Recorder();
-  final Recorder rightSeen = new Recorder();
+  final RecordingChainObserver leftEvents = new RecordingChainObserver();
+  final RecordingChainObserver rightEvents = new RecordingChainObserver();
   final VirtualContracts left;
   final VirtualContracts right;
-  final Supply supply;
+  final SupplyInvariant supply;
 
   TwoChains(ChainProfile profile, long seed) {
-    this(profile, seed, new RememberedAccumulator());
+    this(profile, seed, new CachingAccumulator());
   }
 
-  private TwoChains(ChainProfile profile, long seed, RememberedAccumulator shared) {
+  private TwoChains(ChainProfile profile, long seed, CachingAccumulator shared) {
     this(profile, seed, contracts(2, 1, shared), contracts(1, 2, shared));
   }
 
-  TwoChains(ChainProfile profile, long seed, ContractLogic ofLeft, ContractLogic ofRight) {
+  TwoChains(ChainProfile profile, long seed, ContractLogic leftLogic, ContractLogic rightLogic) {
     Random random = new Random(seed);
     left =
-        new VirtualChain(new RsmId(1), time, profile, random).connect(table(2), ofLeft, leftSeen);
+        new VirtualChain(new RsmId(1), time, profile, random)
+            .connect(table(2), leftLogic, leftEvents);
     right =
-        new VirtualChain(new RsmId(2), time, profile, random).connect(table(1), ofRight, rightSeen);
-    supply = new Supply(left, right);
+        new VirtualChain(new RsmId(2), time, profile, random)
+            .connect(table(1), rightLogic, rightEvents);
+    supply = new SupplyInvariant(left, right);
     left.chain().start();
     right.chain().start();
   }
 
   static ContractLogic contracts(long source, long destination) {
-    return contracts(source, destination, new RememberedAccumulator());
+    return contracts(source, destination, new CachingAccumulator());
   }
 
-  private static ContractLogic contracts(
-      long source, long destination, RememberedAccumulator shared) {
+  private static ContractLogic contracts(long source, long destination, CachingAccumulator shared) {
     return ContractLogic.of(
         new CertificateVerifier(
             StakeTables.only(table(source)),
@@ -91,13 +92,13 @@ final class TwoChains {
     return new StakeTable(new RsmId(rsm), Epoch.FIRST, validators, faults);
   }
 
-  void blocks(int count) {
+  void advanceBlocks(int count) {
     long until = time.now() + count * BLOCK_MILLIS;
     while (time.advance(until)) {
       supply
           .violation()
-          .ifPresent(what -> {
-            throw new IllegalStateException(what);
+          .ifPresent(violation -> {
+            throw new IllegalStateException(violation);
           });
     }
   }

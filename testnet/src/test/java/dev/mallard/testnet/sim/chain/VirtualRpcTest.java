@@ -21,19 +21,20 @@ import org.junit.jupiter.api.Test;
 
 final class VirtualRpcTest {
   private static final int BLOCKS = 6;
-  private static final int A_BLOCK = 3;
-  private final TwoChains world = new TwoChains(ChainProfile.calm(TwoChains.BLOCK_MILLIS, 2), 1);
+  private static final int ENTRIES_PER_BLOCK = 3;
+  private final TwoChains world =
+      new TwoChains(ChainProfile.faultFree(TwoChains.BLOCK_MILLIS, 2), 1);
   private final VirtualRpc rpc = world.left.chain().rpc(0);
   private final RpcFaults faults = world.left.chain().faults(0);
 
   private void sendInBlocks() {
     for (int block = 0; block < BLOCKS; block++) {
-      for (int i = 0; i < A_BLOCK; i++) {
-        world.left.send(Transfers.good(1, 32));
+      for (int i = 0; i < ENTRIES_PER_BLOCK; i++) {
+        world.left.send(TransferApplication.good(1, 32));
       }
-      world.blocks(1);
+      world.advanceBlocks(1);
     }
-    world.blocks(4);
+    world.advanceBlocks(4);
   }
 
   private OutboxRead read(OutboxCursor cursor, int blocksMax) throws ChainUnavailableException {
@@ -56,7 +57,7 @@ final class VirtualRpcTest {
       cursor = progress.next();
     }
     assertEquals(world.left.outbox().finalized(), all);
-    assertEquals(BLOCKS * A_BLOCK, cursor.count());
+    assertEquals(BLOCKS * ENTRIES_PER_BLOCK, cursor.count());
     assertEquals(world.left.outbox().accAt(cursor.count()), cursor.acc());
     assertEquals(world.left.chain().heads().finalized().ref(), cursor.block());
     assertEquals(new OutboxRead.Progress(List.of(), cursor), read(cursor, 2));
@@ -64,11 +65,11 @@ final class VirtualRpcTest {
 
   @Test
   void onlyFinalBlocksAreRead() throws ChainUnavailableException {
-    world.left.send(Transfers.good(1, 32));
-    world.blocks(2);
+    world.left.send(TransferApplication.good(1, 32));
+    world.advanceBlocks(2);
     OutboxRead.Progress early = assertInstanceOf(OutboxRead.Progress.class, read(start(), 9));
     assertEquals(List.of(), early.blocks());
-    world.blocks(1);
+    world.advanceBlocks(1);
     OutboxRead.Progress late = assertInstanceOf(OutboxRead.Progress.class, read(start(), 9));
     assertEquals(1, late.blocks().size());
   }
@@ -76,7 +77,7 @@ final class VirtualRpcTest {
   @Test
   void aMissingLogMakesAReadingSuspect() throws ChainUnavailableException {
     sendInBlocks();
-    faults.during(RpcFault.DROPS_LOGS, 100, Long.MAX_VALUE);
+    faults.inject(RpcFault.DROPS_LOGS, 100, Long.MAX_VALUE);
     int suspect = 0;
     for (int i = 0; i < 100; i++) {
       switch (read(start(), 32)) {
@@ -93,7 +94,7 @@ final class VirtualRpcTest {
   @Test
   void allLogsMissingIsSuspectToo() throws ChainUnavailableException {
     sendInBlocks();
-    faults.during(RpcFault.DROPS_LOGS, 1000, Long.MAX_VALUE);
+    faults.inject(RpcFault.DROPS_LOGS, 1000, Long.MAX_VALUE);
     assertInstanceOf(OutboxRead.Suspect.class, read(start(), 32));
   }
 
@@ -105,37 +106,37 @@ final class VirtualRpcTest {
   }
 
   @Test
-  void aStaleRpcWaitsUntilItIsNotBehindWhatWasSeen() throws ChainUnavailableException {
-    world.blocks(10);
+  void aStaleRpcIsUnavailableUntilItReachesTheLastSeenHead() throws ChainUnavailableException {
+    world.advanceBlocks(10);
     BlockHead seen = rpc.heads().finalized();
-    faults.during(RpcFault.STALE, 3, 10 * TwoChains.BLOCK_MILLIS);
+    faults.inject(RpcFault.STALE, 3, 10 * TwoChains.BLOCK_MILLIS);
     assertThrows(ChainUnavailableException.class, rpc::heads);
-    world.blocks(3);
+    world.advanceBlocks(3);
     assertEquals(seen, rpc.heads().finalized());
     BlockRef newest = world.left.chain().heads().latest().ref();
     assertThrows(ChainUnavailableException.class, () -> rpc.inbox(world.left.incoming(), newest));
-    world.blocks(8);
+    world.advanceBlocks(8);
     assertSame(world.left.chain().heads(), rpc.heads());
   }
 
   @Test
-  void aRpcThatIsDownAnswersNothingAndComesBack() throws ChainUnavailableException {
+  void anRpcFailsWhileDownAndThenRecovers() throws ChainUnavailableException {
     List<Long> hints = new ArrayList<>();
     rpc.onHeadHint(() -> hints.add(world.time.now()));
-    faults.during(RpcFault.DOWN, 0, 2 * TwoChains.BLOCK_MILLIS + 1);
+    faults.inject(RpcFault.DOWN, 0, 2 * TwoChains.BLOCK_MILLIS + 1);
     assertThrows(ChainUnavailableException.class, rpc::heads);
     assertThrows(ChainUnavailableException.class, () -> read(start(), 1));
-    world.blocks(3);
+    world.advanceBlocks(3);
     assertEquals(List.of(3 * TwoChains.BLOCK_MILLIS), hints);
     assertEquals(3, rpc.heads().latest().ref().number());
     rpc.close();
-    world.blocks(1);
+    world.advanceBlocks(1);
     assertEquals(1, hints.size());
   }
 
   @Test
-  void errorsComeAsOftenAsSaid() {
-    faults.during(RpcFault.ERRORS, 300, Long.MAX_VALUE);
+  void errorsOccurAtTheConfiguredRate() {
+    faults.inject(RpcFault.ERRORS, 300, Long.MAX_VALUE);
     int errors = 0;
     for (int i = 0; i < 1000; i++) {
       try {
@@ -150,18 +151,18 @@ final class VirtualRpcTest {
   }
 
   @Test
-  void finalityBreaksOnlyWhereAFaultSaysSo() throws ChainUnavailableException {
+  void finalityBreaksOnlyWhileTheFaultIsActive() throws ChainUnavailableException {
     sendInBlocks();
     OutboxCursor cursor = start();
-    faults.during(RpcFault.BREAKS_FINALITY, 0, 1);
+    faults.inject(RpcFault.BREAKS_FINALITY, 0, 1);
     assertInstanceOf(OutboxRead.FinalityBroken.class, read(cursor, 32));
-    world.blocks(1);
+    world.advanceBlocks(1);
     assertInstanceOf(OutboxRead.Progress.class, read(cursor, 32));
   }
 
   @Test
-  void aReplacedBlockIsNotKnownAnyMore() throws ChainUnavailableException {
-    world.blocks(5);
+  void aReorgedBlockCannotBeQueried() throws ChainUnavailableException {
+    world.advanceBlocks(5);
     BlockRef replaced = rpc.heads().latest().ref();
     assertEquals(replaced, rpc.inbox(world.left.incoming(), replaced).at());
     world.left.chain().reorg(1);
@@ -169,7 +170,7 @@ final class VirtualRpcTest {
   }
 
   @Test
-  void theStakeTableIsThatOfTheOtherChain() throws ChainUnavailableException {
+  void theRemoteValidatorSetIsServedForKnownEpochs() throws ChainUnavailableException {
     assertEquals(TwoChains.table(2), rpc.remoteStakeTable(new RsmId(2), Epoch.FIRST));
     assertThrows(
         ChainUnavailableException.class, () -> rpc.remoteStakeTable(new RsmId(2), new Epoch(2)));

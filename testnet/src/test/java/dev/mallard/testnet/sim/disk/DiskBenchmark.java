@@ -25,7 +25,7 @@ final class DiskBenchmark {
     measure(out, "QuackFrontier", sequence -> List.of(Records.frontier(sequence)));
   }
 
-  private static void measure(PrintStream out, String what, LongFunction<List<StoreWrite>> step) {
+  private static void measure(PrintStream out, String label, LongFunction<List<StoreWrite>> step) {
     List<List<StoreWrite>> commits = new ArrayList<>();
     for (long sequence = 1; sequence <= BUNDLES; sequence++) {
       commits.add(step.apply(sequence));
@@ -49,7 +49,7 @@ final class DiskBenchmark {
     out.printf(
         Locale.ROOT,
         "%s: %.2f microseconds a commit (median of rounds), each with a group of its own%n",
-        what,
+        label,
         nanos[ROUNDS / 2] / 1_000.0 / BUNDLES);
   }
 }

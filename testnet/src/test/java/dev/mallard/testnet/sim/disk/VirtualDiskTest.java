@@ -47,7 +47,7 @@ final class VirtualDiskTest {
    * the same random reads.
    */
   @Test
-  void itAnswersAsRocksDbDoes(@TempDir Path folder) throws Exception {
+  void readsMatchRocksDb(@TempDir Path folder) throws Exception {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
@@ -67,10 +67,10 @@ final class VirtualDiskTest {
         String where = "round " + round + " of seed " + seed;
         assertEquals(inRocks, inMemory, where);
         for (int read = 0; read < READS; read++) {
-          long question = random.nextLong();
-          List<String> answer = ask(rocks, new Random(question));
-          assertEquals(answer, ask(disk, new Random(question)), where);
-          rows += answer.size();
+          long readSeed = random.nextLong();
+          List<String> expected = randomRead(rocks, new Random(readSeed));
+          assertEquals(expected, randomRead(disk, new Random(readSeed)), where);
+          rows += expected.size();
         }
       }
       assertTrue(rows > ROUNDS, "there was nothing to compare; seed " + seed);
@@ -132,7 +132,7 @@ final class VirtualDiskTest {
   }
 
   /** Performs a random point read or a scan of random length, and returns the rows as text. */
-  private static List<String> ask(RecordStore store, Random random) throws StoreException {
+  private static List<String> randomRead(RecordStore store, Random random) throws StoreException {
     Family family = FAMILIES.get(random.nextInt(FAMILIES.size()));
     HexFormat hex = HexFormat.of();
     if (random.nextBoolean()) {
@@ -162,14 +162,14 @@ final class VirtualDiskTest {
 
   @Test
   @Tag("G-3")
-  void aCrashTakesBackWhatNoFsyncConfirmed() throws Exception {
+  void aCrashUndoesUnsyncedWrites() throws Exception {
     write(1, 10, true);
     write(2, 20, true);
     write(1, 11, false);
     dropAll(false);
     write(3, 30, false);
     assertEquals(List.of(3), keys(), "unsynced writes are read at once");
-    assertEquals(3, disk.unconfirmed());
+    assertEquals(3, disk.unsynced());
     disk.crash(0);
     assertEquals(List.of(1, 2), keys());
     assertArrayEquals(new byte[] {10}, get(1).orElseThrow());
@@ -182,24 +182,24 @@ final class VirtualDiskTest {
     write(2, 20, false);
     dropAll(false);
     write(3, 30, false);
-    disk.crash(CrashFate.tornBehind(1).kept(disk.unconfirmed()));
+    disk.crash(CrashOutcome.tornAfter(1).kept(disk.unsynced()));
     assertEquals(List.of(1, 2), keys());
-    assertEquals(0, disk.unconfirmed(), "what survived is durable");
+    assertEquals(0, disk.unsynced(), "what survived is durable");
   }
 
   @Test
   @Tag("G-3")
-  void anFsyncConfirmsAllThatWentBefore() throws Exception {
+  void anFsyncMakesAllEarlierWritesDurable() throws Exception {
     write(1, 10, false);
     write(2, 20, true);
-    assertEquals(0, disk.unconfirmed());
+    assertEquals(0, disk.unsynced());
     disk.crash(0);
     assertEquals(List.of(1, 2), keys());
   }
 
   @Test
   @Tag("G-3")
-  void aFullDiskTakesNoWritesInThisLife() throws Exception {
+  void aFullDiskRefusesWritesUntilARestart() throws Exception {
     write(1, 10, true);
     disk.fill();
     StoreException first = assertThrows(StoreException.class, () -> write(2, 20, true));
@@ -217,16 +217,16 @@ final class VirtualDiskTest {
   /** A write can report an error after its bytes have reached the disk. */
   @Test
   @Tag("G-3")
-  void aFailedWriteMayBeThereInTheNextLife() throws Exception {
+  void aFailedWriteMayBeVisibleAfterARestart() throws Exception {
     disk.fill();
     assertThrows(StoreException.class, () -> write(2, 20, true));
-    assertEquals(1, disk.unconfirmed());
+    assertEquals(1, disk.unsynced());
     disk.crash(1);
     assertEquals(List.of(2), keys());
   }
 
   @Test
-  void readsFailAsOftenAsTold() throws Exception {
+  void theConfiguredNumberOfReadsFail() throws Exception {
     write(1, 10, true);
     disk.failReads(2);
     assertThrows(StoreException.class, () -> get(1));

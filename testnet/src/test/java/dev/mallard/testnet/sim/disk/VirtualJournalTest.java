@@ -32,17 +32,17 @@ import org.junit.jupiter.api.Test;
 final class VirtualJournalTest {
   private static final long SYNC_MILLIS = 5;
   private static final int SEEDS = 200;
-  private static final int LIVES = 5;
+  private static final int RESTARTS = 5;
   private static final int STEPS_MAX = 60;
   private static final int QUACK_LAG = 4;
 
   private final VirtualDisk disk = new VirtualDisk("virtual");
   private final Timeline timeline = new Timeline();
-  private final List<String> story = new ArrayList<>();
+  private final List<String> completions = new ArrayList<>();
   private VirtualJournal journal = open();
 
   @BeforeEach
-  void begin() {
+  void setUp() {
     journal = open();
   }
 
@@ -52,21 +52,21 @@ final class VirtualJournalTest {
   }
 
   /** The result of a commit: its failure, if it was refused. */
-  private static final class Told {
+  private static final class CommitResult {
     private Optional<Throwable> failure = Optional.empty();
   }
 
-  private Told commit(String name, StoreWrite... writes) {
-    Told told = new Told();
+  private CommitResult commit(String name, StoreWrite... writes) {
+    CommitResult result = new CommitResult();
     CompletableFuture<Void> _ =
         journal
             .commit(List.of(writes))
             .whenComplete((nothing, failure) -> {
-              told.failure = Optional.ofNullable(failure);
+              result.failure = Optional.ofNullable(failure);
               String outcome = failure == null ? " durable " : " refused ";
-              story.add(name + outcome + timeline.now());
+              completions.add(name + outcome + timeline.now());
             });
-    return told;
+    return result;
   }
 
   private void runUntil(long millis) {
@@ -78,15 +78,16 @@ final class VirtualJournalTest {
   @Test
   @Tag("RECV-3")
   @Tag("G-3")
-  void commitsThatWaitShareAnFsyncAndCompleteBehindItInOrder() {
+  void queuedCommitsShareAnFsyncAndCompleteInOrderAfterIt() {
     commit("a", Records.inbound(1));
     commit("b", Records.inbound(2));
     timeline.after(1, () -> commit("c", Records.inbound(3)));
     timeline.after(4, () -> commit("d", Records.inbound(4)));
     runUntil(4);
-    assertEquals(List.of(), story);
+    assertEquals(List.of(), completions);
     runUntil(100);
-    assertEquals(List.of("a durable 5", "b durable 5", "c durable 10", "d durable 10"), story);
+    assertEquals(
+        List.of("a durable 5", "b durable 5", "c durable 10", "d durable 10"), completions);
     assertEquals(2, journal.metrics().get(StoreMetrics.Counter.BATCHES));
     assertEquals(4, journal.metrics().get(StoreMetrics.Counter.COMMITS));
   }
@@ -96,38 +97,40 @@ final class VirtualJournalTest {
     CompletableFuture<Void> _ =
         journal.commit(List.of(Records.inbound(1))).thenRun(() -> commit("b", Records.inbound(2)));
     runUntil(100);
-    assertEquals(List.of("b durable 10"), story);
+    assertEquals(List.of("b durable 10"), completions);
   }
 
   @Test
   @Tag("CERT-1")
-  void whatContradictsTheDurableIsRefusedAlone() throws Exception {
+  void onlyTheConflictingCommitOfAGroupIsRefused() throws Exception {
     commit("a", Records.built(1).toArray(StoreWrite[]::new));
-    Told conflicting = commit("conflicting", new StoreWrite.HighWater(lie(1)));
+    CommitResult conflicting =
+        commit("conflicting", new StoreWrite.HighWater(conflictingAttestation(1)));
     commit("b", Records.built(2).toArray(StoreWrite[]::new));
     runUntil(100);
-    assertEquals(List.of("a durable 5", "conflicting refused 5", "b durable 5"), story);
+    assertEquals(List.of("a durable 5", "conflicting refused 5", "b durable 5"), completions);
     assertInstanceOf(ConflictingWriteException.class, conflicting.failure.orElseThrow());
     assertEquals(Optional.of(Records.attestation(OUT, 2)), journal.loadSource(OUT).highWater());
   }
 
   @Test
   @Tag("G-3")
-  void aGroupThatIsUnderWayAtACrashIsThereWholeOrNotAtAll() throws Exception {
-    for (CrashFate fate : List.of(CrashFate.LOST, CrashFate.KEPT, CrashFate.tornBehind(0))) {
+  void aGroupInFlightAtACrashIsAtomic() throws Exception {
+    for (CrashOutcome fate :
+        List.of(CrashOutcome.LOST, CrashOutcome.KEPT, CrashOutcome.tornAfter(0))) {
       VirtualDisk fresh = new VirtualDisk("fresh");
       journal = open(fresh);
-      story.clear();
-      long begun = timeline.now();
+      completions.clear();
+      long start = timeline.now();
       commit("a", Records.inbound(1));
-      runUntil(begun + 7);
+      runUntil(start + 7);
       commit("b", Records.inbound(2));
       commit("c", Records.inbound(3));
-      runUntil(begun + 9);
+      runUntil(start + 9);
       commit("d", Records.inbound(4));
       journal.crash(fate);
-      runUntil(begun + 100);
-      assertEquals(1, story.size(), "a life that is over told " + story);
+      runUntil(start + 100);
+      assertEquals(1, completions.size(), "a life that is over told " + completions);
       journal = open(fresh);
       List<Long> held = fate.kept(1) == 1 ? List.of(1L, 2L, 3L) : List.of(1L);
       assertEquals(held, held(journal));
@@ -144,58 +147,60 @@ final class VirtualJournalTest {
 
   @Test
   @Tag("CERT-1")
-  void theNextLifeSignsNothingElse() throws Exception {
+  void aConflictingAttestationIsRefusedAfterARestart() throws Exception {
     commit("a", Records.built(1).toArray(StoreWrite[]::new));
     runUntil(3);
-    journal.crash(CrashFate.KEPT);
+    journal.crash(CrashOutcome.KEPT);
     journal = open();
-    Told conflicting = commit("conflicting", new StoreWrite.HighWater(lie(1)));
+    CommitResult conflicting =
+        commit("conflicting", new StoreWrite.HighWater(conflictingAttestation(1)));
     commit("again", Records.built(1).toArray(StoreWrite[]::new));
     runUntil(100);
     assertInstanceOf(ConflictingWriteException.class, conflicting.failure.orElseThrow());
-    assertEquals(List.of("conflicting refused 8", "again durable 8"), story);
+    assertEquals(List.of("conflicting refused 8", "again durable 8"), completions);
   }
 
   @Test
-  void aDeadLifeSaysNothing() {
+  void aCrashedJournalCompletesNoCommitAndRefusesReads() {
     commit("a", Records.inbound(1));
-    journal.crash(CrashFate.KEPT);
+    journal.crash(CrashOutcome.KEPT);
     commit("b", Records.inbound(2));
     runUntil(100);
-    assertEquals(List.of(), story);
-    assertFalse(journal.hasRoom(1));
+    assertEquals(List.of(), completions);
+    assertFalse(journal.hasCapacity(1));
     assertThrows(StoreException.class, () -> journal.loadSource(OUT));
     assertThrows(StoreException.class, () -> journal.loadDestination(IN));
     assertThrows(StoreException.class, () -> journal.readInbound(IN, 1));
-    assertThrows(IllegalStateException.class, () -> journal.crash(CrashFate.LOST));
+    assertThrows(IllegalStateException.class, () -> journal.crash(CrashOutcome.LOST));
   }
 
   @Test
-  void aCrashInACompletionEndsTheGroupsOtherFutures() throws Exception {
+  void aCrashInACompletionLeavesTheGroupsOtherFuturesIncomplete() throws Exception {
     CompletableFuture<Void> _ =
-        journal.commit(List.of(Records.inbound(1))).thenRun(() -> journal.crash(CrashFate.LOST));
+        journal.commit(List.of(Records.inbound(1))).thenRun(() -> journal.crash(CrashOutcome.LOST));
     commit("b", Records.inbound(2));
     runUntil(100);
-    assertEquals(List.of(), story);
+    assertEquals(List.of(), completions);
     assertEquals(List.of(1L, 2L), held(open()));
   }
 
   @Test
   @Tag("G-3")
-  void aFullDiskAcknowledgesNothingUntilTheNextLife() throws Exception {
+  void aFullDiskRefusesCommitsUntilARestart() throws Exception {
     commit("a", Records.inbound(1));
     runUntil(10);
     disk.fill();
-    Told full = commit("b", Records.inbound(2));
+    CommitResult full = commit("b", Records.inbound(2));
     runUntil(20);
     disk.freeSpace();
-    Told later = commit("c", Records.inbound(3));
+    CommitResult later = commit("c", Records.inbound(3));
     runUntil(30);
-    assertEquals(List.of("a durable 5", "b refused 15", "c refused 20"), story);
-    assertTrue(full.failure.orElseThrow().getMessage().contains("no space"), story.toString());
+    assertEquals(List.of("a durable 5", "b refused 15", "c refused 20"), completions);
+    assertTrue(
+        full.failure.orElseThrow().getMessage().contains("no space"), completions.toString());
     assertInstanceOf(StoreException.class, later.failure.orElseThrow());
     assertEquals(List.of(1L), held(journal), "reads go on");
-    journal.crash(CrashFate.LOST);
+    journal.crash(CrashOutcome.LOST);
     journal = open();
     commit("d", Records.inbound(2));
     runUntil(100);
@@ -204,9 +209,9 @@ final class VirtualJournalTest {
 
   @Test
   @Tag("G-3")
-  void anErrorOfReadingUnderACommitAcknowledgesNothing() throws Exception {
+  void aReadErrorDuringACommitFailsTheCommit() throws Exception {
     disk.failReads(1);
-    Told failed = commit("a", Records.inbound(1));
+    CommitResult failed = commit("a", Records.inbound(1));
     runUntil(10);
     assertInstanceOf(StoreException.class, failed.failure.orElseThrow());
     assertTrue(disk.failure().isPresent());
@@ -217,16 +222,16 @@ final class VirtualJournalTest {
 
   @Test
   @Tag("G-4")
-  void aDiskThatIsBehindSaysSoAndWritesAllTheSame() throws Exception {
+  void aFullQueueSignalsBackpressureButStillAcceptsCommits() throws Exception {
     int max = StoreLimits.defaults().journalQueueCommitsMax();
     for (int sequence = 1; sequence <= max; sequence++) {
-      assertTrue(journal.hasRoom(1));
+      assertTrue(journal.hasCapacity(1));
       commit("a", Records.inbound(sequence));
     }
-    assertFalse(journal.hasRoom(1));
+    assertFalse(journal.hasCapacity(1));
     commit("b", Records.inbound(max + 1));
     runUntil(5);
-    assertTrue(journal.hasRoom(1));
+    assertTrue(journal.hasCapacity(1));
     runUntil(1_000);
     assertEquals(max + 1, held(journal).size());
   }
@@ -238,15 +243,15 @@ final class VirtualJournalTest {
   @Test
   @Tag("G-3")
   @Tag("CERT-1")
-  void whatWasAcknowledgedOutlivesEveryCrash() throws Exception {
+  void acknowledgedCommitsSurviveEveryCrash() throws Exception {
     int lost = 0;
     int kept = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
       Random random = new Random(seed);
       VirtualDisk fresh = new VirtualDisk("seed " + seed);
       long durable = 0;
-      for (int life = 0; life < LIVES; life++) {
-        VirtualJournal living =
+      for (int restart = 0; restart < RESTARTS; restart++) {
+        VirtualJournal running =
             new VirtualJournal(
                 fresh,
                 Records.identity(),
@@ -258,19 +263,19 @@ final class VirtualJournalTest {
         for (int steps = random.nextInt(STEPS_MAX); steps > 0; steps--) {
           long number = ++committed;
           CompletableFuture<Void> _ =
-              living.commit(step(number)).thenRun(() -> acknowledged[0] = number);
+              running.commit(step(number)).thenRun(() -> acknowledged[0] = number);
           runUntil(timeline.now() + random.nextInt(10));
         }
-        living.crash(underWay -> random.nextInt(underWay + 1));
+        running.crash(inFlight -> random.nextInt(inFlight + 1));
         VirtualJournal next = open(fresh);
         long found = next.loadSource(OUT).lastSequence();
-        String where = "seed " + seed + ", life " + life;
+        String where = "seed " + seed + ", life " + restart;
         assertTrue(acknowledged[0] <= found && found <= committed, where);
         checkStep(next, found, where);
         lost += found < committed ? 1 : 0;
         kept += found > acknowledged[0] ? 1 : 0;
         durable = found;
-        next.crash(CrashFate.LOST);
+        next.crash(CrashOutcome.LOST);
       }
     }
     assertTrue(lost > 0 && kept > 0, lost + " lives lost commits, " + kept + " kept some");
@@ -307,7 +312,7 @@ final class VirtualJournalTest {
     return journal.loadDestination(IN).held().stream().map(BundleHeader::sequence).toList();
   }
 
-  private static Attestation lie(long sequence) {
+  private static Attestation conflictingAttestation(long sequence) {
     return new Attestation(
         OUT, Epoch.FIRST, sequence, sequence * Records.ENTRIES, Records.hash(99), Records.hash(98));
   }

@@ -34,20 +34,21 @@ public class PlanFileTest {
   }
 
   /**
-   * Returns the plan in a test resource, after replacing {@code part} of its text with {@code by}.
+   * Returns the plan in a test resource, after replacing {@code part} of its text with {@code
+   * replacement}.
    */
-  public static SimPlan plan(String name, String part, String by) {
+  public static SimPlan plan(String name, String part, String replacement) {
     String text = text(name);
     assertTrue(text.contains(part), part);
     try {
-      return PlanFile.read(part.isEmpty() ? text : text.replace(part, by));
+      return PlanFile.read(part.isEmpty() ? text : text.replace(part, replacement));
     } catch (PlanException broken) {
       throw new AssertionError(broken);
     }
   }
 
   @Test
-  void whatIsWrittenIsReadAsTheSamePlan() throws PlanException {
+  void plansSurviveARoundTrip() throws PlanException {
     for (long seed = 0; seed < SEEDS; seed++) {
       SimPlan plan = PlanGenerator.draw(seed);
       assertEquals(plan, PlanFile.read(PlanFile.write(plan)), "seed " + seed);
@@ -55,7 +56,7 @@ public class PlanFileTest {
   }
 
   @Test
-  void aPlanReadRunsAsThePlanWritten() throws PlanException {
+  void aReloadedPlanGivesTheSameDigest() throws PlanException {
     SimPlan plan = PlanGenerator.draw(2);
     SimPlan read = PlanFile.read(PlanFile.write(plan));
     assertEquals(
@@ -87,11 +88,11 @@ public class PlanFileTest {
           "liars" : {}          | "liars" : {"1": ["SINGS"]}   | SINGS
           "liars" : {}          | "liars" : {"0": ["NO_ACKS"]} | Byzantine replicas of side a have stake 40, at most r = 33
           """)
-  void aPlanThatIsWrongIsRefusedWithTheReason(String right, String wrong, String message) {
+  void anInvalidPlanIsRejectedWithTheReason(String original, String replacement, String message) {
     String text = text("calm.json");
-    assertTrue(text.contains(right), right);
+    assertTrue(text.contains(original), original);
     PlanException refused =
-        assertThrows(PlanException.class, () -> PlanFile.read(text.replace(right, wrong)));
+        assertThrows(PlanException.class, () -> PlanFile.read(text.replace(original, replacement)));
     assertTrue(String.valueOf(refused.getMessage()).contains(message), refused.getMessage());
   }
 }

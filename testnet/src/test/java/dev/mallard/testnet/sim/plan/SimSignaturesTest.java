@@ -25,7 +25,7 @@ final class SimSignaturesTest {
   }
 
   @Test
-  void anyChangedBitSpoilsASignature() {
+  void flippingAnyBitInvalidatesASignature() {
     byte[] good = key.sign(DIGEST).compact().toArray();
     for (int bit = 0; bit < good.length * Byte.SIZE; bit++) {
       byte[] bad = good.clone();
@@ -36,7 +36,7 @@ final class SimSignaturesTest {
   }
 
   @Test
-  void aSignatureFitsOneDigest() {
+  void aSignatureMatchesOnlyItsDigest() {
     byte[] bytes = DIGEST.toBytes();
     for (int at = 0; at < bytes.length; at++) {
       byte[] other = bytes.clone();
@@ -58,7 +58,7 @@ final class SimSignaturesTest {
   }
 
   @Test
-  void whatIsNoKeyIsRefused() {
+  void aKeyOfTheWrongLengthIsRejected() {
     assertThrows(IllegalArgumentException.class, () -> scheme.addressOf(new byte[31]));
   }
 }

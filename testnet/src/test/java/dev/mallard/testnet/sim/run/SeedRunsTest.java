@@ -29,7 +29,7 @@ class SeedRunsTest {
    * Enough seeds for the hardest mutant: complaints by exactly r stake matter in only one run of
    * several thousand.
    */
-  private static final int SEEDS_OF_THE_HARDEST = 8_000;
+  private static final int MUTANT_SEEDS_MAX = 8_000;
 
   private final RunLog log = new RunLog(new PrintWriter(Writer.nullWriter()));
 
@@ -59,7 +59,7 @@ class SeedRunsTest {
   }
 
   @Test
-  void twoRunsOfOneSeedAreTheSameToTheLastEvent() {
+  void runsOfTheSameSeedAreIdentical() {
     for (long seed : new long[] {3, 26, 1_026}) {
       Simulation.Result one = Simulation.run(seed);
       Simulation.Result other = Simulation.run(plan(seed), Mutant.NONE, true);
@@ -72,8 +72,8 @@ class SeedRunsTest {
   @Test
   @Tag("long")
   void everyMutantIsFound() throws InterruptedException {
-    List<MutantRuns.Caught> caught =
-        new MutantRuns(SeedRunsTest::plan, log).run(Mutants.all(), SEEDS_OF_THE_HARDEST, JOBS);
+    List<MutantRuns.SearchResult> caught =
+        new MutantRuns(SeedRunsTest::plan, log).run(Mutants.all(), MUTANT_SEEDS_MAX, JOBS);
     caught.forEach(row -> assertTrue(row.violation().isPresent(), row.describe()));
     assertTrue(caught.size() >= 25, "planted faults: " + caught.size());
     assertTrue(MutantRuns.median(caught) <= 200, "median " + MutantRuns.median(caught));

@@ -37,9 +37,9 @@ public final class SpeedBench {
     double worstOf200 = 0;
     long events = 0;
     for (long seed = 1; millis.size() < WARM_UP + RUNS; seed++) {
-      long begun = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+      long startNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
       Simulation.Result result = Simulation.run(plan(seed), Mutant.NONE, false);
-      long taken = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - begun;
+      long taken = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNanos;
       if (result.bundles() >= BUNDLES_MIN && !result.plan().isFaultless()) {
         millis.add(taken / NANOS_PER_MILLI);
         if (millis.size() > WARM_UP) {

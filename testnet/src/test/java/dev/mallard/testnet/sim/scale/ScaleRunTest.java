@@ -30,22 +30,22 @@ final class ScaleRunTest {
   void withoutFaultsABundleCrossesOnceAndIsCopiedOnceToEachReplica() {
     for (ScaleRow row : run(List.of(4, 10), 0)) {
       assertTrue(row.bundles() > TRANSFERS, row::toString);
-      assertEquals(1, row.messagesOfABundle(Trace.Kind.CROSSING));
+      assertEquals(1, row.messagesPerBundle(Trace.Kind.CROSSING));
       assertEquals(1, row.crossingsMax());
-      assertEquals(row.size() - 1, row.messagesOfABundle(Trace.Kind.LOCAL_COPY));
-      assertEquals(0, row.messagesOfABundle(Trace.Kind.FETCH));
+      assertEquals(row.size() - 1, row.messagesPerBundle(Trace.Kind.LOCAL_COPY));
+      assertEquals(0, row.messagesPerBundle(Trace.Kind.FETCH));
     }
   }
 
   @Test
   @Tag("G-5")
   @Tag("ACK-2")
-  void controlMessagesOfABundleAreAboutOneForEachPair() {
+  void controlMessagesPerBundleAreAboutOnePerReplicaPair() {
     for (ScaleRow row : run(List.of(4, 10), 0)) {
       double pairs = (double) row.size() * row.size();
-      double acks = row.messagesOfABundle(Trace.Kind.ACK);
+      double acks = row.messagesPerBundle(Trace.Kind.ACK);
       assertTrue(acks > 0.5 * pairs && acks < 2 * pairs, () -> "acks " + acks);
-      assertEquals(pairs - row.size(), row.messagesOfABundle(Trace.Kind.ATTESTATION), pairs / 4);
+      assertEquals(pairs - row.size(), row.messagesPerBundle(Trace.Kind.ATTESTATION), pairs / 4);
     }
   }
 
@@ -65,7 +65,7 @@ final class ScaleRunTest {
   void inALargerSetControlMessagesAreAtMostTenForEachReplica() {
     for (ScaleRow row : run(List.of(25), 0)) {
       assertEquals(1, row.crossingsMax());
-      assertTrue(row.controlOfABundle() <= 10 * row.size(), row::toString);
+      assertTrue(row.controlMessagesPerBundle() <= 10 * row.size(), row::toString);
     }
   }
 
@@ -87,7 +87,7 @@ final class ScaleRunTest {
   }
 
   @Test
-  void mistakesAreNamed() {
+  void invalidOptionsAreReportedWithTheAllowedRange() {
     Exception tooMany = assertThrows(IllegalArgumentException.class, () -> run(List.of(5_000), 0));
     assertEquals("5000 replicas a side, must be 1 to 4096", tooMany.getMessage());
     Exception tooMuch = assertThrows(IllegalArgumentException.class, () -> run(List.of(4), 50));

@@ -12,20 +12,20 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class TimelineTest {
-  private record Told(long at, long order) {}
+  private record ExpectedEvent(long at, long order) {}
 
   private final Timeline time = new Timeline();
-  private final List<Told> happened = new ArrayList<>();
+  private final List<ExpectedEvent> executed = new ArrayList<>();
   private final Random random = new Random(4);
   private long scheduled;
 
   private void schedule(long delay) {
-    Told told = new Told(time.now() + delay, scheduled++);
+    ExpectedEvent expected = new ExpectedEvent(time.now() + delay, scheduled++);
     time.after(
         delay,
         () -> {
-          assertEquals(told.at(), time.now());
-          happened.add(told);
+          assertEquals(expected.at(), time.now());
+          executed.add(expected);
           if (scheduled < 20_000) {
             schedule(random.nextInt(random.nextBoolean() ? 3 : 3_000));
           }
@@ -33,23 +33,24 @@ final class TimelineTest {
   }
 
   @Test
-  void eventsHappenByTimeAndThenByOrderOfSchedulingNearOrFar() {
+  void nearAndFarEventsRunByTimeThenBySchedulingOrder() {
     for (int i = 0; i < 200; i++) {
       schedule(random.nextInt(3_000));
     }
     while (time.advance(Long.MAX_VALUE - 1)) {
       // Each call runs one event.
     }
-    assertEquals(scheduled, happened.size());
+    assertEquals(scheduled, executed.size());
     assertEquals(
-        happened.stream()
-            .sorted(Comparator.comparingLong(Told::at).thenComparingLong(Told::order))
+        executed.stream()
+            .sorted(
+                Comparator.comparingLong(ExpectedEvent::at).thenComparingLong(ExpectedEvent::order))
             .toList(),
-        happened);
+        executed);
   }
 
   @Test
-  void timeGoesNoFurtherThanIsAskedFor() {
+  void advanceStopsAtTheGivenTime() {
     time.after(10, () -> {});
     time.after(5_000, () -> {});
     assertFalse(time.advance(9));
@@ -61,7 +62,7 @@ final class TimelineTest {
   }
 
   @Test
-  void nothingHappensInThePast() {
+  void aNegativeDelayIsRejected() {
     assertThrows(IllegalArgumentException.class, () -> time.after(-1, () -> {}));
   }
 }

@@ -16,10 +16,10 @@ final class ArrowLayer extends Layer {
 
   private record Segment(double x1, double y1, double x2, double y2) {}
 
-  private record Ended(Trace.Kind kind, int from, int to, long sequence, long at) {}
+  private record LostInFlight(Trace.Kind kind, int from, int to, long sequence, long at) {}
 
   private final Map<String, Integer> rounds = new HashMap<>();
-  private final Set<Ended> ended = new HashSet<>();
+  private final Set<LostInFlight> ended = new HashSet<>();
   private final Map<Integer, Double> numberedTo = new HashMap<>();
 
   ArrowLayer(Simulation.Result result, Scale scale, Svg svg) {
@@ -36,8 +36,8 @@ final class ArrowLayer extends Layer {
     events.stream().filter(e -> e.kind() == Trace.Kind.CROSSING).forEach(this::drawCrossing);
   }
 
-  private static Ended ended(Trace.Event event, long at) {
-    return new Ended(event.kind(), event.node(), event.to(), event.sequence(), at);
+  private static LostInFlight ended(Trace.Event event, long at) {
+    return new LostInFlight(event.kind(), event.node(), event.to(), event.sequence(), at);
   }
 
   private boolean isDrawn(Trace.Event event) {
@@ -59,22 +59,22 @@ final class ArrowLayer extends Layer {
       return;
     }
     int stream = 1 - plan.sideOf(event.node());
-    String look =
+    String cssClass =
         event.tampering() == Trace.Tampering.NONE ? "copy " + Style.stream(stream) : "lie";
-    Segment line = line(event, look);
+    Segment line = line(event, cssClass);
     if (isLost(event) && event.tampering() == Trace.Tampering.NONE) {
       svg.use("faint", line.x2(), line.y2(), "");
     }
   }
 
   /** Draws a message's path. The path of a lost message stops short of the receiver. */
-  private Segment line(Trace.Event event, String look) {
+  private Segment line(Trace.Event event, String cssClass) {
     double part = isLost(event) ? CROSS_AT : 1;
     double x1 = scale.x(event.at());
     double y1 = scale.y(event.node());
     double x2 = x1 + (scale.x(event.until()) - x1) * part;
     double y2 = y1 + (scale.y(event.to()) - y1) * part;
-    svg.line(x1, y1, x2, y2, "class=\"" + look + "\"");
+    svg.line(x1, y1, x2, y2, "class=\"" + cssClass + "\"");
     return new Segment(x1, y1, x2, y2);
   }
 
@@ -92,11 +92,11 @@ final class ArrowLayer extends Layer {
     if (!isDrawn(event)) {
       return;
     }
-    String look = isTampered ? "lie" : round > 1 ? "again" : "first " + Style.stream(side);
+    String cssClass = isTampered ? "lie" : round > 1 ? "again" : "first " + Style.stream(side);
     svg.open(title(event, isTampered, round));
     arrow(
         event,
-        look,
+        cssClass,
         isTampered ? "#be185d" : round > 1 ? "#dc2626" : side == 0 ? "#2563eb" : "#059669");
     svg.close();
     if (!isTampered && event.fate() != Trace.Fate.DUPLICATE) {
@@ -106,16 +106,19 @@ final class ArrowLayer extends Layer {
 
   private String title(Trace.Event event, boolean isTampered, int round) {
     Names names = new Names(plan);
-    String who = names.of(event.node()) + " to " + names.of(event.to());
-    String what =
-        isTampered ? event.tampering().words() : round > 1 ? "round " + round : "first crossing";
+    String endpoints = names.of(event.node()) + " to " + names.of(event.to());
+    String description =
+        isTampered
+            ? event.tampering().displayText()
+            : round > 1 ? "round " + round : "first crossing";
     String bundle = Names.stream(plan.sideOf(event.node())) + " " + Names.number(event.sequence());
     String end = isLost(event) ? "lost" : "arrives " + Names.time(event.until());
-    return String.join(", ", "bundle " + bundle, who, what, "sent " + Names.time(event.at()), end);
+    return String.join(
+        ", ", "bundle " + bundle, endpoints, description, "sent " + Names.time(event.at()), end);
   }
 
-  private void arrow(Trace.Event event, String look, String colour) {
-    Segment line = line(event, look);
+  private void arrow(Trace.Event event, String cssClass, String colour) {
+    Segment line = line(event, cssClass);
     double x = line.x2();
     double y = line.y2();
     if (isLost(event)) {

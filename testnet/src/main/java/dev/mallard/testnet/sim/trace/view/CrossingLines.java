@@ -18,12 +18,12 @@ import java.util.Objects;
 final class CrossingLines {
   private record Sending(long at, int from, int to, long sequence) {}
 
-  private record Same(
+  private record GroupKey(
       long at, int from, int to, int round, Trace.Fate fate, boolean isDuplicated) {}
 
   private record Bundle(int side, long sequence) {}
 
-  private static final class Told {
+  private static final class SendResult {
     int round;
     int copies;
     Trace.Fate fate = Trace.Fate.ARRIVES;
@@ -33,7 +33,7 @@ final class CrossingLines {
   private final SimPlan plan;
   private final Names names;
   private final Map<Bundle, Integer> rounds = new HashMap<>();
-  private final Map<Sending, Told> sendings = new LinkedHashMap<>();
+  private final Map<Sending, SendResult> sendings = new LinkedHashMap<>();
   private final List<Trace.Event> ended = new ArrayList<>();
 
   CrossingLines(SimPlan plan, Names names) {
@@ -48,12 +48,12 @@ final class CrossingLines {
       return;
     }
     Sending key = new Sending(event.at(), event.node(), event.to(), event.sequence());
-    Told told = sendings.computeIfAbsent(key, ignored -> new Told());
-    told.copies++;
+    SendResult result = sendings.computeIfAbsent(key, ignored -> new SendResult());
+    result.copies++;
     if (event.fate() != Trace.Fate.DUPLICATE) {
-      told.round = rounds.merge(bundle(event), 1, Integer::sum);
-      told.fate = event.fate();
-      told.until = event.until();
+      result.round = rounds.merge(bundle(event), 1, Integer::sum);
+      result.fate = event.fate();
+      result.until = event.until();
     }
   }
 
@@ -62,24 +62,30 @@ final class CrossingLines {
   }
 
   List<Line> lines() {
-    Map<Same, List<Sending>> together = new LinkedHashMap<>();
-    sendings.forEach((sending, told) -> {
-      Same same =
-          new Same(
-              sending.at(), sending.from(), sending.to(), told.round, told.fate, told.copies > 1);
-      together.computeIfAbsent(same, ignored -> new ArrayList<>()).add(sending);
+    Map<GroupKey, List<Sending>> groups = new LinkedHashMap<>();
+    sendings.forEach((sending, result) -> {
+      GroupKey key =
+          new GroupKey(
+              sending.at(),
+              sending.from(),
+              sending.to(),
+              result.round,
+              result.fate,
+              result.copies > 1);
+      groups.computeIfAbsent(key, ignored -> new ArrayList<>()).add(sending);
     });
     List<Line> lines = new ArrayList<>();
-    together.forEach((same, bundles) ->
-        lines.add(new Line(same.at(), who(same.from(), same.to()), text(same, bundles))));
+    groups.forEach((same, bundles) ->
+        lines.add(new Line(same.at(), endpoints(same.from(), same.to()), text(same, bundles))));
     for (Trace.Event event : ended) {
-      String what = stream(event.node()) + event.sequence() + " " + event.fate().words();
-      lines.add(new Line(event.at(), who(event.node(), event.to()), what));
+      String description =
+          stream(event.node()) + event.sequence() + " " + event.fate().displayText();
+      lines.add(new Line(event.at(), endpoints(event.node(), event.to()), description));
     }
     return lines;
   }
 
-  private String who(int from, int to) {
+  private String endpoints(int from, int to) {
     return names.of(from) + " -> " + names.of(to);
   }
 
@@ -87,19 +93,19 @@ final class CrossingLines {
     return "bundle " + Names.stream(plan.sideOf(from)) + " ";
   }
 
-  private String text(Same same, List<Sending> bundles) {
+  private String text(GroupKey key, List<Sending> bundles) {
     LongSummaryStatistics delays =
         bundles.stream()
-            .mapToLong(sending -> Objects.requireNonNull(sendings.get(sending)).until - same.at())
+            .mapToLong(sending -> Objects.requireNonNull(sendings.get(sending)).until - key.at())
             .summaryStatistics();
     String numbers = Names.ranges(bundles.stream().map(Sending::sequence).toList());
-    String round = same.round() == 1 ? " crosses" : " resent, round " + same.round();
+    String round = key.round() == 1 ? " crosses" : " resent, round " + key.round();
     String end =
-        same.fate() == Trace.Fate.ARRIVES
+        key.fate() == Trace.Fate.ARRIVES
             ? ", " + span(delays.getMin(), delays.getMax()) + " ms"
-            : ": " + same.fate().words().toUpperCase(Locale.ROOT);
-    String copies = same.isDuplicated() ? ", duplicated" : "";
-    return stream(same.from()) + numbers + round + end + copies;
+            : ": " + key.fate().displayText().toUpperCase(Locale.ROOT);
+    String copies = key.isDuplicated() ? ", duplicated" : "";
+    return stream(key.from()) + numbers + round + end + copies;
   }
 
   private static String span(long min, long max) {

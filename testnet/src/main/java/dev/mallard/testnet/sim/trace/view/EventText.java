@@ -62,7 +62,7 @@ final class EventText {
     String fate =
         event.fate() == Trace.Fate.ARRIVES
             ? ", arrives at " + Names.time(event.until())
-            : ": " + event.fate().words();
-    return event.kind().words() + " " + numbered(plan, event) + tampering + fate;
+            : ": " + event.fate().displayText();
+    return event.kind().displayText() + " " + numbered(plan, event) + tampering + fate;
   }
 }

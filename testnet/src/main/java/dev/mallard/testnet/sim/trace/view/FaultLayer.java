@@ -81,22 +81,28 @@ final class FaultLayer extends Layer {
     return outside.isEmpty() || inside.size() <= outside.size() ? inside : outside;
   }
 
-  private void shade(int node, long from, long to, String look, String what, int third) {
+  private void shade(int node, long from, long to, String attributes, String label, int third) {
     double lane = scale.laneHeight() - 2;
     double height = third == 0 ? lane : lane / 3;
     double middle = scale.y(node) + (third == 0 ? 0 : third == 1 ? -lane / 3 : lane / 3);
-    shade(middle, height + 2, from, to, look, what, third);
+    shade(middle, height + 2, from, to, attributes, label, third);
   }
 
   private void shade(
-      double middle, double height, long from, long to, String look, String what, int third) {
+      double middle,
+      double height,
+      long from,
+      long to,
+      String attributes,
+      String label,
+      int third) {
     double left = scale.x(from);
     double width = Math.max(2, scale.x(to) - left);
-    svg.open(what + ", " + Names.time(from) + " to " + Names.time(to) + " s");
-    svg.rect(left, middle - height / 2 + 1, width, height - 2, look);
-    if (width >= NAMED_WIDTH_MIN + 3.5 * what.length()) {
+    svg.open(label + ", " + Names.time(from) + " to " + Names.time(to) + " s");
+    svg.rect(left, middle - height / 2 + 1, width, height - 2, attributes);
+    if (width >= NAMED_WIDTH_MIN + 3.5 * label.length()) {
       double y = third == 0 ? middle - height / 2 + 10 : middle + 3;
-      svg.text(left + 4, y, "class=\"tag dim\"", what);
+      svg.text(left + 4, y, "class=\"tag dim\"", label);
     }
     svg.close();
   }

@@ -25,21 +25,21 @@ final class Frame extends Layer {
     String title = "Mallard simulator, seed " + plan.seed();
     svg.text(20, 34, "class=\"title\"", title);
     svg.text(20, 54, "class=\"sub\"", summary());
-    boolean isBroken = result.violation().isPresent();
+    boolean isViolated = result.violation().isPresent();
     String verdict =
         result
             .violation()
             .map(found -> "violated: " + found.clause())
             .orElse("all guarantees held");
     double width = 30 + 7.2 * verdict.length();
-    String colours = isBroken ? "#fee2e2" : "#dcfce7";
+    String colours = isViolated ? "#fee2e2" : "#dcfce7";
     double left = 40 + TITLE_CHARACTER * title.length();
     svg.rect(left, 17, width, 24, "rx=\"12\" fill=\"" + colours + "\"");
-    String look =
+    String attributes =
         "style=\"font-size:12.5px;font-weight:600;fill:"
-            + (isBroken ? "#b91c1c" : "#15803d")
+            + (isViolated ? "#b91c1c" : "#15803d")
             + "\"";
-    svg.text(left + width / 2, 33, look + " text-anchor=\"middle\"", verdict);
+    svg.text(left + width / 2, 33, attributes + " text-anchor=\"middle\"", verdict);
   }
 
   private String summary() {
@@ -67,8 +67,8 @@ final class Frame extends Layer {
     for (int side = 0; side < 2; side++) {
       double y = scale.chainY(side);
       double height = scale.chainHeight();
-      String look = "fill=\"#f1f5f9\" rx=\"4\"";
-      svg.rect(8, y - height / 2 + 1, scale.right() - 8, height - 2, look);
+      String attributes = "fill=\"#f1f5f9\" rx=\"4\"";
+      svg.rect(8, y - height / 2 + 1, scale.right() - 8, height - 2, attributes);
       svg.line(Scale.LEFT, y, scale.right(), y, "stroke=\"#cbd5e1\"");
       svg.text(20, y + 4, "class=\"lane\"", side == 0 ? "chain a" : "chain b");
       svg.text(76, y + 4, "class=\"stake\"", "final blocks");
@@ -78,15 +78,15 @@ final class Frame extends Layer {
   private void replicaLane(int node) {
     double y = scale.y(node);
     double height = scale.laneHeight();
-    Set<Misbehaviour> acts = plan.byzantine().getOrDefault(node, Set.of());
+    Set<Misbehaviour> misbehaviours = plan.byzantine().getOrDefault(node, Set.of());
     String background =
-        !acts.isEmpty() ? "#fdf2f8" : plan.indexOf(node) % 2 == 0 ? "#fafbfd" : "#ffffff";
+        !misbehaviours.isEmpty() ? "#fdf2f8" : plan.indexOf(node) % 2 == 0 ? "#fafbfd" : "#ffffff";
     svg.rect(8, y - height / 2, scale.right() - 8, height, "fill=\"" + background + "\"");
     svg.line(Scale.LEFT, y, scale.right(), y, "stroke=\"#e2e8f0\"");
-    svg.open(acts.isEmpty() ? "" : "Byzantine: " + acts);
+    svg.open(misbehaviours.isEmpty() ? "" : "Byzantine: " + misbehaviours);
     svg.text(20, y + 4, "class=\"lane\"", plan.nameOf(node));
     svg.text(46, y + 4, "class=\"stake\"", "stake " + stake(node));
-    if (!acts.isEmpty()) {
+    if (!misbehaviours.isEmpty()) {
       svg.rect(116, y - 7, 25, 14, "rx=\"7\" fill=\"#be185d\"");
       svg.text(128.5, y + 3.4, "class=\"tag\" style=\"fill:#fff\" text-anchor=\"middle\"", "Byz");
     }
@@ -121,22 +121,23 @@ final class Frame extends Layer {
     }
   }
 
-  void turns() {
+  void milestones() {
     if (window.contains(plan.healAtMillis()) && plan.healAtMillis() <= result.endMillis()) {
-      turn(plan.healAtMillis(), "#16a34a", plan.isFaultless() ? "probes" : "faults over", 4);
+      milestone(plan.healAtMillis(), "#16a34a", plan.isFaultless() ? "probes" : "faults over", 4);
     }
     if (result.violation().isPresent() && window.contains(result.endMillis())) {
-      turn(result.endMillis(), "#dc2626", "violation", -4);
+      milestone(result.endMillis(), "#dc2626", "violation", -4);
     }
   }
 
-  private void turn(long at, String colour, String what, double shift) {
+  private void milestone(long at, String colour, String label, double shift) {
     double x = scale.x(at);
     String stroke = "stroke=\"" + colour + "\" stroke-width=\"1.4\" stroke-dasharray=\"5 4\"";
     svg.line(x, Scale.TOP - 4, x, scale.bottom() + 6, stroke);
     String anchor = shift > 0 ? "start" : "end";
-    String look = "class=\"tag\" style=\"fill:" + colour + "\" text-anchor=\"" + anchor + "\"";
-    svg.text(x + shift, scale.bottom() + 12, look, what);
+    String attributes =
+        "class=\"tag\" style=\"fill:" + colour + "\" text-anchor=\"" + anchor + "\"";
+    svg.text(x + shift, scale.bottom() + 12, attributes, label);
   }
 
   /** Draws the violation's message, if there is one, below the lanes. */
@@ -145,12 +146,12 @@ final class Frame extends Layer {
         .violation()
         .ifPresent(found -> {
           String text = String.valueOf(found.getMessage());
-          int most = (int) (scale.width() / 6.6);
+          int lengthMax = (int) (scale.width() / 6.6);
           svg.text(
               20,
               scale.bottom() + 34,
               "class=\"sub\" style=\"fill:#b91c1c\"",
-              text.length() > most ? text.substring(0, most) + "…" : text);
+              text.length() > lengthMax ? text.substring(0, lengthMax) + "…" : text);
         });
   }
 

@@ -42,23 +42,23 @@ final class Legend {
     shade(Style.HALT, "chain halted");
   }
 
-  private void stroke(String look, String what) {
-    svg.line(x, y - 4, x + 24, y - 4, "class=\"" + look + "\"");
-    label(what);
+  private void stroke(String cssClass, String caption) {
+    svg.line(x, y - 4, x + 24, y - 4, "class=\"" + cssClass + "\"");
+    label(caption);
   }
 
-  private void mark(String symbol, String attributes, String what) {
+  private void mark(String symbol, String attributes, String caption) {
     svg.use(symbol, x + 14, y - 4, attributes);
-    label(what);
+    label(caption);
   }
 
-  private void shade(String look, String what) {
-    svg.rect(x, y - 11, 24, 14, look);
-    label(what);
+  private void shade(String attributes, String caption) {
+    svg.rect(x, y - 11, 24, 14, attributes);
+    label(caption);
   }
 
-  private void label(String what) {
-    svg.text(x + 30, y, "style=\"font-size:11px\"", what);
-    x += 44 + TEXT * what.length();
+  private void label(String caption) {
+    svg.text(x + 30, y, "style=\"font-size:11px\"", caption);
+    x += 44 + TEXT * caption.length();
   }
 }

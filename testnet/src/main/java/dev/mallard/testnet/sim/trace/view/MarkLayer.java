@@ -14,12 +14,12 @@ import java.util.Map;
 final class MarkLayer extends Layer {
   private static final double BLOCK_WIDTH = 7;
   private static final double EMPTY_BLOCK_WIDTH = 1.2;
-  private static final double KEPT_WIDTH = 6;
+  private static final double WITHHELD_WIDTH = 6;
   private static final double TICK_WIDTH = 3;
   private static final double LABEL_CHARACTER = 5.4;
 
   private final Map<Integer, Double> labelledTo = new HashMap<>();
-  private final Map<Integer, Double> keptTo = new HashMap<>();
+  private final Map<Integer, Double> withheldTo = new HashMap<>();
   private final Map<Integer, Double> tickedTo = new HashMap<>();
 
   MarkLayer(Simulation.Result result, Scale scale, Svg svg) {
@@ -36,7 +36,7 @@ final class MarkLayer extends Layer {
 
   private void draw(Trace.Event event) {
     if (event.isMessage()) {
-      kept(event);
+      markTampering(event);
       return;
     }
     switch (event.kind()) {
@@ -64,7 +64,7 @@ final class MarkLayer extends Layer {
    * Marks a message that a Byzantine replica withheld or altered. Altered bundles are skipped,
    * because they are drawn as arrows.
    */
-  private void kept(Trace.Event event) {
+  private void markTampering(Trace.Event event) {
     boolean isBundle = event.kind() == Trace.Kind.CROSSING || event.kind() == Trace.Kind.LOCAL_COPY;
     boolean isShown =
         event.tampering() == Trace.Tampering.WITHHELD
@@ -73,10 +73,10 @@ final class MarkLayer extends Layer {
       return;
     }
     double x = scale.x(event.at());
-    Map<Integer, Double> last = isBundle ? keptTo : tickedTo;
+    Map<Integer, Double> last = isBundle ? withheldTo : tickedTo;
     if (x >= last.getOrDefault(event.node(), 0.0)) {
       svg.use(isBundle ? "kept" : "tick", x, scale.y(event.node()), "");
-      last.put(event.node(), x + (isBundle ? KEPT_WIDTH : TICK_WIDTH));
+      last.put(event.node(), x + (isBundle ? WITHHELD_WIDTH : TICK_WIDTH));
     }
   }
 
@@ -111,8 +111,8 @@ final class MarkLayer extends Layer {
     String numbers = parts[0].equals(parts[1]) ? parts[0] : parts[0] + "-" + parts[1];
     String stream = Style.stream(side);
     svg.open("block " + event.sequence() + ": bundle " + numbers);
-    String look = "rx=\"1.5\" class=\"f" + stream + "\"";
-    svg.rect(x - BLOCK_WIDTH / 2, y - 8, BLOCK_WIDTH, 16, look);
+    String attributes = "rx=\"1.5\" class=\"f" + stream + "\"";
+    svg.rect(x - BLOCK_WIDTH / 2, y - 8, BLOCK_WIDTH, 16, attributes);
     svg.close();
     label(side, x + 6, y, stream, numbers);
   }

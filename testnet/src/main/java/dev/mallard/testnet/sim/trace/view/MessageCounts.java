@@ -67,23 +67,24 @@ final class MessageCounts {
   private static String counts(Map<Trace.Kind, Map<Trace.Fate, Integer>> counts) {
     StringJoiner text = new StringJoiner(", ");
     counts.forEach((kind, fates) -> {
-      StringJoiner troubles = new StringJoiner(", ", " (", ")").setEmptyValue("");
+      StringJoiner otherFates = new StringJoiner(", ", " (", ")").setEmptyValue("");
       int sent = 0;
       for (Map.Entry<Trace.Fate, Integer> count : fates.entrySet()) {
         Trace.Fate fate = count.getKey();
         sent += fate == Trace.Fate.ENDED || fate == Trace.Fate.DUPLICATE ? 0 : count.getValue();
         if (fate != Trace.Fate.ARRIVES) {
-          troubles.add(count.getValue() + " " + fate.words());
+          otherFates.add(count.getValue() + " " + fate.displayText());
         }
       }
-      text.add(kind.words(sent) + troubles);
+      text.add(kind.displayText(sent) + otherFates);
     });
     return text.toString();
   }
 
   private static String tampered(Map<Tampered, Integer> tampered) {
     List<String> parts = new ArrayList<>();
-    tampered.forEach((key, times) -> parts.add(key.kind().words(times) + " " + key.how().words()));
+    tampered.forEach(
+        (key, times) -> parts.add(key.kind().displayText(times) + " " + key.how().displayText()));
     return String.join(", ", parts);
   }
 }

@@ -24,7 +24,7 @@ final class Names {
     if (node >= 0) {
       return plan.nameOf(node) + (plan.byzantine().containsKey(node) ? "!" : "");
     }
-    return node == Trace.NOBODY ? "" : "chain " + (node == Trace.chain(0) ? "a" : "b");
+    return node == Trace.NO_NODE ? "" : "chain " + (node == Trace.chain(0) ? "a" : "b");
   }
 
   /** Returns the nodes' names in node order, separated by spaces. */

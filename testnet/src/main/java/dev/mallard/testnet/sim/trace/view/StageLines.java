@@ -16,17 +16,17 @@ import java.util.TreeSet;
  * reach it within a second.
  */
 final class StageLines {
-  private static final long TOGETHER_MILLIS = 1_000;
+  private static final long MERGE_WINDOW_MILLIS = 1_000;
 
-  private record At(Trace.Kind kind, int node, long at) {}
+  private record StepKey(Trace.Kind kind, int node, long at) {}
 
-  private record Same(Trace.Kind kind, int side, String numbers) {}
+  private record GroupKey(Trace.Kind kind, int side, String numbers) {}
 
   private record Reached(int node, long at) {}
 
   private final SimPlan plan;
   private final Names names;
-  private final Map<At, TreeSet<Long>> steps = new LinkedHashMap<>();
+  private final Map<StepKey, TreeSet<Long>> steps = new LinkedHashMap<>();
 
   StageLines(SimPlan plan, Names names) {
     this.plan = plan;
@@ -35,18 +35,19 @@ final class StageLines {
 
   void on(Trace.Event event) {
     steps
-        .computeIfAbsent(new At(event.kind(), event.node(), event.at()), ignored -> new TreeSet<>())
+        .computeIfAbsent(
+            new StepKey(event.kind(), event.node(), event.at()), ignored -> new TreeSet<>())
         .add(event.sequence());
   }
 
   List<Line> lines() {
-    Map<Same, List<Reached>> open = new LinkedHashMap<>();
+    Map<GroupKey, List<Reached>> open = new LinkedHashMap<>();
     List<Line> lines = new ArrayList<>();
     steps.forEach((at, numbers) -> {
-      Same same = new Same(at.kind(), plan.sideOf(at.node()), text(at.kind(), numbers));
-      List<Reached> group = open.computeIfAbsent(same, ignored -> new ArrayList<>());
-      if (!group.isEmpty() && at.at() - group.getFirst().at() > TOGETHER_MILLIS) {
-        lines.add(line(same, group));
+      GroupKey key = new GroupKey(at.kind(), plan.sideOf(at.node()), text(at.kind(), numbers));
+      List<Reached> group = open.computeIfAbsent(key, ignored -> new ArrayList<>());
+      if (!group.isEmpty() && at.at() - group.getFirst().at() > MERGE_WINDOW_MILLIS) {
+        lines.add(line(key, group));
         group.clear();
       }
       group.add(new Reached(at.node(), at.at()));
@@ -63,20 +64,20 @@ final class StageLines {
     };
   }
 
-  private Line line(Same same, List<Reached> group) {
+  private Line line(GroupKey key, List<Reached> group) {
     List<Integer> nodes = group.stream().map(Reached::node).distinct().toList();
     long first = group.getFirst().at();
     long span = group.getLast().at() - first;
     String within =
         nodes.size() < 2 || span == 0 ? "" : String.format(Locale.ROOT, " (within %d ms)", span);
-    String what =
-        switch (same.kind()) {
-          case HELD -> "bundle " + Names.stream(1 - same.side()) + " " + same.numbers() + " held";
+    String description =
+        switch (key.kind()) {
+          case HELD -> "bundle " + Names.stream(1 - key.side()) + " " + key.numbers() + " held";
           case CERTIFIED ->
-              "bundle " + Names.stream(same.side()) + " " + same.numbers() + " certificate on disk";
-          case QUACKED -> "quack: " + Names.stream(same.side()) + " up to " + same.numbers();
+              "bundle " + Names.stream(key.side()) + " " + key.numbers() + " certificate on disk";
+          case QUACKED -> "quack: " + Names.stream(key.side()) + " up to " + key.numbers();
           default -> "starts";
         };
-    return new Line(first, names.of(nodes), what + within);
+    return new Line(first, names.of(nodes), description + within);
   }
 }

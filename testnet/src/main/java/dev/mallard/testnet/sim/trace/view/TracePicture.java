@@ -32,7 +32,7 @@ public final class TracePicture {
     new FaultLayer(result, scale, svg).draw();
     new ArrowLayer(result, scale, svg).draw(events);
     new MarkLayer(result, scale, svg).draw(events);
-    frame.turns();
+    frame.milestones();
     frame.footer();
     return svg.end();
   }

@@ -18,7 +18,7 @@ public final class TraceText {
       Lines "in n s" count what is frequent in the n seconds before them.
       """;
 
-  private static final int WHO_WIDTH = 20;
+  private static final int ACTOR_WIDTH = 20;
 
   private TraceText() {}
 
@@ -34,9 +34,9 @@ public final class TraceText {
   public static String of(Simulation.Result result, Detail detail) {
     StringBuilder text = new StringBuilder(head(result)).append(LEGEND).append('\n');
     for (Line line : lines(result, detail)) {
-      String format = "%10s  %-" + WHO_WIDTH + "s  %s%n";
+      String format = "%10s  %-" + ACTOR_WIDTH + "s  %s%n";
       text.append(
-          String.format(Locale.ROOT, format, Names.time(line.at()), line.who(), line.what())
+          String.format(Locale.ROOT, format, Names.time(line.at()), line.actor(), line.text())
               .replace(System.lineSeparator(), "\n"));
     }
     return text.append("\nThe plan\n")
@@ -71,11 +71,11 @@ public final class TraceText {
     Names names = new Names(plan);
     List<Line> lines = new ArrayList<>();
     for (Trace.Event event : events) {
-      String who = names.of(event.node());
+      String actor = names.of(event.node());
       if (event.isMessage()) {
-        who += " -> " + names.of(event.to());
+        actor += " -> " + names.of(event.to());
       }
-      lines.add(new Line(event.at(), who, EventText.of(plan, event)));
+      lines.add(new Line(event.at(), actor, EventText.of(plan, event)));
     }
     return lines;
   }
@@ -87,12 +87,16 @@ public final class TraceText {
     return result
         .violation()
         .map(found ->
-            "VIOLATED at " + Names.time(result.endMillis()) + " s\n" + broken(found) + "\n")
+            "VIOLATED at "
+                + Names.time(result.endMillis())
+                + " s\n"
+                + describeViolation(found)
+                + "\n")
         .orElse(
             "ALL HELD: every guarantee was checked at each step, and all that is owed arrived.\n");
   }
 
-  private static String broken(Violation found) {
+  private static String describeViolation(Violation found) {
     String meaning =
         Arrays.stream(Clause.values())
             .filter(clause -> clause.tag().equals(found.clause()))

@@ -19,10 +19,10 @@ final class Runs {
 
   /**
    * Returns the plan of docs/simulation.svg, after replacing {@code part} of its JSON with {@code
-   * by}.
+   * replacement}.
    */
-  static SimPlan plan(String part, String by) {
-    return PlanFileTest.plan("picture.json", part, by);
+  static SimPlan plan(String part, String replacement) {
+    return PlanFileTest.plan("picture.json", part, replacement);
   }
 
   static Simulation.Result traced(SimPlan plan) {

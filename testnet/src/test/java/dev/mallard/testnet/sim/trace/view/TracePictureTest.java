@@ -30,7 +30,7 @@ class TracePictureTest {
   private static final Simulation.Result RUN = Runs.traced(Runs.plan());
 
   @Test
-  void lanesArrowsMarksAndShadesAreThere() throws Exception {
+  void drawsLanesArrowsMarksAndShades() throws Exception {
     Document picture = parse(TracePicture.of(RUN, Window.ALL));
     List<String> texts = all(picture, "text").map(Element::getTextContent).toList();
     for (int node = 0; node < RUN.plan().nodes(); node++) {
@@ -64,7 +64,7 @@ class TracePictureTest {
   }
 
   @Test
-  void thePictureInTheDocsIsOfTheRunAsItIsNow() throws Exception {
+  void thePictureInTheDocsIsUpToDate() throws Exception {
     String inDocs = Files.readString(Path.of("..", "docs", "simulation.svg"));
     assertTrue(
         inDocs.equals(TracePicture.of(RUN, Window.ALL)),
@@ -73,7 +73,7 @@ class TracePictureTest {
   }
 
   @Test
-  void aWindowOfTimeHoldsWhatHappensInIt() throws Exception {
+  void aTimeWindowShowsOnlyItsOwnEvents() throws Exception {
     Document all = parse(TracePicture.of(RUN, Window.ALL));
     Document part = parse(TracePicture.of(RUN, new Window(1_000, 3_000)));
     assertTrue(marks(part, "held") > 1);
@@ -107,17 +107,17 @@ class TracePictureTest {
                 {"fault": "Crash"\
                 """));
     assertEquals(
-        7, run.plan().faults().stream().filter(fault -> fault.to() != Fault.FOR_EVER).count());
+        7, run.plan().faults().stream().filter(fault -> fault.to() != Fault.FOREVER).count());
     List<String> titles =
         all(parse(TracePicture.of(run, Window.ALL)), "title").map(Element::getTextContent).toList();
-    for (String what :
+    for (String label :
         Set.of("disk full", "RPC stale", "no blocks", "slow +100 ms", "cut off one way")) {
-      assertTrue(titles.contains(what + ", 1.000 to 2.500 s"), () -> what + " in " + titles);
+      assertTrue(titles.contains(label + ", 1.000 to 2.500 s"), () -> label + " in " + titles);
     }
   }
 
   @Test
-  void textIsNoMarkup() {
+  void textIsEscaped() {
     assertEquals("a &lt;b&gt; &amp; &quot;c&quot;", Svg.escape("a <b> & \"c\""));
   }
 
@@ -142,7 +142,7 @@ class TracePictureTest {
     return all(picture, "use").filter(e -> e.getAttribute("href").equals("#" + symbol)).count();
   }
 
-  private static long paths(Document picture, String look) {
-    return all(picture, "path").filter(e -> e.getAttribute("class").equals(look)).count();
+  private static long paths(Document picture, String cssClass) {
+    return all(picture, "path").filter(e -> e.getAttribute("class").equals(cssClass)).count();
   }
 }

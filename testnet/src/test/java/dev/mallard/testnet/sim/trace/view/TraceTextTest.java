@@ -37,42 +37,42 @@ class TraceTextTest {
   }
 
   @Test
-  void everyStepOfABundleIsTold() {
-    assertTold("chain a +block \\d+ is final: bundle a-b 2, \\d entr");
-    assertTold("a0 a1 a2 a3 +bundle a-b 2 certificate on disk");
-    assertTold("a2 -> b2 +bundle a-b 2 crosses, \\d+ ms");
-    assertTold("b0 b2 b3 +bundle a-b 2 held");
-    assertTold("a\\d.* +quack: a-b up to 3");
-    assertTold("b2 +its delivery is executed: a-b up to 7");
+  void everyStageOfABundleIsListed() {
+    assertHasLine("chain a +block \\d+ is final: bundle a-b 2, \\d entr");
+    assertHasLine("a0 a1 a2 a3 +bundle a-b 2 certificate on disk");
+    assertHasLine("a2 -> b2 +bundle a-b 2 crosses, \\d+ ms");
+    assertHasLine("b0 b2 b3 +bundle a-b 2 held");
+    assertHasLine("a\\d.* +quack: a-b up to 3");
+    assertHasLine("b2 +its delivery is executed: a-b up to 7");
   }
 
   @Test
-  void faultsAndWhatTheyCostAreTold() {
-    assertTold("2\\.300 +a0 +is killed");
-    assertTold("4\\.300 +a0 +starts");
-    assertTold("\\*\\*\\* a partition begins: \\[b3\\] and the others");
-    assertTold("\\*\\*\\* a partition ends");
-    assertTold("in 1 s: .* acks .*\\d cut off by a partition");
-    assertTold("in 1 s: .* acks .*\\d not sent: receiver down");
-    assertTold("bundle b-a \\d crosses: LOST");
-    assertTold("bundle b-a \\d resent, round 2, \\d+ ms");
-    assertTold("\\*\\*\\* all faults are over");
+  void faultsAndTheirEffectsAreListed() {
+    assertHasLine("2\\.300 +a0 +is killed");
+    assertHasLine("4\\.300 +a0 +starts");
+    assertHasLine("\\*\\*\\* a partition begins: \\[b3\\] and the others");
+    assertHasLine("\\*\\*\\* a partition ends");
+    assertHasLine("in 1 s: .* acks .*\\d cut off by a partition");
+    assertHasLine("in 1 s: .* acks .*\\d not sent: receiver down");
+    assertHasLine("bundle b-a \\d crosses: LOST");
+    assertHasLine("bundle b-a \\d resent, round 2, \\d+ ms");
+    assertHasLine("\\*\\*\\* all faults are over");
   }
 
   @Test
   void byzantineReplicasAreMarkedAndTheirMisbehaviourCounted() {
-    assertTold("b1! -> a\\d +bundle b-a \\d crosses");
-    assertTold("b1! +in 1 s: misbehaviour: \\d+ acks? changed, 3 local copies withheld");
+    assertHasLine("b1! -> a\\d +bundle b-a \\d crosses");
+    assertHasLine("b1! +in 1 s: misbehaviour: \\d+ acks? changed, 3 local copies withheld");
   }
 
   @Test
-  void itEndsWithThePlanAndTheVerdict() {
+  void theTextEndsWithThePlanAndTheVerdict() {
     assertTrue(FOLDED.contains(RUN.plan().describe().indent(2)));
     assertTrue(FOLDED.endsWith("all that is owed arrived.\n"), FOLDED);
   }
 
   @Test
-  void aBrokenClauseIsExplained() {
+  void aViolatedClauseIsExplained() {
     Simulation.Result broken = with(new Violation("G-3", "b0 acknowledges 3 and has durably 2"));
     String text = TraceText.of(broken, TraceText.Detail.FOLDED);
     assertTrue(
@@ -100,7 +100,7 @@ class TraceTextTest {
   }
 
   @Test
-  void allOfItHasALineForEachEvent() {
+  void fullDetailHasALineForEachEvent() {
     String all = TraceText.of(RUN, TraceText.Detail.ALL);
     long counts =
         all.lines()
@@ -144,8 +144,8 @@ class TraceTextTest {
   @Test
   void aMessageArrivesAfterItWasSentUnlessItIsLost() {
     for (Trace.Event event : RUN.trace().events()) {
-      boolean isOnItsWay = event.isMessage() && event.fate() == Trace.Fate.ARRIVES;
-      assertEquals(isOnItsWay, event.until() > event.at(), event::toString);
+      boolean isInFlight = event.isMessage() && event.fate() == Trace.Fate.ARRIVES;
+      assertEquals(isInFlight, event.until() > event.at(), event::toString);
     }
   }
 
@@ -156,8 +156,9 @@ class TraceTextTest {
     assertFalse(FOLDED.contains(Long.toString(Long.MAX_VALUE)));
   }
 
-  private static void assertTold(String pattern) {
-    boolean isTold = FOLDED.lines().anyMatch(line -> Pattern.compile(pattern).matcher(line).find());
-    assertTrue(isTold, () -> pattern + " in\n" + FOLDED);
+  private static void assertHasLine(String pattern) {
+    boolean hasLine =
+        FOLDED.lines().anyMatch(line -> Pattern.compile(pattern).matcher(line).find());
+    assertTrue(hasLine, () -> pattern + " in\n" + FOLDED);
   }
 }

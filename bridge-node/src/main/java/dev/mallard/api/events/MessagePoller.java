@@ -1,0 +1,218 @@
+package dev.mallard.api.events;
+
+import dev.mallard.api.http.EventLimits;
+import dev.mallard.api.json.Json;
+import dev.mallard.api.json.MessageJson;
+import dev.mallard.api.query.IndexReads;
+import dev.mallard.chain.MessageId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeView;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.kv.StoreException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Notifies watchers of changes to messages, with bounded work ([G-4]).
+ *
+ * <p>A few times per second it reads the messages that the index has reported as changed. Each
+ * message is read once for all watchers, and polling stops while there are none. All methods except
+ * {@link #onChanges} must be called on the event loop.
+ */
+final class MessagePoller {
+  private static final int RANGES_MAX = 1_024;
+
+  /** The maximum number of messages whose last event is remembered, to suppress duplicates. */
+  private static final int LAST_EVENTS_MAX = 512;
+
+  /**
+   * The number of polls after which an individually watched message is read again, even without a
+   * reported change. Its {@code waitsOn} text changes independently of the index, and the other
+   * chain's nodes are queried only about messages that are read.
+   */
+  private static final int POLLS_PER_REFRESH = 8;
+
+  /**
+   * The approximate maximum number of events that one poll sends, in total, to watchers of multiple
+   * messages.
+   */
+  private static final int EVENTS_MAX = 8_192;
+
+  private final NodeView view;
+  private final IndexReads reads;
+  private final Function<MessageRecord, MessageJson> toJson;
+  private final ScheduledExecutorService eventLoop;
+  private final EventLimits limits;
+  private final List<Watcher> watchers = new ArrayList<>();
+  private final Set<MessageId> pendingReads = new LinkedHashSet<>();
+  private final Map<MessageId, Bytes> lastEvents = new LinkedHashMap<>();
+  private List<MessageIndex.Change> changes = new ArrayList<>();
+  private volatile boolean isWatched;
+  private boolean isReading;
+  private int pollCount;
+
+  MessagePoller(
+      NodeView view,
+      IndexReads reads,
+      Function<MessageRecord, MessageJson> toJson,
+      ScheduledExecutorService eventLoop,
+      EventLimits limits) {
+    this.view = view;
+    this.reads = reads;
+    this.toJson = toJson;
+    this.eventLoop = eventLoop;
+    this.limits = limits;
+  }
+
+  /** Registers a watcher. If it watches a single message, the next poll reads that message. */
+  void add(Watcher watcher) {
+    watchers.add(watcher);
+    watcher.message().ifPresent(pendingReads::add);
+    if (!isWatched) {
+      isWatched = true;
+      schedulePoll();
+    }
+  }
+
+  /**
+   * Queues changed ranges for the next poll; may be called from any thread. Ranges beyond the
+   * queue's capacity are dropped, which happens only in a flood of changes.
+   */
+  synchronized void onChanges(List<MessageIndex.Change> more) {
+    if (isWatched) {
+      changes.addAll(more.subList(0, Math.min(more.size(), RANGES_MAX - changes.size())));
+    }
+  }
+
+  private synchronized List<MessageIndex.Change> takeChanges() {
+    List<MessageIndex.Change> taken = changes;
+    changes = new ArrayList<>();
+    return taken;
+  }
+
+  private void schedulePoll() {
+    var _ = eventLoop.schedule(this::poll, limits.pollMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void poll() {
+    watchers.removeIf(watcher -> !watcher.isWaiting());
+    if (watchers.isEmpty()) {
+      isWatched = false;
+      pendingReads.clear();
+      lastEvents.clear();
+      takeChanges();
+      return;
+    }
+    schedulePoll();
+    if (!isReading) {
+      Set<MessageId> wanted = selectMessagesToRead();
+      if (!wanted.isEmpty()) {
+        isReading = reads.read(() -> read(wanted), this::onRead, () -> isReading = false);
+        if (!isReading) {
+          pendingReads.addAll(wanted);
+        }
+      }
+    }
+  }
+
+  private Set<MessageId> selectMessagesToRead() {
+    Set<MessageId> wanted = new LinkedHashSet<>(pendingReads);
+    pendingReads.clear();
+    List<MessageIndex.Change> taken = takeChanges();
+    boolean isRefreshDue = pollCount++ % POLLS_PER_REFRESH == 0;
+    for (Watcher watcher : watchers) {
+      watcher
+          .message()
+          .filter(id -> isRefreshDue || taken.stream().anyMatch(change -> change.contains(id)))
+          .ifPresent(wanted::add);
+    }
+    List<Watcher> streamWatchers = watchers.stream().filter(w -> w.message().isEmpty()).toList();
+    int readLimit =
+        wanted.size()
+            + Math.min(limits.messagesMax(), EVENTS_MAX / Math.max(1, streamWatchers.size()));
+    Map<StreamId, Long> skipped = new HashMap<>();
+    for (MessageIndex.Change change : taken) {
+      if (streamWatchers.stream().anyMatch(watcher -> watcher.watches(change.stream()))) {
+        long index = change.first();
+        while (index <= change.last() && wanted.size() < readLimit) {
+          wanted.add(new MessageId(change.stream(), index++));
+        }
+        skipped.merge(change.stream(), change.last() - index + 1, Long::sum);
+      }
+    }
+    streamWatchers.forEach(watcher -> reportSkipped(watcher, skipped));
+    return wanted;
+  }
+
+  /**
+   * Reports all of a watcher's skipped messages in one event, because a single thread serves all
+   * watchers.
+   */
+  private static void reportSkipped(Watcher watcher, Map<StreamId, Long> skipped) {
+    long count = 0;
+    for (Map.Entry<StreamId, Long> each : skipped.entrySet()) {
+      count += watcher.watches(each.getKey()) ? each.getValue() : 0;
+    }
+    if (count > 0) {
+      watcher.onSkipped(count);
+    }
+  }
+
+  private Map<MessageId, Optional<MessageRecord>> read(Set<MessageId> wanted)
+      throws StoreException {
+    Map<MessageId, Optional<MessageRecord>> found = new LinkedHashMap<>();
+    for (MessageId id : wanted) {
+      found.put(id, view.messages().find(id.stream(), id.index()));
+    }
+    return found;
+  }
+
+  private void onRead(Map<MessageId, Optional<MessageRecord>> found) {
+    isReading = false;
+    found.forEach((id, message) -> {
+      Optional<Watcher.MessageSnapshot> snapshot = message.map(this::snapshotOf);
+      boolean hasChanged = snapshot.isPresent() && recordIfChanged(id, snapshot.get().event());
+      for (Watcher watcher : List.copyOf(watchers)) {
+        boolean watchesMessage = watcher.message().equals(Optional.of(id));
+        boolean watchesStream = watcher.message().isEmpty() && watcher.watches(id.stream());
+        if (watchesMessage || (watchesStream && hasChanged)) {
+          watcher.onUpdate(snapshot);
+        }
+      }
+    });
+  }
+
+  /**
+   * Records a message's event, and returns whether it differs from the previous one. A message can
+   * be read without having changed: the index also reports repeated updates, and individually
+   * watched messages are read periodically.
+   */
+  private boolean recordIfChanged(MessageId id, Bytes event) {
+    Bytes before = lastEvents.remove(id);
+    lastEvents.put(id, event);
+    if (lastEvents.size() > LAST_EVENTS_MAX) {
+      lastEvents.remove(lastEvents.keySet().iterator().next());
+    }
+    return !event.equals(before);
+  }
+
+  private Watcher.MessageSnapshot snapshotOf(MessageRecord message) {
+    MessageJson json = toJson.apply(message);
+    String id = json.isFinal() ? "id: " + EventStream.FINAL + "\n" : "";
+    String event = "event: message\n" + id + "data: " + Json.write(json) + "\n\n";
+    return new Watcher.MessageSnapshot(
+        message, json, Bytes.wrap(event.getBytes(StandardCharsets.UTF_8)));
+  }
+}

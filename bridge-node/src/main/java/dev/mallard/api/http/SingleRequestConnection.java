@@ -1,0 +1,306 @@
+package dev.mallard.api.http;
+
+import dev.mallard.net.VertxInternals;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.DecoderResult;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.apache.tuweni.bytes.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP connection that serves exactly one request.
+ *
+ * <p>This handler sits between Netty's HTTP decoder and the Vert.x server, which would queue
+ * pipelined requests without a bound. It stops reading after the first request, and closes the
+ * connection after the response. Every state has a timeout. It must be used only on the server's
+ * event loop.
+ */
+public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
+    implements ConnectionMemoryBudget.Holder, ResponseWriter {
+  /** The approximate memory that a connection uses, excluding its response body. */
+  public static final int BYTES = 32 * 1024;
+
+  /**
+   * The approximate memory that a connection uses while it streams events, excluding unsent events.
+   */
+  static final int STREAM_BYTES = 8 * 1024;
+
+  private static final int IGNORED_BYTES_MAX = 64 * 1024;
+  private static final int LINGER_SECONDS = 2;
+
+  private enum State {
+    /** The request is being received. */
+    READING,
+    /** An operation is handling the request. */
+    HANDLING,
+    /** Events are sent as they occur. Further input from the client is discarded. */
+    STREAMING,
+    /** The response is being written to the client. */
+    WRITING,
+    /**
+     * The whole response has been sent. Input is discarded for a short time, because closing now
+     * could reset the connection and lose the response.
+     */
+    LINGERING,
+    /** The connection is closed. */
+    CLOSED
+  }
+
+  private final SocketChannel channel;
+  private final ApiLimits limits;
+  private final ConnectionMemoryBudget memory;
+  private final ConnectionMemoryBudget streams;
+  private Client client;
+  private State state = State.READING;
+  private Future<?> deadline;
+  private @Nullable HttpServerResponse out;
+  private boolean isHead;
+  private int ignoredBytes;
+
+  private SingleRequestConnection(
+      SocketChannel channel,
+      ApiLimits limits,
+      ConnectionMemoryBudget memory,
+      ConnectionMemoryBudget streams) {
+    this.channel = channel;
+    this.limits = limits;
+    this.memory = memory;
+    this.streams = streams;
+    this.client = Client.of(channel.remoteAddress().getAddress());
+    this.deadline = schedule(limits.secondsMax(), this::evict);
+  }
+
+  /**
+   * Installs this handler on a new connection.
+   *
+   * @param memory the memory budget that all connections share
+   * @param streams the budget of concurrent event streams, of which each stream holds one unit
+   */
+  static void install(
+      HttpConnection connection,
+      ApiLimits limits,
+      ConnectionMemoryBudget memory,
+      ConnectionMemoryBudget streams) {
+    ChannelHandlerContext server = VertxInternals.netty(connection);
+    SingleRequestConnection handler =
+        new SingleRequestConnection((SocketChannel) server.channel(), limits, memory, streams);
+    server.pipeline().addBefore(server.name(), null, handler);
+    server.pipeline().get(HttpRequestDecoder.class).setSingleDecode(true);
+    memory.hold(handler, BYTES);
+  }
+
+  /** Returns the handler of the request's connection, bound to the request's response. */
+  static SingleRequestConnection of(HttpServerRequest request) {
+    SingleRequestConnection handler =
+        VertxInternals.netty(request.connection()).pipeline().get(SingleRequestConnection.class);
+    handler.out = request.response();
+    return handler;
+  }
+
+  private Future<?> schedule(int seconds, Runnable then) {
+    return channel.eventLoop().schedule(then, seconds, TimeUnit.SECONDS);
+  }
+
+  private void enter(State next, int secondsMax, Runnable then) {
+    state = next;
+    deadline.cancel(false);
+    deadline = schedule(secondsMax, then);
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    if (state == State.READING && message instanceof HttpRequest request) {
+      channel.config().setAutoRead(false);
+      enter(State.HANDLING, limits.secondsMax(), this::evict);
+      isHead = HttpMethod.HEAD.equals(request.method());
+      attributeTo(Client.of(channel.remoteAddress().getAddress(), request.headers()));
+      if (state == State.HANDLING) {
+        context.fireChannelRead(asLastRequest(request));
+        return;
+      }
+    } else if (isInputIgnored() && message instanceof ByteBuf bytes) {
+      ignoredBytes += bytes.readableBytes();
+      if (ignoredBytes > IGNORED_BYTES_MAX) {
+        evict();
+      }
+    }
+    ReferenceCountUtil.release(message);
+  }
+
+  private boolean isInputIgnored() {
+    return state == State.STREAMING || state == State.WRITING || state == State.LINGERING;
+  }
+
+  /**
+   * Rewrites a request as the last one of its connection. Vert.x then announces the close, but
+   * leaves closing to this class, because it never sees the request end. The version is set to 1.0
+   * or 1.1, because Vert.x would reject any other without a problem document.
+   */
+  private static HttpRequest asLastRequest(HttpRequest request) {
+    HttpVersion version = request.protocolVersion();
+    if (version.majorVersion() != 1) {
+      request.setDecoderResult(DecoderResult.failure(new DecoderException(version.text())));
+    }
+    boolean isHttp10 = version.equals(HttpVersion.HTTP_1_0) && request.decoderResult().isSuccess();
+    request.setProtocolVersion(isHttp10 ? HttpVersion.HTTP_1_0 : HttpVersion.HTTP_1_1);
+    HttpUtil.setKeepAlive(request, false);
+    return request;
+  }
+
+  /**
+   * Charges this connection's memory to the given client, which differs from the socket's peer
+   * behind a proxy.
+   */
+  private void attributeTo(Client requester) {
+    if (!requester.equals(client)) {
+      memory.release(this);
+      client = requester;
+      memory.hold(this, BYTES);
+    }
+  }
+
+  private HttpServerResponse out() {
+    return Objects.requireNonNull(out);
+  }
+
+  @Override
+  public void send(Response response) {
+    if (state != State.HANDLING) {
+      return;
+    }
+    out().setStatusCode(response.status()).headers().addAll(response.headers());
+    if (response.kind() == Response.Body.EVENTS && !isHead) {
+      beginEvents();
+      return;
+    }
+    int bodyBytes = response.kind() == Response.Body.OWN && !isHead ? response.body().length() : 0;
+    finish(response.body(), BYTES + bodyBytes);
+  }
+
+  /** Writes the last part of the response, and starts lingering once all of it is sent. */
+  private void finish(Buffer last, int heldBytes) {
+    enter(State.WRITING, limits.secondsMax(), this::evict);
+    memory.hold(this, heldBytes);
+    if (state == State.WRITING) {
+      out().end(last).onSuccess(_ -> linger());
+    }
+  }
+
+  private void beginEvents() {
+    enter(State.STREAMING, limits.events().streamSecondsMax(), this::end);
+    out().setChunked(true);
+    memory.hold(this, STREAM_BYTES);
+    if (state == State.STREAMING) {
+      streams.hold(this, 1);
+    }
+    if (state == State.STREAMING) {
+      ignoreInput();
+    }
+  }
+
+  @Override
+  public void sendEvent(Bytes event) {
+    if (state != State.STREAMING) {
+      return;
+    }
+    if (!channel.isWritable()) {
+      evict();
+      return;
+    }
+    var _ = out().write(Buffer.buffer(event.toArrayUnsafe()));
+    if (state == State.STREAMING) {
+      memory.hold(this, STREAM_BYTES + unsentBytes());
+    }
+  }
+
+  private int unsentBytes() {
+    ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
+    return waiting == null ? 0 : Math.toIntExact(waiting.totalPendingWriteBytes());
+  }
+
+  @Override
+  public void end() {
+    if (state == State.STREAMING) {
+      streams.release(this);
+      finish(Buffer.buffer(), STREAM_BYTES + unsentBytes());
+    }
+  }
+
+  @Override
+  public boolean isOpen() {
+    return state == State.HANDLING || state == State.STREAMING;
+  }
+
+  private void linger() {
+    if (state == State.WRITING) {
+      enter(State.LINGERING, LINGER_SECONDS, this::evict);
+      memory.hold(this, BYTES);
+      var _ = channel.shutdownOutput();
+      ignoreInput();
+    }
+  }
+
+  /**
+   * Starts reading and discarding input. Without reading, the server would not notice that the
+   * client has disconnected.
+   */
+  private void ignoreInput() {
+    if (channel.pipeline().get(HttpRequestDecoder.class) != null) {
+      channel.pipeline().remove(HttpRequestDecoder.class);
+      channel.config().setAutoRead(true);
+    }
+  }
+
+  @Override
+  public Client client() {
+    return client;
+  }
+
+  @Override
+  public void evict() {
+    if (state != State.CLOSED) {
+      state = State.CLOSED;
+      deadline.cancel(false);
+      memory.release(this);
+      streams.release(this);
+      // channel.close() would make Vert.x wait until the client has read all pending output.
+      var _ = channel.pipeline().firstContext().close();
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    evict();
+    context.fireChannelInactive();
+  }
+
+  /**
+   * Closes the connection after a network or client error, without logging it. Vert.x also reports
+   * a malformed request here after responding to it; that connection stays open so that the client
+   * can read the response.
+   */
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (cause instanceof IOException || isOpen()) {
+      evict();
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package dev.mallard.c3b;
+
+import dev.mallard.c3b.schedule.Schedule;
+import dev.mallard.c3b.schedule.SendPair;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StakeTables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the first pair and the resend order for a bundle of any epoch. Senders are identified by
+ * their indices in the source's newest validator set.
+ */
+final class ResendOrders {
+  private final ReplicaId replica;
+  private final StakeTables sources;
+  private final StakeTable source;
+  private final Schedule schedule;
+  private final Function<StakeTable, Schedule> schedules;
+  private @Nullable FormerSenders former;
+
+  /**
+   * Creates the resend orders for the source's newest validator set.
+   *
+   * @param schedule the schedule for {@code source}, the newest set
+   * @param schedules builds the schedule for an earlier set
+   */
+  ResendOrders(
+      ReplicaId self,
+      StakeTables sources,
+      StakeTable source,
+      Schedule schedule,
+      Function<StakeTable, Schedule> schedules) {
+    this.replica = self;
+    this.sources = sources;
+    this.source = source;
+    this.schedule = schedule;
+    this.schedules = schedules;
+  }
+
+  /**
+   * Returns the bundle's first pair by the schedule of the bundle's own epoch. All source replicas
+   * therefore agree on it, no matter when each learns of a new validator set ([EPOCH-3]).
+   */
+  SendPair firstPair(CertifiedBundle bundle) {
+    FormerSenders earlier = formerSenders(bundle);
+    return earlier == null
+        ? schedule.firstPair(bundle.sequence())
+        : earlier.firstPair(bundle.sequence());
+  }
+
+  /**
+   * Returns the bundle's resend order. For a bundle of an earlier epoch it alternates between that
+   * epoch's schedule and the current one. A replica with a full window stops reading the chain, and
+   * may not know of the new validator set yet; if the others followed only the new schedule, each
+   * group would wait for the other.
+   */
+  List<SendPair> resendOrder(CertifiedBundle bundle) {
+    List<SendPair> currentPairs = schedule.pairs(bundle.sequence());
+    FormerSenders earlier = formerSenders(bundle);
+    if (earlier == null) {
+      return currentPairs;
+    }
+    List<SendPair> earlierPairs = earlier.pairs(bundle.sequence());
+    List<SendPair> all = new ArrayList<>();
+    for (int i = 0; i < Math.max(earlierPairs.size(), currentPairs.size()); i++) {
+      all.add(earlierPairs.get(i % earlierPairs.size()));
+      all.add(currentPairs.get(i % currentPairs.size()));
+    }
+    return all;
+  }
+
+  /**
+   * Returns the schedule of the epoch in which the bundle was built; null if that is the current
+   * epoch or its validator set is unknown.
+   */
+  private @Nullable FormerSenders formerSenders(CertifiedBundle bundle) {
+    Epoch epoch = bundle.header().epoch();
+    if (epoch.equals(source.epoch())) {
+      return null;
+    }
+    if (former == null || !former.isForEpoch(epoch)) {
+      former =
+          sources
+              .of(epoch)
+              .map(formerSet ->
+                  new FormerSenders(formerSet, source, replica, schedules.apply(formerSet)))
+              .orElse(null);
+    }
+    return former;
+  }
+}

@@ -1,0 +1,39 @@
+package dev.mallard.c3b.ack;
+
+import dev.mallard.stake.ReplicaId;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Rate-limits acks to former validators of the source ([EPOCH-4]). Sweeps do not include former
+ * validators, so they get an ack only on request.
+ */
+public final class FormerValidatorAcks {
+  /**
+   * The maximum number of former validators that are tracked. Each was a validator in some epoch.
+   */
+  static final int REPLICAS_MAX = 1_024;
+
+  private final long pauseMillis;
+  private final Map<ReplicaId, Long> ackedAt = new HashMap<>();
+
+  /** Creates a limiter that allows each former validator one ack per {@code pauseMillis}. */
+  public FormerValidatorAcks(long pauseMillis) {
+    this.pauseMillis = pauseMillis;
+  }
+
+  /**
+   * Returns whether the former validator may be sent an ack now, and if so records the ack as sent.
+   */
+  public boolean tryAcquire(ReplicaId former, long now) {
+    Long before = ackedAt.get(former);
+    if (before != null && now - before < pauseMillis) {
+      return false;
+    }
+    if (ackedAt.size() == REPLICAS_MAX) {
+      ackedAt.clear();
+    }
+    ackedAt.put(former, now);
+    return true;
+  }
+}

@@ -1,0 +1,358 @@
+package dev.mallard.c3b.loss;
+
+import dev.mallard.c3b.ack.LastCrossing;
+import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.StepClock;
+import dev.mallard.c3b.schedule.Schedule;
+import dev.mallard.c3b.schedule.SendPair;
+import dev.mallard.c3b.send.OutboundBundle;
+import dev.mallard.c3b.send.OutboundWindow;
+import dev.mallard.stake.Quorum;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StakeTally;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Detects lost bundles from the acks of the destination's replicas ([LOSS-1]).
+ *
+ * <p>An ack reports which bundles a replica holds, which it lacks, and which it last received
+ * directly from the source. A missing bundle may merely be slow, so the detector learns from
+ * earlier bundles how long delivery takes, for each receiver ({@link LossTimer}) and for each
+ * sender-receiver pair ({@link SlowPairs}). Delays run from certification to ack on the local
+ * clock, so no clocks are compared. A single late ack proves little, because it may have waited in
+ * a queue. A complaint therefore takes two acks some time apart: one that arrives when the bundle
+ * is already overdue, and a later one that still shows it missing. A bundle is lost once replicas
+ * with at least {@code r_r + 1} stake complain. At least one of them is correct, so Byzantine
+ * replicas alone cannot cause a resend.
+ */
+public final class LossDetector {
+  /**
+   * The window counts as holding a backlog when it is filled beyond its capacity divided by this
+   * number.
+   */
+  private static final int BACKLOG_DIVISOR = 4;
+
+  private final StakeTable source;
+  private final Schedule schedule;
+  private final OutboundWindow window;
+  private final StepClock clock;
+  private final int delayMillisMin;
+  private final int delayMillisMax;
+  private final long confirmMillis;
+  private final SlowPairs slowPairs;
+  private final ReceiverState[] receivers;
+  private final StakeTable destination;
+
+  /** The cached result of {@link #timeoutMillis}, or 0 if it must be recomputed. */
+  private long quorumTimeoutMillis;
+
+  /**
+   * A ring buffer with the certification times of the bundles from {@code first} to {@code last},
+   * including quacked ones.
+   */
+  private final long[] certifiedAt;
+
+  private final BitSet excludedFromSampling = new BitSet();
+  private long first = 1;
+  private long last;
+
+  /** The number of bytes in flight above which delays are mostly caused by queueing. */
+  private final long backlogBytes;
+
+  private final int backlogBundles;
+  private boolean hasHadBacklog;
+
+  /** The state derived from the acks of one destination replica. */
+  private static final class ReceiverState {
+    private final LossTimer delays;
+    private final InOrderFlow flow = new InOrderFlow();
+    private LastCrossing crossing = LastCrossing.NONE;
+
+    /**
+     * The time at which an ack from this replica was last checked for missing bundles. That ack is
+     * the earlier of the two that the next complaint needs.
+     */
+    private long checkedAt = StepClock.LONG_AGO;
+
+    /** The certification time of the newest bundle that this replica holds. */
+    private long heldCertifiedAt = StepClock.LONG_AGO;
+
+    /** Whether {@code onHeld} must take no further delay sample from the ack being processed. */
+    private boolean isMeasured;
+
+    /**
+     * The last bundle that this replica named as a delay sample and that the local replica
+     * measured.
+     */
+    private long sampled;
+
+    ReceiverState(LossTimer delays) {
+      this.delays = delays;
+    }
+
+    /**
+     * Returns how long this replica may take to acknowledge the bundle in its current round.
+     * Back-off applies only while the replica is silent: if it holds a bundle that was certified a
+     * full timeout after the round began, waiting longer is pointless.
+     */
+    private long waitLimitMillis(OutboundBundle bundle) {
+      long base = delays.timeoutMillis();
+      boolean isSilent = heldCertifiedAt < bundle.openedAt() + base;
+      return isSilent ? delays.timeoutMillis(bundle.round()) : base;
+    }
+  }
+
+  /**
+   * Creates a detector without any delay samples.
+   *
+   * @param window the bundles in flight
+   */
+  public LossDetector(
+      C3bParameters parameters,
+      Schedule schedule,
+      OutboundWindow window,
+      StepClock clock,
+      StakeTable source,
+      StakeTable destination) {
+    int initialMillis = parameters.lossTimeoutMillisInitial();
+    this.source = source;
+    this.destination = destination;
+    this.schedule = schedule;
+    this.window = window;
+    this.clock = clock;
+    this.delayMillisMin = parameters.lossTimeoutMillisMin();
+    this.delayMillisMax = parameters.lossTimeoutMillisMax();
+    this.backlogBytes = parameters.windowBytes() / BACKLOG_DIVISOR;
+    this.backlogBundles = parameters.windowBundles() / BACKLOG_DIVISOR;
+    this.confirmMillis = parameters.lossConfirmMillis();
+    this.slowPairs = new SlowPairs(initialMillis, delayMillisMin, delayMillisMax);
+    this.certifiedAt = new long[2 * parameters.windowBundles()];
+    this.receivers =
+        IntStream.range(0, destination.size())
+            .mapToObj(j ->
+                new ReceiverState(new LossTimer(initialMillis, delayMillisMin, delayMillisMax)))
+            .toArray(ReceiverState[]::new);
+  }
+
+  // --- delay measurement ---
+
+  /**
+   * Records the current time as a bundle's certification time. Not called for bundles restored
+   * after a restart.
+   */
+  public void onCertified(long sequence) {
+    if (sequence != last + 1) {
+      first = sequence;
+    }
+    last = sequence;
+    first = Math.max(first, last - certifiedAt.length + 1);
+    certifiedAt[slot(sequence)] = clock.active();
+    excludedFromSampling.clear(slot(sequence));
+    if (window.inFlight() == 1 && hasHadBacklog) {
+      resetAfterBacklog();
+    } else if (window.inFlight() > InOrderFlow.BUNDLES_MIN) {
+      hasHadBacklog |= window.inFlight() > backlogBundles || window.inFlightBytes() > backlogBytes;
+    }
+  }
+
+  /**
+   * Discards the delay estimates that a backlog has inflated, because they predict nothing once the
+   * queues have drained.
+   */
+  private void resetAfterBacklog() {
+    hasHadBacklog = false;
+    quorumTimeoutMillis = 0;
+    for (ReceiverState state : receivers) {
+      state.delays.resetIfSlow();
+    }
+  }
+
+  /**
+   * Excludes a bundle from delay sampling, because a replica reported it missing or a replica of
+   * its pair went offline. From now on an ack for the bundle may result from a resend (Karn's
+   * algorithm), possibly by another sender that detected the loss first.
+   */
+  public void excludeFromSampling(long sequence) {
+    if (isKnown(sequence)) {
+      excludedFromSampling.set(slot(sequence));
+    }
+  }
+
+  /**
+   * Begins processing an ack, and measures the pair delay of the bundle that the receiver last got
+   * directly from the source. Only the bundle's first pair is measured, not a substitute for an
+   * offline replica. If the resend rounds have wrapped around to that pair, the sample may stem
+   * from a resend, which merely overestimates the delay.
+   */
+  public void onAck(int receiver, LastCrossing crossing) {
+    ReceiverState state = receivers[receiver];
+    state.isMeasured = false;
+    long sequence = crossing.sequence();
+    if (!crossing.equals(state.crossing) && isKnown(sequence)) {
+      SendPair pair = schedule.firstPair(sequence);
+      if (source.keyOf(pair.sender()).equals(crossing.sender()) && pair.receiver() == receiver) {
+        slowPairs.onCrossing(pair, delayMillis(sequence), isValidSample(sequence));
+      }
+    }
+    state.crossing = crossing;
+  }
+
+  /**
+   * Updates backlog detection. Called after {@link #onAck} for a replica that acks to all source
+   * replicas, and whose acks are therefore frequent enough to reveal an in-order flow.
+   *
+   * @param before the cumulative ack number of the replica's earlier acks
+   */
+  public void onSweptAck(int receiver, long before, long cumulative) {
+    if (cumulative > before
+        && LongStream.rangeClosed(before + 1, cumulative).allMatch(this::isValidSample)) {
+      ReceiverState state = receivers[receiver];
+      state.flow.onBundles(cumulative - before, clock.active(), state.delays.timeoutMillis());
+    }
+  }
+
+  /**
+   * Takes a delay sample. Called after {@link #onAck} for a replica that acks to collectors. Acks
+   * sent on request arrive late, so only a bundle's collectors measure it, and only if it arrived
+   * through its first pair. The exception is the receiver's first such bundle, which it reports to
+   * all source replicas ([ACK-3]).
+   */
+  public void onCollectedAck(int receiver, LastCrossing crossing, int self) {
+    ReceiverState state = receivers[receiver];
+    state.isMeasured = true;
+    long sequence = crossing.sequence();
+    if (sequence > state.sampled && isKnown(sequence)) {
+      SendPair pair = schedule.firstPair(sequence);
+      if (source.keyOf(pair.sender()).equals(crossing.sender())
+          && (state.sampled == 0 || schedule.collectors(sequence).contains(self))) {
+        state.sampled = sequence;
+        sample(state, pair, delayMillis(sequence));
+      }
+    }
+  }
+
+  private void sample(ReceiverState state, SendPair pair, long delay) {
+    if (!slowPairs.isExpectedDelay(pair, delay)) {
+      state.delays.onSample(delay);
+      quorumTimeoutMillis = 0;
+    }
+  }
+
+  /**
+   * Returns the time after a bundle's certification at which replicas with enough stake to declare
+   * it lost can begin to complain.
+   */
+  public long timeoutMillis() {
+    if (quorumTimeoutMillis == 0) {
+      Quorum quorum = new Quorum(destination);
+      StakeTally ready = quorum.newTally();
+      Iterator<Integer> quickest =
+          IntStream.range(0, receivers.length)
+              .boxed()
+              .sorted(Comparator.comparingLong(j -> receivers[j].delays.timeoutMillis()))
+              .iterator();
+      while (quickest.hasNext() && !ready.reaches(quorum.complaint())) {
+        int j = quickest.next();
+        ready.add(j);
+        quorumTimeoutMillis = receivers[j].delays.timeoutMillis();
+      }
+    }
+    return quorumTimeoutMillis;
+  }
+
+  /**
+   * Records that an ack shows, for the first time, that the receiver holds a bundle. Only the
+   * oldest such bundle of an ack is sampled, because it has waited longest. A delay that a slow
+   * pair explains is not attributed to the receiver.
+   */
+  public void onHeld(int receiver, OutboundBundle bundle) {
+    ReceiverState state = receivers[receiver];
+    state.heldCertifiedAt = Math.max(state.heldCertifiedAt, bundle.certifiedAt());
+    if (!state.isMeasured && isValidSample(bundle.sequence())) {
+      state.isMeasured = true;
+      sample(state, bundle.pair(), delayMillis(bundle.sequence()));
+    }
+  }
+
+  // --- loss detection ---
+
+  /**
+   * Counts a complaint for each overdue bundle that an ack shows as missing. On a stream without
+   * losses this examines at most one bundle.
+   *
+   * @param cumulative the ack's cumulative number; the receiver holds every bundle up to it
+   * @param phi the ack's phi-list, which covers the bundles after {@code cumulative}
+   * @param lost called for each bundle about which enough stake complains, to open its next resend
+   *     round
+   */
+  public void onMissing(int receiver, long cumulative, PhiList phi, Consumer<OutboundBundle> lost) {
+    ReceiverState state = receivers[receiver];
+    long now = clock.active();
+    if (now - state.checkedAt < confirmMillis) {
+      return;
+    }
+    for (long k = Math.max(cumulative, window.quacked()) + 1; k <= cumulative + phi.length(); k++) {
+      OutboundBundle bundle = window.get(k);
+      if (bundle == null || bundle.certifiedAt() > now - delayMillisMin) {
+        break; // Bundles are certified in order, so all later ones are newer.
+      }
+      if (!bundle.holders().contains(receiver) && isOverdue(bundle, state)) {
+        excludeFromSampling(k);
+        if (bundle.onComplaint(receiver)) {
+          if (bundle.onLost()) {
+            // Only the first loss counts against a pair, because a later round may not have given
+            // the pair its full time.
+            slowPairs.onLost(bundle.pair());
+          }
+          lost.accept(bundle);
+        }
+      }
+    }
+    state.checkedAt = now;
+  }
+
+  /**
+   * Returns whether the bundle was already overdue when the receiver's previous ack was checked.
+   * The allowance for a slow pair runs from certification in every round. Otherwise Byzantine
+   * replicas could each make their pair as slow as is tolerated, and the waits would add up across
+   * rounds.
+   */
+  private boolean isOverdue(OutboundBundle bundle, ReceiverState state) {
+    return state.checkedAt >= bundle.openedAt() + state.waitLimitMillis(bundle)
+        && state.checkedAt >= state.flow.flowedAt() + state.delays.timeoutMillis()
+        && state.checkedAt >= bundle.certifiedAt() + slowPairs.timeoutMillis(bundle.pair());
+  }
+
+  // --- certification times ---
+
+  /**
+   * Returns whether the bundle's certification time was recorded by this detector and is still in
+   * the ring buffer.
+   */
+  private boolean isKnown(long sequence) {
+    return sequence >= first && sequence <= last;
+  }
+
+  /**
+   * Returns whether the bundle's delay reflects the network, and not a resend or a restart of this
+   * node.
+   */
+  private boolean isValidSample(long sequence) {
+    return isKnown(sequence) && !excludedFromSampling.get(slot(sequence));
+  }
+
+  /** Returns the time since a known bundle was certified, capped at the maximum loss timeout. */
+  private long delayMillis(long sequence) {
+    return Math.min(clock.active() - certifiedAt[slot(sequence)], delayMillisMax);
+  }
+
+  private int slot(long sequence) {
+    return (int) (sequence % certifiedAt.length);
+  }
+}

@@ -1,0 +1,54 @@
+package dev.mallard.c3b.receive;
+
+import dev.mallard.c3b.base.StepClock;
+import java.util.TreeMap;
+
+/**
+ * Limits how often a held bundle is broadcast again. A resend of a held bundle shows that other
+ * replicas lack it, so the receiver repeats the broadcast ([RECV-2]): the first broadcast may have
+ * been lost, or the bundle may have come from a local peer that sent it to no other replica.
+ * Broadcasts of one bundle are at least as far apart as its resend rounds can be.
+ */
+public final class RebroadcastThrottle {
+  private final long intervalMillis;
+  private final int entriesMax;
+  private final TreeMap<Long, Long> broadcastAt = new TreeMap<>();
+
+  /**
+   * Creates a throttle with no recorded broadcasts.
+   *
+   * @param intervalMillis the minimum time between two broadcasts of one bundle
+   * @param entriesMax the maximum number of bundles tracked; the lowest sequence numbers are
+   *     evicted first
+   */
+  public RebroadcastThrottle(long intervalMillis, int entriesMax) {
+    this.intervalMillis = intervalMillis;
+    this.entriesMax = entriesMax;
+  }
+
+  /**
+   * Returns whether enough time has passed since a bundle's last broadcast to broadcast it again
+   * ([RECV-2]).
+   */
+  public boolean isDue(long sequence, long now) {
+    return now - broadcastAt.getOrDefault(sequence, StepClock.LONG_AGO) >= intervalMillis;
+  }
+
+  /** Records the time at which a bundle was broadcast. */
+  public void onBroadcast(long sequence, long now) {
+    broadcastAt.put(sequence, now);
+    if (broadcastAt.size() > entriesMax) {
+      broadcastAt.pollFirstEntry();
+    }
+  }
+
+  /** Returns the number of bundles tracked. */
+  public int size() {
+    return broadcastAt.size();
+  }
+
+  /** Stops tracking the bundles up to {@code sequence}, which the local chain has executed. */
+  public void removeUpTo(long sequence) {
+    broadcastAt.headMap(sequence, true).clear();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.mallard.c3b.send;
+
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.StepClock;
+import java.util.function.Function;
+
+/**
+ * Decides when a sender polls the destination for acks that would otherwise go only to collectors
+ * ([LOSS-3]). A sender polls when its turn to resend a bundle is due, and when the quack frontier
+ * has stalled for a long time, so progress never depends on a collector.
+ */
+public final class AckPollSchedule {
+  /** The number of loss timeouts after which every sender polls for the oldest bundle. */
+  private static final int TIMEOUTS_UNTIL_ALL_POLL = 5;
+
+  /**
+   * The number of polls after which back-off starts. It does not start earlier, because a complaint
+   * takes two acks.
+   */
+  private static final int POLLS_BEFORE_BACKOFF = 3;
+
+  private final OutboundWindow window;
+  private final long gapMillisMin;
+  private final long gapMillisMax;
+  private long polledAt = StepClock.LONG_AGO;
+  private long gapMillis;
+  private int polls;
+
+  /** Creates a poll schedule for the bundles in flight in {@code window}. */
+  public AckPollSchedule(OutboundWindow window, C3bParameters parameters) {
+    this.window = window;
+    this.gapMillisMin = parameters.announceMillis();
+    this.gapMillisMax = Math.max(gapMillisMin, parameters.heartbeatMillis());
+    this.gapMillis = gapMillisMin;
+  }
+
+  /**
+   * Returns the newest bundle to poll for and records the poll, or returns 0 if no poll is due.
+   *
+   * @param now the current time of the active clock
+   */
+  public long takeIfDue(long now, long timeoutMillis, Function<OutboundBundle, ResendTurn> turns) {
+    long wanted = 0;
+    long oldest = window.quacked() + 1;
+    for (long k = oldest; k <= window.last(); k++) {
+      OutboundBundle bundle = window.get(k);
+      if (bundle == null || now - bundle.certifiedAt() < timeoutMillis) {
+        break;
+      }
+      boolean isLate = now - bundle.certifiedAt() >= TIMEOUTS_UNTIL_ALL_POLL * timeoutMillis;
+      boolean isOpen = k == oldest || !bundle.isQuacked();
+      if ((k == oldest && isLate) || (isOpen && turns.apply(bundle).isDue(now))) {
+        wanted = k;
+        if (bundle.onPolled()) {
+          gapMillis = gapMillisMin;
+          polls = 0;
+        }
+      }
+    }
+    if (wanted == 0 || now - polledAt < gapMillis) {
+      return 0;
+    }
+    polledAt = now;
+    if (++polls >= POLLS_BEFORE_BACKOFF) {
+      gapMillis = Math.min(2 * gapMillis, gapMillisMax);
+    }
+    return wanted;
+  }
+}

@@ -1,0 +1,212 @@
+package dev.mallard.client;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.mallard.text.TextTable;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+
+/** The lifecycle of one message, merged from the reports of several nodes. */
+public final class MessageLifecycle {
+  /** The stages that a message passes through, in order. */
+  private static final List<String> STAGES =
+      List.of(
+          "sent", "finalized", "certified", "crossed", "held", "quacked", "executed", "receipt");
+
+  private static final List<String> FIELDS =
+      List.of(
+          "outcome",
+          "reason",
+          "sender",
+          "recipient",
+          "sourceTransaction",
+          "deliveryTransaction",
+          "receiptTransaction",
+          "deadlineAt",
+          "bundle",
+          "epoch");
+
+  private final String id;
+  private final Map<Integer, Reached> stages = new TreeMap<>();
+  private final Map<String, String> fields = new TreeMap<>();
+  private final Map<String, JsonNode> values = new TreeMap<>();
+  private final List<String> waits = new ArrayList<>();
+  private boolean receiptWanted;
+  private boolean isReportedDelayed;
+  private boolean isPaid;
+  private Optional<String> untakenAnswer = Optional.empty();
+
+  MessageLifecycle(String id) {
+    this.id = id;
+  }
+
+  private record Reached(long millis, String node) {}
+
+  /**
+   * The machine-readable form of a message's lifecycle. {@code fields} holds fields of {@code
+   * /v1/messages/{id}} as the nodes sent them.
+   */
+  @JsonPropertyOrder({"state", "settled", "stages", "fields", "untakenAnswer", "waitsOn"})
+  public record Summary(
+      String state,
+      boolean settled,
+      List<Stage> stages,
+      @JsonAnyGetter Map<String, JsonNode> fields,
+      Optional<String> untakenAnswer,
+      List<String> waitsOn) {}
+
+  /** The time at which a stage was first reached, and the node that observed it. */
+  public record Stage(String stage, Instant at, String node) {}
+
+  /**
+   * Queries all nodes for a message and merges their responses. Returns empty if no node knows the
+   * message.
+   *
+   * @param nodes the nodes' clients, by node name
+   * @param id the message id, in the form {@code SOURCE-DESTINATION-INDEX}
+   */
+  public static Optional<MessageLifecycle> read(Map<String, NodeApi> nodes, String id) {
+    MessageLifecycle lifecycle = new MessageLifecycle(id);
+    nodes.forEach(
+        (name, node) -> node.message(id).ifPresent(json -> lifecycle.onMessage(name, json)));
+    return lifecycle.stages.isEmpty() ? Optional.empty() : Optional.of(lifecycle);
+  }
+
+  void onMessage(String node, JsonNode message) {
+    for (JsonNode stage : message.path("stages")) {
+      int stageIndex = STAGES.indexOf(stage.path("stage").asString(""));
+      if (stageIndex >= 0) {
+        stages.merge(
+            stageIndex,
+            new Reached(stage.path("millis").asLong(0), node),
+            (a, b) -> a.millis() <= b.millis() ? a : b);
+      }
+    }
+    for (String field : FIELDS) {
+      if (message.has(field)) {
+        fields.put(field, message.path(field).asString(""));
+        values.put(field, message.path(field));
+      }
+    }
+    JsonNode transfer = message.path("transfer");
+    if (!transfer.isMissingNode()) {
+      fields.put("transfer", transferText(transfer));
+      values.put("transfer", transfer);
+      boolean isWaiting = transfer.has("waits");
+      isReportedDelayed |= isWaiting;
+      isPaid |= !isWaiting && isExecutedAtDestination(message);
+    }
+    if (message.has("untakenAnswer")) {
+      untakenAnswer = Optional.of(message.path("untakenAnswer").asString(""));
+    }
+    receiptWanted |= message.path("wantsReceipt").asBoolean(false);
+    if (message.has("waitsOn")) {
+      waits.add(message.path("waitsOn").asString(""));
+    }
+  }
+
+  /**
+   * Returns whether a destination node reports the message as executed. Only destination nodes
+   * report the stage "held", and they are the first to learn that a delayed payout has been
+   * released.
+   */
+  private static boolean isExecutedAtDestination(JsonNode message) {
+    return "executed".equals(message.path("outcome").asString(""))
+        && message
+            .path("stages")
+            .valueStream()
+            .anyMatch(s -> "held".equals(s.path("stage").asString("")));
+  }
+
+  private boolean isDelayed() {
+    return isReportedDelayed && !isPaid;
+  }
+
+  private static String transferText(JsonNode transfer) {
+    JsonNode token = transfer.path("token");
+    return String.format(
+        Locale.ROOT,
+        "%s units of %s of chain %d, from %s to %s",
+        transfer.path("amount").asString(""),
+        token.path("homeToken").asString(""),
+        token.path("homeChain").asLong(0),
+        transfer.path("sender").asString(""),
+        transfer.path("recipient").asString(""));
+  }
+
+  /**
+   * Returns "delayed" while a payout is delayed; otherwise the outcome if the message has one, or
+   * else the furthest stage reached.
+   */
+  String state() {
+    if (isDelayed()) {
+      return "delayed";
+    }
+    return stages.keySet().stream()
+        .reduce(Math::max)
+        .map(STAGES::get)
+        .map(stage ->
+            "executed".equals(stage) || "receipt".equals(stage)
+                ? fields.getOrDefault("outcome", stage)
+                : stage)
+        .orElse("unknown");
+  }
+
+  /**
+   * Returns whether the message has reached its final state: no payout is delayed, and it has been
+   * executed and any requested receipt has arrived.
+   */
+  boolean isSettled() {
+    return !isDelayed()
+        && (stages.containsKey(STAGES.indexOf("receipt"))
+            || (!receiptWanted && stages.containsKey(STAGES.indexOf("executed"))));
+  }
+
+  /** Returns the merged reports in machine-readable form. */
+  public Summary summary() {
+    List<Stage> rows = new ArrayList<>();
+    stages.forEach((stageIndex, reached) ->
+        rows.add(
+            new Stage(
+                STAGES.get(stageIndex), Instant.ofEpochMilli(reached.millis()), reached.node())));
+    List<String> reasons = isSettled() ? List.of() : waits.stream().distinct().toList();
+    return new Summary(state(), isSettled(), rows, values, untakenAnswer, reasons);
+  }
+
+  /** Returns a field of {@code /v1/messages/{id}} as text, or empty if no node sent it. */
+  public Optional<String> field(String name) {
+    return Optional.ofNullable(fields.get(name));
+  }
+
+  /** Returns the merged reports as human-readable lines. */
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    lines.add("message " + id + ": " + state());
+    TextTable table = new TextTable(List.of("  stage", "at", "after", "first seen by"));
+    long begin = stages.values().iterator().next().millis();
+    stages.forEach((stageIndex, reached) ->
+        table.row(
+            List.of(
+                "  " + STAGES.get(stageIndex),
+                Instant.ofEpochMilli(reached.millis()).toString(),
+                String.format(Locale.ROOT, "%.1f s", (reached.millis() - begin) / 1000.0),
+                reached.node())));
+    lines.addAll(table.lines());
+    fields.forEach((name, value) -> lines.add("  " + name + ": " + value));
+    untakenAnswer.ifPresent(answer ->
+        lines.add(
+            "  the contract that sent it did not take its answer: once it can, any account may retry "
+                + answer
+                + " with `mallard retry "
+                + id
+                + "`"));
+    summary().waitsOn().forEach(wait -> lines.add("  waits: " + wait));
+    return lines;
+  }
+}

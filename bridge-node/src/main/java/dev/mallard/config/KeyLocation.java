@@ -1,0 +1,53 @@
+package dev.mallard.config;
+
+import dev.mallard.certify.BridgeKeystore;
+import dev.mallard.certify.BridgeSigner;
+import dev.mallard.certify.RemoteKey;
+import dev.mallard.certify.SignatureScheme;
+import dev.mallard.chain.http.CaFile;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/** The location of a validator's bridge key: a local keystore or a remote signer. */
+public sealed interface KeyLocation {
+  /**
+   * Returns a signer for the key. A remote signer is not contacted, and may still be unreachable.
+   *
+   * @throws IOException if the key cannot be opened on this machine
+   */
+  BridgeSigner open(SignatureScheme scheme) throws IOException;
+
+  /** A key in an encrypted Web3 keystore on this machine. */
+  record Keystore(Path file, Path passwordFile) implements KeyLocation {
+    @Override
+    public BridgeSigner open(SignatureScheme scheme) throws IOException {
+      return BridgeKeystore.load(file, passwordFile, scheme);
+    }
+  }
+
+  /**
+   * A key held by an HTTP signer, which identifies it by its public key.
+   *
+   * @param ca the only CAs that may certify the signer, or empty to use those that the JVM trusts
+   */
+  record Signer(URI url, Bytes publicKey, Optional<CaFile> ca) implements KeyLocation {
+    /** Creates the location of a signer that is verified with the JVM's trusted CAs. */
+    public Signer(URI url, Bytes publicKey) {
+      this(url, publicKey, Optional.empty());
+    }
+
+    @Override
+    public BridgeSigner open(SignatureScheme scheme) {
+      return open(scheme, RemoteKey.DEFAULT_TIMEOUT);
+    }
+
+    /** Returns the remote key, with the given timeout for each signing request. */
+    public RemoteKey open(SignatureScheme scheme, Duration timeout) {
+      return new RemoteKey(url, publicKey, scheme, timeout, new SignerTransport(url, ca, timeout));
+    }
+  }
+}

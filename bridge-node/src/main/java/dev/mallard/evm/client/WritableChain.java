@@ -1,0 +1,117 @@
+package dev.mallard.evm.client;
+
+import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.isSame;
+
+import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.config.Amounts;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Registry;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.Contract;
+
+/** A deployment together with the wallet that sends transactions to it. */
+public final class WritableChain extends DeployedChain {
+  private final Wallet wallet;
+
+  /**
+   * The cached contracts version. Each read downloads the Outbox's code, which never changes once
+   * deployed.
+   */
+  private volatile Optional<ContractsVersion> version = Optional.empty();
+
+  public WritableChain(ChainFile file, ChainClient chain, Wallet wallet) {
+    super(file, chain);
+    this.wallet = wallet;
+  }
+
+  @Override
+  public ContractsVersion version() throws IOException {
+    Optional<ContractsVersion> known = version;
+    if (known.isPresent()) {
+      return known.get();
+    }
+    ContractsVersion read = super.version();
+    if (!read.equals(ContractsVersion.UNVERSIONED)) {
+      // This value is not cached, because an undeployed Outbox also yields it.
+      version = Optional.of(read);
+    }
+    return read;
+  }
+
+  /** Returns the wallet that sends transactions, which need not be the administrator's. */
+  public Wallet wallet() {
+    return wallet;
+  }
+
+  /**
+   * Returns whether the wallet's account is the Outbox's administrator, and so may configure the
+   * contracts.
+   */
+  public boolean isAdmin() throws IOException {
+    return isSame(callView(outbox().admin()), wallet.address());
+  }
+
+  /** Returns the decimals of a token; address zero is the native token. */
+  public int decimals(BridgeAddress token) throws IOException {
+    return token.equals(BridgeAddress.ZERO)
+        ? Amounts.NATIVE_DECIMALS
+        : callView(token(token).decimals()).intValueExact();
+  }
+
+  /** Returns whether the first epoch has begun. */
+  public boolean hasEpoch() throws IOException {
+    return callView(registry().epoch()).signum() > 0;
+  }
+
+  /**
+   * Waits until the start of the first epoch is finalized, so that other chains can register its
+   * validator set.
+   *
+   * @throws IOException on timeout, with the last error
+   */
+  public void awaitFinalEpoch(TimedWait wait) throws IOException {
+    while (true) {
+      try {
+        Registry _ = finalRegistry();
+        return;
+      } catch (IOException notYet) {
+        if (!wait.pause("waiting until the first epoch of chain " + id() + " is final")) {
+          throw new IOException(
+              "the first epoch is still not final ("
+                  + notYet.getMessage()
+                  + "): check that the chain finalizes blocks, then repeat this command",
+              notYet);
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns whether the start of the first epoch is finalized, so that other chains can register
+   * its validator set.
+   */
+  public boolean hasFinalEpoch() throws IOException {
+    try {
+      finalRegistry();
+      return true;
+    } catch (IOException notYet) {
+      chain().latestBlock(); // This throws if the chain is unreachable.
+      return false;
+    }
+  }
+
+  /** Returns a plan of steps that the wallet pays for and that transfer no native tokens. */
+  public TransactionPlan plan(List<Step> steps) {
+    return wallet.plan(steps);
+  }
+
+  /** Returns a task that sends a call from the wallet and waits for its receipt. */
+  public Step.Task transaction(Contract to, RemoteFunctionCall<?> call) {
+    return wallet.transaction(to, call);
+  }
+}

@@ -1,0 +1,143 @@
+package dev.mallard.replica;
+
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.InboxRecovery;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.journal.FinalizedState;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.StoreException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rewinds the store to the point from which a stream continues after a recovery ([EPOCH-9]). The
+ * streams must be stopped during a rewind, and restarted from the store afterwards. Blocks on disk
+ * and RPC calls.
+ */
+public final class StoreRewinder {
+  private static final Logger LOG = LoggerFactory.getLogger(StoreRewinder.class);
+  private static final Epoch AFTER_ALL = new Epoch(Long.MAX_VALUE);
+
+  private final ChainConnector chain;
+  private final BridgeStore store;
+  private final FinalizedState stored;
+
+  /** Creates an instance that serves all streams of a node. */
+  public StoreRewinder(ChainConnector chain, BridgeStore store) {
+    this.chain = chain;
+    this.store = store;
+    this.stored = store.finalizedState();
+  }
+
+  /** A replacement of the remote validator set that the store does not reflect yet. */
+  public record Replacement(StreamId incoming, InboxRecovery recovery, InboxState inbox) {}
+
+  /**
+   * Returns the replacement of a remote validator set that has yet to be applied, if any. Also
+   * returns empty while the finalized state is unreadable ([CATCH-3]), so the caller must poll.
+   */
+  public Optional<Replacement> pending(RsmId remote) throws StoreException {
+    StreamId incoming = new StreamId(remote, chain.rsm());
+    long applied = stored.replaced(remote).recovery().replacements();
+    try {
+      BlockRef finalized = chain.heads().finalized().ref();
+      if (chain.continuity().isInDoubt()) {
+        return Optional.empty();
+      }
+      InboxRecovery recovery = chain.recovery(incoming, finalized);
+      return recovery.replacements() == applied
+          ? Optional.empty()
+          : Optional.of(new Replacement(incoming, recovery, chain.inbox(incoming, finalized)));
+    } catch (ChainUnavailableException e) {
+      LOG.debug("stream {}: replacements are read later: {}", incoming, e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Drops the remote validator sets and, after an Inbox rewind, all held bundles, since any of them
+   * may be forged. The replacement is marked as applied last, so that a crash repeats this method.
+   */
+  public void apply(Replacement replacement) throws IOException {
+    StreamId incoming = replacement.incoming();
+    InboxRecovery recovery = replacement.recovery();
+    InboxState inbox = replacement.inbox();
+    FinalizedState.Replaced before = stored.replaced(incoming.source());
+    List<StoreWrite> writes = new ArrayList<>();
+    writes.add(new StoreWrite.StakesDropped(incoming, AFTER_ALL));
+    if (recovery.hasRewound()) {
+      writes.add(new StoreWrite.InboundRewound(incoming, inbox.sequence(), inbox.count()));
+      boolean isNewAnchor =
+          recovery.anchorCount() != before.recovery().anchorCount()
+              || recovery.voidUntil() != before.recovery().voidUntil();
+      store
+          .messages()
+          .onRewound(incoming, isNewAnchor ? recovery.anchorCount() : inbox.count(), true);
+    }
+    commit(writes);
+    long eventsFrom = recovery.hasRewound() ? inbox.at().number() : before.eventsFrom();
+    stored.saveReplaced(incoming.source(), new FinalizedState.Replaced(recovery, eventsFrom));
+    LOG.info(
+        "stream {}: the administrator has replaced the validator set; continuing after bundle {} in epoch {}",
+        incoming,
+        inbox.sequence(),
+        inbox.epoch());
+  }
+
+  /**
+   * Lowers the quack frontier to {@code sequence}. Later bundles are resent from the store if it
+   * has all of them, and otherwise rebuilt from the Outbox's logs.
+   */
+  public void resendAfter(StreamId outgoing, long sequence) throws IOException {
+    RecoveredSource source = store.loadSource(outgoing);
+    boolean isReadAgain = false;
+    if (sequence >= source.lastSequence()) {
+      long count = source.cursor().map(OutboxCursor::count).orElse(0L);
+      store.messages().onRewound(outgoing, count, false);
+    } else {
+      Optional<BundleHeader> next =
+          store.readHeaderIfContiguous(outgoing, sequence + 1, source.lastSequence());
+      next.ifPresent(
+          header -> store.messages().onRewound(outgoing, header.firstIndex() - 1, false));
+      isReadAgain = next.isEmpty() || !isKnown(outgoing, next.get().epoch());
+    }
+    commit(List.of(new StoreWrite.OutboundRewound(outgoing, sequence, isReadAgain)));
+    LOG.warn(
+        "stream {}: the destination no longer holds what it acknowledged; sending again after bundle {}{}",
+        outgoing,
+        sequence,
+        isReadAgain ? ", which needs the Outbox's logs from its deployment on" : "");
+  }
+
+  /** Returns whether the store still has an epoch's validator set; old sets are pruned. */
+  private boolean isKnown(StreamId outgoing, Epoch epoch) throws StoreException {
+    return store.loadStakes(outgoing).stream()
+            .anyMatch(start -> start.table().epoch().equals(epoch))
+        || stored
+            .origin(outgoing.destination())
+            .filter(origin -> origin.validators().epoch().equals(epoch))
+            .isPresent();
+  }
+
+  private void commit(List<StoreWrite> writes) throws IOException {
+    try {
+      store.commit(writes).join();
+    } catch (CompletionException e) {
+      throw new IOException("the store cannot be rewound: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.mallard.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+final class MessageLifecycleTest {
+  private final MessageLifecycle lifecycle = new MessageLifecycle("1-2-7");
+
+  private void add(String node, String json) {
+    lifecycle.onMessage(node, JsonMapper.shared().readTree(json));
+  }
+
+  @Test
+  void heldAndQuackedAreNotExecuted() {
+    add(
+        "a",
+        "{\"stages\":[{\"stage\":\"sent\",\"millis\":1000},{\"stage\":\"quacked\",\"millis\":3000}]}");
+    assertEquals("quacked", lifecycle.state());
+    assertFalse(lifecycle.isSettled());
+  }
+
+  @Test
+  void stageUsesTheEarliestReportedTime() {
+    add(
+        "a",
+        "{\"stages\":[{\"stage\":\"sent\",\"millis\":1000},{\"stage\":\"finalized\",\"millis\":3500}]}");
+    add("b", "{\"stages\":[{\"stage\":\"finalized\",\"millis\":3000}]}");
+    List<String> lines = lifecycle.lines();
+    String finalized =
+        lines.stream().filter(line -> line.startsWith("  finalized")).findFirst().orElseThrow();
+    assertTrue(lines.contains("message 1-2-7: finalized"), lines::toString);
+    assertTrue(finalized.contains("2.0 s") && finalized.endsWith("b"), finalized);
+  }
+
+  @Test
+  void executedMessageShowsItsOutcomeAsState() {
+    add(
+        "a",
+        "{\"outcome\":\"expired\",\"wantsReceipt\":true,\"stages\":[{\"stage\":\"executed\",\"millis\":5}]}");
+    assertEquals("expired", lifecycle.state());
+    assertFalse(lifecycle.isSettled());
+    add("b", "{\"stages\":[{\"stage\":\"receipt\",\"millis\":9}]}");
+    assertTrue(lifecycle.isSettled());
+  }
+
+  private static String transfer(String node, String more) {
+    return "{\"outcome\":\"executed\",\"stages\":[{\"stage\":\""
+        + node
+        + "\",\"millis\":1},{\"stage\":\"executed\",\"millis\":5}],\"transfer\":{"
+        + more
+        + "}}";
+  }
+
+  /** The source's nodes learn of a released payout slightly later than the destination's nodes. */
+  @Test
+  void destinationReportOfReleaseOverridesDelayedState() {
+    add("a", transfer("finalized", "\"waits\":{\"chain\":2}"));
+    assertEquals("delayed", lifecycle.state());
+    add("b", transfer("held", ""));
+    assertEquals("executed", lifecycle.state());
+  }
+
+  @Test
+  void untakenAnswerShowsRetryAdvice() {
+    add("a", "{\"untakenAnswer\":\"2-1-12\",\"stages\":[{\"stage\":\"receipt\",\"millis\":9}]}");
+    assertTrue(
+        lifecycle.lines().stream().anyMatch(line -> line.contains("retry 2-1-12")),
+        lifecycle.lines()::toString);
+  }
+}

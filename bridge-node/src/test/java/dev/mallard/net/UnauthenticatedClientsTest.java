@@ -1,0 +1,146 @@
+package dev.mallard.net;
+
+import static dev.mallard.net.NetworkFixture.id;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.wire.PeerMessage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Checks that a client that cannot authenticate as a peer learns nothing and uses few resources.
+ */
+@Tag("system")
+class UnauthenticatedClientsTest {
+  private final NetworkFixture fixture = new NetworkFixture(3);
+  private final FakeListener listener = new FakeListener();
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anUnknownKeyIsRefused(TlsEngine engine) throws IOException {
+    PeerNetwork network = startListening(engine);
+
+    NetworkFixture outsiders = new NetworkFixture(12);
+    try (outsiders;
+        RawPeer outsider = RawPeer.tls(fixture.port(1), outsiders.identity(11))) {
+      outsider.send(List.of(outsiders.hello(11, 1)));
+      outsider.awaitClosed();
+    }
+
+    assertRefused(network);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aClientWithoutCertificateIsRefused(TlsEngine engine) throws IOException {
+    PeerNetwork network = startListening(engine);
+
+    try (RawPeer anonymous = RawPeer.tls(fixture.port(1), null)) {
+      anonymous.awaitClosed();
+    } catch (IOException refusedDuringHandshake) {
+      // A refusal during the handshake is equally correct.
+    }
+
+    assertRefused(network);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void plainTextIsRefused(TlsEngine engine) throws IOException {
+    PeerNetwork network = startListening(engine);
+
+    try (RawPeer browser = RawPeer.plain(fixture.port(1))) {
+      browser.sendBytes("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      browser.awaitClosed();
+    }
+
+    assertRefused(network);
+  }
+
+  @Test
+  void aDialFromAPeerWithALargerIdOnlyExchangesContacts() throws IOException {
+    PeerNetwork network = startListening(TlsEngine.best());
+
+    try (RawPeer larger = fixture.authenticatedPeer(2, 1)) {
+      larger.readFrame();
+      larger.send(List.of(new PeerMessage.ContactsMessage(List.of())));
+      larger.awaitClosed();
+    }
+
+    assertFalse(network.isConnected(id(2)));
+    assertEquals(List.of(), listener.events());
+    assertEquals(Map.of(), NetworkFixture.faults(network));
+  }
+
+  /**
+   * The unauthenticated clients connect from 127.0.0.2 to 127.0.0.5. The registry lists the peers
+   * at 127.0.0.1.
+   */
+  @Test
+  @Tag("G-4")
+  void idleConnectionsDoNotLockPeersOut() throws IOException {
+    NetLimits longTimeouts =
+        new NetLimits(
+            NetworkFixture.limits().wire(),
+            new NetLimits.Deadlines(60_000, 60_000, 60_000, 60_000, 20_000, 60_000, 50),
+            new NetLimits.Admission(20, 1000),
+            NetworkFixture.limits().outbound(),
+            NetworkFixture.limits().inbound(),
+            NetworkFixture.limits().retry());
+    PeerNetwork network = fixture.start(1, longTimeouts, listener);
+    List<RawPeer> silent = new ArrayList<>();
+    for (int i = 0; i < 40; i++) {
+      silent.add(RawPeer.from("127.0.0." + (2 + i % 4), fixture.port(1)));
+    }
+    Eventually.holds("the older half made room", () -> network.refusedConnections() >= 20);
+
+    PeerNetwork honest = fixture.start(0, new FakeListener());
+    Eventually.holds(() -> honest.statuses().toString(), () -> honest.isConnected(id(1)));
+    assertEquals(21, network.refusedConnections(), "the oldest stranger made room for the peer");
+    for (RawPeer peer : silent) {
+      peer.close();
+    }
+  }
+
+  @Test
+  void anIdleConnectionTimesOut() throws IOException {
+    NetLimits shortTimeouts =
+        new NetLimits(
+            NetworkFixture.limits().wire(),
+            new NetLimits.Deadlines(2_000, 300, 300, 300, 2_000, 6_000, 20),
+            NetworkFixture.limits().admission(),
+            NetworkFixture.limits().outbound(),
+            NetworkFixture.limits().inbound(),
+            NetworkFixture.limits().retry());
+    fixture.start(1, shortTimeouts, listener);
+
+    try (RawPeer silent = RawPeer.plain(fixture.port(1))) {
+      silent.awaitClosed();
+    }
+  }
+
+  private PeerNetwork startListening(TlsEngine engine) {
+    return NetworkFixture.start(fixture.network(1, NetworkFixture.limits(), listener, engine));
+  }
+
+  private void assertRefused(PeerNetwork network) {
+    Eventually.holds("refused", () -> network.refusedConnections() >= 1);
+    assertFalse(network.isConnected(id(0)));
+    assertEquals(List.of(), listener.events());
+    assertEquals(Map.of(), NetworkFixture.faults(network));
+  }
+}

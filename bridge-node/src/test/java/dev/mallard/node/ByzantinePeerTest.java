@@ -1,0 +1,333 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.mallard.bundle.Blocks;
+import dev.mallard.bundle.BuiltBundle;
+import dev.mallard.bundle.BundleBuilder;
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.c3b.stream.OfferedBundle;
+import dev.mallard.c3b.stream.Signature;
+import dev.mallard.certify.Attestations;
+import dev.mallard.certify.Protection;
+import dev.mallard.certify.Routing;
+import dev.mallard.certify.SignatureScheme;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.certify.SignedAttestation;
+import dev.mallard.certify.SigningDomain;
+import dev.mallard.certify.Validators;
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.deliver.DeliveryLimits;
+import dev.mallard.net.NetLimits;
+import dev.mallard.net.PeerListener;
+import dev.mallard.net.PeerNetwork;
+import dev.mallard.net.PeerNetworkOptions;
+import dev.mallard.net.TestPorts;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.PeerRouter;
+import dev.mallard.replica.ReplicaPorts;
+import dev.mallard.replica.ReplicaValues;
+import dev.mallard.replica.StreamMemory;
+import dev.mallard.replica.Topology;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.stake.registry.Registry;
+import dev.mallard.stake.registry.RegistryEntry;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.wire.PeerMessage;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tests that a Byzantine validator costs a replica little work. The validator has valid keys and
+ * sends invalid messages as fast as it can, over TLS, to a replica on real threads.
+ */
+@Tag("G-4")
+@Tag("RECV-1")
+class ByzantinePeerTest {
+  private static final StreamId OUT = Blocks.STREAM;
+  private static final StreamId IN = OUT.reverse();
+  private static final String HOST = "127.0.0.1";
+  private static final int MESSAGES = 60_000;
+  private static final int SIGNERS = 3;
+  private static final int BUNDLES = 100;
+
+  /**
+   * The most invalid messages that the replica may verify: the tolerated burst, plus those in
+   * flight when it bans the peer.
+   */
+  private static final int INVALID_MESSAGES_MAX = 30 + 2 * BUNDLES;
+
+  private static final BridgeAddress INBOX = Validators.key(100).address();
+  private static final Signature JUNK = new Signature(Bytes.repeat((byte) 1, Signature.BYTES));
+
+  private final StakeTable local = Validators.ofSource(OUT, 25, 25, 25, 25).table();
+  private final StakeTable remote = Validators.ofDestination(OUT, 25, 25, 25, 25).table();
+  private final Vertx vertx = Vertx.vertx();
+  private final CountingScheme scheme = new CountingScheme();
+  private final ThreadWorkers workers = new ThreadWorkers("test", 2, 8192);
+  private final AtomicInteger disconnects = new AtomicInteger();
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  private final Logger logger = (Logger) LoggerFactory.getLogger("dev.mallard");
+  private final Map<ReplicaId, Endpoint> endpoints = new HashMap<>();
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void listen() {
+    log.start();
+    logger.setLevel(Level.INFO);
+    logger.setAdditive(false);
+    logger.addAppender(log);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    logger.detachAppender(log);
+    logger.setAdditive(true);
+    logger.setLevel(null);
+    workers.close();
+    Blocking.await(vertx.close());
+  }
+
+  @Test
+  void invalidAttestationSignaturesAreContained() throws IOException {
+    Attestation attestation = Attestations.of(Blocks.bundles(1).getFirst().header());
+    assertFloodIsContained(
+        local.replica(1),
+        i -> new PeerMessage.AttestationMessage(new SignedAttestation(attestation, JUNK)));
+  }
+
+  @Test
+  void invalidCertificatesAreContained() throws IOException {
+    Certificate junk = junk(Blocks.bundles(1).getFirst());
+    assertFloodIsContained(local.replica(1), i -> new PeerMessage.CertificateMessage(junk));
+  }
+
+  @Test
+  void forgedBundlesAreContained() throws IOException {
+    List<BlockEntries> blocks = new ArrayList<>();
+    for (int i = 1; i <= BUNDLES; i++) {
+      blocks.add(Blocks.block(100 + i, List.of(Blocks.entry(i, 8192, 50_000))));
+    }
+    List<BuiltBundle> bundles =
+        new BundleBuilder(IN, Epoch.FIRST, BundleLimits.V1, new KeccakAccumulator())
+            .build(0, Hash32.ZERO, blocks);
+    assertFloodIsContained(
+        remote.replica(1),
+        i -> {
+          BuiltBundle bundle = bundles.get(i % bundles.size());
+          return new PeerMessage.BundleMessage(
+              new OfferedBundle(bundle.header(), bundle.body(), junk(bundle)), BUNDLES, 0);
+        });
+  }
+
+  private static Certificate junk(BuiltBundle bundle) {
+    BitSet signers = new BitSet();
+    signers.set(0, SIGNERS);
+    return new Certificate(
+        Attestations.of(bundle.header()), signers, Collections.nCopies(SIGNERS, JUNK));
+  }
+
+  private void assertFloodIsContained(ReplicaId byzantine, IntFunction<PeerMessage> invalidMessages)
+      throws IOException {
+    ReplicaId victim = local.replica(0);
+    endpoints.put(victim, new Endpoint(HOST, TestPorts.free()));
+    endpoints.put(byzantine, new Endpoint(HOST, TestPorts.free()));
+    try (BridgeStore store =
+        BridgeStore.open(
+            folder.resolve("store"),
+            new StoreIdentity(OUT.source(), Validators.key(1).address(), List.of(OUT, IN)),
+            StoreLimits.defaults())) {
+      PeerRouter router = new PeerRouter(OUT.source(), Set.of(OUT.destination()));
+      try (PeerNetwork network = network(victim, router);
+          BridgeReplica replica = replica(network, store);
+          PeerNetwork attacker = network(byzantine, new ByzantineListener())) {
+        router.bind(network);
+        router.add(replica);
+        replica.start();
+        Blocking.await(attacker.start());
+        Blocking.await(network.start());
+        Await.until("connected", () -> attacker.isConnected(victim));
+        long startNanos = System.nanoTime();
+        flood(attacker, victim, invalidMessages);
+        Await.until("cut off", () -> disconnects.get() > 0);
+        Await.until("nothing waits", () -> workers.queuedTasks() == 0);
+        long seconds = 1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+
+        assertEquals("", replica.source().status().halted());
+        assertEquals("", replica.destination().status().halted());
+        int verified = scheme.recoveries.get();
+        assertTrue(verified <= INVALID_MESSAGES_MAX + seconds, verified + " in " + seconds + " s");
+        assertTrue(log.list.size() <= 10, log.list::toString);
+      }
+    }
+  }
+
+  /** Sends invalid messages until the connection closes or {@code MESSAGES} have been sent. */
+  private void flood(
+      PeerNetwork attacker, ReplicaId victim, IntFunction<PeerMessage> invalidMessages) {
+    for (int sent = 0; sent < MESSAGES && disconnects.get() == 0; ) {
+      if (attacker.send(victim, invalidMessages.apply(sent))) {
+        sent++;
+      } else {
+        LockSupport.parkNanos(1_000_000);
+      }
+    }
+  }
+
+  private PeerNetwork network(ReplicaId self, PeerListener listener) {
+    boolean isLocal = self.rsm().equals(local.rsm());
+    StakeTable own = isLocal ? local : remote;
+    PeerNetwork network =
+        new PeerNetwork(
+            vertx,
+            new PeerNetworkOptions(
+                Validators.key(own.indexOf(self).orElseThrow() + 1),
+                own,
+                List.of(
+                    new SigningDomain(OUT.source(), INBOX),
+                    new SigningDomain(OUT.destination(), INBOX)),
+                Optional.empty(),
+                HOST,
+                endpoints.get(self).port(),
+                folder.resolve("contacts of " + own.indexOf(self).orElseThrow()),
+                NetLimits.defaults(),
+                Protection.SIGNED),
+            listener,
+            _ -> {});
+    network.addPeers(isLocal ? remote : local);
+    List.of(local, remote).forEach(table -> network.addRegistryEndpoints(registry(table)));
+    return network;
+  }
+
+  /**
+   * Returns a registry with endpoints for the two running nodes only; the other validators are
+   * offline.
+   */
+  private Registry registry(StakeTable table) {
+    return new Registry(
+        table,
+        table.validators().stream()
+            .map(validator -> {
+              Endpoint endpoint = endpoints.get(table.replica(validator.index()));
+              return new RegistryEntry(validator, endpoint == null ? "" : endpoint.toString());
+            })
+            .toList());
+  }
+
+  private BridgeReplica replica(PeerNetwork network, BridgeStore store) throws IOException {
+    return new BridgeReplica(
+        new ReplicaValues(
+            Topology.of(local, remote, 0),
+            C3bParameters.defaults(),
+            new DeliveryLimits(128, 64, 12),
+            INBOX,
+            INBOX,
+            16,
+            BundleLimits.V1,
+            Optional.empty(),
+            Routing.ALL_TO_ALL_MAX),
+        new ReplicaPorts(
+            name -> new ThreadLoop(name, new LoopLimits(16_384, 100, 100)),
+            workers,
+            workers,
+            workers,
+            network,
+            store,
+            store.messages(),
+            new NoSubmitter(),
+            Validators.key(1),
+            scheme,
+            () -> {},
+            StreamMemory.unshared()));
+  }
+
+  private final class ByzantineListener implements PeerListener {
+    @Override
+    public void onMessages(ReplicaId from, List<PeerMessage> messages, Runnable processed) {
+      processed.run();
+    }
+
+    @Override
+    public void onConnected(ReplicaId peer) {}
+
+    @Override
+    public void onDisconnected(ReplicaId peer) {
+      disconnects.incrementAndGet();
+    }
+  }
+
+  private static final class NoSubmitter implements DeliverySubmitter {
+    @Override
+    public Submission submit(Delivery delivery) {
+      throw new AssertionError("nothing is held, so nothing is submitted");
+    }
+
+    @Override
+    public SubmissionStatus check(Submission.Sent submission) {
+      throw new AssertionError("nothing was submitted");
+    }
+  }
+
+  private static final class CountingScheme implements SignatureScheme {
+    private final SignatureScheme real = SignatureSchemes.fastest();
+    private final AtomicInteger recoveries = new AtomicInteger();
+
+    @Override
+    public Signature sign(Hash32 digest, byte[] privateKey) {
+      return real.sign(digest, privateKey);
+    }
+
+    @Override
+    public Optional<BridgeAddress> recover(Hash32 digest, Signature signature) {
+      recoveries.incrementAndGet();
+      return real.recover(digest, signature);
+    }
+
+    @Override
+    public BridgeAddress addressOf(byte[] privateKey) {
+      return real.addressOf(privateKey);
+    }
+  }
+}

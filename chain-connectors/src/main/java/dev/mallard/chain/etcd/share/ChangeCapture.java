@@ -1,0 +1,298 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdException;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.ledger.LinkState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Sends a cluster's changes to one other chain. Normally only the leader does this. Even if two
+ * nodes do, each change is sent once, because the ledger block that sends it also advances the
+ * {@link Bookmark} atomically. Not thread-safe.
+ */
+final class ChangeCapture implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ChangeCapture.class);
+
+  /**
+   * The minimum interval between two batches that are not full. The writes made in that time share
+   * the cost of one batch.
+   */
+  private static final Duration BATCH_INTERVAL = Duration.ofMillis(100);
+
+  /**
+   * The batching interval grows by its base value for each this many messages without a receipt, so
+   * that the send window fills slowly.
+   */
+  private static final int MESSAGES_PER_BATCH_INTERVAL = 64;
+
+  /**
+   * The interval at which the bookmark advances when there are no changes, so that compaction does
+   * not overtake it.
+   */
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
+
+  /**
+   * The maximum back-off between snapshots in reconcile mode. Each declaration by the other
+   * cluster's owner triggers a snapshot, and the delay doubles up to this limit.
+   */
+  private static final Duration SNAPSHOT_BACKOFF_MAX = Duration.ofHours(1);
+
+  private static final int LEASE_CACHE_MAX = 10_000;
+
+  private final Sharing sharing;
+  private final LedgerSender sender;
+  private final Snapshot snapshot;
+  private final ConflictResolver conflictResolver;
+  private final Map<Long, Long> leaseSeconds = new HashMap<>();
+  private @Nullable ChangeFeed feed;
+
+  private long unconfirmed;
+  private boolean isHeartbeatDue;
+  private long snapshotMillis;
+  private long snapshotBackoffMillis;
+
+  // Once awaitedRevision has been sent, so have all writes made before awaitedMillis.
+  private long awaitedRevision;
+  private long awaitedMillis;
+
+  /** The result of one step. */
+  enum StepResult {
+    /** More changes are ready to be sent. */
+    MORE,
+    /** All changes have been sent. {@link #awaitChange} waits for the next change. */
+    ALL_SENT,
+    /**
+     * Sending is paused by backpressure until the other side catches up or the local quota allows
+     * more.
+     */
+    HELD_UP,
+    /**
+     * No keys are shared, the other side's rules do not match, or the next snapshot is backed off.
+     */
+    NOT_AGREED
+  }
+
+  ChangeCapture(Sharing sharing) {
+    this.sharing = sharing;
+    this.sender = new LedgerSender(sharing);
+    this.snapshot = new Snapshot(sharing);
+    this.conflictResolver = new ConflictResolver(sharing);
+  }
+
+  /** Sends the next declaration, snapshot page, batch or heartbeat, in at most one ledger block. */
+  StepResult step() throws IOException {
+    try {
+      long now = sharing.desk().clock().millis();
+      LinkState link = sender.link();
+      closeFeedUnless(sender.resume(link));
+      Sharing.State state = sharing.state();
+      if (!link.hasContracts()) {
+        sender.negotiate(state, now);
+      }
+      unconfirmed = link.hasContracts() ? 0 : link.unconfirmed();
+      return step(state, link, now);
+    } catch (IOException | RuntimeException e) {
+      close(); // The feed may have read changes that were not sent.
+      throw e;
+    }
+  }
+
+  private StepResult step(Sharing.State state, LinkState link, long now) throws IOException {
+    Rules rules = state.rules();
+    Bookmark bookmark = sender.bookmark();
+    if (bookmark.term() != rules.term()) {
+      close();
+      Bookmark first = Bookmark.first(rules.term(), 0);
+      closeFeedUnless(link.hasContracts() ? sender.moveBookmark(first) : sender.send(first, rules));
+      return StepResult.MORE;
+    }
+    if (rules.shares().isEmpty()
+        || (rules.isSending() && !rules.isCompatibleWith(state.remoteRules()))) {
+      close();
+      return StepResult.NOT_AGREED;
+    }
+    if (rules.isSending() && !sender.hasCapacity(link)) {
+      return StepResult.HELD_UP;
+    }
+    if (bookmark.equals(Bookmark.first(rules.term(), 0))
+        || (rules.isSending() && bookmark.remoteTerm() != state.remoteRules().term())) {
+      if (rules.kind() == Rules.Kind.RECONCILE && bookmark.remoteTerm() != 0) {
+        if (now - snapshotMillis < snapshotBackoffMillis) {
+          return StepResult.NOT_AGREED;
+        }
+        snapshotMillis = now;
+        snapshotBackoffMillis =
+            Math.clamp(
+                2 * snapshotBackoffMillis,
+                HEARTBEAT_INTERVAL.toMillis(),
+                SNAPSHOT_BACKOFF_MAX.toMillis());
+      }
+      return beginSnapshot(
+          Bookmark.first(rules.term(), state.remoteRules().term()),
+          rules.isSending() ? state.revision() : state.rulesRevision());
+    }
+    try {
+      return bookmark.isInSnapshot()
+          ? sendPage(rules, bookmark)
+          : sendChanges(state, bookmark, now);
+    } catch (EtcdException e) {
+      if (!e.isCompacted()) {
+        throw e;
+      }
+      return onCompacted(state, bookmark);
+    }
+  }
+
+  private StepResult onCompacted(Sharing.State state, Bookmark bookmark) throws IOException {
+    LOG.atLevel(state.rules().isSending() ? Level.WARN : Level.DEBUG)
+        .log(
+            "chain {}: etcd has compacted changes behind revision {} before they were read; going on with a snapshot",
+            sharing.other(),
+            bookmark.revision());
+    if (state.rules().kind() == Rules.Kind.CONTRACT && bookmark.revision() > 0) {
+      Findings findings = new Findings(sharing);
+      findings.add(
+          state.rules().shares().getFirst().here(),
+          "etcd compacted revisions "
+              + bookmark.revision()
+              + " to "
+              + state.revision()
+              + " too early: the contract gets the newest values, and no deletions");
+      findings.commit();
+    }
+    return beginSnapshot(bookmark, state.revision());
+  }
+
+  private StepResult beginSnapshot(Bookmark bookmark, long revision) throws IOException {
+    close();
+    closeFeedUnless(sender.moveBookmark(bookmark.inSnapshot(revision, Key.EMPTY)));
+    return StepResult.MORE;
+  }
+
+  private StepResult sendPage(Rules rules, Bookmark bookmark) throws IOException {
+    Snapshot.Page page = snapshot.read(rules, bookmark);
+    List<Change> changes = prepareOutgoing(rules, page.changes(), /* isSnapshot= */ true);
+    Batch batch =
+        new Batch(changes, /* isSnapshot= */ true, bookmark.snapshotAt(), page.next().toPoint(0));
+    closeFeedUnless(sender.send(page.next(), rules, batch));
+    isHeartbeatDue = true; // The heartbeat tells the receiver how recent the snapshot is.
+    return StepResult.MORE;
+  }
+
+  private StepResult sendChanges(Sharing.State state, Bookmark from, long now) throws IOException {
+    if (feed == null) {
+      feed = new ChangeFeed(sharing, state.rules(), from);
+    }
+    long until = feed.readLimit(state, now);
+    List<Change> changes = feed.read(until);
+    Bookmark bookmark = feed.position();
+    boolean isAllSent = bookmark.revision() >= until;
+    long asOfMillis = 0;
+    if (bookmark.revision() >= awaitedRevision) {
+      asOfMillis = isAllSent ? now : awaitedMillis;
+      awaitedRevision = state.revision();
+      awaitedMillis = now;
+    }
+    if (!changes.isEmpty()
+        || isHeartbeatDue
+        || state.helloRevision() > from.revision()
+        || Math.abs(now - sender.savedMillis()) >= HEARTBEAT_INTERVAL.toMillis()) {
+      List<Change> outgoing = prepareOutgoing(state.rules(), changes, /* isSnapshot= */ false);
+      closeFeedUnless(
+          sender.send(bookmark, state.rules(), new Batch(outgoing, bookmark.toPoint(asOfMillis))));
+      isHeartbeatDue = false;
+    }
+    return isAllSent ? StepResult.ALL_SENT : StepResult.MORE;
+  }
+
+  /**
+   * Returns the changes that may be sent, with their lease TTLs and versions added. Records a
+   * finding for each change that is oversized, or is to a key that the other side owns.
+   */
+  private List<Change> prepareOutgoing(Rules rules, List<Change> changes, boolean isSnapshot)
+      throws IOException {
+    Findings findings = new Findings(sharing);
+    List<Change> outgoing = new ArrayList<>();
+    for (Change change : changes) {
+      if (rules.directionOf(change) == Share.Way.IN) {
+        findings.add(
+            rules.keysOf(change).from(),
+            "changed here in revision "
+                + change.revision()
+                + ", but it belongs to chain "
+                + sharing.other()
+                + ": the two differ now");
+        continue;
+      }
+      if (change.kind() == Change.Kind.REFUSED) {
+        findings.addTooLong(rules, change);
+      }
+      outgoing.add(
+          change.lease() == 0 ? change : change.withLeaseSeconds(leaseSeconds(change.lease())));
+    }
+    findings.commit();
+    return conflictResolver.stamp(rules, outgoing, isSnapshot);
+  }
+
+  private long leaseSeconds(long lease) throws IOException {
+    if (leaseSeconds.size() >= LEASE_CACHE_MAX) {
+      leaseSeconds.clear();
+    }
+    long seconds = leaseSeconds.getOrDefault(lease, -1L);
+    if (seconds < 0) {
+      seconds = sharing.etcd().leaseSeconds(lease);
+      leaseSeconds.put(lease, seconds);
+    }
+    return seconds;
+  }
+
+  /**
+   * Closes the feed if another node has moved the bookmark, because the feed's position is then
+   * stale.
+   */
+  private void closeFeedUnless(boolean isBookmarkOwn) {
+    if (!isBookmarkOwn) {
+      close();
+    }
+  }
+
+  /**
+   * Returns the batching interval: the minimum time from the start of a step that sent all changes
+   * to the start of the next step.
+   */
+  Duration batchInterval() {
+    return BATCH_INTERVAL.multipliedBy(Math.max(1, unconfirmed / MESSAGES_PER_BATCH_INTERVAL));
+  }
+
+  /**
+   * Blocks until any key in the cluster changes. Also returns if the watch fails, and leaves it to
+   * the next step to report a lasting failure.
+   */
+  void awaitChange() {
+    try {
+      if (feed != null) {
+        feed.awaitChange();
+      }
+    } catch (IOException failure) {
+      close();
+    }
+  }
+
+  /** Closes the change feed. The next step resumes from the bookmark in the ledger. */
+  @Override
+  public void close() {
+    if (feed != null) {
+      feed.close();
+      feed = null;
+    }
+  }
+}

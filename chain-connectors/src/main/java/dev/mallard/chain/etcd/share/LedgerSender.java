@@ -1,0 +1,199 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdMembers;
+import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.chain.ledger.LedgerMessage;
+import dev.mallard.chain.ledger.LinkState;
+import dev.mallard.chain.ledger.PayloadStore;
+import java.io.IOException;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the messages of a {@link ChangeCapture} to the ledger. It tracks the bookmark stored in
+ * the ledger, negotiates the stream's format, and limits the messages that await a receipt. Not
+ * thread-safe.
+ */
+final class LedgerSender {
+  private static final Logger LOG = LoggerFactory.getLogger(LedgerSender.class);
+
+  /** The number of the format in which the ledger holds digests instead of payloads. */
+  private static final long DIGEST_FORMAT = 2;
+
+  // These limits bound the messages without a receipt. At a limit, further changes wait in etcd's
+  // history ([G-4]).
+  private static final int DIGESTS_UNCONFIRMED_MAX = 2_048;
+  private static final int BATCHES_UNCONFIRMED_MAX = 96;
+  private static final int CALLS_UNCONFIRMED_MAX = 2_048;
+
+  private static final long UPGRADE_POLL_MILLIS = 2_000;
+
+  private final Sharing sharing;
+  private final LedgerDesk ledgerClient;
+  private final EtcdMembers members;
+
+  /**
+   * The encoded bookmark in the ledger. The change feed is ahead of it if there was nothing to
+   * send.
+   */
+  private Bytes savedBookmark = Bytes.EMPTY;
+
+  private long savedMillis;
+  private boolean isSwitched;
+  private boolean isAnnounced;
+  private boolean isLastSendDigest;
+  private boolean isReceiptDue = true;
+  private long polledMillis;
+  private long helloRevision = -1;
+  private long probeRevision;
+
+  LedgerSender(Sharing sharing) {
+    this.sharing = sharing;
+    this.ledgerClient = sharing.desk();
+    this.members = new EtcdMembers(sharing.ledger(), ledgerClient);
+  }
+
+  /**
+   * Returns the state of the link to the other chain. Right after sending a digest, it uses the
+   * state from the block that this node wrote, which saves a read.
+   */
+  LinkState link() throws IOException {
+    boolean isRecent = isLastSendDigest;
+    isLastSendDigest = false;
+    return isRecent ? ledgerClient.recentLink(sharing.other()) : ledgerClient.link(sharing.other());
+  }
+
+  /** Adopts the bookmark in the ledger. Returns false if another node has moved it. */
+  boolean resume(LinkState link) {
+    boolean isOwn = link.bookmark().equals(savedBookmark);
+    savedBookmark = link.bookmark();
+    return isOwn;
+  }
+
+  Bookmark bookmark() {
+    return Bookmark.read(savedBookmark);
+  }
+
+  /** Returns the time at which this node last moved the bookmark. */
+  long savedMillis() {
+    return savedMillis;
+  }
+
+  /**
+   * Sends a hello to the other cluster once all local nodes support digests, and switches to
+   * digests once that cluster has announced the same. The switch is announced with another hello,
+   * because an older remote node may have ignored the first. A probe also causes a hello.
+   */
+  void negotiate(Sharing.State state, long now) throws IOException {
+    boolean isProbed = state.probeRevision() != probeRevision;
+    boolean isDue =
+        state.helloRevision() != helloRevision
+            || Math.abs(now - polledMillis) >= UPGRADE_POLL_MILLIS;
+    if (!isProbed && (isSwitched || !isDue)) {
+      return;
+    }
+    isSwitched = ledgerClient.digestsFrom(sharing.other()).isPresent();
+    boolean isReady = !isSwitched && ledgerClient.payloads().isPresent() && members.isUpgraded();
+    boolean isAgreed = isReady && state.remoteFormat() >= DIGEST_FORMAT;
+    if (isProbed || isAgreed || (isReady && !isAnnounced)) {
+      ledgerClient.send(
+          sharing.other(),
+          List.of(message(Envelope.hello(isSwitched || isReady ? DIGEST_FORMAT : 1))));
+      isAnnounced = isReady;
+    }
+    if (isAgreed) {
+      ledgerClient.switchToDigests(sharing.other());
+      isSwitched = true;
+      LOG.info("chain {}: the ledger holds only digests of changes from now on", sharing.other());
+    }
+    probeRevision = state.probeRevision();
+    helloRevision = state.helloRevision();
+    polledMillis = now;
+  }
+
+  /**
+   * Returns whether the send window has capacity for more changes. If payloads are stored in the
+   * ledger, they must also not exhaust etcd's quota.
+   */
+  boolean hasCapacity(LinkState link) throws IOException {
+    if (isSwitched) {
+      return link.unconfirmed() < DIGESTS_UNCONFIRMED_MAX
+          && ledgerClient.payloads().orElseThrow().bytes(sharing.other())
+              < PayloadStore.WINDOW_BYTES;
+    }
+    return link.unconfirmed()
+            < (link.hasContracts() ? CALLS_UNCONFIRMED_MAX : BATCHES_UNCONFIRMED_MAX)
+        && !sharing.capacity().isNearlyFull();
+  }
+
+  /**
+   * Moves the bookmark without sending a message. Like the {@code send} methods, it returns false
+   * and writes nothing if another node has moved the bookmark.
+   */
+  boolean moveBookmark(Bookmark next) throws IOException {
+    return send(next, List.of());
+  }
+
+  boolean send(Bookmark next, Rules declared) throws IOException {
+    return send(next, List.of(message(Envelope.of(declared))));
+  }
+
+  /**
+   * Sends a batch and moves the bookmark, or returns false if another node has moved it. The first
+   * heartbeat after changes requests a receipt, so that nodes can soon delete the payloads.
+   */
+  boolean send(Bookmark next, Rules rules, Batch batch) throws IOException {
+    if (rules.kind() == Rules.Kind.CONTRACT) {
+      return send(next, contractMessages(rules, batch));
+    }
+    if (!rules.isSending()) {
+      return moveBookmark(next);
+    }
+    LedgerMessage message = message(Envelope.of(batch));
+    boolean isHeartbeat = batch.changes().isEmpty();
+    boolean isSent;
+    if (isHeartbeat && isReceiptDue) {
+      isSent = ledgerClient.sendForReceipt(sharing.other(), savedBookmark, next.toBytes(), message);
+    } else if (!isHeartbeat && isSwitched) {
+      isSent = ledgerClient.sendDigest(sharing.other(), savedBookmark, next.toBytes(), message);
+      isLastSendDigest = isSent;
+    } else {
+      isSent =
+          ledgerClient.sendFrom(sharing.other(), savedBookmark, next.toBytes(), List.of(message));
+    }
+    isReceiptDue = !isHeartbeat || !isSent;
+    return onSent(isSent, next);
+  }
+
+  private boolean send(Bookmark next, List<LedgerMessage> messages) throws IOException {
+    return onSent(
+        ledgerClient.sendFrom(sharing.other(), savedBookmark, next.toBytes(), messages), next);
+  }
+
+  private boolean onSent(boolean isSent, Bookmark next) {
+    if (isSent) {
+      savedBookmark = next.toBytes();
+      savedMillis = ledgerClient.clock().millis();
+    }
+    return isSent;
+  }
+
+  private List<LedgerMessage> contractMessages(Rules rules, Batch batch) {
+    return batch.changes().stream()
+        .filter(change -> change.kind() != Change.Kind.REFUSED)
+        .map(change ->
+            new LedgerMessage(
+                ledgerClient.rsm().asAddress(),
+                rules.contract(),
+                rules.gas(),
+                ContractCodec.encode(change)))
+        .toList();
+  }
+
+  private LedgerMessage message(Bytes payload) {
+    return new LedgerMessage(
+        ledgerClient.rsm().asAddress(), sharing.other().asAddress(), 0, payload);
+  }
+}

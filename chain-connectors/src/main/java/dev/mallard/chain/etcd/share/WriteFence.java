@@ -1,0 +1,204 @@
+package dev.mallard.chain.etcd.share;
+
+import com.google.protobuf.MessageLite;
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.EtcdException;
+import dev.mallard.chain.etcd.EtcdMethod;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.KeyValue;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.generated.etcd.AuthRoleGetRequest;
+import dev.mallard.chain.generated.etcd.AuthRoleGrantPermissionRequest;
+import dev.mallard.chain.generated.etcd.AuthRoleListRequest;
+import dev.mallard.chain.generated.etcd.AuthRoleRevokePermissionRequest;
+import dev.mallard.chain.generated.etcd.AuthStatusRequest;
+import dev.mallard.chain.generated.etcd.AuthenticateRequest;
+import dev.mallard.chain.generated.etcd.Permission;
+import dev.mallard.chain.generated.fence.TakenPermissions;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Makes a mirror's copy reject writes through role permissions, which are etcd's only means to do
+ * so. Roles lose their write permissions on mirrored keys, and regain them when the copy is
+ * promoted. The roles {@code root} and {@code mallard} are exempt. The original permissions are
+ * saved first, so raising and lifting the fence can both be repeated after a crash.
+ */
+final class WriteFence {
+  private static final Set<String> EXEMPT_ROLES = Set.of("root", "mallard");
+
+  private final EtcdClient etcd;
+  private final Key savedGrantsKey;
+
+  /** A permission that etcd has granted to a role. */
+  private record Grant(String role, Permission permission) {
+    Permission.Type type() {
+      return permission.getType();
+    }
+
+    KeyRange keys() {
+      return KeyRange.read(
+          Bytes.wrap(permission.getKey().toByteArray()),
+          Bytes.wrap(permission.getRangeEnd().toByteArray()));
+    }
+
+    Grant readOnly() {
+      return new Grant(role, permission.toBuilder().setType(Permission.Type.READ).build());
+    }
+
+    AuthRoleGrantPermissionRequest toRequest() {
+      return AuthRoleGrantPermissionRequest.newBuilder()
+          .setRole(role)
+          .setPermission(permission)
+          .build();
+    }
+  }
+
+  WriteFence(Sharing sharing) {
+    this.etcd = sharing.etcd();
+    this.savedGrantsKey = sharing.key("fence");
+  }
+
+  /**
+   * Returns whether authentication is enabled. Without it etcd lets any client write, so the copy
+   * cannot be fenced.
+   */
+  boolean isPossible() throws IOException {
+    try {
+      return etcd.call(EtcdMethod.AUTH_STATUS, AuthStatusRequest.getDefaultInstance()).getEnabled();
+    } catch (EtcdException e) {
+      if (!e.says("unknown method")) {
+        throw e;
+      }
+      // This throws for a user without role root, as the call above does on later versions.
+      roles();
+      return isAuthenticationEnabled();
+    }
+  }
+
+  /**
+   * Returns whether authentication is enabled on etcd 3.4, which reveals it only by the error for a
+   * login without a user name.
+   */
+  private boolean isAuthenticationEnabled() throws IOException {
+    try {
+      etcd.call(EtcdMethod.AUTHENTICATE, AuthenticateRequest.getDefaultInstance());
+      return true;
+    } catch (EtcdException e) {
+      if (e.says("authentication is not enabled")) {
+        return false;
+      }
+      if (e.says("authentication failed")) {
+        return true;
+      }
+      throw e;
+    }
+  }
+
+  /** Removes the write permissions that overlap the shares, and returns the affected roles. */
+  List<String> raise(List<Share> shares) throws IOException {
+    List<Grant> writeGrants =
+        currentGrants().stream()
+            .filter(grant ->
+                grant.type() != Permission.Type.READ && !EXEMPT_ROLES.contains(grant.role()))
+            .filter(grant -> shares.stream().anyMatch(share -> share.keys().overlaps(grant.keys())))
+            .toList();
+    List<Grant> saved =
+        Stream.concat(savedGrants().stream(), writeGrants.stream()).distinct().toList();
+    TakenPermissions written =
+        TakenPermissions.newBuilder()
+            .addAllGrants(saved.stream().map(Grant::toRequest).toList())
+            .build();
+    etcd.commit(new Transaction().put(savedGrantsKey, Bytes.wrap(written.toByteArray())));
+    for (Grant grant : writeGrants) {
+      downgradeToRead(grant);
+    }
+    for (Grant grant : currentGrants()) {
+      if (writeGrants.contains(grant)) {
+        // Granting read access does not always replace the old permission.
+        revoke(grant);
+        downgradeToRead(grant);
+      }
+    }
+    return saved.stream().map(Grant::role).distinct().toList();
+  }
+
+  private void downgradeToRead(Grant grant) throws IOException {
+    if (grant.type() == Permission.Type.READWRITE) {
+      change(EtcdMethod.ROLE_GRANT, grant.readOnly().toRequest());
+    }
+  }
+
+  /**
+   * Restores the saved permissions, and returns whether there were any. A read-write permission
+   * that an administrator has revoked in the meantime stays revoked.
+   */
+  boolean lift() throws IOException {
+    List<Grant> saved = savedGrants();
+    List<Grant> remaining = saved.isEmpty() ? List.of() : currentGrants();
+    for (Grant grant : saved) {
+      if (grant.type() != Permission.Type.READWRITE || remaining.contains(grant.readOnly())) {
+        change(EtcdMethod.ROLE_GRANT, grant.toRequest());
+      }
+    }
+    etcd.commit(new Transaction().delete(KeyRange.of(savedGrantsKey)));
+    return !saved.isEmpty();
+  }
+
+  private List<Grant> currentGrants() throws IOException {
+    List<Grant> all = new ArrayList<>();
+    for (String role : roles()) {
+      etcd.call(EtcdMethod.ROLE_GET, AuthRoleGetRequest.newBuilder().setRole(role).build())
+          .getPermissionsList()
+          .forEach(permission -> all.add(new Grant(role, permission)));
+    }
+    return all;
+  }
+
+  /**
+   * Throws if permissions must be restored and this user is not allowed to {@link #lift} the fence.
+   */
+  void checkUser() throws IOException {
+    if (!savedGrants().isEmpty()) {
+      roles();
+    }
+  }
+
+  private List<String> roles() throws IOException {
+    return etcd.call(EtcdMethod.ROLE_LIST, AuthRoleListRequest.getDefaultInstance()).getRolesList();
+  }
+
+  private List<Grant> savedGrants() throws IOException {
+    Bytes stored = etcd.get(savedGrantsKey).map(KeyValue::value).orElse(Bytes.EMPTY);
+    return TakenPermissions.parseFrom(stored.toArrayUnsafe()).getGrantsList().stream()
+        .map(grant -> new Grant(grant.getRole(), grant.getPermission()))
+        .toList();
+  }
+
+  private void revoke(Grant grant) throws IOException {
+    change(
+        EtcdMethod.ROLE_REVOKE,
+        AuthRoleRevokePermissionRequest.newBuilder()
+            .setRole(grant.role())
+            .setKey(grant.permission().getKey())
+            .setRangeEnd(grant.permission().getRangeEnd())
+            .build());
+  }
+
+  /** Changes a permission, and ignores the error if the role or permission no longer exists. */
+  private <Q extends MessageLite> void change(EtcdMethod<Q, ?> method, Q request)
+      throws IOException {
+    try {
+      etcd.call(method, request);
+    } catch (EtcdException e) {
+      if (!e.says("role name not found") && !e.says("permission is not granted")) {
+        throw e;
+      }
+    }
+  }
+}

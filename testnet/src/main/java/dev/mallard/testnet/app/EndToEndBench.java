@@ -1,0 +1,52 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.testnet.bench.BenchReport;
+import dev.mallard.testnet.demo.Burst;
+import dev.mallard.testnet.demo.BurstReplay;
+import dev.mallard.testnet.demo.DeliveryLatency;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.NetworkStarter;
+import java.io.IOException;
+import java.io.PrintWriter;
+
+/**
+ * Benchmarks the whole product end to end: two chains with their contracts, one node process per
+ * validator, and realistic token transfers.
+ */
+final class EndToEndBench {
+  private static final int TRANSFERS = 5_000;
+
+  private EndToEndBench() {}
+
+  /** Starts a temporary network, measures it, and removes it. */
+  static BenchReport.RealPath measure(PrintWriter out, PrintWriter err) throws IOException {
+    out.println(
+        "\nThe real path: two chains, eight nodes, " + TRANSFERS + " transfers each way at once");
+    NetworkShutdownHook hook = new NetworkShutdownHook(err);
+    LocalNetwork network =
+        NetworkStarter.start(
+            new StartOptions().plan(NetworkFolder.temporary()), step -> {}, hook::guard);
+    try {
+      // The first burst warms up all processes.
+      Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});
+      BurstReplay baseline = BurstReplay.before(network);
+      Burst.Result burst = Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});
+      DeliveryLatency latency = DeliveryLatency.of(network);
+      BenchReport.RealPath measured =
+          new BenchReport.RealPath(
+              burst.executions().aSecond(),
+              baseline.replay(burst.transfers()).aSecond(),
+              burst.nodeMillisEach(),
+              burst.executions().gasEach(),
+              latency.faultFree().max(),
+              latency.withNodesDown().max());
+      measured.lines().forEach(line -> out.println("  " + line));
+      return measured;
+    } finally {
+      network.close();
+      network.folder().remove();
+      hook.release();
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * A shutdown hook that stops a network and deletes its files when the JVM is terminated (Ctrl-C,
+ * SIGTERM). Call {@link #release} once the network has been stopped, or may outlive this process.
+ */
+final class NetworkShutdownHook {
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(2);
+
+  private final AtomicReference<Optional<LocalNetwork>> guarded =
+      new AtomicReference<>(Optional.empty());
+
+  private final PrintWriter err;
+
+  /**
+   * Registers the hook, which guards no network yet. The hook reports its actions to {@code err}.
+   */
+  NetworkShutdownHook(PrintWriter err) {
+    this.err = err;
+    Runtime.getRuntime().addShutdownHook(new Thread(this::stopNetwork, "end-of-network"));
+  }
+
+  void guard(LocalNetwork network) {
+    guarded.set(Optional.of(network));
+  }
+
+  void release() {
+    guarded.set(Optional.empty());
+  }
+
+  private void stopNetwork() {
+    guarded.getAndSet(Optional.empty()).ifPresent(this::stopNetwork);
+  }
+
+  private void stopNetwork(LocalNetwork network) {
+    err.println("stopping the network in " + network.folder().root());
+    network.close();
+    NetworkFolder folder = network.folder();
+    // The removal is retried, because a file that was being written when the signal arrived may
+    // reappear.
+    Await.failure(REMOVAL_TIMEOUT, Await.POLL, () -> tryRemove(folder))
+        .filter(error -> !error.isEmpty())
+        .ifPresent(error -> err.println("cannot remove " + folder.root() + error));
+  }
+
+  private static boolean tryRemove(NetworkFolder folder) throws IOException {
+    folder.remove();
+    return !Files.exists(folder.logs());
+  }
+}

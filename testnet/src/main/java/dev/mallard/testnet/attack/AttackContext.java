@@ -1,0 +1,178 @@
+package dev.mallard.testnet.attack;
+
+import dev.mallard.testnet.demo.NodeMonitor;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.Progress;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The state that concurrently running attacks share: their targets, threads and open connections.
+ * Closing the context ends the attacks and closes every connection.
+ */
+final class AttackContext implements AutoCloseable {
+  private final LocalNetwork network;
+  private final NodeMonitor watch;
+  private final List<ByzantineValidator> attackers;
+  private final CountDownLatch over = new CountDownLatch(1);
+  private final Progress progress;
+  private final AttackChannels channels;
+  private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+  /**
+   * Creates a context without starting any attack.
+   *
+   * @param watch the view of the nodes' status, which the caller refreshes periodically
+   */
+  AttackContext(
+      LocalNetwork network,
+      NodeMonitor watch,
+      List<ByzantineValidator> attackers,
+      Progress progress) {
+    this.network = network;
+    this.watch = watch;
+    this.attackers = List.copyOf(attackers);
+    this.progress = progress;
+    this.channels = new AttackChannels(this);
+  }
+
+  /** An action that an attack repeats until it ends. */
+  @FunctionalInterface
+  interface Attempt {
+    /**
+     * Makes one attempt on the thread with the given number, and returns when its connection ends.
+     * An {@code IOException} means that the node refused it.
+     */
+    void run(int number) throws IOException;
+  }
+
+  LocalNetwork network() {
+    return network;
+  }
+
+  /** Returns the nodes' most recently reported status. */
+  NodeMonitor watch() {
+    return watch;
+  }
+
+  List<ByzantineValidator> attackers() {
+    return attackers;
+  }
+
+  /** Returns the channels from each Byzantine validator to each honest node. */
+  AttackChannels channels() {
+    return channels;
+  }
+
+  /** Returns the nodes that are attacked at full strength: the first honest node of each chain. */
+  List<NetworkState.Node> targets() {
+    List<NetworkState.Node> targets = new ArrayList<>();
+    for (NetworkState.Side side : network.state().sides()) {
+      side.nodes().stream().filter(this::isHonest).findFirst().ifPresent(targets::add);
+    }
+    return targets;
+  }
+
+  boolean isHonest(NetworkState.Node node) {
+    return attackers.stream().noneMatch(attacker -> attacker.replaces(node));
+  }
+
+  /** Reports a line of progress to the user. */
+  void report(String line) {
+    progress.onStep(line);
+  }
+
+  boolean isOver() {
+    return over.getCount() == 0;
+  }
+
+  /** Sleeps for the given time, or until this context is closed. */
+  void pause(Duration time) {
+    try {
+      if (over.await(time.toNanos(), TimeUnit.NANOSECONDS)) {
+        return;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Registers a connection to be closed with this context, and returns it.
+   *
+   * @throws IOException if this context is already closed
+   */
+  <T extends Closeable> T track(T connection) throws IOException {
+    open.add(connection);
+    if (isOver()) {
+      connection.close();
+      throw new IOException("over");
+    }
+    return connection;
+  }
+
+  /** Closes a connection and stops tracking it. */
+  void release(Closeable connection) throws IOException {
+    open.remove(connection);
+    connection.close();
+  }
+
+  /** Runs a task on its own thread, unless this context has shut down. */
+  void start(Runnable work) {
+    try {
+      threads.execute(work);
+    } catch (RejectedExecutionException over) {
+      // The context is closing, and closes the caller's connections too.
+    }
+  }
+
+  /**
+   * Runs an attempt in a loop on each of {@code attempts} threads until this context is closed.
+   *
+   * @param pause the delay after each attempt, so that attackers cannot win just by exhausting this
+   *     machine
+   */
+  void repeat(int attempts, Duration pause, Attempt attempt) {
+    for (int i = 0; i < attempts; i++) {
+      int number = i;
+      threads.execute(() -> repeatUntilOver(number, pause, attempt));
+    }
+  }
+
+  private void repeatUntilOver(int number, Duration pause, Attempt attempt) {
+    while (!isOver()) {
+      try {
+        attempt.run(number);
+      } catch (IOException refused) {
+        // The loop retries after the pause.
+      }
+      pause(pause);
+    }
+  }
+
+  /** Ends all attacks, closes their connections and waits for their threads. */
+  @Override
+  public void close() {
+    over.countDown();
+    for (Closeable connection : open) {
+      try {
+        connection.close();
+      } catch (IOException gone) {
+        // The connection is being discarded anyway.
+      }
+    }
+    threads.close();
+  }
+}

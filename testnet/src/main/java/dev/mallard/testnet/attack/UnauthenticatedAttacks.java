@@ -1,0 +1,103 @@
+package dev.mallard.testnet.attack;
+
+import dev.mallard.testnet.attack.Attack.Attacker;
+import dev.mallard.testnet.localnet.NetworkState;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+
+/** Attacks on the peer port by third parties that hold no validator key. */
+final class UnauthenticatedAttacks {
+  private static final int CONNECTIONS = 256;
+  private static final int HANDSHAKE_CLIENTS = 4;
+  private static final Duration HANDSHAKE_INTERVAL = Duration.ofMillis(50);
+  private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
+
+  /** The first bytes of a TLS ClientHello that is never completed. */
+  private static final byte[] PARTIAL_CLIENT_HELLO =
+      HexFormat.of().parseHex("1603010200010001fc0303" + "5a".repeat(32));
+
+  private UnauthenticatedAttacks() {}
+
+  static List<Attack> all() {
+    return List.of(
+        new Attack(
+            "half-open",
+            Attacker.STRANGER,
+            "opens connections from many addresses and says nothing",
+            context -> flood(context, context.targets())),
+        new Attack(
+            "tls-silent",
+            Attacker.STRANGER,
+            "begins TLS from many addresses and says no more",
+            attackContext -> hold(attackContext, attackContext.targets(), PARTIAL_CLIENT_HELLO)),
+        new Attack(
+            "handshakes",
+            Attacker.STRANGER,
+            "makes nodes compute handshakes without having a key",
+            UnauthenticatedAttacks::repeatHandshakes));
+  }
+
+  /** Occupies all of the nodes' slots for unauthenticated connections. */
+  static void flood(AttackContext context, List<NetworkState.Node> nodes) {
+    hold(context, nodes, new byte[0]);
+  }
+
+  /** Holds connections open after sending the given bytes, and reopens those that a node closes. */
+  private static void hold(AttackContext context, List<NetworkState.Node> nodes, byte[] prefix) {
+    for (NetworkState.Node node : nodes) {
+      context.repeat(
+          CONNECTIONS,
+          RECONNECT_DELAY,
+          number -> {
+            try (LoopbackConnection connection =
+                LoopbackConnection.open(context, number, node.peerPort())) {
+              connection.write(prefix);
+              connection.awaitEnd();
+            }
+          });
+    }
+  }
+
+  private static void repeatHandshakes(AttackContext context) throws IOException {
+    SSLContext tls = tlsWithoutKey();
+    for (NetworkState.Node node : context.targets()) {
+      context.repeat(
+          HANDSHAKE_CLIENTS,
+          HANDSHAKE_INTERVAL,
+          number -> {
+            try (LoopbackConnection connection =
+                    LoopbackConnection.open(context, number, node.peerPort());
+                SSLSocket socket =
+                    (SSLSocket)
+                        tls.getSocketFactory()
+                            .createSocket(
+                                connection.socket(), "localhost", node.peerPort(), true)) {
+              socket.startHandshake();
+              connection.awaitEnd();
+            }
+          });
+    }
+  }
+
+  /**
+   * Returns a TLS context without a client key. It trusts any certificate, because an attacker need
+   * not authenticate the node.
+   */
+  private static SSLContext tlsWithoutKey() throws IOException {
+    try {
+      SSLContext context = SSLContext.getInstance("TLSv1.3");
+      context.init(
+          new KeyManager[0], InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IOException("this Java has no TLS 1.3", e);
+    }
+  }
+}

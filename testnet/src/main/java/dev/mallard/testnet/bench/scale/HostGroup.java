@@ -1,0 +1,107 @@
+package dev.mallard.testnet.bench.scale;
+
+import dev.mallard.testnet.bench.ShutdownHook;
+import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The host processes of a run, and their temporary folder. Closing the group, or JVM shutdown,
+ * kills the processes and deletes the folder.
+ */
+final class HostGroup implements AutoCloseable {
+  private final Path folder;
+  private final List<HostProcess> processes = new CopyOnWriteArrayList<>();
+  private final ShutdownHook shutdownHook;
+  private boolean isStopped;
+
+  HostGroup() throws IOException {
+    this.folder = Files.createTempDirectory("mallard-scale-");
+    this.shutdownHook = new ShutdownHook(this::stop);
+  }
+
+  /**
+   * Starts one process for the isolated node, with the shipped JVM options, and shared processes
+   * for all other nodes.
+   */
+  synchronized void start(ScaleSettings settings) throws IOException {
+    List<List<Integer>> hosts = MachineLimits.of(folder).spread(settings);
+    Layout.Plan plan = new Layout.Plan(settings, 1, FreePorts.range(settings.nodes()));
+    launch("alone", List.of(), new Host.Job(plan, List.of(settings.isolatedNode())));
+    for (List<Integer> nodes : hosts) {
+      long heapMiB = 256 + 2 * MachineLimits.memoryOf(settings, nodes);
+      List<String> options =
+          List.of(
+              "-Xms" + heapMiB / 2 + "m",
+              "-Xmn" + heapMiB / 4 + "m",
+              "-Xmx" + heapMiB + "m",
+              "-XX:MaxDirectMemorySize=" + heapMiB + "m",
+              "-Dmallard.heap.trim=false",
+              // Compile in the foreground: among hundreds of busy threads a background compiler
+              // starves, and the code stays slow.
+              "-XX:TieredStopAtLevel=1",
+              "-Xbatch");
+      launch("host-" + processes.size(), options, new Host.Job(plan, nodes));
+    }
+  }
+
+  private void launch(String name, List<String> options, Host.Job job) throws IOException {
+    if (isStopped) {
+      throw new IOException("the benchmark was stopped");
+    }
+    processes.add(new HostProcess(name, options, folder));
+    processes.getLast().send(job);
+  }
+
+  HostProcess isolatedHost() {
+    return processes.getFirst();
+  }
+
+  int size() {
+    return processes.size();
+  }
+
+  /** Returns the total CPU time of all processes. */
+  double cpuSeconds() {
+    return processes.stream().mapToDouble(process -> process.usage().cpuSeconds()).sum();
+  }
+
+  /**
+   * Sends a command to all processes, and returns their replies if it requests any. The isolated
+   * node's reply comes first.
+   */
+  List<HostStatus> broadcast(HostCommand command) throws IOException, InterruptedException {
+    for (HostProcess process : processes) {
+      process.send(command);
+    }
+    List<HostStatus> replies = new ArrayList<>();
+    if (command.reply() != HostCommand.Reply.NONE) {
+      for (HostProcess process : processes) {
+        replies.add(process.awaitReply());
+      }
+    }
+    return replies;
+  }
+
+  private synchronized void stop() {
+    isStopped = true;
+    processes.forEach(HostProcess::close);
+    try {
+      NetworkFolder.deleteTree(folder);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    stop();
+    shutdownHook.close();
+  }
+}

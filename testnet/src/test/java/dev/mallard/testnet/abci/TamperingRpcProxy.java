@@ -1,0 +1,65 @@
+package dev.mallard.testnet.abci;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.mallard.chain.http.HttpEndpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+
+/** A proxy in front of a real RPC that a test can make alter requests or responses. */
+final class TamperingRpcProxy implements AutoCloseable {
+  private final HttpEndpoint real;
+  private final HttpServer server;
+  private volatile Interceptor interceptor = (path, upstream) -> upstream.fetch(path);
+
+  /** Forwards a request to the real RPC and returns its response. */
+  interface Upstream {
+    String fetch(String path) throws IOException;
+  }
+
+  /** Produces the proxy's response to a request. Transactions have the path "/". */
+  interface Interceptor {
+    String respond(String path, Upstream upstream) throws IOException;
+  }
+
+  TamperingRpcProxy(URI url) throws IOException {
+    real = new HttpEndpoint(url, AbciChain.TIMEOUT, 1 << 22);
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::serve);
+    server.start();
+  }
+
+  URI url() {
+    return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  void setInterceptor(Interceptor next) {
+    interceptor = next;
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      byte[] body = exchange.getRequestBody().readAllBytes();
+      Upstream upstream =
+          path ->
+              new String(
+                  body.length == 0 ? real.get(path) : real.post(body), StandardCharsets.UTF_8);
+      byte[] response =
+          interceptor
+              .respond(exchange.getRequestURI().toString(), upstream)
+              .getBytes(StandardCharsets.UTF_8);
+      // A keep-alive connection would delay each response by 40 ms.
+      exchange.getResponseHeaders().add("Connection", "close");
+      exchange.sendResponseHeaders(200, response.length);
+      exchange.getResponseBody().write(response);
+    }
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

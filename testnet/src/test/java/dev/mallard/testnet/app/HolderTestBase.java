@@ -1,0 +1,58 @@
+package dev.mallard.testnet.app;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Base class of tests that need two chains with a version 1 bridge and its version 2 successor.
+ * Chain A's native token is registered on both bridges.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+abstract class HolderTestBase {
+  HolderChains chains;
+  HolderBridge v1;
+  HolderBridge v2;
+
+  @BeforeAll
+  void deploy(@TempDir Path temp) throws Exception {
+    chains = new HolderChains(temp);
+    v1 = new HolderBridge(chains, /* isReleased= */ true);
+    v2 = new HolderBridge(chains, /* isReleased= */ false);
+    chains.save();
+  }
+
+  @AfterEach
+  void restore() throws IOException {
+    chains.restore();
+    for (HolderBridge bridge : List.of(v1, v2)) {
+      bridge.node.bundleFilter = Optional::of;
+      bridge.node.quacked = 0;
+    }
+  }
+
+  @AfterAll
+  void stop() {
+    // The chains are closed first, because they exist even if a deployment has failed.
+    chains.close();
+    v1.close();
+    v2.close();
+  }
+
+  HolderBridge version(int major) {
+    return major == 1 ? v1 : v2;
+  }
+
+  /** Returns the holder's balance of a bridge's wrapped native token on chain B. */
+  BigInteger wrappedBalance(HolderBridge bridge) throws Exception {
+    return chains.b.balance(bridge.b.wrapped(bridge.a, HolderBridge.NATIVE), HolderChains.HOLDER);
+  }
+}

@@ -1,0 +1,130 @@
+package dev.mallard.testnet.demo;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.journal.JournalColumns;
+import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreDatabase.Mode;
+import dev.mallard.store.kv.StoreKeys;
+import dev.mallard.store.kv.StoreLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The durable state that a killed node will recover, read from a copy of its store before it
+ * restarts.
+ *
+ * @param executed the number up to which all incoming bundles were executed in a finalized block
+ * @param held the headers of the stored incoming bundles beyond {@code executed}, by number
+ * @param highWater the number of the last outgoing bundle that the node may have attested; 0 if
+ *     none
+ * @param attested the stored statements of the outgoing bundles that the node may have attested, by
+ *     number
+ */
+record KilledNodeStore(
+    long executed, Map<Long, BundleHeader> held, long highWater, Map<Long, Attestation> attested) {
+  private static final String DATABASE = "db";
+
+  /**
+   * Copies a killed node's store and opens the copy as the node would. The original stays as the
+   * kill left it.
+   *
+   * @param copy the folder for the copy, which must not exist yet
+   */
+  static KilledNodeStore read(Path data, Path copy, StoreIdentity identity, StreamId incoming)
+      throws IOException {
+    Path database = Files.createDirectories(copy.resolve(DATABASE));
+    try (Stream<Path> files = Files.list(data.resolve(DATABASE))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, database.resolve(file.getFileName()));
+      }
+    }
+    StoreLimits limits = StoreLimits.defaults();
+    Map<Long, BundleHeader> held = new HashMap<>();
+    RecoveredDestination destination;
+    RecoveredSource source;
+    try (BridgeStore store = BridgeStore.open(copy, identity, limits)) {
+      destination = store.loadDestination(incoming);
+      source = store.loadSource(incoming.reverse());
+      for (BundleHeader header : destination.held()) {
+        assertEquals(header, store.readInbound(incoming, header.sequence()).orElseThrow().header());
+        held.put(header.sequence(), header);
+      }
+    }
+    long highWater = source.highWater().map(Attestation::sequence).orElse(0L);
+    assertEquals(source.lastSequence(), highWater, "cursor and high-water mark are one commit");
+    Map<Long, Attestation> attested = new HashMap<>();
+    try (StoreDatabase records =
+        StoreDatabase.open(copy, database, limits, BridgeStore.FAMILIES, Mode.WRITE)) {
+      for (long sequence = 1; sequence <= highWater; sequence++) {
+        long number = sequence;
+        JournalColumns.ATTESTED
+            .get(records, StoreKeys.numbered(incoming.reverse(), sequence))
+            .ifPresent(statement -> attested.put(number, statement));
+      }
+    }
+    return new KilledNodeStore(destination.executedSequence(), held, highWater, attested);
+  }
+
+  /**
+   * Describes each of a node's statements that this store does not back. The list is empty if no
+   * statement left the node before it was durable.
+   *
+   * @param executedFinal the number of incoming bundles that the node's chain had executed in a
+   *     finalized block; the node may acknowledge these without holding them ([ACK-1])
+   */
+  List<String> unbackedStatements(ObservedMessages.Statements statements, long executedFinal) {
+    List<String> missing = new ArrayList<>();
+    long done = Math.max(executed, executedFinal);
+    for (long sequence = done + 1; sequence <= statements.acknowledged(); sequence++) {
+      if (!held.containsKey(sequence)) {
+        missing.add("acknowledged bundle " + sequence + ", which is not held");
+      }
+    }
+    for (long sequence : statements.held().tailSet(done, false)) {
+      BundleHeader broadcast = statements.broadcast().get(sequence);
+      if (!held.containsKey(sequence)) {
+        missing.add("said it held bundle " + sequence + ", which is not held");
+      } else if (broadcast != null && !broadcast.equals(held.get(sequence))) {
+        missing.add("passed on " + broadcast + ", and holds " + held.get(sequence));
+      }
+    }
+    statements
+        .attested()
+        .forEach((sequence, statement) -> {
+          if (!Optional.of(statement).equals(Optional.ofNullable(attested.get(sequence)))) {
+            missing.add("attested " + statement + ", and remembers " + attested.get(sequence));
+          }
+        });
+    if (statements.sent() > highWater) {
+      missing.add("sent bundle " + statements.sent() + " across, which it has not built");
+    }
+    missing.addAll(statements.contradictions());
+    return missing;
+  }
+
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT,
+        "executed up to %d, held %s, attested up to %d",
+        executed,
+        held.keySet().stream().sorted().toList(),
+        highWater);
+  }
+}
