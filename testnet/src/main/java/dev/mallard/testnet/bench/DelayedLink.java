@@ -50,7 +50,8 @@ final class DelayedLink implements AutoCloseable {
 
   /** Returns why this machine cannot provide a delayed link, or empty if it can. */
   static Optional<String> unavailableReason() {
-    return CommandResult.run(List.of("sh", "-c", "command -v vde_switch wirefilter")).isSuccess()
+    return CommandResult.run(List.of("sh", "-c", "command -v vde_switch && command -v wirefilter"))
+            .isSuccess()
         ? Optional.empty()
         : Optional.of("long distances need vde_switch and wirefilter (Debian's package vde2)");
   }

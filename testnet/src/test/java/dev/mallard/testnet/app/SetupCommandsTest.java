@@ -88,7 +88,7 @@ final class SetupCommandsTest {
           home.toString());
       String address = address(home);
       if (node < 2) {
-        handOver(home, config);
+        moveKeyToSigner(home, config);
       }
       String join = config.toString();
       String output =
@@ -111,13 +111,8 @@ final class SetupCommandsTest {
     for (Path config : configs) {
       nodes.add(node(config));
     }
-    for (Path config : configs) {
-      assertTrue(
-          Await.until(
-              TIMEOUT,
-              () -> TestCli.execute("check", "--live", "--config", config.toString()) == 0),
-          () -> TestCli.output("check", "--live", "--config", config.toString()));
-    }
+    configs.forEach(SetupCommandsTest::awaitLiveCheck);
+
     String sent =
         TestCli.run(
             "transfer",
@@ -136,6 +131,12 @@ final class SetupCommandsTest {
     int apiPort = ports.get(2 + 2 * VALIDATORS);
     new DocExamples(folder.resolve("my-dapp"), files, "http://127.0.0.1:" + apiPort).runAll();
     assertRecoversFromSignerOutage(apiPort, files, owner);
+  }
+
+  private static void awaitLiveCheck(Path config) {
+    String[] check = {"check", "--live", "--config", config.toString()};
+    assertTrue(
+        Await.until(TIMEOUT, () -> TestCli.execute(check) == 0), () -> TestCli.output(check));
   }
 
   /**
@@ -196,7 +197,7 @@ final class SetupCommandsTest {
   }
 
   /** Moves a node's bridge key from its keystore to a remote signer. */
-  private void handOver(Path home, Path config) throws IOException {
+  private void moveKeyToSigner(Path home, Path config) throws IOException {
     Path keystore = home.resolve("bridge-key.json");
     Path password = home.resolve("bridge-key.password");
     BridgeKey key = BridgeKeystore.load(keystore, password, SignatureSchemes.fastest());
