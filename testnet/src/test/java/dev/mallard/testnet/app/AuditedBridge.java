@@ -4,6 +4,7 @@ import dev.mallard.bundle.BundleHeaderHash;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.Wallet;
@@ -21,6 +22,7 @@ import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
+import org.web3j.utils.Numeric;
 
 /**
  * A test fixture of two connected chains with one validator each. No nodes run: the fixture signs
@@ -38,7 +40,7 @@ final class AuditedBridge implements AutoCloseable {
   final SetupChain a;
   final SetupChain b;
   private boolean isSubmittedByValidators;
-  private List<String> snapshots = List.of();
+  private List<Snapshot> snapshots = List.of();
 
   AuditedBridge(Path folder, int version, String... deployOptions) throws Exception {
     this(folder, version, List.of(), deployOptions);
@@ -71,11 +73,24 @@ final class AuditedBridge implements AutoCloseable {
    * the snapshots.
    */
   void reset() throws IOException {
-    if (!snapshots.isEmpty()) {
-      a.rpc.order("evm_revert", snapshots.getFirst());
-      b.rpc.order("evm_revert", snapshots.getLast());
+    for (Snapshot snapshot : snapshots) {
+      snapshot.restore();
     }
-    snapshots = List.of(a.rpc.ask("evm_snapshot"), b.rpc.ask("evm_snapshot"));
+    snapshots = List.of(Snapshot.take(a.rpc), Snapshot.take(b.rpc));
+  }
+
+  /** A chain's state, and the base fee of its next block, which Anvil does not restore. */
+  private record Snapshot(EvmNode rpc, String id, BigInteger baseFee) {
+    static Snapshot take(EvmNode rpc) throws IOException {
+      BigInteger gasPrice = Numeric.decodeQuantity(rpc.ask("eth_gasPrice"));
+      BigInteger tip = Numeric.decodeQuantity(rpc.ask("eth_maxPriorityFeePerGas"));
+      return new Snapshot(rpc, rpc.ask("evm_snapshot"), gasPrice.subtract(tip));
+    }
+
+    void restore() throws IOException {
+      rpc.order("evm_revert", id);
+      rpc.order("anvil_setNextBlockBaseFeePerGas", Numeric.encodeQuantity(baseFee));
+    }
   }
 
   SetupChain other(SetupChain chain) {
