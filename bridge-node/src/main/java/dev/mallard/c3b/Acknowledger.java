@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  * replicas while this replica is stuck at a gap.
  */
 final class Acknowledger {
-  /** The state that is derived from the newest validator sets. */
+  /**
+   * The source's newest validator set, with the schedule, announced progress and bundle check that
+   * are rebuilt whenever a validator set changes.
+   */
   record Source(StakeTable table, Schedule schedule, SourceProgress progress, OfferCheck check) {}
 
   private final C3bParameters parameters;
@@ -43,7 +46,7 @@ final class Acknowledger {
   private LastCrossing lastCrossing = LastCrossing.NONE;
   private @Nullable PhiList phiOfStep;
 
-  /** The time at which the cumulative ack last grew, or no bundle was missing. */
+  /** The last time at which the cumulative ack grew or no bundle was missing. */
   private long lastProgressAt;
 
   private boolean isStuck;
@@ -104,8 +107,8 @@ final class Acknowledger {
               ? new LastCrossing(source.table().keyOf(sender), sequence)
               : LastCrossing.NONE;
       if (isByFirstPair && !isSampled) {
-        // Ack the first sample to all senders, so that none must wait for its turn to measure the
-        // delay.
+        // Ack the first such bundle to all source replicas, so that each can measure the delay
+        // without waiting until it is a collector.
         isSampled = true;
         collectors.onDurable(
             collecting(IntStream.range(0, source.table().size()).boxed()), sample, bytes);

@@ -29,7 +29,8 @@ public sealed interface Effect {
    *
    * @param round 0 for the first transmission, i for the i-th resend round ([SCHED-3])
    * @param top the highest certified bundle, announced with the bundle
-   * @param quacked the quack frontier, announced with the bundle ([SEND-3])
+   * @param quacked the number up to which all bundles are quacked, announced with the bundle
+   *     ([SEND-3])
    */
   record SendBundle(ReplicaId receiver, CertifiedBundle bundle, int round, long top, long quacked)
       implements Sender {}
@@ -41,8 +42,8 @@ public sealed interface Effect {
   record SendAnnounce(ReplicaId receiver, long top, long quacked) implements Sender {}
 
   /**
-   * Reports that all bundles up to {@code quacked} are quacked. The runtime persists this frontier
-   * and drops the outbound state behind it ([GC-1]).
+   * Reports that all bundles up to {@code quacked} are quacked. The runtime persists this number,
+   * the quack frontier, and drops the outbound state behind it ([GC-1]).
    *
    * @param proofs the newest signed acks of the replicas that support the frontier, which form the
    *     quack's certificate ([QUACK-2])
@@ -54,19 +55,25 @@ public sealed interface Effect {
   }
 
   /**
-   * Reports, for status and metrics, that a single bundle has a quack ([QUACK-1]). The bundle may
-   * be beyond the cumulative frontier.
+   * Reports, for status and metrics, that a single bundle has a quack ([QUACK-1]). Earlier bundles
+   * may still lack one.
    */
   record BundleQuacked(long sequence) implements Sender {}
 
-  /** Sends the signed acks that prove the quack frontier to every local peer ([QUACK-3]). */
+  /**
+   * Sends every local peer the signed acks that prove that all bundles up to {@code quacked} are
+   * quacked ([QUACK-3]).
+   */
   record ShareQuack(long quacked, Map<ReplicaId, SignedAck> proofs) implements Sender {
     public ShareQuack {
       proofs = Map.copyOf(proofs);
     }
   }
 
-  /** Reports, for metrics, that a quorum of complaints has opened a resend round ([LOSS-2]). */
+  /**
+   * Reports, for metrics, that a bundle is due to be resent because a quorum of destination
+   * replicas reports it missing ([LOSS-2]).
+   */
   record RoundOpened(long sequence, int round) implements Sender {}
 
   // --- destination side ---

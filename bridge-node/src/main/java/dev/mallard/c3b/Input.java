@@ -57,8 +57,8 @@ public sealed interface Input {
   /**
    * A local peer has shared a quack ([QUACK-3]).
    *
-   * @param acks the verified acks; empty if the quack does not advance this replica's frontier, and
-   *     so was not verified
+   * @param acks the verified acks; empty if the quack covers no bundle that is still unquacked at
+   *     this replica, and so was not verified
    */
   record QuackShared(long quacked, Map<ReplicaId, SignedAck> acks) implements Sender {
     public QuackShared {
@@ -67,7 +67,8 @@ public sealed interface Input {
   }
 
   /**
-   * The source has lowered the numbers that it announced, as it does after a rewind ([EPOCH-9]).
+   * The source has lowered the highest certified and quacked bundle numbers that it announces, as
+   * it does after a rewind ([EPOCH-9]).
    */
   record SourceRewound() implements Receiver {}
 
@@ -126,7 +127,7 @@ public sealed interface Input {
    * A source replica has announced its progress, as it does on every frame ([SEND-3]).
    *
    * @param top the highest bundle that the replica knows to be certified
-   * @param quacked the replica's cumulative quack frontier
+   * @param quacked the number up to which the replica knows all bundles to be quacked
    */
   record Announced(ReplicaId replica, long top, long quacked) implements Receiver {}
 

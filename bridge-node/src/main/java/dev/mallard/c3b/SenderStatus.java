@@ -8,14 +8,14 @@ import java.util.Optional;
  * A snapshot of the source side of a stream, for status displays.
  *
  * @param top the highest bundle known to be certified
- * @param quacked the cumulative quack frontier
+ * @param quacked the number up to which all bundles are quacked
  * @param inFlight the number of unquacked bundles that some source replica has sent or is due to
  *     send
  * @param inFlightBytes the payload size of the bundles in flight
  * @param waiting the number of certified bundles that do not fit in the send window yet
  * @param isWindowOpen whether the send window can take more bundles ([SEND-2])
  * @param acknowledged each destination replica's last cumulative ack, by index; 0 before its first
- * @param oldest the bundle that the frontier is waiting for; empty if all bundles are quacked
+ * @param oldest the bundle after {@code quacked}; empty if all bundles are quacked
  */
 public record SenderStatus(
     long top,

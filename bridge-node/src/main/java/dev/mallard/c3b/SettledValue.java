@@ -33,7 +33,9 @@ public final class SettledValue {
     }
   }
 
-  /** Returns the value that the number had at least the delay ago. */
+  /**
+   * Returns a value that was observed at least {@code delayMillis} ago, or else the initial value.
+   */
   public long settled() {
     return settled;
   }

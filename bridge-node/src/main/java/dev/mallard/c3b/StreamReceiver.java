@@ -202,7 +202,7 @@ public final class StreamReceiver {
     acks.sendDue(out);
   }
 
-  // --- bundles, from offer to disk ---
+  // --- bundles, from arrival to disk ---
 
   private void onOffered(ReplicaId from, OfferedBundle bundle, Consumer<Effect.Receiver> out) {
     OfferVerdict verdict = check.check(from, bundle.header());
@@ -235,8 +235,8 @@ public final class StreamReceiver {
   }
 
   /**
-   * Handles an offer of a bundle that is already held. A resend from the source means that other
-   * replicas lack the bundle, so it is verified and broadcast again ([RECV-2]).
+   * Handles a further copy of a bundle that is already held. A resend from the source means that
+   * other replicas lack the bundle, so it is verified and broadcast again ([RECV-2]).
    */
   private void relay(ReplicaId from, OfferedBundle bundle, Consumer<Effect.Receiver> out) {
     long sequence = bundle.header().sequence();
@@ -302,8 +302,9 @@ public final class StreamReceiver {
   }
 
   /**
-   * Broadcasts a bundle to local peers, unless its sender has used up its budget of off-schedule
-   * broadcasts. In that case the peers get the bundle only through a later resend.
+   * Broadcasts a bundle to local peers, unless its sender has used up its budget for bundles whose
+   * scheduled first receiver is not this replica. In that case the peers get the bundle only
+   * through a later resend.
    */
   private void broadcast(ReplicaId from, CertifiedBundle bundle, Consumer<Effect.Receiver> out) {
     relays.onBroadcast(bundle.sequence(), clock.now());

@@ -87,7 +87,8 @@ public final class StreamSender {
    * Creates a sender that uses the standard {@link TransmissionSchedule}.
    *
    * @param self this replica, which belongs to the source
-   * @param quackedDurable the quack frontier stored on disk; 0 for a new stream
+   * @param quackedDurable the number up to which all bundles are quacked, as stored on disk; 0 for
+   *     a new stream
    */
   public StreamSender(
       StreamId stream,
@@ -133,7 +134,8 @@ public final class StreamSender {
   }
 
   /**
-   * Rebuilds the state that depends on the newest validator sets, keeping only the quack frontier.
+   * Rebuilds the state that depends on the newest validator sets, keeping only {@code quacked}, the
+   * number up to which all bundles are quacked.
    */
   private void initialize(long quacked) {
     source = sources.newest();
@@ -359,7 +361,7 @@ public final class StreamSender {
 
   /**
    * Applies a quack that a local peer shared. Each of its acks counts as if its signer had sent it,
-   * but serves neither as a complaint nor as a delay sample.
+   * but is not used to detect losses or to measure delays.
    */
   private void onShared(Input.QuackShared shared, Consumer<Effect.Sender> out) {
     long before = quacked();
@@ -460,7 +462,7 @@ public final class StreamSender {
     return top;
   }
 
-  /** Returns the cumulative quack frontier. */
+  /** Returns the quack frontier: the number up to which all bundles are quacked. */
   public long quacked() {
     return quacks.quacked();
   }
@@ -470,14 +472,16 @@ public final class StreamSender {
     return window.isOpen();
   }
 
-  /** Returns the number of bundles from the quack frontier to the last bundle in flight. */
+  /**
+   * Returns the number of bundles from the oldest unquacked bundle to the last bundle in flight.
+   */
   public int inFlight() {
     return window.inFlight();
   }
 
   /**
-   * Returns a snapshot for status displays, with each destination replica's progress and the bundle
-   * that the frontier is waiting for.
+   * Returns a snapshot for status displays, with each destination replica's progress and the oldest
+   * unquacked bundle.
    */
   public SenderStatus status() {
     return new SenderStatus(

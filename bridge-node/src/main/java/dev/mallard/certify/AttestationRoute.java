@@ -9,7 +9,8 @@ import java.util.List;
  */
 final class AttestationRoute {
   /**
-   * The stages of widening, in order. Each stage adds recipients to those of the earlier stages.
+   * How widely the attestation has been sent. Each timeout moves it to the next stage, which adds
+   * recipients.
    */
   enum Stage {
     UNSENT,
@@ -27,8 +28,8 @@ final class AttestationRoute {
   Stage stage;
 
   /**
-   * The number of collectors that the first stage covered. The next field counts those of all
-   * stages so far.
+   * The length of the prefix of {@code collectors} that was chosen before any timeout. {@code
+   * coveredCount} is the length chosen so far.
    */
   int firstStageCount;
 

@@ -87,7 +87,7 @@ public final class BridgeKeystore {
       WalletFile file = ObjectMapperFactory.getObjectMapper().readValue(json, WalletFile.class);
       WalletFile.Crypto crypto = file.getCrypto();
       if (file.getVersion() != 3 || !"aes-128-ctr".equals(crypto.getCipher())) {
-        throw new IllegalArgumentException("another version or cipher");
+        throw new IllegalArgumentException("unsupported version or cipher");
       }
       byte[] secret = HexFormat.of().parseHex(crypto.getCiphertext());
       for (Bytes password : passwords) {
@@ -172,7 +172,7 @@ public final class BridgeKeystore {
           hex.formatHex(salt),
           mac(derived, secret).toHex().substring(2));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no AES", e);
+      throw new IllegalStateException("this Java runtime does not support AES", e);
     } finally {
       Arrays.fill(plain, (byte) 0);
     }
@@ -207,7 +207,8 @@ public final class BridgeKeystore {
       throw new IOException(
           String.format(
               Locale.ROOT,
-              "keystore %s would take too long to open (%s = %.0f, at most %d); encrypt the key again as geth does, with scrypt n = 262144, r = 8, p = 1",
+              "keystore %s would take too long to open (%s = %.0f, at most %d); encrypt the key"
+                  + " again as geth does, with scrypt n = 262144, r = 8, p = 1",
               keystore,
               name,
               requested,

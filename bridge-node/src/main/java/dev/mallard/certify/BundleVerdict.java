@@ -5,7 +5,7 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.OutboxEntry;
 import java.util.List;
 
-/** The result of verifying an offered bundle ([RECV-1]). */
+/** The result of verifying a bundle received from a peer ([RECV-1]). */
 public sealed interface BundleVerdict {
   /**
    * The bundle passed all checks.

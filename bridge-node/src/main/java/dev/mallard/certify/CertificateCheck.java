@@ -38,8 +38,8 @@ public final class CertificateCheck {
   }
 
   /**
-   * Returns a valid certificate for the offered certificate's attestation: the cached one if there
-   * is one, otherwise the offered one. Returns empty if none is cached and the offered one is
+   * Returns a valid certificate for the same attestation as {@code offered}: the cached one if
+   * there is one, otherwise {@code offered}. Returns empty if none is cached and {@code offered} is
    * invalid.
    */
   public Optional<Certificate> valid(Certificate offered) {

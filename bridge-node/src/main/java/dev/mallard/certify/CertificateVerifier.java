@@ -57,7 +57,7 @@ public final class CertificateVerifier {
     this.accumulator = accumulator;
   }
 
-  /** Verifies an offered bundle's epoch, hash chain and certificate. */
+  /** Verifies a received bundle's epoch, hash chain and certificate. */
   public BundleVerdict verify(OfferedBundle offered) {
     BundleHeader header = offered.header();
     if (source.isBelieved(header.epoch())
@@ -174,7 +174,7 @@ public final class CertificateVerifier {
       }
       return Hash32.of(sha.digest());
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("this Java runtime does not support SHA-256", e);
     }
   }
 

@@ -20,11 +20,11 @@ import java.util.stream.Stream;
  * Like the protocol core, it is a pure state machine without clock, threads, randomness or I/O. The
  * caller creates and verifies signatures.
  *
- * <p>The certifier never requests a signature before the high-water mark is durable, because only
- * {@link CertifyInput.BundleDurable} leads to such a request. Attestations from peers that are
- * ahead are buffered until this replica has built the bundle itself, and count only if they equal
- * its own. In a large validator set, attestations go to {@link Collectors}, which share the
- * certificate ([CERT-4]).
+ * <p>The certifier never requests a signature before the bundle's double-signing protection record
+ * is durable, because only {@link CertifyInput.BundleDurable} leads to such a request. Attestations
+ * from peers that are ahead are buffered until this replica has built the bundle itself, and count
+ * only if they equal its own. In a large validator set, attestations go to {@link Collectors},
+ * which share the certificate ([CERT-4]).
  */
 public final class Certifier {
   /** The number of most recent certificates that are retained for lagging peers. */
@@ -60,7 +60,8 @@ public final class Certifier {
    * @param self this replica, which belongs to the source
    * @param windowBundles how many bundles beyond the last certified one peers' attestations are
    *     buffered for
-   * @param quacked the persisted quack frontier; bundles up to it need no certificate
+   * @param quacked the persisted number up to which all bundles are quacked, and so need no
+   *     certificate
    */
   public Certifier(
       StakeTables tables, ReplicaId self, int windowBundles, long quacked, Routing routing) {

@@ -10,8 +10,8 @@ import java.util.Optional;
 /** An input to the certifier of a stream. The caller has already verified all signatures in it. */
 public sealed interface CertifyInput {
   /**
-   * This replica has built the next bundle, and its high-water mark is durable, so the bundle may
-   * be signed ([CERT-1]).
+   * This replica has built the next bundle, and its double-signing protection record is durable, so
+   * the bundle may be signed ([CERT-1]).
    *
    * @param certificate the bundle's certificate, if one was restored from disk after a restart
    */

@@ -88,8 +88,8 @@ public final class Collectors {
   }
 
   /**
-   * Starts a bundle's route, and returns the collectors that receive this replica's attestation as
-   * soon as it is signed.
+   * Returns the collectors that receive this replica's attestation as soon as it is signed, and
+   * records them in {@code route}.
    */
   List<ReplicaId> start(AttestationRoute route, long nowMillis) {
     route.sentAtMillis = nowMillis;
@@ -99,8 +99,8 @@ public final class Collectors {
   }
 
   /**
-   * Advances the route of an uncertified bundle if its timeout has expired, and returns the
-   * additional recipients of this replica's attestation. The result is usually empty.
+   * Returns the additional recipients of this replica's attestation if an uncertified bundle has
+   * timed out, and records them in {@code route}. The result is usually empty.
    */
   List<ReplicaId> widen(
       AttestationRoute route, long sequence, long nowMillis, Supplier<Stream<ReplicaId>> peers) {
@@ -148,8 +148,9 @@ public final class Collectors {
   }
 
   /**
-   * Records a bundle's first certificate, from a peer or from this replica. Adapts the timeout if a
-   * first-stage collector supplied it; otherwise suspects those collectors if they timed out.
+   * Records a bundle's first certificate, from a peer or from this replica. Adapts the timeout if
+   * one of the collectors that were asked first supplied it; otherwise suspects those collectors if
+   * they timed out.
    */
   void onCertificate(AttestationRoute route, long sequence, ReplicaId from, long nowMillis) {
     newestCertificate = Math.max(newestCertificate, sequence);

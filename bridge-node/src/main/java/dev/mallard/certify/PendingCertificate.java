@@ -82,8 +82,8 @@ final class PendingCertificate {
   }
 
   /**
-   * Returns the route of this replica's attestation. The route has no collectors until the bundle
-   * is built.
+   * Returns the record of where this replica's attestation has been sent. It lists no collectors
+   * until the bundle is built.
    */
   AttestationRoute route() {
     return route;

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
  * The signed acks that prove a cumulative quack ([QUACK-2]). Any third party with the destination's
  * validator set can verify them ([G-6]).
  *
- * @param quacked the quack frontier: a correct destination replica holds every bundle up to it
+ * @param quacked the number up to which every bundle is held by a correct destination replica
  * @param acks the acks by signer, each for {@code quacked} or a later bundle
  */
 public record QuackCertificate(StreamId stream, long quacked, Map<ReplicaId, SignedAck> acks) {

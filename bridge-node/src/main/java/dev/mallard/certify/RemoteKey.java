@@ -26,8 +26,8 @@ public final class RemoteKey implements BridgeSigner {
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * The message signed to probe the signer. No chain or peer would accept it as a protocol
-   * statement.
+   * The message signed to check that the signer works. No chain or peer would accept it as a
+   * protocol statement.
    */
   private static final byte[] PROBE_MESSAGE =
       "Mallard asks whether its signer is there".getBytes(StandardCharsets.US_ASCII);
@@ -104,7 +104,7 @@ public final class RemoteKey implements BridgeSigner {
       return signature;
     } catch (IOException failed) {
       throw Thread.currentThread().isInterrupted()
-          ? new SignerUnavailableException("nothing is signed any more", failed)
+          ? new SignerUnavailableException("signing was interrupted", failed)
           : onFailed(failed);
     }
   }
@@ -127,13 +127,15 @@ public final class RemoteKey implements BridgeSigner {
       throws IOException {
     if (response.statusCode() == 404) {
       throw new IOException(
-          "it doesn't know this key: correct identity.signer-key; "
-              + "its /api/v1/eth1/publicKeys lists those it has");
+          "unknown key; set identity.signer-key to one of the keys listed at the signer's"
+              + " /api/v1/eth1/publicKeys");
     }
     String hex = new String(response.body(), StandardCharsets.US_ASCII).strip();
     if (response.statusCode() != 200 || !SIGNATURE.matcher(hex).matches()) {
       throw new IOException(
-          "it answers with status " + response.statusCode() + " and no signature: see its log");
+          "responded with status "
+              + response.statusCode()
+              + " and no signature; check the signer's log");
     }
     byte[] compact = HexFormat.of().parseHex(hex, 2, 2 + 2 * Signature.BYTES);
     for (int parity : new int[] {0, PARITY_BIT}) {
@@ -145,11 +147,13 @@ public final class RemoteKey implements BridgeSigner {
       }
     }
     throw new IOException(
-        "what it signs is not by the key of " + address + ", or not what it was asked to sign");
+        "the returned signature is not by the key of "
+            + address
+            + ", or is for a different message");
   }
 
   private SignerUnavailableException onFailed(IOException failed) {
-    String reason = failed.getMessage() == null ? "it does not answer" : failed.getMessage();
+    String reason = failed.getMessage() == null ? "no response" : failed.getMessage();
     String port = signer.getPort() < 0 ? "" : ":" + signer.getPort();
     String message = "the signer at " + signer.getHost() + port + ": " + reason;
     long pause = Math.clamp(2 * state.pauseNanos(), PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);

@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * Gathers a new certificate for a bundle from a later validator set, when the set of the bundle's
  * own epoch is no longer trusted or cannot certify it ([EPOCH-8]). The result depends only on the
- * new attestations, not on any copy of the bundle that was offered earlier. Not thread-safe.
+ * new attestations, not on any copy of the bundle that a peer sent earlier. Not thread-safe.
  */
 public final class RenewedCertificate {
   private final StreamId stream;

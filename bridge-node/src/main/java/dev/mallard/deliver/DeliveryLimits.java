@@ -4,7 +4,8 @@ package dev.mallard.deliver;
  * The size limits and timeouts of deliveries.
  *
  * @param entriesMax the maximum number of entries in one transaction
- * @param turnBundles the number of bundles in one submitter's turn; must be equal at all replicas
+ * @param turnBundles the number of consecutive bundles that one replica submits before the next
+ *     replica's turn; must be equal at all replicas
  * @param takeoverBlocks T, the most local blocks that a submitter may lag before the next replica
  *     takes over ([DLV-2])
  * @param slotMillis the time without a block that counts as one block, on a chain without empty
@@ -25,16 +26,22 @@ public record DeliveryLimits(
    */
   public static final long STALL_MILLIS = 30_000;
 
-  /** The number of the T takeover blocks that one stall period stands for. */
+  /**
+   * The number of blocks that one {@code stallMillis} period counts as, when {@code takeoverBlocks}
+   * is converted to stall periods.
+   */
   private static final int STALL_BLOCKS = 6;
 
   /**
-   * The minimum number of stalls before a takeover, so that a short halt causes none even if T is
-   * small.
+   * The minimum number of stall periods before the next replica takes over submitting, so that a
+   * short chain halt causes no takeover even if {@code takeoverBlocks} is small.
    */
   private static final int TAKEOVER_STALLS_MIN = 2;
 
-  /** The number of bundles in a turn in version 1 of the protocol. */
+  /**
+   * The number of consecutive bundles that one replica submits before the next replica's turn, in
+   * version 1 of the protocol.
+   */
   public static final int TURN_BUNDLES = 64;
 
   public DeliveryLimits {
@@ -52,7 +59,7 @@ public record DeliveryLimits(
               + entriesMax
               + " (at least 1), a turn of "
               + turnBundles
-              + " bundles (at least 1), take-over after "
+              + " bundles (at least 1), takeover after "
               + takeoverBlocks
               + " blocks (at least 1)");
     }
@@ -63,7 +70,10 @@ public record DeliveryLimits(
     this(entriesMax, turnBundles, takeoverBlocks, SLOT_MILLIS, STALL_MILLIS);
   }
 
-  /** Returns the number of consecutive stalls after which the next replica takes over. */
+  /**
+   * Returns the number of consecutive {@code stallMillis} periods without a delivery after which
+   * the next replica takes over.
+   */
   public int takeoverStalls() {
     return Math.max(TAKEOVER_STALLS_MIN, Math.ceilDiv(takeoverBlocks, STALL_BLOCKS));
   }

@@ -3,19 +3,20 @@ package dev.mallard.deliver;
 import java.util.Arrays;
 
 /**
- * Measures by how many blocks deliveries lag, and derives from recent turns how much lag to
- * tolerate. A replica takes over from the submitter when the lag reaches that timeout ([DLV-2]).
+ * Measures by how many blocks deliveries lag, and derives how much lag to tolerate from recent
+ * turns (runs of bundles assigned to one submitter). A replica takes over from the submitter when
+ * the lag reaches that timeout ([DLV-2]).
  *
- * <p>A submitter is on time if, for each b below T, it has delivered the bundles that were due b
- * blocks ago, or at least b bundles since then. After T blocks it must have delivered everything
- * that was due. So it cannot keep its turn with small, occasional deliveries. The timeout is three
- * blocks plus twice the worst lag of recent turns, and at most T. The slowest third of those turns
- * is ignored, because Byzantine submitters may have delayed them on purpose.
+ * <p>A submitter is on time if, for each b below the maximum timeout T, it has delivered the
+ * bundles that were due b blocks ago, or at least b bundles since then. After T blocks it must have
+ * delivered everything that was due. So it cannot keep its turn with small, occasional deliveries.
+ * The timeout is three blocks plus twice the worst lag of recent turns, and at most T. The slowest
+ * third of those turns is ignored, because Byzantine submitters may have delayed them on purpose.
  */
 final class DeliveryPace {
   /**
-   * The number of recent turns that determine the timeout; the {@code SLOW_TURNS} slowest are
-   * ignored.
+   * The number of recent submitter turns whose lags determine the timeout; the {@code SLOW_TURNS}
+   * slowest are ignored.
    */
   private static final int TURNS = 9;
 
@@ -29,8 +30,8 @@ final class DeliveryPace {
   private final int blocksMax;
 
   /**
-   * The highest bundle held at each of the last T + 1 blocks, as a ring buffer indexed by block
-   * number. {@code accepted} does the same for the Inbox's highest bundle.
+   * The highest bundle held at each of the last {@code blocksMax} + 1 blocks, as a ring buffer
+   * indexed by block number. {@code accepted} does the same for the Inbox's highest bundle.
    */
   private final long[] held;
 
@@ -80,8 +81,8 @@ final class DeliveryPace {
   }
 
   /**
-   * Returns the number of blocks for which deliveries have been lagging, at most T; 0 if they are
-   * on time.
+   * Returns the number of blocks for which deliveries have been lagging, at most {@code blocksMax};
+   * 0 if they are on time.
    *
    * @param since the earliest block to consider
    */
@@ -98,12 +99,12 @@ final class DeliveryPace {
     return 0;
   }
 
-  /** Records the worst lag, in blocks, of a turn that has ended. */
+  /** Records the worst lag, in blocks, of a submitter's turn that has ended. */
   void onTurnEnded(int worstLag) {
     turnLags[turns++ % TURNS] = worstLag;
   }
 
-  /** Returns the lag, in blocks, at which the submitter loses its turn. */
+  /** Returns the lag, in blocks, at which the next replica takes over from the submitter. */
   int timeoutBlocks() {
     int[] sorted = turnLags.clone();
     Arrays.sort(sorted);

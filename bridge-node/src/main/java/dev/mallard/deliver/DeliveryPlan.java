@@ -18,7 +18,8 @@ import java.util.Set;
  *
  * <p>Bundles that are already due when the Inbox is first read after a restart may be in a pending
  * transaction, sent by the previous run or by a replica that took over. This replica therefore
- * waits for T blocks, or until the Inbox advances, before it submits them.
+ * waits for {@link DeliveryLimits#takeoverBlocks} blocks, or until the Inbox advances, before it
+ * submits them.
  *
  * <p>No wait depends on new blocks alone, because on some chains only the delivery itself would
  * produce one: see {@link #onTick}.
@@ -31,8 +32,8 @@ public final class DeliveryPlan {
 
   /**
    * The lag, in blocks, for which a replica yields to another possible submitter after a restart, a
-   * lost race or a validator set change. After a restart or a lost race, the usual lag of
-   * deliveries is added, which at most doubles the wait.
+   * delivery that another replica got mined first, or a validator set change. In the first two
+   * cases the usual lag of deliveries is added, which at most doubles the wait.
    */
   private static final int YIELD_BLOCKS = 3;
 
@@ -416,7 +417,7 @@ public final class DeliveryPlan {
     return accepted < held ? Optional.of(submitter(accepted + 1)) : Optional.empty();
   }
 
-  /** Returns the lag, in blocks, at which the submitter loses its turn. */
+  /** Returns the lag, in blocks, at which the next replica takes over from the submitter. */
   int timeoutBlocks() {
     return pace.timeoutBlocks();
   }

@@ -51,7 +51,10 @@ public final class DeliveryTurns {
     return !destination.validators().equals(before);
   }
 
-  /** Returns the number of the turn that contains a bundle. */
+  /**
+   * Returns the zero-based number of the turn (the run of {@code bundlesPerTurn} bundles) that
+   * contains a bundle.
+   */
   long turnOf(long sequence) {
     return (sequence - 1) / bundlesPerTurn;
   }

@@ -45,7 +45,10 @@ public final class ChainFollower {
     this.listener = listener;
   }
 
-  /** Adds a link, which is read from the next poll on. May be called from any thread. */
+  /**
+   * Adds the follower of the streams with one remote chain, which is read from the next poll on.
+   * May be called from any thread.
+   */
   public void add(LinkFollower link) {
     links.add(link);
   }
@@ -73,15 +76,15 @@ public final class ChainFollower {
     } catch (ChainUnavailableException e) {
       failures++;
       // Debug level suffices: the health check logs a lasting failure, and the recovery from it.
-      LOG.debug("chain {} not read, attempt {}: {}", chain.rsm(), failures, e.getMessage());
+      LOG.debug("chain {}: poll failed, attempt {}: {}", chain.rsm(), failures, e.getMessage());
       listener.onUnavailable(String.valueOf(e.getMessage()));
       return Math.min(BACKOFF_MILLIS_MAX, pollMillis << Math.min(failures, DOUBLINGS_MAX));
     }
   }
 
   /**
-   * Reads the heads and all links, and returns whether there is a new block. A failing link does
-   * not hold up the others; its exception is thrown after all have been read.
+   * Reads the heads, runs every {@link LinkFollower}, and returns whether there is a new block. A
+   * failing follower does not hold up the others; its exception is thrown after all have been read.
    */
   private boolean read() throws ChainUnavailableException {
 

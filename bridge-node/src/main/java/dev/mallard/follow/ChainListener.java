@@ -11,8 +11,8 @@ public interface ChainListener {
   default void onHeads(ChainHeads heads) {}
 
   /**
-   * Called after a poll has read the heads and all links successfully, whether or not there was a
-   * new block.
+   * Called after a poll has read the heads and the state of all streams successfully, whether or
+   * not there was a new block.
    */
   default void onPollSucceeded() {}
 

@@ -75,7 +75,8 @@ final class InboxEventCursor {
         }
         end = lastPruned(from, recent);
         LOG.info(
-            "stream {}: the Inbox's events in blocks {}..{} are pruned; their messages are shown without an outcome",
+            "stream {}: the Inbox's events in blocks {}..{} are pruned; their messages are shown"
+                + " without an outcome",
             incoming,
             from,
             end);
@@ -88,8 +89,8 @@ final class InboxEventCursor {
   }
 
   /**
-   * Returns the last block to skip as pruned. It finds the pruning horizon by bisection, and adds a
-   * margin because the horizon keeps advancing.
+   * Returns the last block to skip as pruned. It finds the oldest block that the RPC still serves
+   * by bisection, and adds a margin because pruning continues.
    */
   private long lastPruned(long pruned, long served) {
     long low = pruned;

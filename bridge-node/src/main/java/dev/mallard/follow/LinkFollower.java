@@ -216,7 +216,8 @@ public final class LinkFollower {
     if (finalityBroken) {
       finalityBroken = false;
       LOG.info(
-          "stream {}: the chain has this node's blocks again, so its halt for a reorg ends",
+          "stream {}: the chain again contains the blocks that this node has read; resuming after"
+              + " the suspected reorg",
           outgoing);
       listener.onFinalityRestored();
     }
@@ -231,9 +232,9 @@ public final class LinkFollower {
     }
     finalityBroken = true;
     LOG.error(
-        "stream {}: finalized block {} was replaced by {}. The stream halts: nothing is signed or skipped. If the"
-            + " RPC was wrong, correct it; restart if the stream does not resume then. Never empty the data"
-            + " folder: it keeps this replica from signing twice",
+        "stream {}: finalized block {} was replaced by {}. The stream halts: nothing is signed or"
+            + " skipped. If the RPC was wrong, correct it; restart if the stream does not resume"
+            + " then. Never empty the data folder: it protects this replica from double-signing",
         outgoing,
         expected,
         found);

@@ -96,7 +96,7 @@ final class Broadcasts {
    * Retries the backlogs whose back-off has expired.
    *
    * @param executed the last bundle that the local chain has executed; bundles up to it are
-   *     dropped, so the window bounds each backlog
+   *     dropped, so the receive window bounds each backlog
    */
   void onTick(long executed) {
     backlogs.values().forEach(backlog -> backlog.sequences.headSet(executed, true).clear());

@@ -18,8 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Builds bundles from verified Outbox reads, together with the writes that must be durable before
- * the bundles are attested: cursor, bundle and high-water mark in one batch ([CERT-1]). Confined to
- * the stream's event loop, except for {@link #hasCapacity} and {@link #onReadQueued}.
+ * the bundles are attested: cursor, bundle and double-signing protection record in one batch
+ * ([CERT-1]). Confined to the stream's event loop, except for {@link #hasCapacity} and {@link
+ * #onReadQueued}.
  */
 final class BundleIntake {
   /**
@@ -112,7 +113,7 @@ final class BundleIntake {
   Built build(OutboxRead.Progress progress) {
     queuedReads.decrementAndGet();
     if (progress.passedBundles() > 0) {
-      // Acks will advance the quack frontier past the skipped bundles.
+      // The skipped bundles will count as quacked once acks arrive.
       lastSequence = progress.passedBundles();
       acc = progress.next().acc();
       count = progress.next().count();
@@ -141,8 +142,8 @@ final class BundleIntake {
   }
 
   /**
-   * Continues after a verified checkpoint ([CATCH-2]). The high-water mark stays as it is, so the
-   * store still refuses a second statement for any count signed before.
+   * Continues after a verified checkpoint ([CATCH-2]). The double-signing protection record stays
+   * as it is, so the store still refuses a second statement for any count signed before.
    *
    * @return the write that makes the new position durable
    */

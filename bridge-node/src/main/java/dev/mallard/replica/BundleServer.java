@@ -48,7 +48,8 @@ final class BundleServer {
     } catch (StoreException e) {
       if (readErrorLog.recordEvent(stream, loop.nowMillis()) > 0) {
         LOG.error(
-            "stream {}: peer {} misses bundles that this node's store cannot read, and asks others. Check the disk: {}",
+            "stream {}: cannot read the bundles that peer {} requested from the store; it will ask"
+                + " other peers. Check the disk: {}",
             stream,
             peers.name(serve.peer()),
             e.getMessage());

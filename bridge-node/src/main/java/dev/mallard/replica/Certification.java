@@ -222,8 +222,9 @@ final class Certification {
         long times = disagreements.recordEvent(disagreement.replica(), loop.nowMillis());
         if (times > 0) {
           LOG.warn(
-              "stream {}: peer {} attests another bundle {} than was built here; it is not counted. If more do, compare the"
-                  + " chain nodes. Times: {}",
+              "stream {}: peer {} attested a version of bundle {} that differs from this node's;"
+                  + " its attestation is ignored. If more peers do so, compare the chain nodes;"
+                  + " count={}",
               stream,
               peers.name(disagreement.replica()),
               disagreement.own().sequence(),
@@ -235,8 +236,8 @@ final class Certification {
 
   /**
    * Signs an attestation, and retries until the signer is reachable; the signer backs off between
-   * failed calls. A bundle that is quacked meanwhile no longer needs a signature, so the windows
-   * bound the pending tasks.
+   * failed calls. A bundle that is quacked meanwhile no longer needs a signature, so the send
+   * window bounds the pending tasks.
    */
   private void sign(Attestation attestation) {
     signing.post(
@@ -259,7 +260,8 @@ final class Certification {
     ReplicaId signer = found.replica();
     peers.onFault(signer, PeerFault.EQUIVOCATION);
     LOG.error(
-        "stream {}: peer {} signed two different statements for bundle {}; the evidence is kept",
+        "stream {}: peer {} equivocated: it signed two conflicting attestations for bundle {}; the"
+            + " evidence is stored",
         stream,
         peers.name(signer),
         found.one().attestation().sequence());

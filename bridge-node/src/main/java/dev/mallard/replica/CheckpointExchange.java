@@ -25,7 +25,7 @@ import java.util.Set;
  * only to peers of wire version 10 or later; the response is the bundle. Thread-safe.
  */
 final class CheckpointExchange {
-  /** An Ask for this index plus k requests bundle k. */
+  /** An {@code AskMessage} for this entry index plus k requests bundle k. */
   static final long REQUEST_BASE = PeerMessage.AskMessage.CHECKPOINT_BASE;
 
   /** The period in which each peer is served at most one bundle ([G-4]). */
@@ -108,8 +108,8 @@ final class CheckpointExchange {
   }
 
   /**
-   * Returns whether the response was accepted for checking. If so, {@code done} runs after the
-   * check.
+   * Returns whether a peer's response to the checkpoint request was accepted for checking. If so,
+   * {@code done} runs after the check.
    */
   synchronized boolean onResponse(ReplicaId peer, OfferedBundle bundle, Runnable done) {
     return bundle.header().sequence() == requested
@@ -145,8 +145,8 @@ final class CheckpointExchange {
   }
 
   /**
-   * Returns whether {@code signers} certified an offer. A forged offer is dropped and counts
-   * against its peer.
+   * Returns whether {@code signers} certified the checkpoint that a peer sent. A forged one is
+   * dropped and counts against its peer.
    */
   boolean verify(Offer offer, StakeTable signers) {
     if (verifier.trusting(signers).isValid(offer.certificate())) {

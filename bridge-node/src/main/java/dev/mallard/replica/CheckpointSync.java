@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves the outgoing stream to a checkpoint when its Outbox history stays unreadable ([CATCH-2]).
- * The checkpoint is the bundle at the quack frontier, so the destination holds every skipped
+ * The checkpoint is the last cumulatively quacked bundle, so the destination holds every skipped
  * bundle. Confined to the follower's thread, except for {@link #problem} and {@link
  * #stalledMillis}.
  */
@@ -98,7 +98,8 @@ public final class CheckpointSync implements OutboxRecovery {
       }
     } catch (IOException e) {
       replay = null;
-      obstacle = "the offered one is not confirmed by this chain: " + e.getMessage();
+      obstacle =
+          "the checkpoint received from a peer is not confirmed by this chain: " + e.getMessage();
     }
     long now = loop.nowMillis();
     if (replay == null && isBehindDestination() && now >= requestDueMillis) {

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Selects a checkpoint offer that is certified by a validator set still in its trusting period,
- * according to the local chain's finalized registry ([CATCH-2]). Blocks on RPC calls.
+ * Selects, from the checkpoints that remote peers have sent, one that is certified by a validator
+ * set still in its trusting period, according to the local chain's finalized registry ([CATCH-2]).
+ * Blocks on RPC calls.
  */
 final class CheckpointTrust {
   private final ValidatorList registry;
@@ -28,8 +29,8 @@ final class CheckpointTrust {
   }
 
   /**
-   * Returns the first acceptable offer as a checkpoint, and passes the reason for each earlier
-   * offer's rejection to {@code onRefusal}.
+   * Returns the first acceptable checkpoint among the peers' responses, and passes the reason for
+   * each earlier response's rejection to {@code onRefusal}.
    */
   Optional<Checkpoint> choose(
       List<CheckpointExchange.Offer> offers, Instant now, Consumer<String> onRefusal)
@@ -57,13 +58,14 @@ final class CheckpointTrust {
     Epoch epoch = offer.certificate().attestation().epoch();
     if (offer.header().sequence() > offer.header().firstIndex()) {
       // Signing such a header is slashable ([EPOCH-7]).
-      return Optional.of("it counts more bundles than entries");
+      return Optional.of("its header counts more bundles than entries");
     }
     if (epoch.compareTo(current) > 0) {
       return Optional.of("its epoch " + epoch + " is not finalized on this chain");
     }
     if (!epoch.equals(current) && !isCorroborated(offer.header(), offers)) {
-      return Optional.of("its epoch " + epoch + " has ended, and too little stake offers it");
+      return Optional.of(
+          "its epoch " + epoch + " has ended, and too little stake has sent this checkpoint");
     }
     if (registry.trustedUntil(epoch).filter(now::isBefore).isEmpty()) {
       return Optional.of("the validator set of epoch " + epoch + " has expired");
@@ -74,9 +76,9 @@ final class CheckpointTrust {
   }
 
   /**
-   * Returns whether enough remote stake offers the header to include a correct node. This is
-   * required because a replaced set can unbond before it expires, and could then renumber real
-   * entries at no cost.
+   * Returns whether the remote peers that sent this header hold enough stake to include a correct
+   * node. This is required because a replaced set can unbond before it expires, and could then
+   * renumber real entries at no cost.
    */
   private boolean isCorroborated(BundleHeader header, List<CheckpointExchange.Offer> offers) {
     StakeTable remote = topology.remoteTable();

@@ -264,8 +264,8 @@ final class DeliveryRunner {
       failToSend(
           "bundle "
               + last.sequence()
-              + " is held here in a version that its source never sent, certified by validators"
-              + " that are no longer trusted; other replicas must deliver it");
+              + " is stored on this node in a version that its source never sent, certified by"
+              + " validators that are no longer trusted; other replicas must deliver it");
     }
   }
 
@@ -281,8 +281,10 @@ final class DeliveryRunner {
                   + large.gasNeeded()
                   + " gas, and a transaction may have "
                   + large.gasMax()
-                  + ": raise delivery.gas-max, chain.transaction-gas-max or the block gas limit, whichever is lowest");
-      case Submission.Refused refused -> failToSend("the Inbox refuses it: " + refused.reason());
+                  + ": raise delivery.gas-max, chain.transaction-gas-max or the block gas limit,"
+                  + " whichever is lowest");
+      case Submission.Refused refused ->
+          failToSend("the Inbox rejected the delivery: " + refused.reason());
       case Submission.CannotPay cannotPay ->
           retryWithFewerBundles(result.bundles(), cannotPay.reason());
     }
@@ -367,13 +369,14 @@ final class DeliveryRunner {
     if (mined.success()) {
       if (isFailureLogged) {
         isFailureLogged = false;
-        LOG.info("stream {}: this node delivers again", stream);
+        LOG.info("stream {}: this node's deliveries have recovered", stream);
       }
       inFlight.remove();
       plan.onMined();
     } else if (transaction.to() <= executed) {
       LOG.info(
-          "stream {}: another node was faster than transaction {}, nothing was lost but its fee",
+          "stream {}: transaction {} reverted because another node delivered first; only its fee"
+              + " was lost",
           stream,
           mined.transaction().toHex());
       failed++;
@@ -400,7 +403,7 @@ final class DeliveryRunner {
     } else {
       isFailureLogged = true;
       LOG.warn(
-          "stream {}: this node's delivery failed, and is tried again after a longer pause each time: {}",
+          "stream {}: this node's delivery failed; retrying with exponential back-off: {}",
           stream,
           reason);
     }
@@ -427,7 +430,7 @@ final class DeliveryRunner {
     submissionFailures.onFailure(reason, loop.nowMillis());
     // The chain node may have timed out while simulating so large a delivery.
     bundlesMax = Math.max(1, Math.min(bundlesMax, bundlesTried) / 2);
-    failToSend("the chain does not take it: " + reason);
+    failToSend("the transaction could not be submitted: " + reason);
   }
 
   /**
@@ -455,7 +458,7 @@ final class DeliveryRunner {
     } catch (StoreException e) {
       loop.post(() -> failToSend("the store cannot be read: " + e.getMessage()));
     } catch (Exception e) {
-      throw new IllegalStateException("a delivery met a bug", e);
+      throw new IllegalStateException("internal error in a delivery", e);
     }
   }
 
@@ -483,8 +486,8 @@ final class DeliveryRunner {
   }
 
   /**
-   * Returns why this replica's submissions keep failing, whether or not it has the turn; empty if
-   * they do not.
+   * Returns why this replica's submissions keep failing, whether or not it is the current
+   * submitter; empty if they do not.
    */
   String persistentError() {
     return submissionFailures.persistentReason();

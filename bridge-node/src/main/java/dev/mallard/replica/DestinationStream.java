@@ -402,8 +402,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   }
 
   /**
-   * Persists the execution frontier, and prunes the bundles that are behind it by at least the
-   * retention count ([GC-1]).
+   * Persists the last finally executed bundle number, and prunes the bundles that are behind it by
+   * at least the retention count ([GC-1]).
    */
   private void recordExecuted(long sequence) {
     disk.commitNewest(
@@ -453,7 +453,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
           .map(turn ->
               "bundle "
                   + (delivery.executed() + 1)
-                  + " waits for "
+                  + " is waiting for "
                   + peers.name(turn)
                   + " to submit it"
                   + localError)

@@ -62,8 +62,9 @@ final class EpochTransitions {
 
   private boolean announceIfNew(EpochStart next, boolean isNew) {
     if (isNew) {
-      String from = next.bundle() == EpochStart.TO_COME ? "some bundle" : "bundle " + next.bundle();
-      LOG.info("stream {}: from {} on {} certify", stream, from, next.table());
+      String from =
+          next.bundle() == EpochStart.TO_COME ? "a future bundle" : "bundle " + next.bundle();
+      LOG.info("stream {}: new validator set, starting at {}: {}", stream, from, next.table());
       registerPeers(next);
     }
     return isNew;
@@ -84,6 +85,10 @@ final class EpochTransitions {
                 registerPeers(next);
               }
             },
-            () -> LOG.error("stream {}: newcomers of {} are not greeted", stream, next.table()));
+            () ->
+                LOG.error(
+                    "stream {}: failed to add the new validators of {} as peers",
+                    stream,
+                    next.table()));
   }
 }

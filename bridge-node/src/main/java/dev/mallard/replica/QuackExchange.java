@@ -72,7 +72,8 @@ final class QuackExchange {
   /**
    * Verifies a shared quack on a worker, and passes the result to {@code verdict}. Thread-safe.
    *
-   * @param quacked this replica's quack frontier; a quack that does not exceed it is not verified
+   * @param quacked the number up to which this replica knows all bundles to be quacked; a quack
+   *     that does not exceed it is not verified
    * @return false if the workers refused the task, in which case {@code verdict} is not called
    */
   boolean check(

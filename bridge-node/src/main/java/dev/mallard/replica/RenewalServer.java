@@ -54,7 +54,8 @@ final class RenewalServer {
     } catch (StoreException e) {
       if (readErrorLog.recordEvent(stream, nowMillis) > 0) {
         LOG.error(
-            "stream {}: bundle {} waits for this node's signature, and its store cannot be read. Check the disk: {}",
+            "stream {}: cannot re-sign bundle {} because the store cannot be read. Check the disk:"
+                + " {}",
             stream,
             request.sequence(),
             e.getMessage());

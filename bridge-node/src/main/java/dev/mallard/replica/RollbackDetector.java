@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Detects that the remote replicas have rolled back a frontier that they reported earlier
- * ([EPOCH-9]): replicas with at least Δ − u stake keep reporting a lower value. Confined to the
- * stream's event loop.
+ * Detects that the remote replicas have rolled back a bundle number that they acknowledged or
+ * announced earlier ([EPOCH-9]): replicas with at least Δ − u stake keep reporting a lower value.
+ * Confined to the stream's event loop.
  */
 final class RollbackDetector {
   /**
-   * How long the frontier must stay unchanged, and the lower reports persist, before a rollback is
-   * declared.
+   * How long the previously accepted bundle number must stay unchanged, and the lower reports
+   * persist, before a rollback is declared.
    */
   static final long TIMEOUT_MILLIS = 10_000;
 
@@ -40,11 +40,11 @@ final class RollbackDetector {
   }
 
   /**
-   * Returns the lower frontier that the reports support once the rollback is certain, and empty
-   * until then.
+   * Returns the lower bundle number that the reports support once the rollback is certain, and
+   * empty until then.
    *
    * @param table the validator set of the reporting replicas
-   * @param accepted the frontier that their earlier reports established
+   * @param accepted the bundle number that their earlier reports established
    */
   OptionalLong poll(StakeTable table, long accepted, long nowMillis) {
     if (nowMillis < nextPollMillis) {

@@ -8,9 +8,9 @@ import dev.mallard.stake.StreamId;
  * @param readBlock the finalized block up to which the Outbox has been read
  * @param count the number of entries read up to that block
  * @param built the number of bundles built, of which {@code certified} have a certificate
- * @param quacked the cumulative quack frontier: the destination holds these bundles, but may not
- *     have executed them ([G-7])
- * @param inFlight the number of bundles between the frontier and {@code certified}
+ * @param quacked the number up to which all bundles are quacked: the destination holds these
+ *     bundles, but may not have executed them ([G-7])
+ * @param inFlight the number of bundles between {@code quacked} and {@code certified}
  * @param intakeOpen false while the window is full and reading is paused ([SEND-2])
  * @param crossings the number of first transmissions that this node has sent to the destination
  * @param resends the number of bundles that this node has sent in resend rounds ([LOSS-2])

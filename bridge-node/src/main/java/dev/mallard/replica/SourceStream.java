@@ -58,8 +58,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   private final BundleServer server;
 
   /**
-   * The bundles beyond the quack frontier, by sequence number. Their headers map a bundle to its
-   * entries.
+   * The bundles that have no cumulative quack yet, by sequence number. Their headers map a bundle
+   * to its entries.
    */
   private final NavigableMap<Long, Unquacked> unquacked = new TreeMap<>();
 
@@ -82,7 +82,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   /** A bundle that the destination may not hold yet. */
   private record Unquacked(BundleHeader header, int bytes) {}
 
-  /** Creates the stream at the durable quack frontier of {@code recovered}. */
+  /** Creates the stream after the last bundle that {@code recovered} records as quacked. */
   SourceStream(
       ReplicaValues values,
       ReplicaPorts shared,
@@ -160,8 +160,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   }
 
   /**
-   * Returns the bundle to which the destination has rolled back, if that is behind the quack
-   * frontier. The stream must then restart after that bundle ([EPOCH-9]).
+   * Returns the bundle to which the destination has rolled back, if that precedes the last quacked
+   * bundle. The stream must then restart after that bundle ([EPOCH-9]).
    */
   public OptionalLong withdrawnTo() {
     return withdrawnTo;
@@ -468,14 +468,14 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     if (intake.lastSequence() > core.top()) {
       return "bundle "
           + (core.top() + 1)
-          + " waits for attestations of "
+          + " is waiting for attestations from "
           + peers.names(certification.missing());
     }
     return core.oldest()
         .map(oldest ->
             "bundle "
                 + oldest.sequence()
-                + " waits for acks of "
+                + " is waiting for acks from "
                 + peers.names(oldest.missing())
                 + (oldest.round() == 0 ? "" : ", resend round " + oldest.round()))
         .orElse("");

@@ -57,7 +57,10 @@ public interface StateMachines {
         values.outboxes().map(NamedOutboxes::remote));
   }
 
-  /** Creates the source side's state machine, starting at the stored quack frontier. */
+  /**
+   * Creates the source side's state machine, with all bundles up to {@code quacked} already
+   * quacked.
+   */
   default StreamSender sender(ReplicaValues values, long quacked) {
     Topology topology = values.topology();
     return new StreamSender(

@@ -63,7 +63,10 @@ public final class StoreRewinder {
           ? Optional.empty()
           : Optional.of(new Replacement(incoming, recovery, chain.inbox(incoming, finalized)));
     } catch (ChainUnavailableException e) {
-      LOG.debug("stream {}: replacements are read later: {}", incoming, e.getMessage());
+      LOG.debug(
+          "stream {}: cannot read validator set replacements, will retry: {}",
+          incoming,
+          e.getMessage());
       return Optional.empty();
     }
   }
@@ -92,15 +95,16 @@ public final class StoreRewinder {
     long eventsFrom = recovery.hasRewound() ? inbox.at().number() : before.eventsFrom();
     stored.saveReplaced(incoming.source(), new FinalizedState.Replaced(recovery, eventsFrom));
     LOG.info(
-        "stream {}: the administrator has replaced the validator set; continuing after bundle {} in epoch {}",
+        "stream {}: the administrator has replaced the validator set; continuing after bundle {} in"
+            + " epoch {}",
         incoming,
         inbox.sequence(),
         inbox.epoch());
   }
 
   /**
-   * Lowers the quack frontier to {@code sequence}. Later bundles are resent from the store if it
-   * has all of them, and otherwise rebuilt from the Outbox's logs.
+   * Marks the bundles after {@code sequence} as no longer quacked. They are resent from the store
+   * if it has all of them, and otherwise rebuilt from the Outbox's logs.
    */
   public void resendAfter(StreamId outgoing, long sequence) throws IOException {
     RecoveredSource source = store.loadSource(outgoing);
@@ -117,7 +121,8 @@ public final class StoreRewinder {
     }
     commit(List.of(new StoreWrite.OutboundRewound(outgoing, sequence, isReadAgain)));
     LOG.warn(
-        "stream {}: the destination no longer holds what it acknowledged; sending again after bundle {}{}",
+        "stream {}: the destination no longer holds bundles that it acknowledged; resending after"
+            + " bundle {}{}",
         outgoing,
         sequence,
         isReadAgain ? ", which needs the Outbox's logs from its deployment on" : "");

@@ -36,9 +36,9 @@ final class StreamJournal {
   }
 
   /**
-   * Commits a progress marker, such as a frontier, of which only the newest value matters. One such
-   * commit is in flight at a time and newer writes replace waiting ones, so nothing accumulates
-   * while the disk hangs and peers advance ([G-4]).
+   * Commits a progress marker, such as the last quacked bundle number, of which only the newest
+   * value matters. One such commit is in flight at a time and newer writes replace waiting ones, so
+   * nothing accumulates while the disk hangs and peers advance ([G-4]).
    */
   void commitNewest(List<StoreWrite> writes) {
     newest = writes;

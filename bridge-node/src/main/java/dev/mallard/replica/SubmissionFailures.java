@@ -1,10 +1,10 @@
 package dev.mallard.replica;
 
 /**
- * Counts consecutive submissions that no RPC accepted, and decides when to probe for a recovery.
- * Probes are needed because this replica's next turn may be far off, and its health check must not
- * wait for that. Only an accepted submission or a successful probe clears the failures; time alone
- * never does. Not thread-safe.
+ * Counts consecutive submissions that no RPC accepted, and decides when to probe, that is, to test
+ * whether the chain accepts transactions again. Probes are needed because this replica's next
+ * delivery may be far off, and its health check must not wait for that. Only an accepted submission
+ * or a successful probe clears the failures; time alone never does. Not thread-safe.
  */
 final class SubmissionFailures {
   /**
@@ -38,7 +38,8 @@ final class SubmissionFailures {
   }
 
   /**
-   * Clears the failures after a successful probe, unless a submission failed while the probe ran.
+   * Clears the failures after a test has shown that the chain accepts transactions again, unless a
+   * submission failed during the test.
    */
   void onProbePassed(long nowMillis) {
     isProbing = false;
@@ -47,7 +48,10 @@ final class SubmissionFailures {
     }
   }
 
-  /** Records a failed probe; {@code cause} is empty if the probe could not determine the cause. */
+  /**
+   * Records that a test of whether the chain accepts transactions has failed; {@code cause} is
+   * empty if unknown.
+   */
   void onProbeFailed(String cause, long nowMillis) {
     isProbing = false;
     reason = cause.isEmpty() ? reason : cause;

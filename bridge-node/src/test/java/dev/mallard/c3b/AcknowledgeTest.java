@@ -107,7 +107,7 @@ final class AcknowledgeTest {
         .forEach(i ->
             assertTrue(
                 acks.stream().filter(a -> a.receiver().equals(SOURCE.replica(i))).count() >= 2,
-                "a complaint takes two acks"));
+                "reporting a loss takes two acks"));
     assertTrue(acks.stream().allMatch(a -> a.cumulative() == 0 && a.phi().isHeld(1)));
   }
 
@@ -174,10 +174,12 @@ final class AcknowledgeTest {
     ReceiverHarness harness = harness();
     harness.announce(0, 9, 9);
     harness.advance(5_000);
-    assertEquals(List.of(), harness.take(Effect.FetchBundles.class), "one replica may lie");
+    assertEquals(
+        List.of(), harness.take(Effect.FetchBundles.class), "a single replica may be Byzantine");
     harness.announce(3, 9, 9);
     harness.advance(200);
-    assertEquals(List.of(), harness.take(Effect.FetchBundles.class), "it may be on its way");
+    assertEquals(
+        List.of(), harness.take(Effect.FetchBundles.class), "the bundles may still be in flight");
     harness.advance(1_200);
     assertEquals(
         List.of(
@@ -198,7 +200,7 @@ final class AcknowledgeTest {
     harness.advance(60_000);
     assertEquals(List.of(), harness.take(Effect.FetchBundles.class));
     assertEquals(
-        List.of(), harness.take(Effect.BroadcastBundle.class), "fetched is not re-broadcast");
+        List.of(), harness.take(Effect.BroadcastBundle.class), "a fetched bundle is not broadcast");
   }
 
   @Test

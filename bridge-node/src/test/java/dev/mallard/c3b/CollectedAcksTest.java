@@ -39,10 +39,11 @@ final class CollectedAcksTest {
   private void start(ReplicaId... legacyReplicas) {
     harness.step(new Input.RoutesChanged(true, Set.of(legacyReplicas)));
     harness.advance(1_000);
-    assertEquals(SIZE, ackedReplicas().size(), "everybody hears from a replica that starts");
+    assertEquals(SIZE, ackedReplicas().size(), "a starting replica acks to all source replicas");
     arrive(1);
     harness.advance(1_000);
-    assertEquals(SIZE, ackedReplicas().size(), "everybody can measure the first bundle's delay");
+    assertEquals(
+        SIZE, ackedReplicas().size(), "every source replica can measure the first bundle's delay");
   }
 
   private void arrive(long k) {

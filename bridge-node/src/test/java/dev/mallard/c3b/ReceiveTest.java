@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how destination replica 0 of four verifies, persists and broadcasts the bundles that it is
- * offered.
+ * Tests how destination replica 0 of four verifies, persists and broadcasts the bundles that it
+ * receives.
  */
 final class ReceiveTest {
   private static final StakeTable SOURCE = Tables.bft(1, 1, 1, 1, 1);
@@ -209,12 +209,13 @@ final class ReceiveTest {
     assertEquals(1, harness.take(Effect.BroadcastBundle.class).size());
     assertEquals(List.of(), harness.take(Effect.JournalBundle.class));
     harness.offer(REMOTE, 1);
-    assertEquals(List.of(), harness.take(Effect.VerifyBundle.class), "not again at once");
+    assertEquals(List.of(), harness.take(Effect.VerifyBundle.class), "not broadcast again at once");
     harness.advance(1_000);
     harness.announce(0, 1, 1);
     harness.announce(1, 1, 1);
     harness.offer(REMOTE, 1);
-    assertEquals(List.of(), harness.take(Effect.VerifyBundle.class), "nor once it is quacked");
+    assertEquals(
+        List.of(), harness.take(Effect.VerifyBundle.class), "not broadcast again once quacked");
   }
 
   /**
@@ -290,7 +291,8 @@ final class ReceiveTest {
     assertEquals(List.of(new Effect.HeldAdvanced(6)), harness.take(Effect.HeldAdvanced.class));
     assertEquals(5, harness.receiver.executed());
     harness.step(new Input.BundleVerified(REMOTE, harness.stream.get(4)));
-    assertEquals(List.of(), harness.take(Effect.JournalBundle.class), "too late to matter");
+    assertEquals(
+        List.of(), harness.take(Effect.JournalBundle.class), "the bundle is already executed");
     harness.step(new Input.BundleOffered(REMOTE, harness.stream.withForgedHeader(7)));
     assertEquals(List.of(PeerFault.BROKEN_CONTINUITY), faults(harness));
   }

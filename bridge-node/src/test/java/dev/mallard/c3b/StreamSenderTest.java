@@ -110,7 +110,10 @@ final class StreamSenderTest {
     harness.certify(1, 4);
     assertFalse(harness.sender.isWindowOpen());
     harness.certify(5, 6);
-    assertEquals(List.of(1L), sent(harness), "5 is this one's turn, but lies beyond the window");
+    assertEquals(
+        List.of(1L),
+        sent(harness),
+        "bundle 5 is scheduled for this sender, but is beyond the window");
     assertEquals(4, harness.sender.inFlight());
     harness.ack(0, 2, PhiList.EMPTY);
     harness.ack(2, 2, PhiList.EMPTY);
@@ -181,7 +184,7 @@ final class StreamSenderTest {
     assertEquals(3, harness.sender.quacked());
     assertEquals(3, harness.take(Effect.BundleQuacked.class).size());
     harness.ack(2, 1, PhiList.EMPTY);
-    assertEquals(3, harness.sender.quacked(), "p never falls");
+    assertEquals(3, harness.sender.quacked(), "a cumulative ack never decreases");
   }
 
   @Test
@@ -240,7 +243,10 @@ final class StreamSenderTest {
     assertEquals(9, harness.sender.quacked());
     harness.clearEffects();
     harness.certify(3, 13);
-    assertEquals(List.of(13L), sent(harness), "5 and 9 were this one's turns too");
+    assertEquals(
+        List.of(13L),
+        sent(harness),
+        "bundles 5 and 9 were scheduled for this sender, but are already quacked");
     assertEquals(4, harness.sender.inFlight());
   }
 
@@ -336,7 +342,9 @@ final class StreamSenderTest {
     harness.advance(400);
     complain(harness, 0, 2);
     assertEquals(
-        List.of(), harness.take(Effect.RoundOpened.class), "0 holds it, 2 alone complains");
+        List.of(),
+        harness.take(Effect.RoundOpened.class),
+        "replica 0 holds the bundle, so only replica 2 reports it missing");
   }
 
   @Test
@@ -353,7 +361,8 @@ final class StreamSenderTest {
     assertEquals(6, rounds.stream().filter(r -> r.round() == 1).count());
     int highest = rounds.stream().mapToInt(Effect.RoundOpened::round).max().orElse(0);
     assertTrue(
-        highest > 3 && highest < 20, "after 3 pairs the walk starts over, backed off: " + highest);
+        highest > 3 && highest < 20,
+        "after 3 pairs the resend order repeats, with back-off: " + highest);
     for (Effect.SendBundle send : harness.take(Effect.SendBundle.class)) {
       var pairs = harness.schedule.pairs(send.bundle().sequence());
       assertEquals(0, pairs.get(send.round() % pairs.size()).sender());
@@ -371,7 +380,10 @@ final class StreamSenderTest {
     assertEquals(List.of(), sent(harness));
     assertEquals(7, harness.sender.inFlight());
     harness.advance(300);
-    assertEquals(4, harness.take(Effect.SendAnnounce.class).size(), "but everybody is told");
+    assertEquals(
+        4,
+        harness.take(Effect.SendAnnounce.class).size(),
+        "every receiver still gets an announcement");
     harness.certify(15, 17);
     assertEquals(List.of(17L), sent(harness));
     harness.advance(3_000);
@@ -391,7 +403,8 @@ final class StreamSenderTest {
     harness.ack(0, 4, PhiList.EMPTY);
     harness.ack(1, 4, PhiList.EMPTY);
     harness.ack(3, 2, PhiList.EMPTY);
-    assertEquals(List.of(), harness.take(Effect.SendAnnounce.class), "it may well be on its way");
+    assertEquals(
+        List.of(), harness.take(Effect.SendAnnounce.class), "the bundles may still be in flight");
     harness.advance(2_000);
     harness.clearEffects();
     for (int i = 0; i < 100; i++) {

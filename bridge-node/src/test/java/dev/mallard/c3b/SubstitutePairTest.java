@@ -77,7 +77,7 @@ final class SubstitutePairTest {
     assertEquals(List.of(new SendPair(2, 1)), sends(harness, 2));
     suspect(harness, Set.of(), Set.of());
     suspect(harness, Set.of(1), Set.of());
-    assertEquals(List.of(), sends(harness, 2), "who comes and goes has nothing sent again");
+    assertEquals(List.of(), sends(harness, 2), "a peer that keeps reconnecting causes no resend");
   }
 
   @Test
@@ -91,7 +91,10 @@ final class SubstitutePairTest {
     assertEquals(List.of(new SendPair(1, 3)), sends(harness, 1));
     for (int i = 0; i < 10; i++) {
       suspect(harness, Set.of(), Set.of(i % 4));
-      assertEquals(List.of(), i % 4 == 3 ? List.of() : sends(harness, 1), "never back");
+      assertEquals(
+          List.of(),
+          i % 4 == 3 ? List.of() : sends(harness, 1),
+          "never returns to an earlier receiver");
     }
   }
 
@@ -104,7 +107,7 @@ final class SubstitutePairTest {
     harness.ack(0, 0, second);
     harness.ack(3, 0, second);
     suspect(harness, Set.of(), Set.of(2));
-    assertEquals(List.of(), sends(harness, 2), "2 went to 2, and is quacked");
+    assertEquals(List.of(), sends(harness, 2), "bundle 2 went to receiver 2, but is quacked");
   }
 
   /**
@@ -121,11 +124,12 @@ final class SubstitutePairTest {
       harness.missing(0, 0, 1);
       harness.missing(3, 0, 1);
     }
-    assertEquals(List.of(new SendPair(2, 2)), sends(harness, 2), "round 1 of the walk");
+    assertEquals(List.of(new SendPair(2, 2)), sends(harness, 2), "resend round 1");
   }
 
   /**
-   * Sampling that wait would lengthen the timeout, and later losses would be detected more slowly.
+   * Sampling the wait for a substitute sender would lengthen the timeout, and later losses would be
+   * detected more slowly.
    */
   @Test
   @Tag("LOSS-1")

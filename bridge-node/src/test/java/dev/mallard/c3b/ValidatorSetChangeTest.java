@@ -65,7 +65,10 @@ final class ValidatorSetChangeTest {
     harness.ack(1, 4, PhiList.EMPTY);
     harness.ack(2, 4, PhiList.EMPTY);
     assertEquals(4, harness.sender.quacked());
-    assertEquals(List.of(9L), sent(harness), "of 9 to 12, by the schedule when they were built");
+    assertEquals(
+        List.of(9L),
+        sent(harness),
+        "bundles 9 to 12 follow the schedule of the epoch in which they were built");
   }
 
   /** The receiver of the new epoch's first bundle must already know which signers to expect. */
@@ -112,7 +115,7 @@ final class ValidatorSetChangeTest {
     harness.ack(1, 2, PhiList.EMPTY);
     change(harness);
     harness.ack(3, 2, PhiList.EMPTY);
-    assertEquals(0, harness.sender.quacked(), "what was said before is to be said again");
+    assertEquals(0, harness.sender.quacked(), "acks from before the change no longer count");
     harness.step(
         new Input.AckArrived(LEAVER, 2, PhiList.EMPTY, LastCrossing.NONE, FakeStream.ack(0, 2)));
     assertEquals(0, harness.sender.quacked());
@@ -175,7 +178,10 @@ final class ValidatorSetChangeTest {
     harness.step(new Input.Announced(SOURCE.replica(0), 6, 5));
     harness.announce(0, 6, 5);
     harness.advance(3_000);
-    assertEquals(List.of(), harness.take(Effect.FetchBundles.class), "one of them may lie");
+    assertEquals(
+        List.of(),
+        harness.take(Effect.FetchBundles.class),
+        "a single current validator may be Byzantine");
     harness.announce(1, 6, 5);
     harness.advance(3_000);
     assertTrue(

@@ -238,8 +238,8 @@ class CertificateVerifierTest {
   }
 
   /**
-   * The keys of an expired validator set may be in any hands. The council has named a new set,
-   * whose validators know what the source sent.
+   * The keys of an expired validator set may be compromised. The council has named a new set, whose
+   * validators know what the source sent.
    */
   @Test
   @Tag("EPOCH-5")

@@ -403,7 +403,7 @@ class CertifierTest {
 
     Attestation repeated = statement(1).withEpoch(current);
     for (long t = 0; !effects.contains(new CertifyEffect.Sign(repeated)); t += 1_000) {
-      assertTrue(t < 60_000, "they have a while");
+      assertTrue(t < 60_000, "re-signing must start within a minute");
       late.step(t, new CertifyInput.Tick(), effects::add);
     }
     late.step(60_000, new CertifyInput.Signed(validators.attest(0, repeated)), effects::add);

@@ -34,7 +34,7 @@ class DeliveryClusterTest {
   private static final int BUNDLES = 200;
   private static final int KILLED_BLOCKS = 15;
 
-  /** How a replica behaves in its turn. */
+  /** How a replica behaves when it is the submitter. */
   enum SubmitterBehaviour {
     HONEST,
     /** Submits nothing. */

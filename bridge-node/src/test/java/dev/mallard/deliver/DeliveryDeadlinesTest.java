@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the deadlines of {@code DeliveryPlan} while blocks are rare or absent, with the default T.
+ * Tests the deadlines of {@code DeliveryPlan} while blocks are rare or absent, with the default
+ * takeover timeout of T blocks.
  */
 @Tag("DLV-2")
 final class DeliveryDeadlinesTest {

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests {@code DeliveryPlan}. Unless a test sets up more replicas, there is only one, which has
- * every turn.
+ * Tests {@code DeliveryPlan}. Unless a test sets up more replicas, there is only one, which is
+ * always the submitter.
  */
 class DeliveryPlanTest {
   private static final int T = 5;
@@ -256,7 +256,7 @@ class DeliveryPlanTest {
     plan.onFailed();
     plan.onInbox(0, 100);
     plan.onInbox(0, 102);
-    assertTrue(plan.next().isPresent(), "two blocks after the failure, as ever");
+    assertTrue(plan.next().isPresent(), "two blocks after the failure, as usual");
   }
 
   @Test
@@ -283,7 +283,7 @@ class DeliveryPlanTest {
     plan.onHeld(20);
     for (int sent = 0; sent < DeliveryPlan.PENDING_MAX; sent++) {
       assertEquals(Optional.of(new DeliveryPlan.Range(sent + 1, 20)), plan.next());
-      assertEquals(Optional.empty(), plan.next(), "one is prepared at a time");
+      assertEquals(Optional.empty(), plan.next(), "one transaction is prepared at a time");
       plan.onSent(sent + 1);
     }
     assertEquals(Optional.empty(), plan.next());
@@ -379,7 +379,7 @@ class DeliveryPlanTest {
     third.onInbox(3, 103);
     third.onMined();
     third.onHeld(4);
-    assertTrue(third.next().isPresent(), "for the rest of the turn nobody is waited for");
+    assertTrue(third.next().isPresent(), "the takeover lasts for the rest of the turn");
   }
 
   @Test

@@ -53,7 +53,7 @@ class BundleIntakeTest {
     int blocks = (int) (3 * BundleIntake.COMMIT_BYTES_MAX / 60_000);
     intake.onReadQueued();
     BundleIntake.Built built = intake.build(reading(blocks, 60_000));
-    assertTrue(built.commits().size() > 1, "more than one commit takes");
+    assertTrue(built.commits().size() > 1, "the read needs more than one commit");
     List<BuiltBundle> committed = new ArrayList<>();
     for (BundleIntake.Commit commit : built.commits()) {
       long bytes = commit.bundles().stream().mapToLong(b -> b.body().sizeBytes()).sum();
@@ -205,7 +205,7 @@ class BundleIntakeTest {
     intake.build(reading(8, 10));
     assertFalse(intake.hasCapacity(0));
     assertTrue(intake.hasCapacity(1));
-    assertTrue(intake.hasCapacity(20), "others may have quacked what is not built here yet");
+    assertTrue(intake.hasCapacity(20), "bundles may be quacked before this replica has built them");
   }
 
   @Test

@@ -39,8 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests deliveries by a replica that always has the turn, on a loop and workers that the test runs
- * manually.
+ * Tests deliveries by a replica that is always the submitter, on a loop and workers that the test
+ * runs manually.
  */
 class DeliveryRunnerTest {
   private static final int BUNDLES = 3;
@@ -284,7 +284,7 @@ class DeliveryRunnerTest {
           throw new ChainUnavailableException("method not allowed");
         };
     hold();
-    assertEquals("", runner.persistentError(), "once may be bad luck");
+    assertEquals("", runner.persistentError(), "a single failure may be transient");
     for (int i = 0; i < 8 * T; i++) {
       block(0);
     }
@@ -313,7 +313,10 @@ class DeliveryRunnerTest {
         block(0);
       }
       assertEquals(
-          1, log.written().stream().filter(line -> line.contains("delivers again")).count());
+          1,
+          log.written().stream()
+              .filter(line -> line.contains("deliveries have recovered"))
+              .count());
     }
   }
 

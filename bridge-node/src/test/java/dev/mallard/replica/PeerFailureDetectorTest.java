@@ -29,12 +29,12 @@ final class PeerFailureDetectorTest {
           new PeerTransport() {
             @Override
             public boolean send(ReplicaId to, PeerMessage message) {
-              throw new AssertionError("a watch only looks");
+              throw new AssertionError("the failure detector must not send messages");
             }
 
             @Override
             public boolean isConnected(ReplicaId peer) {
-              assertFalse(peer.equals(local(0)), "nobody is its own peer");
+              assertFalse(peer.equals(local(0)), "a replica is not its own peer");
               return !disconnected.contains(peer);
             }
 

@@ -259,7 +259,7 @@ class PeerRouterTest {
     assertEquals(2, replica.destination().core().pendingBundles());
     assertFalse(other.hasCapacity((1 << 20) - 1));
     settle();
-    assertTrue(other.hasCapacity((1 << 20) - 1), "the verdicts returned it");
+    assertTrue(other.hasCapacity((1 << 20) - 1), "verification released the memory");
   }
 
   @Test
@@ -281,7 +281,7 @@ class PeerRouterTest {
             bundle());
     receive(remotePeer, forbiddenFromRemotes.toArray(PeerMessage[]::new));
     receive(localPeer, forbiddenFromLocals.toArray(PeerMessage[]::new));
-    assertEquals(2, processed.get(), "nothing of it is worked on");
+    assertEquals(2, processed.get(), "the messages are released without processing");
     List<String> expected =
         new ArrayList<>(
             Collections.nCopies(
@@ -405,7 +405,7 @@ class PeerRouterTest {
     journal.isFull = false;
     receive(remotePeer, message);
     loops.forEach(ManualLoop::runPending);
-    assertEquals(1, workers.waiting(), "its certificate is looked at");
+    assertEquals(1, workers.waiting(), "the bundle is queued for verification");
     assertTrue(replica.source().isReadWanted());
   }
 

@@ -167,9 +167,9 @@ class RemoteStatusQueryTest {
     read(7);
     assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), requests);
     respond(0, 7, EXECUTED);
-    assertEquals(Map.of(), index.learned, "one may lie");
+    assertEquals(Map.of(), index.learned, "a single replica may be Byzantine");
     respond(0, 7, EXECUTED);
-    assertEquals(Map.of(), index.learned, "and say it twice");
+    assertEquals(Map.of(), index.learned, "a repeated response counts once");
     respond(2, 7, EXECUTED);
     assertEquals(Map.of("7 EXECUTED", EXECUTED), index.learned);
     respond(3, 7, EXECUTED);
@@ -181,7 +181,7 @@ class RemoteStatusQueryTest {
     respond(3, 7, EXECUTED);
     respond(3, 7, FAILED);
     respond(0, 7, EXECUTED);
-    assertEquals(Map.of(), index.learned, "he has one voice");
+    assertEquals(Map.of(), index.learned, "only a replica's latest response counts");
     respond(1, 7, EXECUTED);
     assertEquals(Map.of("7 EXECUTED", EXECUTED), index.learned);
   }
@@ -263,7 +263,7 @@ class RemoteStatusQueryTest {
     assertEquals(4, requests.size(), "not at once");
     now += RemoteStatusQuery.TIMEOUT_MILLIS;
     query.retryDue();
-    assertEquals(4, requests.size(), "nobody reads");
+    assertEquals(4, requests.size(), "no client has read the message again");
     query.onRead(waiting);
     assertEquals(8, requests.size());
     respond(2, 7, paidLate(TransferDelay.State.RELEASED));
@@ -285,7 +285,7 @@ class RemoteStatusQueryTest {
   @Tag("DLV-4")
   void theDestinationLearnsTheOutcomeOfItsReceipt() {
     query.onRead(failedMessage(0, Optional.empty(), false));
-    assertEquals(List.of(), requests, "nobody is told");
+    assertEquals(List.of(), requests, "no receipt is sent for this message");
     query.onRead(failedMessage(OutboxEntry.REFUND, Optional.empty(), false));
     assertEquals(4, requests.size());
     EntryFact receipt = fact(6, Optional.empty(), Optional.of(delay(TransferDelay.State.LIMIT)));
@@ -295,10 +295,10 @@ class RemoteStatusQueryTest {
     assertEquals(Map.of("2 SENT", atSource(4), "2 RECEIPT", receipt), index.learned);
     now += RemoteStatusQuery.TIMEOUT_MILLIS;
     query.onRead(failedMessage(OutboxEntry.REFUND, receipt.delay(), true));
-    assertEquals(8, requests.size(), "his tokens wait there");
+    assertEquals(8, requests.size(), "the refund is delayed on the source chain");
     now += RemoteStatusQuery.TIMEOUT_MILLIS_MAX;
     query.onRead(failedMessage(OutboxEntry.REFUND, Optional.empty(), true));
-    assertEquals(8, requests.size(), "all is known");
+    assertEquals(8, requests.size(), "the status is complete");
   }
 
   @Test
@@ -317,11 +317,11 @@ class RemoteStatusQueryTest {
       now += 1_000;
       query.retryDue();
     }
-    assertTrue(requests.size() < 4 * 25, () -> requests.size() + " questions in ten minutes");
+    assertTrue(requests.size() < 4 * 25, () -> requests.size() + " requests in ten minutes");
     now += RemoteStatusQuery.EXPIRY_MILLIS;
     requests.clear();
     query.retryDue();
-    assertEquals(List.of(), requests, "nobody reads it any more");
+    assertEquals(List.of(), requests, "the request has expired without a client read");
   }
 
   /**
@@ -350,7 +350,7 @@ class RemoteStatusQueryTest {
     query.onRead(failed);
     respond(0, 7, EXECUTED);
     respond(1, 7, EXECUTED);
-    assertEquals(Map.of("7 EXECUTED", EXECUTED), index.learned, "somebody has run it again");
+    assertEquals(Map.of("7 EXECUTED", EXECUTED), index.learned, "the message has been retried");
   }
 
   @Test
@@ -369,7 +369,7 @@ class RemoteStatusQueryTest {
     assertEquals(4 * 101 * RemoteStatusQuery.REQUESTS_PER_SECOND_MAX, requests.size());
     respond(0, 1, EXECUTED);
     respond(1, 1, EXECUTED);
-    assertEquals(Map.of(), index.learned, "old questions are forgotten");
+    assertEquals(Map.of(), index.learned, "old requests are evicted");
   }
 
   @Test

@@ -5,7 +5,7 @@ import java.math.BigInteger;
 /**
  * Defines all stake thresholds of the protocol, each named after its use. A quorum is bound to one
  * validator set: the source's for certificates and announcements, the destination's for quacks and
- * complaints.
+ * complaints (reports that a bundle is missing).
  */
 public final class Quorum {
 
@@ -46,8 +46,8 @@ public final class Quorum {
   }
 
   /**
-   * Returns the minimum stake whose complaints establish a loss ([LOSS-1]): r + 1, which exceeds
-   * the Byzantine stake.
+   * Returns the minimum stake that must report a bundle missing before it counts as lost
+   * ([LOSS-1]): r + 1, which exceeds the Byzantine stake.
    */
   public Stake complaint() {
     return oneHonest;
@@ -71,7 +71,10 @@ public final class Quorum {
     return holders.isAtLeast(quack);
   }
 
-  /** Returns whether complaints with the given stake establish a loss ([LOSS-1]). */
+  /**
+   * Returns whether a bundle counts as lost once replicas with the given stake report it missing
+   * ([LOSS-1]).
+   */
   public boolean isComplaint(Stake complainers) {
     return complainers.isAtLeast(oneHonest);
   }
@@ -94,9 +97,9 @@ public final class Quorum {
   }
 
   /**
-   * Returns the scaled stake that a bundle's resend pairs must together exceed ([SCHED-3]): u_s +
-   * u_r, in the common units of {@link StakeScale}. It is below the least common multiple of the
-   * two totals, so the iteration over pairs always terminates.
+   * Returns the scaled stake that the sender-receiver pairs in a bundle's resend order must
+   * together exceed ([SCHED-3]): u_s + u_r, in the common units of {@link StakeScale}. It is below
+   * the least common multiple of the two totals, so the iteration over pairs always terminates.
    */
   public static BigInteger resendCarried(StakeTable senders, StakeTable receivers) {
     StakeScale scale = StakeScale.between(senders, receivers);
@@ -106,8 +109,8 @@ public final class Quorum {
   }
 
   /**
-   * Returns whether the resend pairs chosen so far carry enough stake, which is strictly more than
-   * {@code threshold} ([SCHED-3]).
+   * Returns whether the sender-receiver pairs chosen so far for a bundle's resends carry enough
+   * stake, which is strictly more than {@code threshold} ([SCHED-3]).
    */
   public static boolean isResendCarried(BigInteger carried, BigInteger threshold) {
     return carried.compareTo(threshold) > 0;

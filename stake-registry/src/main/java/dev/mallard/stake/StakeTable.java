@@ -131,7 +131,7 @@ public final class StakeTable {
       Validator validator = validators.get(i);
       if (validator.index() != i) {
         throw new IllegalArgumentException(
-            "validator " + validator.index() + " stands in place " + i + " of the table");
+            "validator " + validator.index() + " is at position " + i + " of the validator set");
       }
       Integer earlier = byKey.putIfAbsent(validator.key(), i);
       if (earlier != null) {

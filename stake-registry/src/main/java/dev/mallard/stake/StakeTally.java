@@ -49,8 +49,8 @@ public final class StakeTally {
   }
 
   /**
-   * Removes a replica's stake. This serves statements that can be withdrawn, such as a complaint
-   * that a later ack resolves.
+   * Removes a replica's stake. This serves statements that can be withdrawn, such as a report of a
+   * missing bundle that a later ack resolves.
    *
    * @return whether the replica had been counted
    */

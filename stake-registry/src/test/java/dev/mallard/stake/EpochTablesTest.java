@@ -24,13 +24,13 @@ final class EpochTablesTest {
     StakeTable second = of(2, 10, 20);
     StakeTable third = of(3, 1);
     assertTrue(tables.add(new EpochStart(third, 20)));
-    assertTrue(tables.add(new EpochStart(second, 10)), "in whatever order they come");
+    assertTrue(tables.add(new EpochStart(second, 10)), "sets may be added in any order");
     assertEquals(third, tables.newest());
     assertEquals(Optional.of(FIRST), tables.of(new Epoch(1), 9));
     assertEquals(Optional.empty(), tables.of(new Epoch(1), 10));
     assertEquals(Optional.empty(), tables.of(new Epoch(2), 9));
     assertEquals(Optional.of(second), tables.of(new Epoch(2), 19));
-    assertEquals(Optional.of(second), tables.of(new Epoch(2)), "whoever it was stays known");
+    assertEquals(Optional.of(second), tables.of(new Epoch(2)), "an ended epoch's set stays known");
     assertEquals(third, tables.at(1_000));
   }
 
@@ -55,7 +55,8 @@ final class EpochTablesTest {
     tables.add(new EpochStart(second, 10));
     assertEquals(Optional.of(FIRST), tables.signers(new Epoch(1), 9));
     assertEquals(Optional.empty(), tables.signers(new Epoch(1), 10), "its epoch was over");
-    assertEquals(Optional.of(second), tables.signers(new Epoch(2), 9), "it knows what was sent");
+    assertEquals(
+        Optional.of(second), tables.signers(new Epoch(2), 9), "a later set may re-sign the bundle");
 
     tables.settle(new BelievedTable(new EpochStart(FIRST, 5), Optional.of(9_000L)));
     tables.onTime(9_000);
@@ -76,7 +77,9 @@ final class EpochTablesTest {
     tables.settle(trusted);
     tables.onTime(50_000);
     tables.settle(trusted);
-    assertFalse(tables.isBelieved(new Epoch(1)), "the chain's word does not extend the period");
+    assertFalse(
+        tables.isBelieved(new Epoch(1)),
+        "adopting the set again does not extend its trusting period");
     tables.onTime(1_000);
     assertTrue(tables.isBelieved(new Epoch(1)));
   }

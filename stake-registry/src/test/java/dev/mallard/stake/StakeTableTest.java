@@ -43,7 +43,7 @@ class StakeTableTest {
   void rejectsAValidatorWhoseIndexDiffersFromItsPosition() {
     assertTrue(
         rejectionMessage(List.of(new Validator(1, TestTables.key(1), Stake.of(1))))
-            .contains("place 0"));
+            .contains("position 0"));
   }
 
   @Test

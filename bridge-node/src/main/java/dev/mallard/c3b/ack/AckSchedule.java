@@ -16,7 +16,10 @@ import java.util.function.IntPredicate;
  * turn.
  */
 public final class AckSchedule {
-  /** The maximum number of steps in a sweep, regardless of the number of source replicas. */
+  /**
+   * The maximum number of steps in a sweep (one ack to every source replica), regardless of the
+   * number of source replicas.
+   */
   static final int SWEEP_STEPS_MAX = 8;
 
   private final int sources;
@@ -64,8 +67,8 @@ public final class AckSchedule {
   }
 
   /**
-   * Restricts sweeps to the given source replicas. Any other replica is skipped once it has been
-   * sent one ack ([ACK-3]).
+   * Restricts sweeps (rounds of one ack per source replica) to the given source replicas. Any other
+   * replica is skipped once it has been sent one ack ([ACK-3]).
    */
   public void sweepOnly(IntPredicate replicas) {
     isSwept = replicas;
@@ -138,7 +141,8 @@ public final class AckSchedule {
   }
 
   /**
-   * Returns whether only heartbeats are due: the sweep is complete and no ack request is pending.
+   * Returns whether only heartbeats are due: every source replica has been sent the current ack,
+   * and no ack request is pending.
    */
   public boolean isSettled() {
     return owed == 0 && requesting.isEmpty();

@@ -10,8 +10,8 @@ import java.util.function.ObjIntConsumer;
 
 /**
  * Tracks the acks that are due to collectors ([ACK-3]). Acks due to the same collector are merged.
- * They are sent in steps like those of a sweep, so that even under load they never cost more than
- * acknowledging to every source replica.
+ * They are sent a few at a time, at the pace of {@link AckSchedule}, so that even under load they
+ * never cost more than acknowledging to every source replica.
  */
 public final class CollectorAcks {
   private final C3bParameters parameters;

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Rate-limits acks to former validators of the source ([EPOCH-4]). Sweeps do not include former
- * validators, so they get an ack only on request.
+ * Rate-limits acks to former validators of the source ([EPOCH-4]). {@link AckSchedule} covers only
+ * current validators, so former ones get an ack only on request.
  */
 public final class FormerValidatorAcks {
   /**

@@ -4,9 +4,9 @@ package dev.mallard.c3b.base;
  * The limits and timeouts of one stream. Replicas may use different values, except where noted.
  *
  * @param windowBundles W, the maximum number of bundles that the source has in flight beyond the
- *     quack frontier, and that a receiver accepts beyond its cumulative ack ([SEND-2]); must be the
- *     same at all replicas
- * @param windowBytes B, the maximum payload bytes in flight beyond the quack frontier ([SEND-2])
+ *     last cumulatively quacked bundle, and that a receiver accepts beyond its cumulative ack
+ *     ([SEND-2]); must be the same at all replicas
+ * @param windowBytes B, the maximum payload bytes in flight ([SEND-2])
  * @param phiBits φ, the number of bundles beyond the cumulative ack that a phi-list can cover
  *     ([ACK-1]); at most {@code windowBundles}
  * @param quantum q, the number of slots that a schedule apportions ([SCHED-1]); must be the same at
@@ -44,8 +44,8 @@ public record C3bParameters(
 
   /**
    * The maximum number of bundles that a replica holds beyond the last one that its chain has
-   * executed ([G-4]). The source retains the same number behind the quack frontier, so it can serve
-   * again any bundle that the destination loses ([EPOCH-4]).
+   * executed ([G-4]). The source retains the same number of quacked bundles, so it can serve again
+   * any bundle that the destination loses ([EPOCH-4]).
    */
   public static final int HELD_AHEAD_MAX = 4_096;
 
@@ -85,7 +85,8 @@ public record C3bParameters(
       throw new IllegalArgumentException(
           String.format(
               java.util.Locale.ROOT,
-              "heartbeatMillis %d < ackIntervalMillis %d: an idle stream would talk more than a busy one",
+              "heartbeatMillis %d < ackIntervalMillis %d: an idle stream would send more acks than"
+                  + " a busy one",
               heartbeatMillis,
               ackIntervalMillis));
     }
@@ -113,8 +114,8 @@ public record C3bParameters(
   }
 
   /**
-   * Returns the longest gap between two steps that counts in full towards loss timeouts. Any excess
-   * is treated as a pause of this process ([LOSS-1]).
+   * Returns the longest gap between two state machine inputs that counts in full towards loss
+   * timeouts. Any excess is treated as a pause of this process ([LOSS-1]).
    */
   public long pauseMillisMax() {
     return 4L * tickMillis;

@@ -1,6 +1,9 @@
 /**
  * Types shared by all parts of the protocol core: parameters, the step clock, invariant checks and
  * peer faults.
+ *
+ * <p>The core never reads a system clock, and it separates two kinds of failure: a peer fault is
+ * counted against that peer, whereas a violated invariant is a bug and stops the stream.
  */
 @NullMarked
 package dev.mallard.c3b.base;

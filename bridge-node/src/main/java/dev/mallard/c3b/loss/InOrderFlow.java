@@ -8,7 +8,10 @@ import dev.mallard.c3b.base.StepClock;
  * A loss interrupts the flow, and a low rate of acknowledged bundles does not count as a flow.
  */
 final class InOrderFlow {
-  /** The number of bundles that must be acknowledged within one timeout to count as a flow. */
+  /**
+   * The number of bundles that must be acknowledged in order, within one loss timeout, to show that
+   * a replica is working through a backlog.
+   */
   static final int BUNDLES_MIN = 16;
 
   private long countingSince = StepClock.LONG_AGO;
@@ -31,7 +34,10 @@ final class InOrderFlow {
     }
   }
 
-  /** Returns the time at which a flow was last detected. */
+  /**
+   * Returns the time at which the replica last acknowledged {@code BUNDLES_MIN} bundles in order
+   * within one timeout.
+   */
   long flowedAt() {
     return flowedAt;
   }

@@ -75,8 +75,9 @@ public final class LossDetector {
     private LastCrossing crossing = LastCrossing.NONE;
 
     /**
-     * The time at which an ack from this replica was last checked for missing bundles. That ack is
-     * the earlier of the two that the next complaint needs.
+     * The time at which an ack from this replica was last checked for missing bundles. A bundle
+     * counts as reported missing only if it was already overdue at that time and a later ack still
+     * lacks it.
      */
     private long checkedAt = StepClock.LONG_AGO;
 
@@ -87,8 +88,8 @@ public final class LossDetector {
     private boolean isMeasured;
 
     /**
-     * The last bundle that this replica named as a delay sample and that the local replica
-     * measured.
+     * The last bundle that this destination replica named in an ack to its collectors and whose
+     * delay was then sampled.
      */
     private long sampled;
 
@@ -174,9 +175,9 @@ public final class LossDetector {
   }
 
   /**
-   * Excludes a bundle from delay sampling, because a replica reported it missing or a replica of
-   * its pair went offline. From now on an ack for the bundle may result from a resend (Karn's
-   * algorithm), possibly by another sender that detected the loss first.
+   * Excludes a bundle from delay sampling, because a replica reported it missing or its scheduled
+   * sender or receiver went offline. From now on an ack for the bundle may result from a resend
+   * (Karn's algorithm), possibly by another sender that detected the loss first.
    */
   public void excludeFromSampling(long sequence) {
     if (isKnown(sequence)) {
@@ -185,10 +186,11 @@ public final class LossDetector {
   }
 
   /**
-   * Begins processing an ack, and measures the pair delay of the bundle that the receiver last got
-   * directly from the source. Only the bundle's first pair is measured, not a substitute for an
-   * offline replica. If the resend rounds have wrapped around to that pair, the sample may stem
-   * from a resend, which merely overestimates the delay.
+   * Begins processing an ack, and measures the sender-to-receiver delay of the bundle that the
+   * receiver last got directly from the source. Only the pair scheduled for the bundle's first
+   * transmission is measured, not a substitute for an offline replica. If the resend rounds have
+   * wrapped around to that pair, the sample may stem from a resend, which merely overestimates the
+   * delay.
    */
   public void onAck(int receiver, LastCrossing crossing) {
     ReceiverState state = receivers[receiver];
@@ -220,8 +222,8 @@ public final class LossDetector {
   /**
    * Takes a delay sample. Called after {@link #onAck} for a replica that acks to collectors. Acks
    * sent on request arrive late, so only a bundle's collectors measure it, and only if it arrived
-   * through its first pair. The exception is the receiver's first such bundle, which it reports to
-   * all source replicas ([ACK-3]).
+   * by its first transmission. The exception is the receiver's first such bundle, which it reports
+   * to all source replicas ([ACK-3]).
    */
   public void onCollectedAck(int receiver, LastCrossing crossing, int self) {
     ReceiverState state = receivers[receiver];
@@ -246,7 +248,7 @@ public final class LossDetector {
 
   /**
    * Returns the time after a bundle's certification at which replicas with enough stake to declare
-   * it lost can begin to complain.
+   * it lost can begin to count as reporting it missing.
    */
   public long timeoutMillis() {
     if (quorumTimeoutMillis == 0) {
@@ -283,8 +285,8 @@ public final class LossDetector {
   // --- loss detection ---
 
   /**
-   * Counts a complaint for each overdue bundle that an ack shows as missing. On a stream without
-   * losses this examines at most one bundle.
+   * Counts a complaint (one replica's report of a loss) for each overdue bundle that an ack shows
+   * as missing. On a stream without losses this examines at most one bundle.
    *
    * @param cumulative the ack's cumulative number; the receiver holds every bundle up to it
    * @param phi the ack's phi-list, which covers the bundles after {@code cumulative}

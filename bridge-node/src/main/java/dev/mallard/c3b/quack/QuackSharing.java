@@ -33,7 +33,7 @@ public final class QuackSharing {
   }
 
   /**
-   * Schedules the sharing of a quack, after acks have advanced the quack frontier.
+   * Schedules the sharing of a quack, after acks have quacked all bundles up to {@code quacked}.
    *
    * @param rank this replica's position among the collectors of bundle {@code quacked}, or -1 if it
    *     is not a collector
@@ -50,8 +50,8 @@ public final class QuackSharing {
   }
 
   /**
-   * Records that a quack frontier, which this replica has also reached, has been shared. Cancels
-   * any scheduled sharing that the frontier covers.
+   * Records that this replica or a peer has shared the quack for all bundles up to {@code quacked}.
+   * Cancels any scheduled sharing that it covers.
    */
   public void onShared(long quacked, long now) {
     if (quacked > shared) {
@@ -63,7 +63,10 @@ public final class QuackSharing {
     }
   }
 
-  /** Returns whether the quack frontier is due to be shared now, and if so records it as shared. */
+  /**
+   * Returns whether the quack for all bundles up to {@code quacked} is due to be shared now, and if
+   * so records it as shared.
+   */
   public boolean takeIfDue(long quacked, long now) {
     if (now < dueAt) {
       return false;

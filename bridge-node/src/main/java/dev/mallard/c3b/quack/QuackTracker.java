@@ -27,7 +27,7 @@ public final class QuackTracker {
   /**
    * Creates a tracker that has seen no acks.
    *
-   * @param quackedDurable the quack frontier to start from, as persisted on disk
+   * @param quackedDurable the number up to which all bundles are quacked, as persisted on disk
    */
   public QuackTracker(StakeTable destination, long quackedDurable) {
     this.destination = destination;
@@ -39,7 +39,7 @@ public final class QuackTracker {
    * Records a replica's ack. An ack lower than the replica's previous one is ignored, because
    * acknowledged bundles are durable at that replica ([G-3]).
    *
-   * @return whether the quack frontier advanced
+   * @return whether {@link #quacked()} advanced
    */
   public boolean onAck(int replica, long cumulative, SignedAck proof) {
     if (cumulative >= frontier.valueOf(replica)) {
@@ -59,16 +59,16 @@ public final class QuackTracker {
   }
 
   /**
-   * Returns the replicas whose cumulative acks cover {@code sequence}, which must be beyond the
-   * quack frontier.
+   * Returns the replicas whose cumulative acks cover {@code sequence}, which must be greater than
+   * {@link #quacked()}.
    */
   public int[] holdersOf(long sequence) {
     return frontier.replicasAt(sequence);
   }
 
   /**
-   * Returns the highest signed ack of each replica that has reached the quack frontier. Together
-   * they form the quack certificate ([QUACK-2]).
+   * Returns the highest signed ack of each replica that has acknowledged at least {@link
+   * #quacked()}. Together they form the quack certificate ([QUACK-2]).
    */
   public Map<ReplicaId, SignedAck> proofs() {
     Map<ReplicaId, SignedAck> supporting = new TreeMap<>();

@@ -6,12 +6,12 @@ import dev.mallard.stake.StakeTally;
 import java.util.TreeSet;
 
 /**
- * Tracks the highest number that replicas holding a threshold of stake have all reached. Each
- * replica reports increasing numbers. A report takes time logarithmic in the size of the validator
- * set, whether or not the frontier advances.
+ * Tracks the frontier: the highest number that replicas holding a threshold of stake have all
+ * reached. Each replica reports increasing numbers. A report takes time logarithmic in the size of
+ * the validator set, whether or not the frontier advances.
  */
 public final class StakeFrontier {
-  /** The number reported by a replica that is beyond the frontier. */
+  /** The number reported by a replica, kept while it exceeds {@link #frontier()}. */
   private record Mark(long value, int replica) implements Comparable<Mark> {
     @Override
     public int compareTo(Mark that) {
@@ -44,7 +44,7 @@ public final class StakeFrontier {
    * Records a replica's report. A number that does not exceed the replica's previous one is
    * ignored.
    *
-   * @return whether the frontier advanced
+   * @return whether {@link #frontier()} advanced
    */
   public boolean raise(int replica, long value) {
     long before = values[replica];
@@ -87,7 +87,7 @@ public final class StakeFrontier {
 
   /**
    * Returns the replicas that have reached {@code value}, ordered by their reported number. {@code
-   * value} must be beyond the frontier.
+   * value} must be greater than {@link #frontier()}.
    */
   public int[] replicasAt(long value) {
     return marks.tailSet(new Mark(value, 0), true).stream().mapToInt(Mark::replica).toArray();

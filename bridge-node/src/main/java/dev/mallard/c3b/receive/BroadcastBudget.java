@@ -10,13 +10,16 @@ import java.util.Arrays;
  * broadcast it.
  */
 public final class BroadcastBudget {
-  /** The maximum burst of off-schedule broadcasts that one sender can cause. */
+  /**
+   * The maximum burst of off-schedule broadcasts that one sender can cause: broadcasts of bundles
+   * whose scheduled first receiver is another replica.
+   */
   public static final int OFF_SCHEDULE_MAX = 64;
 
   /**
-   * The number of scheduled bundles after which every sender earns one more off-schedule broadcast.
-   * With a third of each side offline, a sender with a third of the stake needs one for every six
-   * scheduled bundles.
+   * The number of bundles scheduled for this receiver after which every sender earns one more
+   * broadcast of a bundle scheduled for another. With a third of each side offline, a sender with a
+   * third of the stake needs one for every six scheduled bundles.
    */
   private static final int BUNDLES_PER_REFILL = 3;
 

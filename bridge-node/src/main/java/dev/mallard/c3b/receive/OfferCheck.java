@@ -10,8 +10,8 @@ import dev.mallard.stake.StreamId;
 import java.util.OptionalInt;
 
 /**
- * Runs the checks of [RECV-1] on an offered bundle that need neither hashing nor signature
- * verification, cheapest first.
+ * Runs the checks of [RECV-1] on a bundle received from a peer that need neither hashing nor
+ * signature verification, cheapest first.
  */
 public final class OfferCheck {
   private final StreamId stream;
@@ -52,7 +52,7 @@ public final class OfferCheck {
   }
 
   /**
-   * Checks an offered header's stream and epoch, then the window, duplicates and continuity, in the
+   * Checks a received header's stream and epoch, then the window, duplicates and continuity, in the
    * order of [RECV-1].
    */
   public OfferVerdict check(ReplicaId from, BundleHeader header) {
@@ -82,9 +82,9 @@ public final class OfferCheck {
   }
 
   /**
-   * Returns whether a source replica sent a bundle more than one window beyond its own quack
-   * frontier, which a correct one never does. Always false for a local peer, which may be
-   * arbitrarily far ahead of this replica.
+   * Returns whether a source replica sent a bundle more than one window beyond the last bundle that
+   * it announced as quacked, which a correct one never does. Always false for a local peer, which
+   * may be arbitrarily far ahead of this replica.
    */
   private boolean isBeyondAnyWindow(ReplicaId from, long sequence) {
     long frontier = Math.max(held.cumulative(), progress.quacked());

@@ -2,7 +2,7 @@ package dev.mallard.c3b.receive;
 
 import dev.mallard.c3b.base.PeerFault;
 
-/** The result of checking an offered bundle's header ([RECV-1]). */
+/** The result of checking the header of a bundle received from a peer ([RECV-1]). */
 public sealed interface OfferVerdict {
   /** The bundle is needed, and should be verified next. */
   record Wanted() implements OfferVerdict {}

@@ -7,7 +7,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An offered bundle that is being verified or written to disk. It keeps a few copies from other
+ * A received bundle that is being verified or written to disk. It keeps a few copies from other
  * peers in case the first copy is invalid ([RECV-1]).
  */
 public final class PendingBundle {
@@ -73,7 +73,7 @@ public final class PendingBundle {
 
   /**
    * Keeps a copy as a fallback and returns true, unless the bundle is already verified, that peer
-   * has already sent a copy, or the limit is reached.
+   * has already sent a copy, or {@link #ALTERNATES_MAX} fallbacks are already kept.
    */
   public boolean addAlternate(Offer other) {
     boolean isKept =

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks all offered bundles that are being verified or written to disk. The total size of
+ * Tracks all received bundles that are being verified or written to disk. The total size of
  * unverified copies is bounded. A copy that does not fit is dropped, and is later recovered by a
  * resend or a fetch.
  */
@@ -55,7 +55,7 @@ public final class PendingBundles {
   }
 
   /**
-   * Adds an offered copy of a bundle.
+   * Adds a copy of a bundle that a peer has sent.
    *
    * @return whether to verify the copy now; false if another copy is already pending or the byte
    *     limit is reached

@@ -40,8 +40,8 @@ public final class SourceProgress {
   }
 
   /**
-   * Returns the source's quack frontier as confirmed by a quorum. Every bundle up to it is held by
-   * a correct local replica ([GC-2]).
+   * Returns the highest bundle that a quorum of source replicas has announced as quacked. Every
+   * bundle up to it is held by a correct local replica ([GC-2]).
    */
   public long quacked() {
     return quacked.frontier();

@@ -6,16 +6,16 @@ import java.util.function.Function;
 
 /**
  * Decides when a sender polls the destination for acks that would otherwise go only to collectors
- * ([LOSS-3]). A sender polls when its turn to resend a bundle is due, and when the quack frontier
- * has stalled for a long time, so progress never depends on a collector.
+ * ([LOSS-3]). A sender polls when it is due to resend a bundle, and when the oldest unquacked
+ * bundle has waited for several loss timeouts, so progress never depends on a collector.
  */
 public final class AckPollSchedule {
   /** The number of loss timeouts after which every sender polls for the oldest bundle. */
   private static final int TIMEOUTS_UNTIL_ALL_POLL = 5;
 
   /**
-   * The number of polls after which back-off starts. It does not start earlier, because a complaint
-   * takes two acks.
+   * The number of polls after which back-off starts. It does not start earlier, because it takes
+   * two acks from a replica to count a bundle as missing there.
    */
   private static final int POLLS_BEFORE_BACKOFF = 3;
 
@@ -37,7 +37,7 @@ public final class AckPollSchedule {
   /**
    * Returns the newest bundle to poll for and records the poll, or returns 0 if no poll is due.
    *
-   * @param now the current time of the active clock
+   * @param now the current time by {@link StepClock#active}
    */
   public long takeIfDue(long now, long timeoutMillis, Function<OutboundBundle, ResendTurn> turns) {
     long wanted = 0;

@@ -13,8 +13,8 @@ import java.util.function.IntPredicate;
  */
 public final class Announcer {
   /**
-   * The maximum number of ticks that a sweep takes, regardless of the number of destination
-   * replicas.
+   * The maximum number of ticks that a sweep (one announcement to each lagging replica) takes,
+   * regardless of the number of destination replicas.
    */
   private static final int SWEEP_STEPS_MAX = 16;
 
@@ -51,8 +51,8 @@ public final class Announcer {
   }
 
   /**
-   * Postpones the next sweep and resets its back-off, because a bundle was acknowledged or
-   * certified.
+   * Postpones the next round of announcements and resets its back-off, because a bundle was
+   * acknowledged or certified.
    */
   public void onProgress(long now) {
     silentSince = now;
@@ -60,14 +60,15 @@ public final class Announcer {
   }
 
   /**
-   * Resets the back-off of responses to lagging replicas, because the quack frontier has advanced.
+   * Resets the back-off of responses to lagging replicas, because more bundles have been quacked.
    */
   public void onQuacked() {
     Arrays.fill(responseGapMillis, gapMillisMin);
   }
 
   /**
-   * Handles a tick: starts a sweep if one is due, and sends the next step of the current sweep.
+   * Handles a tick: starts a sweep (one announcement to each lagging replica) if one is due, and
+   * sends the next few announcements of the current sweep.
    *
    * @param isOutstanding whether any bundle is waiting for its quack
    * @param isBehind tests whether a replica has yet to acknowledge some bundle

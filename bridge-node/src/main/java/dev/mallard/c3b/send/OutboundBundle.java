@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a bundle in flight: the destination replicas that hold it, those that complain about
- * it, and its current resend round.
+ * The state of a bundle in flight: the destination replicas that hold it, those that report it
+ * missing, and its current resend round.
  */
 public final class OutboundBundle {
   private final CertifiedBundle bundle;
@@ -32,8 +32,8 @@ public final class OutboundBundle {
    *
    * @param quorum the destination's stake thresholds
    * @param firstPair the sender and receiver of the first transmission
-   * @param now the active-clock time at which the bundle enters the window, which starts its first
-   *     round
+   * @param now the time ({@code StepClock.active}) at which the bundle enters the window, which
+   *     starts its first round
    */
   public OutboundBundle(CertifiedBundle bundle, Quorum quorum, SendPair firstPair, long now) {
     this.bundle = bundle;
@@ -57,12 +57,15 @@ public final class OutboundBundle {
     return bundle.body().sizeBytes();
   }
 
-  /** Returns the active-clock time at which the certified bundle entered the send window. */
+  /**
+   * Returns the time ({@code StepClock.active}) at which the certified bundle entered the send
+   * window.
+   */
   public long certifiedAt() {
     return certifiedAt;
   }
 
-  /** Returns the active-clock time at which the current round began. */
+  /** Returns the time ({@code StepClock.active}) at which the current round began. */
   public long openedAt() {
     return openedAt;
   }
@@ -78,7 +81,8 @@ public final class OutboundBundle {
   }
 
   /**
-   * Records that a replica holds the bundle, and withdraws any complaint by that replica.
+   * Records that a replica holds the bundle, and withdraws any report by that replica that it is
+   * missing.
    *
    * @return whether the replica was not yet known to hold the bundle
    */
@@ -110,7 +114,8 @@ public final class OutboundBundle {
   }
 
   /**
-   * Records a replica's complaint. Each replica counts at most once per round.
+   * Records a replica's complaint that the bundle is missing. Each replica counts at most once per
+   * round.
    *
    * @return whether enough stake has complained for the bundle to count as lost ([LOSS-1])
    */
@@ -123,7 +128,8 @@ public final class OutboundBundle {
   }
 
   /**
-   * Starts the next resend round with the next pair, and clears the complaints ([LOSS-2]).
+   * Starts the next resend round with the next sender-receiver pair, and clears the reports that
+   * the bundle is missing ([LOSS-2]).
    *
    * @param allPairs the bundle's pairs in resend order; after the last pair the order starts over
    * @return the pair of the new round
@@ -135,8 +141,8 @@ public final class OutboundBundle {
   }
 
   /**
-   * Starts the next resend round with a pair that has come due by time, and clears the complaints
-   * ([LOSS-3]).
+   * Starts the next resend round with a sender-receiver pair whose time to resend has come, and
+   * clears the reports that the bundle is missing ([LOSS-3]).
    */
   public void openRound(SendPair next, long now) {
     round++;

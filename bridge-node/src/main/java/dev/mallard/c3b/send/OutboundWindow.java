@@ -11,10 +11,10 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The send window: the certified bundles beyond the quack frontier ([SEND-2]). At most W bundles
- * and B bytes are in flight, and later bundles wait in a queue. All bundles in flight belong to one
- * epoch, because a receiver must know the next validator set before it gets a bundle signed by that
- * set ([EPOCH-6]).
+ * The send window: the certified bundles that have no cumulative quack yet ([SEND-2]). At most
+ * {@code bundlesMax} bundles and {@code bytesMax} bytes are in flight, and later bundles wait in a
+ * queue. All bundles in flight belong to one epoch, because a receiver must know the next validator
+ * set before it gets a bundle signed by that set ([EPOCH-6]).
  */
 public final class OutboundWindow {
   private final int bundlesMax;
@@ -74,8 +74,8 @@ public final class OutboundWindow {
   }
 
   /**
-   * Drops all bundles up to the new quack frontier, which may be beyond the last bundle that this
-   * replica knows ([GC-1]).
+   * Drops all bundles up to {@code frontier}, which are now quacked. The number may be beyond the
+   * last bundle that this replica knows ([GC-1]).
    */
   public void onQuacked(long frontier) {
     for (long k = quacked + 1; k <= Math.min(frontier, last); k++) {
@@ -110,13 +110,13 @@ public final class OutboundWindow {
   }
 
   /**
-   * Returns the highest sequence number in flight, or the quack frontier if no bundle is in flight.
+   * Returns the highest sequence number in flight, or {@link #quacked()} if no bundle is in flight.
    */
   public long last() {
     return last;
   }
 
-  /** Returns the quack frontier. */
+  /** Returns the number up to which all bundles are quacked. */
   public long quacked() {
     return quacked;
   }

@@ -71,8 +71,8 @@ public final class ResendTurn {
 
   /**
    * Returns the pairs by which this sender should resend now, and advances past them. Called when
-   * enough stake complains. A turn that was missed by a long time, as after a partition, is
-   * rescheduled first; otherwise all senders would resend all bundles at once.
+   * enough stake reports the bundle missing. A resend that is long overdue, as after a partition,
+   * is rescheduled first; otherwise all senders would resend all bundles at once.
    */
   public List<SendPair> takeDuePairs(long now) {
     if (isDue(now) && !isPostponed && now - dueAt() > STEPS_PER_TIMEOUT * timeoutMillis) {

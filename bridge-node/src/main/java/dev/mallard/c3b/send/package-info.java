@@ -1,6 +1,11 @@
 /**
  * The source side of a stream: the send window, first transmissions, resend rounds and
  * announcements ([SEND-1] to [SEND-3], [LOSS-2]).
+ *
+ * <p>Every source replica tracks every bundle in the window, but transmits only those that the
+ * schedule assigns to it. Any replica can therefore resend a lost bundle without coordination.
+ * Announcements tell the destination which bundles exist, so that it can report the loss of the
+ * last one too.
  */
 @NullMarked
 package dev.mallard.c3b.send;

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Uses the crash fault model, in which one complaint declares a loss. The initial loss timeout is 3
- * s.
+ * Uses the crash fault model, in which one replica's report of a missing bundle declares a loss.
+ * The initial loss timeout is 3 s.
  */
 @Tag("LOSS-1")
 final class LossDetectorTest {
@@ -70,7 +70,7 @@ final class LossDetectorTest {
     putInFlight(1);
     reportMissing(1, 5_000);
     reportMissing(1, 5_100);
-    assertEquals(List.of(), lost, "from the same queue, perhaps");
+    assertEquals(List.of(), lost, "both acks may have waited in the same queue");
     reportMissing(1, 5_250);
     assertEquals(List.of(1L), lost);
   }
@@ -91,7 +91,7 @@ final class LossDetectorTest {
   @Test
   void laterRoundsTakeLonger() {
     reportMissingInRoundTwo(false);
-    assertEquals(List.of(), lost, "6 s are this round's patience");
+    assertEquals(List.of(), lost, "this round's timeout is 6 s");
   }
 
   @Test
@@ -117,7 +117,10 @@ final class LossDetectorTest {
     assertEquals(List.of(2L), lost);
   }
 
-  /** Another sender may have resent the bundle before this sender received enough complaints. */
+  /**
+   * Another sender may have resent the bundle before this sender received enough reports that it is
+   * missing.
+   */
   @Test
   void possiblyResentBundleIsNotSampled() {
     putInFlight(1);

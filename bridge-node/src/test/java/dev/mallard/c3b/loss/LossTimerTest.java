@@ -35,13 +35,13 @@ final class LossTimerTest {
       timer.onSample(2 * timer.timeoutMillis());
       timer.onSample(2 * timer.timeoutMillis());
     }
-    assertEquals(2 * 3_000, timer.timeoutMillis(), "twice what it was at first");
+    assertEquals(2 * 3_000, timer.timeoutMillis(), "twice the initial timeout");
     for (int i = 0; i < 100; i++) {
       timer.onSample(1_000);
       timer.onSample(2 * timer.timeoutMillis());
       timer.onSample(2 * timer.timeoutMillis());
     }
-    assertEquals(8 * 1_000, timer.timeoutMillis(), "eight times what a quick ack takes");
+    assertEquals(8 * 1_000, timer.timeoutMillis(), "eight times the delay of a fast ack");
   }
 
   /** Earlier fast samples must not make the current, slower deliveries look like losses. */

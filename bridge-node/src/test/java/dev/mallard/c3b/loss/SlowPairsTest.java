@@ -18,7 +18,7 @@ final class SlowPairsTest {
   @Test
   void lateDeliverySetsThePairsTimeout() {
     pairs.onLost(PAIR);
-    assertEquals(0, pairs.timeoutMillis(PAIR), "down, for all that is known");
+    assertEquals(0, pairs.timeoutMillis(PAIR), "a pair that never delivered counts as offline");
     pairs.onCrossing(PAIR, 2_200, false);
     assertTrue(pairs.timeoutMillis(PAIR) > 2_200);
     assertTrue(pairs.isExpectedDelay(PAIR, 2_250));
@@ -50,7 +50,7 @@ final class SlowPairsTest {
       pairs.onLost(PAIR);
       pairs.onCrossing(PAIR, 7_000, false);
     }
-    assertEquals(0, pairs.timeoutMillis(PAIR), "all that was waited for came too late");
+    assertEquals(0, pairs.timeoutMillis(PAIR), "every bundle arrived after the maximum timeout");
   }
 
   @Test

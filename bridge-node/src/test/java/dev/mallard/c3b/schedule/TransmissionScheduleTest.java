@@ -68,7 +68,7 @@ final class TransmissionScheduleTest {
             .mapToLong(Long::longValue)
             .max()
             .orElseThrow();
-    assertTrue(busiest <= 2 + 2 * 256 / (senders * receivers), () -> "busiest way: " + busiest);
+    assertTrue(busiest <= 2 + 2 * 256 / (senders * receivers), () -> "busiest link: " + busiest);
   }
 
   private static StakeTable equal(int rsm, int replicas) {

@@ -58,20 +58,20 @@ final class EtcdAccess {
       String[] parts = option.split("=", 2);
       if (parts.length < 2 || !FILE_OPTIONS.contains(parts[0])) {
         throw new IOException(
-            "'"
+            "invalid option '"
                 + parts[0]
-                + "' in an etcd member's address: write NAME=FILE, with one of "
+                + "' in an etcd member's address: write NAME=FILE, where NAME is one of "
                 + FILE_OPTIONS);
       }
       if (!Files.isReadable(Path.of(parts[1]))) {
         throw new IOException(
             parts[0]
-                + " in an etcd member's address: write the absolute path of a file that can be read");
+                + " in an etcd member's address: expected the absolute path of a readable file");
       }
       files.put(parts[0], Path.of(parts[1]));
     }
     if (files.containsKey("cert") != files.containsKey("key")) {
-      throw new IOException("an etcd member's address has both cert and key, or neither");
+      throw new IOException("an etcd member's address must have both cert and key, or neither");
     }
   }
 
@@ -107,7 +107,9 @@ final class EtcdAccess {
         throw e;
       }
       if (!hasWarned) {
-        LOG.warn("the previous certificates for etcd stay in use: {}", e.getMessage());
+        LOG.warn(
+            "cannot reload the TLS files for etcd; keeping the previous certificates: {}",
+            e.getMessage());
         hasWarned = true;
       }
     }
@@ -202,6 +204,6 @@ final class EtcdAccess {
         }
       }
     }
-    throw new IOException(file + " holds no private key in PEM without a password");
+    throw new IOException(file + " holds no unencrypted PEM private key");
   }
 }

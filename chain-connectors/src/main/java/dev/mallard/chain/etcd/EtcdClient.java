@@ -331,7 +331,7 @@ public final class EtcdClient implements AutoCloseable {
     try {
       return method.answers().parseFrom(in);
     } catch (InvalidProtocolBufferException e) {
-      throw new IOException("its answer to " + method.name() + " is malformed", e);
+      throw new IOException("etcd's response to " + method.name() + " is malformed", e);
     }
   }
 

@@ -17,17 +17,18 @@ public final class EtcdException extends IOException {
   private static final Map<String, String> REMEDIES =
       Map.of(
           "user name is empty",
-          "write a user into the address: http://USER@host:2379/mallard/?password-file=FILE",
+          "add a user to the address: http://USER@host:2379/mallard/?password-file=FILE",
           "authentication failed",
           "correct the user or its password-file in the address",
           DENIED,
-          "the user must be allowed to read and write all keys; on a copy, mirror start, promote, unshare, compaction and defragmentation need role root",
+          "the user must be allowed to read and write all keys; on a copy, mirror start, promote,"
+              + " unshare, compaction and defragmentation need role root",
           "database space exceeded",
-          "compact and defragment it, then `etcdctl alarm disarm`",
+          "compact and defragment etcd, then run `etcdctl alarm disarm`",
           "too many operations",
-          "its --max-txn-ops must be 128 or more",
+          "etcd's --max-txn-ops must be 128 or more",
           "request is too large",
-          "its --max-request-bytes must be 1572864 or more");
+          "etcd's --max-request-bytes must be 1572864 or more");
 
   EtcdException(String reason) {
     super(

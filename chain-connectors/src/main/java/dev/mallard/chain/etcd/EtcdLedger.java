@@ -109,7 +109,7 @@ public final class EtcdLedger implements Ledger {
           watch.take();
         }
       } catch (IOException | RuntimeException failure) {
-        LOG.debug("no hints from {}: {}", name(), failure.getMessage());
+        LOG.debug("cannot watch {} for new blocks: {}", name(), failure.getMessage());
         LockSupport.parkNanos(WATCH_RETRY_DELAY.toNanos());
       }
     }

@@ -64,7 +64,9 @@ public final class EtcdMembers {
     Optional<KeyValue> node = member.get(ownKey());
     node.filter(other -> !other.text().startsWith(key.toHex()))
         .ifPresent(_ ->
-            LOG.debug("chain {}: another node has taken this one's place", ledgerClient.rsm()));
+            LOG.debug(
+                "chain {}: another node is registered for this node's etcd member",
+                ledgerClient.rsm()));
     return node.isPresent();
   }
 
@@ -108,7 +110,7 @@ public final class EtcdMembers {
         validators.size() == voters || (2 * validators.size() > voters && ledgerClient.hasEpoch());
     if (isEnough && ledgerClient.name(validators)) {
       LOG.info(
-          "chain {}: an epoch begins with the nodes of {} of {} members",
+          "chain {}: new epoch with {} validators for {} voting etcd members",
           ledgerClient.rsm(),
           validators.size(),
           voters);

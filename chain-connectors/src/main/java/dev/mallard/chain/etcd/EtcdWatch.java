@@ -86,7 +86,7 @@ public final class EtcdWatch implements AutoCloseable {
       case WatchResponse.EVENTS_FIELD_NUMBER ->
           next = KeyValue.read(Event.parseFrom(readBounded()).getKv());
       case WatchResponse.CANCELED_FIELD_NUMBER ->
-          cancellation = in.readBool() ? new EtcdException("it has ended a watch") : null;
+          cancellation = in.readBool() ? new EtcdException("etcd cancelled the watch") : null;
       case WatchResponse.COMPACT_REVISION_FIELD_NUMBER -> {
         in.skipField(tag);
         cancellation = EtcdException.compacted();
@@ -94,7 +94,7 @@ public final class EtcdWatch implements AutoCloseable {
       case WatchResponse.CANCEL_REASON_FIELD_NUMBER ->
           cancellation =
               new EtcdException(
-                  "it has ended a watch: " + new String(readBounded(), StandardCharsets.UTF_8));
+                  "etcd cancelled the watch: " + new String(readBounded(), StandardCharsets.UTF_8));
       default -> in.skipField(tag);
     }
   }

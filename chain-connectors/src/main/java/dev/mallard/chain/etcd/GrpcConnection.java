@@ -69,7 +69,7 @@ final class GrpcConnection {
    */
   private static final Expectation<HttpClientConnection> HTTP_2 =
       ((Expectation<HttpClientConnection>) http -> http.maxActiveStreams() > 1)
-          .wrappingFailure((_, _) -> new IOException("it does not speak HTTP/2"));
+          .wrappingFailure((_, _) -> new IOException("the server does not support HTTP/2"));
 
   private final HttpClientAgent agent;
   private final HttpClientConnection http;
@@ -237,7 +237,8 @@ final class GrpcConnection {
         .messageHandler(received -> message.set(received.payload()))
         .invalidMessageHandler(
             _ -> result.completeExceptionally(new EtcdException(EtcdException.TOO_LONG)))
-        .errorHandler(_ -> result.completeExceptionally(new IOException("it has hung up")))
+        .errorHandler(
+            _ -> result.completeExceptionally(new IOException("the server closed the connection")))
         .exceptionHandler(result::completeExceptionally)
         .endHandler(_ -> {
           Buffer payload = message.get();
@@ -284,7 +285,7 @@ final class GrpcConnection {
   static EtcdException statusException(MultiMap headers, MultiMap trailers) {
     MultiMap end = headers.contains(GrpcHeaderNames.GRPC_STATUS) ? headers : trailers;
     String reason = Objects.requireNonNullElse(end.get(GrpcHeaderNames.GRPC_MESSAGE), "");
-    return new EtcdException(reason.isEmpty() ? "it has hung up" : reason);
+    return new EtcdException(reason.isEmpty() ? "the server closed the connection" : reason);
   }
 
   synchronized boolean isClosed() {

@@ -93,11 +93,14 @@ final class GrpcLoop {
       case ConnectException e when !e.toString().contains("timed out") ->
           new IOException("nothing listens there", e);
       default ->
-          noResponse(Objects.requireNonNullElse(rootCause.getMessage(), "it has hung up"), failure);
+          noResponse(
+              Objects.requireNonNullElse(
+                  rootCause.getMessage(), "the server closed the connection"),
+              failure);
     };
   }
 
   private static IOException noResponse(String reason, Throwable cause) {
-    return new IOException("no answer as from etcd's client port: " + reason, cause);
+    return new IOException("no valid response from etcd's client port: " + reason, cause);
   }
 }

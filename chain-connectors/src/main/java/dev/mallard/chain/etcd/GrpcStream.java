@@ -78,7 +78,7 @@ final class GrpcStream extends InputStream {
 
   private void receive(HttpClientResponse httpResponse) {
     if (!String.valueOf(httpResponse.getHeader(HttpHeaders.CONTENT_TYPE)).startsWith(GRPC)) {
-      response.completeExceptionally(new IOException("it does not speak gRPC"));
+      response.completeExceptionally(new IOException("the server does not support gRPC"));
       return;
     }
     httpResponse

@@ -57,7 +57,7 @@ public record KeyRange(Key from, Key to) {
   /** Returns the {@code key} field for range, delete and watch requests. */
   ByteString wireKey() {
     if (isEmpty()) {
-      throw new IllegalArgumentException("etcd would take " + this + " for other keys");
+      throw new IllegalArgumentException("etcd would misinterpret the empty range " + this);
     }
     return (from.size() == 0 ? UNBOUNDED : from).toWire();
   }

@@ -111,7 +111,7 @@ final class EtcdClientTest {
             .redirectOutput(log.toFile())
             .start();
     try {
-      assertTrue(reader.waitFor(2, TimeUnit.MINUTES), "it has not ended");
+      assertTrue(reader.waitFor(2, TimeUnit.MINUTES), "the reader process has not exited");
       assertEquals(0, reader.exitValue(), Files.readString(log));
     } finally {
       reader.destroyForcibly();

@@ -101,7 +101,7 @@ public final class EtcdMember implements AutoCloseable {
     process = command.start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     try {
-      Eventually.is("an answer of etcd", START_TIMEOUT, this::isUp);
+      Eventually.is("a response from etcd", START_TIMEOUT, this::isUp);
     } catch (Exception | AssertionError e) {
       close();
       throw e;

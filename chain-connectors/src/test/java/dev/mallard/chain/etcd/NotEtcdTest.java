@@ -32,7 +32,7 @@ final class NotEtcdTest {
     web.start();
     try {
       String failure = failureAt(web.getAddress().getPort());
-      assertTrue(failure.startsWith("no answer as from etcd's client port: "), failure);
+      assertTrue(failure.startsWith("no valid response from etcd's client port: "), failure);
     } finally {
       web.stop(0);
     }

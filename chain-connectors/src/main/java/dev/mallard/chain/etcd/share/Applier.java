@@ -113,8 +113,9 @@ public final class Applier implements Recipient {
     }
 
     /**
-     * Handles an entry whose payload was lost, by starting a new term. That triggers a snapshot and
-     * rejects the changes in flight, which must not be applied over the gap ([OUT-4]).
+     * Handles an entry whose payload was lost, by declaring the {@link Rules} again with a new term
+     * id. That triggers a snapshot and rejects the changes in flight, which must not be applied
+     * over the gap ([OUT-4]).
      */
     private void resynchronize(OutboxEntry lost) throws IOException {
       writer.commit();

@@ -21,7 +21,7 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
 
   static final int BYTES_MAX = LedgerMessage.PAYLOAD_BYTES_MAX - 100;
 
-  /** The size at which no further transaction is added to a batch. */
+  /** The size in bytes at which no further transaction is added to a batch. */
   static final int BYTES_FULL = 1 << 20;
 
   /** Creates a batch of incremental changes, in the order in which clients made them. */
@@ -70,7 +70,8 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
   }
 
   /**
-   * Decodes a batch, or returns empty if it was sent for another term than that of the given rules.
+   * Decodes a batch, or returns empty if it was sent for another {@link Rules#term} than that of
+   * the given rules.
    *
    * @throws IllegalArgumentException if the batch has too many changes, or {@link Change#read}
    *     rejects one

@@ -51,14 +51,16 @@ public record Capacity(EtcdStatus status) {
           new SharingStatus.Trouble(
               "etcd has raised the alarm " + String.join(", ", status.alarms()) + "; " + this,
               hasNoSpaceAlarm()
-                  ? "compact and defragment it or raise --quota-backend-bytes, then `etcdctl alarm disarm`"
+                  ? "compact and defragment it or raise --quota-backend-bytes, then run `etcdctl"
+                        + " alarm disarm`"
                   : "see `etcdctl alarm list`"));
     }
     return isNearlyFull() || !isUseWithin(USE_PERCENT_HEALTHY, 0)
         ? Optional.of(
             new SharingStatus.Trouble(
                 "etcd is close to its quota: " + this,
-                "compact and defragment it, or raise --quota-backend-bytes. A copy's nodes compact it if their user has role root"))
+                "compact and defragment it, or raise --quota-backend-bytes. A copy's nodes compact"
+                    + " it if their user has role root"))
         : Optional.empty();
   }
 

@@ -137,7 +137,7 @@ record Change(
 
   private static <T> T elementAt(List<T> all, long index) {
     if (index < 0 || index >= all.size()) {
-      throw new IllegalArgumentException("a change against the rules");
+      throw new IllegalArgumentException("the change violates the sharing rules");
     }
     return all.get((int) index);
   }
@@ -173,7 +173,7 @@ record Change(
             && change.version >= 0
             && change.version < Long.MAX_VALUE / 2;
     if (!isValid) {
-      throw new IllegalArgumentException("a change against the rules");
+      throw new IllegalArgumentException("the change violates the sharing rules");
     }
     return change;
   }

@@ -35,14 +35,14 @@ final class ChangeCapture implements AutoCloseable {
   private static final int MESSAGES_PER_BATCH_INTERVAL = 64;
 
   /**
-   * The interval at which the bookmark advances when there are no changes, so that compaction does
-   * not overtake it.
+   * The interval at which the stored send position ({@link Bookmark}) advances when there are no
+   * changes, so that compaction does not overtake it.
    */
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
 
   /**
-   * The maximum back-off between snapshots in reconcile mode. Each declaration by the other
-   * cluster's owner triggers a snapshot, and the delay doubles up to this limit.
+   * The maximum back-off between snapshots in reconcile mode. Each declaration of sharing rules by
+   * the other cluster's operator triggers a snapshot, and the delay doubles up to this limit.
    */
   private static final Duration SNAPSHOT_BACKOFF_MAX = Duration.ofHours(1);
 
@@ -88,7 +88,10 @@ final class ChangeCapture implements AutoCloseable {
     this.conflictResolver = new ConflictResolver(sharing);
   }
 
-  /** Sends the next declaration, snapshot page, batch or heartbeat, in at most one ledger block. */
+  /**
+   * Sends the next declaration of rules, snapshot page, batch or heartbeat, in at most one ledger
+   * block.
+   */
   StepResult step() throws IOException {
     try {
       long now = sharing.desk().clock().millis();
@@ -155,7 +158,8 @@ final class ChangeCapture implements AutoCloseable {
   private StepResult onCompacted(Sharing.State state, Bookmark bookmark) throws IOException {
     LOG.atLevel(state.rules().isSending() ? Level.WARN : Level.DEBUG)
         .log(
-            "chain {}: etcd has compacted changes behind revision {} before they were read; going on with a snapshot",
+            "chain {}: etcd has compacted changes after revision {} before they were read;"
+                + " continuing with a snapshot",
             sharing.other(),
             bookmark.revision());
     if (state.rules().kind() == Rules.Kind.CONTRACT && bookmark.revision() > 0) {
@@ -215,8 +219,9 @@ final class ChangeCapture implements AutoCloseable {
   }
 
   /**
-   * Returns the changes that may be sent, with their lease TTLs and versions added. Records a
-   * finding for each change that is oversized, or is to a key that the other side owns.
+   * Returns the changes that may be sent, with their lease TTLs and versions added. Reports to the
+   * operator ({@link Findings}) each change that is oversized, or is to a key that the other side
+   * owns.
    */
   private List<Change> prepareOutgoing(Rules rules, List<Change> changes, boolean isSnapshot)
       throws IOException {
@@ -256,8 +261,8 @@ final class ChangeCapture implements AutoCloseable {
   }
 
   /**
-   * Closes the feed if another node has moved the bookmark, because the feed's position is then
-   * stale.
+   * Closes the change feed if another node has moved the stored send position ({@link Bookmark}),
+   * because the feed's position is then stale.
    */
   private void closeFeedUnless(boolean isBookmarkOwn) {
     if (!isBookmarkOwn) {
@@ -287,7 +292,7 @@ final class ChangeCapture implements AutoCloseable {
     }
   }
 
-  /** Closes the change feed. The next step resumes from the bookmark in the ledger. */
+  /** Closes the change feed. The next step resumes from the {@link Bookmark} in the ledger. */
   @Override
   public void close() {
     if (feed != null) {

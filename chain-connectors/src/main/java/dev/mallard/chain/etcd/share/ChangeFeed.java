@@ -11,17 +11,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads clients' changes of shared keys, starting at a bookmark. It watches the whole cluster:
- * every revision contains at least one change, so the feed knows its exact position and can tell
- * that it has missed nothing. Not thread-safe.
+ * Reads clients' changes of shared keys, starting at a {@link Bookmark}. It watches the whole
+ * cluster: every revision contains at least one change, so the feed knows its exact position and
+ * can tell that it has missed nothing. Not thread-safe.
  */
 final class ChangeFeed implements AutoCloseable {
-  /** A copy counts as busy if at least this many changes arrived between two steps. */
+  /**
+   * A mirror's copy counts as busy if at least this many changes arrived between two calls of
+   * {@link #readLimit}.
+   */
   private static final int BUSY_CHANGES = 200;
 
   private static final long NARROW_WATCH_MILLIS = 10_000;
 
-  /** The time for which a copy keeps watching all keys after a client has written to it. */
+  /**
+   * The time for which a mirror's copy keeps watching all keys after a client has written to it.
+   */
   private static final long WIDE_WATCH_MILLIS = 60_000;
 
   private final EtcdClient etcd;

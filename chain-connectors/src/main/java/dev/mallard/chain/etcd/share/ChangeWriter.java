@@ -72,7 +72,7 @@ final class ChangeWriter {
         // The next attempt resumes from the other writer's progress.
       }
     }
-    throw new IOException("others were faster " + ATTEMPTS_MAX + " times");
+    throw new IOException("gave up after " + ATTEMPTS_MAX + " conflicts with concurrent writers");
   }
 
   ApplyProgress progress() {

@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs the tasks that contracts perform on other chains and etcd cannot: it sends changes,
- * starts epochs and prunes the ledger. Every node beside etcd runs an instance. The instance that
- * holds an etcd lease is the leader and does the work, while the others wait for the lease to
- * expire. The election only avoids duplicate work: two simultaneous leaders are safe.
+ * The etcd sync leader. Performs the tasks that contracts perform on other chains and etcd cannot:
+ * it sends changes, starts epochs and prunes the ledger. Every node beside etcd runs an instance.
+ * The instance that holds an etcd lease is the leader and does the work, while the others wait for
+ * the lease to expire. The election only avoids duplicate work: two simultaneous leaders are safe.
  */
 public final class Clerk implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Clerk.class);
@@ -208,7 +208,7 @@ public final class Clerk implements AutoCloseable {
         failures.remove(Thread.currentThread());
         backoffNanos = RETRY_DELAY.toNanos();
       } catch (IOException | RuntimeException e) {
-        LOG.debug("the leader retries", e); // The health check reports the error.
+        LOG.debug("etcd sync failed; retrying", e); // The health check reports the error.
         failures.put(
             Thread.currentThread(),
             e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString());

@@ -21,7 +21,7 @@ import org.apache.tuweni.bytes.Bytes;
  * Resolves conflicts between two clusters that write the same key: the last writer wins, by
  * version. A write's version is one more than that of the value it replaces, and the lower chain id
  * wins a tie. So both clusters converge, whatever the timing of replication. A write that loses to
- * a concurrent write is recorded as a finding.
+ * a concurrent write is reported to the operator ({@link Findings}).
  *
  * <p>etcd's own versions restart after a deletion, so each key has a version stamp under {@code
  * versions/}. Clients are unaware of the stamps: their writes are stamped shortly afterwards, when
@@ -128,7 +128,8 @@ final class ConflictResolver {
         stamped.addAll(done.get());
         from = to;
       } else if (++failedAttempts == ATTEMPTS_MAX) {
-        throw new IOException("the other side's changes were faster " + ATTEMPTS_MAX + " times");
+        throw new IOException(
+            "gave up after " + ATTEMPTS_MAX + " conflicts with the other cluster's changes");
       }
     }
     return stamped;
@@ -163,8 +164,8 @@ final class ConflictResolver {
   }
 
   /**
-   * Returns a deletion for each stamped key that clients had deleted by the snapshot's revision,
-   * and whose deletion may not have been sent.
+   * Returns a deletion for each key with a version stamp that clients had deleted by the snapshot's
+   * revision, and whose deletion may not have been sent.
    */
   List<KeyValue> deletedSince(Bookmark bookmark, Collection<KeyValue> stamps) throws IOException {
     EtcdClient.Reading alive =

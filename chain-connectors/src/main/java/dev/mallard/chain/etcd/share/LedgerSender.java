@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the messages of a {@link ChangeCapture} to the ledger. It tracks the bookmark stored in
- * the ledger, negotiates the stream's format, and limits the messages that await a receipt. Not
- * thread-safe.
+ * Writes the messages of a {@link ChangeCapture} to the ledger. It tracks the {@link Bookmark}
+ * stored in the ledger, negotiates the stream's format, and limits the messages that await a
+ * receipt. Not thread-safe.
  */
 final class LedgerSender {
   private static final Logger LOG = LoggerFactory.getLogger(LedgerSender.class);
@@ -35,8 +35,8 @@ final class LedgerSender {
   private final EtcdMembers members;
 
   /**
-   * The encoded bookmark in the ledger. The change feed is ahead of it if there was nothing to
-   * send.
+   * The encoded {@link Bookmark} (send position) in the ledger. The change feed is ahead of it if
+   * there was nothing to send.
    */
   private Bytes savedBookmark = Bytes.EMPTY;
 
@@ -65,7 +65,7 @@ final class LedgerSender {
     return isRecent ? ledgerClient.recentLink(sharing.other()) : ledgerClient.link(sharing.other());
   }
 
-  /** Adopts the bookmark in the ledger. Returns false if another node has moved it. */
+  /** Adopts the {@link Bookmark} in the ledger. Returns false if another node has moved it. */
   boolean resume(LinkState link) {
     boolean isOwn = link.bookmark().equals(savedBookmark);
     savedBookmark = link.bookmark();
@@ -76,15 +76,17 @@ final class LedgerSender {
     return Bookmark.read(savedBookmark);
   }
 
-  /** Returns the time at which this node last moved the bookmark. */
+  /** Returns the time at which this node last moved the {@link Bookmark}. */
   long savedMillis() {
     return savedMillis;
   }
 
   /**
-   * Sends a hello to the other cluster once all local nodes support digests, and switches to
+   * Negotiates storing digests instead of payloads in the ledger. Sends a hello (a format
+   * announcement) to the other cluster once all local nodes support digests, and switches to
    * digests once that cluster has announced the same. The switch is announced with another hello,
-   * because an older remote node may have ignored the first. A probe also causes a hello.
+   * because an older remote node may have ignored the first. A liveness check before a promotion
+   * ({@link QuietCheck}) also causes a hello.
    */
   void negotiate(Sharing.State state, long now) throws IOException {
     boolean isProbed = state.probeRevision() != probeRevision;
@@ -129,8 +131,8 @@ final class LedgerSender {
   }
 
   /**
-   * Moves the bookmark without sending a message. Like the {@code send} methods, it returns false
-   * and writes nothing if another node has moved the bookmark.
+   * Moves the {@link Bookmark} without sending a message. Like the {@code send} methods, it returns
+   * false and writes nothing if another node has moved the bookmark.
    */
   boolean moveBookmark(Bookmark next) throws IOException {
     return send(next, List.of());
@@ -141,8 +143,9 @@ final class LedgerSender {
   }
 
   /**
-   * Sends a batch and moves the bookmark, or returns false if another node has moved it. The first
-   * heartbeat after changes requests a receipt, so that nodes can soon delete the payloads.
+   * Sends a batch and moves the {@link Bookmark}, or returns false if another node has moved it.
+   * The first heartbeat after changes requests a receipt, so that nodes can soon delete the
+   * payloads.
    */
   boolean send(Bookmark next, Rules rules, Batch batch) throws IOException {
     if (rules.kind() == Rules.Kind.CONTRACT) {

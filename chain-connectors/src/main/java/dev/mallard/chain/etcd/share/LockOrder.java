@@ -108,6 +108,7 @@ final class LockOrder {
 
   private static long commit(EtcdClient etcd, Transaction writes) throws IOException {
     return etcd.commit(writes)
-        .orElseThrow(() -> new IOException("a lock has changed just now: run this again"));
+        .orElseThrow(
+            () -> new IOException("a lock was modified concurrently: run this command again"));
   }
 }

@@ -65,7 +65,8 @@ public final class Mirror {
       throw new IOException(
           "chain "
               + primary.other()
-              + " can't refuse writes, because etcd's authentication is off: enable it, or give --unfenced, and writes to the copy are only reported");
+              + " cannot reject writes because etcd's authentication is off: enable it, or pass"
+              + " --unfenced to have writes to the copy only reported");
     }
     connect(primary, copy);
     connect(copy, primary);
@@ -120,8 +121,8 @@ public final class Mirror {
   }
 
   /**
-   * Reverses the direction of a copy's shares, and records the revision bump that it needs. Returns
-   * false if the cluster is not a copy.
+   * Reverses the direction of a copy's shared prefixes, and records the revision bump that it
+   * needs. Returns false if the cluster is not a copy.
    */
   private static boolean makePrimary(
       Sharing copy, Sharing.State state, ChangeWriter writer, boolean isForced) throws IOException {
@@ -130,7 +131,8 @@ public final class Mirror {
     }
     if (!isForced && !state.isConsistent()) {
       throw new IOException(
-          "the copy is in the middle of a snapshot or of a large transaction, so the primary's keys never were like this: wait if the primary lives, or give --force");
+          "the copy is in the middle of a snapshot or of a large transaction, so its keys match no"
+              + " revision of the primary: wait if the primary is running, or pass --force");
     }
     Bytes bump = RevisionBump.of(copy, state).toBytes();
     writer.declare(

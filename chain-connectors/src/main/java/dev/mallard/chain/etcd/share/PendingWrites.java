@@ -115,7 +115,7 @@ final class PendingWrites {
 
   /**
    * Adds the collected changes to a transaction, except those that are rejected or lose a conflict,
-   * and records the resulting findings.
+   * and records those for the operator in {@code findings}.
    */
   void addTo(Transaction writes, Findings findings) throws IOException {
     Set<Key> losers = new ConflictResolver(sharing).resolve(versioned, writes, findings);

@@ -24,7 +24,7 @@ record QuietCheck(Sharing copy) {
 
   /**
    * Waits until replication is idle, and throws if changes keep arriving. A short pause does not
-   * rule out a slow writer, so the primary is probed for a heartbeat. If it responds, it must then
+   * rule out a slow writer, so the primary is asked for a heartbeat. If it responds, it must then
    * send no change for the {@code quiet} period.
    */
   void await(Duration quiet) throws IOException {
@@ -76,14 +76,16 @@ record QuietCheck(Sharing copy) {
     }
     throw hasNodes
         ? stillArriving()
-        : refusal("no node of the copy runs, and they may hold changes: start them");
+        : refusal(
+            "no node of the copy is running, and the nodes may hold unapplied changes: start them");
   }
 
   private IOException stillArriving() {
-    return refusal("changes of chain " + copy.other() + " still arrive: stop its writers");
+    return refusal("changes from chain " + copy.other() + " still arrive: stop its writers");
   }
 
   private static IOException refusal(String reason) {
-    return new IOException(reason + " and try again, or give --force and lose what is on its way");
+    return new IOException(
+        reason + " and try again, or pass --force and lose the changes in flight");
   }
 }

@@ -15,8 +15,8 @@ import dev.mallard.chain.generated.sharing.SharingProto;
  */
 public record RecoveryPoint(long term, long revision, boolean isWhole, long asOfMillis) {
   /**
-   * Returns this point, with the time of the earlier point if this one has no time and both are of
-   * the same term.
+   * Returns this point, with the time of the earlier point if this one has no time and both belong
+   * to the same {@link Rules#term}.
    */
   RecoveryPoint inheritingTimeFrom(RecoveryPoint before) {
     return asOfMillis == 0 && before.term == term
@@ -24,7 +24,10 @@ public record RecoveryPoint(long term, long revision, boolean isWhole, long asOf
         : this;
   }
 
-  /** Returns this point under a new term, as the starting point of a later declaration. */
+  /**
+   * Returns this point under a new {@link Rules#term}, so that it stays valid after the rules are
+   * declared again.
+   */
   RecoveryPoint withTerm(long nextTerm) {
     return new RecoveryPoint(nextTerm, revision, isWhole, asOfMillis);
   }

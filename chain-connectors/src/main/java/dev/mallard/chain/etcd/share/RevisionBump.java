@@ -74,9 +74,10 @@ public record RevisionBump(long floor, long amount, boolean isKubernetes) {
   /** Returns the warning about the missing bump, with its remedy. */
   public SharingStatus.Trouble trouble() {
     return new SharingStatus.Trouble(
-        "no revision bump followed the promotion: a watch that resumes from a revision of the former primary misses changes",
+        "no revision bump followed the promotion: a watch that resumes from a revision of the"
+            + " former primary misses changes",
         "restore a snapshot of this cluster with "
             + options()
-            + ", see docs/ETCD.md#failover; or restart all watchers, and give --dismiss");
+            + ", see docs/ETCD.md#failover; or restart all watchers, and pass --dismiss");
   }
 }

@@ -64,12 +64,12 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     }
     if (gas < 0 || gas > LedgerMessage.GAS_MAX) {
       throw new IllegalArgumentException(
-          "a message has at most " + LedgerMessage.GAS_MAX + " gas, got " + gas);
+          "a message may have at most " + LedgerMessage.GAS_MAX + " gas, got " + gas);
     }
   }
 
   /**
-   * Creates rules for sharing between two clusters, with a new term.
+   * Creates rules for sharing between two clusters, with a new random {@link #term}.
    *
    * @throws IllegalArgumentException if the prefixes overlap, or are too many or too long
    */

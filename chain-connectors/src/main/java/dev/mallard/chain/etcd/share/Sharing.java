@@ -22,9 +22,10 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
    * The sharing state, read at one revision.
    *
    * @param remoteRules the other side's rules, as last received
-   * @param remoteFormat the format in the other side's last hello; 0 if none has arrived
+   * @param remoteFormat the format in the other side's last hello (format announcement); 0 if none
+   *     has arrived
    * @param helloRevision the revision in which that hello was stored
-   * @param probeRevision the revision in which an operator last probed whether the other side
+   * @param probeRevision the revision in which an operator last tested whether the other side
    *     responds
    */
   record State(
@@ -72,7 +73,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
       throw new IOException(
           "chain "
               + other
-              + " is of another kind: `mallard ledger publish` is for chains with contracts, mirror and reconcile for etcd");
+              + " is the wrong kind of chain: use `mallard ledger publish` for chains with"
+              + " contracts, and mirror or reconcile for etcd");
     }
     checkPrefixes(rules);
     ChangeWriter.retrying(
@@ -128,7 +130,7 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
                 + keys
                 + " keys "
                 + share.here()
-                + "* that would be replaced or deleted: give --overwrite if they may be lost");
+                + "* that would be replaced or deleted: pass --overwrite to accept their loss");
       }
     }
   }
@@ -144,7 +146,7 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
         throw new IOException(
             "prefix '"
                 + share.here()
-                + "' is the bridge's own: choose one outside of "
+                + "' is reserved for the bridge: choose one outside of "
                 + ledger.prefix());
       }
     }
@@ -158,9 +160,9 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
           throw new IOException(
               "chain "
                   + third.other
-                  + " writes below '"
+                  + " already writes under '"
                   + thirdShare.here()
-                  + "' already: choose another prefix, or `mallard ledger unshare` first");
+                  + "': choose another prefix, or run `mallard ledger unshare` first");
         }
       }
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  *
  * @param point the recovery point of the received changes, which may belong to earlier rules
  * @param sentRevision the local revision up to which changes have been handed to the bridge
- * @param findings the first findings, in key order
+ * @param findings the first problems recorded for single keys, such as conflicts, in key order
  * @param revision the revision at which the findings were read
  * @param trouble a problem that needs an operator's attention, if there is one
  */
@@ -56,7 +56,8 @@ public record SharingStatus(
                     .map(count ->
                         new Trouble(
                             "keys that were refused, or changed on both sides: " + count,
-                            "`mallard ledger status` names them; set them right, then give it --dismiss")));
+                            "`mallard ledger status` lists them; correct them, then run it with"
+                                + " --dismiss")));
     return new SharingStatus(
         sharing.other(),
         state.rules(),
@@ -88,23 +89,27 @@ public record SharingStatus(
     if (rules.isPrimary() && state.remoteRules().isPrimary()) {
       return Optional.of(
           new Trouble(
-              "there is no copy: " + other + " is a primary too, since one of the two was promoted",
-              "let clients use only the promoted one; `mallard mirror start` makes the other its copy, `mallard ledger unshare` gives it up"));
+              "there is no copy: "
+                  + other
+                  + " is also a primary, because one of the two clusters was promoted",
+              "point clients only at the promoted cluster; `mallard mirror start` makes the other"
+                  + " cluster its copy, and `mallard ledger unshare` ends the mirror"));
     }
     if (state.remoteRules().shares().isEmpty()) {
       return Optional.of(
           new Trouble(
-              "nothing crosses: no rules have come from " + other,
-              "wait some seconds after a start; else declare them there, and see that its nodes run"));
+              "no keys replicate: no sharing rules have been received from " + other,
+              "wait a few seconds after a start; otherwise declare the rules on that chain, and"
+                  + " check that its nodes are running"));
     }
     if (!rules.isCompatibleWith(state.remoteRules())) {
       return Optional.of(
           new Trouble(
-              "nothing crosses: by what "
+              "no keys replicate: to match the rules that "
                   + other
-                  + " has declared so far, the rules here would be "
+                  + " has declared, the local rules would have to be "
                   + state.remoteRules().mirrored(),
-              "declare the same on both sides, or wait some seconds if that was just done"));
+              "declare matching rules on both sides, or wait a few seconds if you just did"));
     }
     if (state.applied().staging().isOpen()) {
       return Optional.of(
@@ -112,14 +117,14 @@ public record SharingStatus(
               "a snapshot or a large transaction of "
                   + other
                   + " is being staged; the copy can be promoted meanwhile",
-              "wait; if it stays so, look at the nodes there"));
+              "wait; if this persists, check that chain's nodes"));
     }
     if (rules.isReceiving()
         && (!state.isConsistent() || state.applied().point().asOfMillis() == 0)) {
       return Optional.of(
           new Trouble(
-              "a snapshot or a large transaction of " + other + " is still being caught up with",
-              "wait; if it stays so, look at the nodes there"));
+              "a snapshot or a large transaction of " + other + " is still being applied",
+              "wait; if this persists, check that chain's nodes"));
     }
     Instant asOf = Instant.ofEpochMilli(state.applied().point().asOfMillis());
     if (rules.isReceiving()
@@ -127,8 +132,8 @@ public record SharingStatus(
 
       return Optional.of(
           new Trouble(
-              "what " + other + " has written since " + asOf + " may be missing here",
-              "look at its members and nodes, and at the clocks"));
+              "changes made on " + other + " since " + asOf + " may be missing here",
+              "check that chain's etcd members and nodes, and the system clocks"));
     }
     return Optional.empty();
   }

@@ -14,15 +14,19 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Reads all shared keys at one revision, page by page. A snapshot starts each term, and replaces
- * changes that etcd compacted before they were sent. Keys that the other side already has are
- * omitted. Deletions are sent as the gaps between existing keys. Not thread-safe.
+ * Reads all shared keys at one revision, page by page. A snapshot follows each declaration of
+ * {@link Rules}, and replaces changes that etcd compacted before they were sent. Keys that the
+ * other side already has are omitted. Deletions are sent as the gaps between existing keys. Not
+ * thread-safe.
  */
 final class Snapshot {
   private static final int PAGE_KEYS_MIN = 4;
   private static final int PAGE_KEYS_MAX = 1_024;
 
-  /** The bytes reserved in a page for two gaps: one before a key, and one after the last key. */
+  /**
+   * The bytes reserved in a page for the deletions of two empty key ranges: one before a key, and
+   * one after the last key.
+   */
   private static final int GAPS_BYTES = 5 * Change.KEY_BYTES_MAX;
 
   private final Sharing sharing;
@@ -30,7 +34,7 @@ final class Snapshot {
   private final RangePager pager;
   private int pageKeys = PAGE_KEYS_MIN;
 
-  /** Changes that fit one batch, and the bookmark after them. */
+  /** Changes that fit one batch, and the send position after them. */
   record Page(List<Change> changes, Bookmark next) {}
 
   Snapshot(Sharing sharing) {

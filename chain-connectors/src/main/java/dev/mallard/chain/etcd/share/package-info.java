@@ -6,9 +6,9 @@
  * <p>A write takes this path. {@code ChangeFeed} or {@code Snapshot} reads it, and {@code
  * ChangeCapture} sends it in a {@code Batch} through its {@code LedgerSender}. The bridge delivers
  * the batch. {@code Applier} passes it to a {@code ChangeWriter}, which stages it or writes it in
- * one or more transactions ({@code Step}). {@code ConflictResolver} resolves conflicts between two
- * writers, and {@code Findings} records problems for the operator. All state is stored in etcd, so
- * any node can resume after another has crashed.
+ * one or more transactions ({@code PendingWrites}). {@code ConflictResolver} resolves conflicts
+ * between two writers, and {@code Findings} records problems for the operator. All state is stored
+ * in etcd, so any node can resume after another has crashed.
  */
 @NullMarked
 package dev.mallard.chain.etcd.share;

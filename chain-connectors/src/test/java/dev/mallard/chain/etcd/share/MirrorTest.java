@@ -100,7 +100,7 @@ final class MirrorTest extends TwoClusters {
     settle();
     assertEquals(one.keys("a/"), two.keys("b/"));
     assertTrue(two.status().point().isWhole());
-    assertEquals(1, two.get("b/50").version(), "what has not changed is not written again");
+    assertEquals(1, two.get("b/50").version(), "an unchanged key is not rewritten");
   }
 
   @Test
@@ -232,7 +232,9 @@ final class MirrorTest extends TwoClusters {
       one.capture.step();
     }
     assertEquals(
-        96, one.ledgerClient.link(two.ledgerClient.rsm()).unconfirmed(), "while the copy is away");
+        96,
+        one.ledgerClient.link(two.ledgerClient.rsm()).unconfirmed(),
+        "while the copy is unreachable");
     prune();
     settle();
     assertEquals(150, two.keys("b/").size());
@@ -249,7 +251,10 @@ final class MirrorTest extends TwoClusters {
         assertThrows(IOException.class, this::bundlesOfANewNode).getMessage().contains("by hand"));
   }
 
-  /** Without that receipt, a primary that waits for receipts would never send again. */
+  /**
+   * Without a receipt for the epoch's last delivery, a primary that waits for receipts would never
+   * send again.
+   */
   @Test
   @Tag("EPOCH-1")
   void aDeliveryThatEndsAnEpochGetsItsReceiptToo() throws IOException {

@@ -47,7 +47,7 @@ final class ReconcileTest extends TwoClusters {
     two.sharing.declare(Rules.of(Rules.Kind.RECONCILE, SHARES));
     settle();
     assertEquals(Map.of(), two.keys(""));
-    assertTrue(one.status().trouble().orElseThrow().what().contains("nothing crosses"));
+    assertTrue(one.status().trouble().orElseThrow().what().contains("no keys replicate"));
     start();
     assertEquals(Map.of("1/a", "x"), two.keys(""));
   }

@@ -94,6 +94,6 @@ abstract class TwoClusters {
         return;
       }
     }
-    throw new AssertionError("messages go back and forth for ever");
+    throw new AssertionError("messages go back and forth forever");
   }
 }
