@@ -72,13 +72,13 @@ import picocli.CommandLine.ParseResult;
       "From two chains to a bridge:",
       "  0. key new, key send     funded accounts for administrators and validators",
       "  1. probe, deploy         each chain's administrator deploys the contracts",
-      "  2. init, validator join  each validator makes its keys and bonds its stake",
+      "  2. init, validator join  each validator generates its keys and bonds its stake",
       "  3. connect               the administrators register each chain on the other",
       "  4. check --live          each validator verifies its setup",
       "  5. run                   and starts its node",
       "",
-      "For etcd clusters begin with mallard mirror or mallard reconcile.",
-      "Each command ends with the next step; mallard help COMMAND tells more."
+      "For etcd clusters, start with mallard mirror or mallard reconcile.",
+      "Each command prints the next step. For details, run mallard help COMMAND."
     })
 public final class Mallard extends CommandGroup {
 
@@ -163,7 +163,7 @@ public final class Mallard extends CommandGroup {
     }
     List<CommandLine> named = parsed.asCommandLineList();
     if (named.size() > 1 && !List.of(extraCommands).contains(named.get(1).<Object>getCommand())) {
-      // This includes its subcommands, which may print through it.
+      // Setting a top-level command's writers also sets those of its subcommands.
       CommandLine command = named.get(1);
       command.setOut(PrintableWriter.over(command.getOut()));
       command.setErr(PrintableWriter.over(command.getErr()));
@@ -276,7 +276,7 @@ public final class Mallard extends CommandGroup {
             case NoSuchFileException absent -> "there is no such file or folder";
             case AccessDeniedException denied -> "access is denied";
             case FileAlreadyExistsException taken -> "it exists already";
-            default -> "the file system refuses (" + file.getClass().getSimpleName() + ")";
+            default -> "file system error (" + file.getClass().getSimpleName() + ")";
           };
       return file.getFile() + ": " + reason;
     }

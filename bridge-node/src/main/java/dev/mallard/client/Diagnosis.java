@@ -85,7 +85,7 @@ public final class Diagnosis {
     Json.read(status, StatusJson.class)
         .ifPresentOrElse(
             diagnosis::describeStatus,
-            () -> diagnosis.addLine("The response is no node's status."));
+            () -> diagnosis.addLine("The response is not a node status."));
     Json.read(peers, PeersJson.class).ifPresent(diagnosis::describePeers);
     return diagnosis.lines;
   }
@@ -98,7 +98,8 @@ public final class Diagnosis {
     StatusJson.Node node = status.node();
     String role =
         node.stake().isEmpty() || node.stake().equals("0")
-            ? "It does not validate now: `mallard validator status` says whether it may be stopped."
+            ? "It is not a validator now: `mallard validator status` says whether it may be"
+                  + " stopped."
             : String.format(
                 Locale.ROOT,
                 "It validates chain %d in epoch %d, with %s of %s stake.",
@@ -125,14 +126,14 @@ public final class Diagnosis {
         addLine("   What to do: ", warning.remedy());
       }
     }
-    addLine(number == 0 && warnings.isEmpty() ? "All is well." : "");
+    addLine(number == 0 && warnings.isEmpty() ? "All checks passed." : "");
     StatusJson.Chain chain = status.chain();
     if (chain.latest().isPresent()) {
       StatusJson.Head latest = chain.latest().get();
       addLine(
           String.format(
               Locale.ROOT,
-              "Chain %d is at block %d, %s old; final is %d.",
+              "Chain %d is at block %d, %s old; the finalized block is %d.",
               chain.id(),
               latest.number(),
               formatDuration(latest.ageSeconds()),
@@ -158,7 +159,10 @@ public final class Diagnosis {
         isOutgoing ? "To chain " + stream.destination() : "From chain " + stream.source();
     long oldest = overdue.map(OverdueJson::waitedSeconds).or(stream::oldestSeconds).orElse(0L);
     String cause = overdue.map(OverdueJson::summary).orElse(stream.waitsOn());
-    String idle = isChainRead ? "nothing waits" : "messages may wait that this node has not seen";
+    String idle =
+        isChainRead
+            ? "no message is pending"
+            : "messages that this node has not seen may be pending";
     String waits =
         oldest == 0
             ? idle
@@ -169,7 +173,9 @@ public final class Diagnosis {
             .map(s -> "; the last one was executed " + formatDuration(s) + " ago")
             .orElse("");
     String halted = stream.halted();
-    addLine(direction, halted.isEmpty() ? " " + waits + quiet + "." : " all stands: " + halted);
+    addLine(
+        direction,
+        halted.isEmpty() ? " " + waits + quiet + "." : " the stream is halted: " + halted);
   }
 
   private void describePeers(PeersJson peers) {
@@ -193,7 +199,7 @@ public final class Diagnosis {
         addLine(
             "Too few validators of chain ",
             side.rsm(),
-            " are connected to sign what leaves it: messages from there wait until they are back.");
+            " are connected to certify its messages, which wait until the validators are back.");
       }
     }
   }

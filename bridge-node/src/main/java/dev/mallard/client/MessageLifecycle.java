@@ -201,7 +201,8 @@ public final class MessageLifecycle {
     fields.forEach((name, value) -> lines.add("  " + name + ": " + value));
     untakenAnswer.ifPresent(answer ->
         lines.add(
-            "  the contract that sent it did not take its answer: once it can, any account may retry "
+            "  its response failed in the sending contract: once that is fixed, any account may"
+                + " retry "
                 + answer
                 + " with `mallard retry "
                 + id

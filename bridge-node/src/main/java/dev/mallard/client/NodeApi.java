@@ -153,12 +153,12 @@ public final class NodeApi implements BundleSource {
   public String notReadyReason() {
     Optional<HttpResponse<String>> response = get("/health/ready", JSON_MEDIA_TYPE);
     if (response.isEmpty()) {
-      return "does not answer";
+      return "does not respond";
     }
     if (response.get().statusCode() == OK) {
       return "";
     }
-    return parse(response.get().body()).map(NodeApi::reasons).orElse("answers no JSON");
+    return parse(response.get().body()).map(NodeApi::reasons).orElse("responds with invalid JSON");
   }
 
   private static String reasons(JsonNode problem) {
@@ -275,7 +275,7 @@ public final class NodeApi implements BundleSource {
     } catch (ExecutionException | TimeoutException failed) {
       String otherwise =
           switch (failed.getCause()) {
-            case ConnectException _ -> "does not answer";
+            case ConnectException _ -> "does not respond";
             case SSLException _ -> "cannot be used: its TLS connection failed";
             case null, default -> "sends no complete response within the limits of time and size";
           };

@@ -28,7 +28,7 @@ public final class Amounts {
       throw new IllegalArgumentException("it has a comma; write it as in 1500 or 1.5");
     }
     if (!NUMBER.matcher(trimmed).matches()) {
-      throw new IllegalArgumentException("it is no number; write it as in 1.5");
+      throw new IllegalArgumentException("it is not a number; write it as in 1.5");
     }
     return new BigDecimal(trimmed);
   }

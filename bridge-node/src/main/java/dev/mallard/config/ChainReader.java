@@ -29,7 +29,7 @@ record ChainReader(TomlFields fields, Map<String, ConnectorProvider> families) {
           ConfigKey.CHAIN_HEAD_AGE_SECONDS_MAX,
           "make it longer than chain.poll-millis, "
               + pollMillis
-              + " ms: else the node is unhealthy between two polls");
+              + " ms: otherwise the node is unhealthy between two polls");
     }
     Optional<CaFile> rpcCa = fields.caFile(ConfigKey.CHAIN_RPC_CA_FILE);
     Optional<ConfiguredChain> configured = provider().flatMap(this::configure);

@@ -53,8 +53,9 @@ final class ConfigLayers {
   }
 
   /**
-   * Supplies contacts from its validators file to each remote that has neither contacts nor a
-   * registry. Must be called after all layers have been added.
+   * For each remote chain with neither contacts nor a registry, takes the contacts from the file
+   * that its retired {@code remote.validators-file} key names, if any. Must be called after all
+   * layers have been added.
    */
   void addContactsOfValidatorsFiles(Path base) {
     validatorsFiles.forEach((position, file) -> {

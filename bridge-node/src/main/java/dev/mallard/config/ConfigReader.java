@@ -38,7 +38,8 @@ final class ConfigReader {
   private static final Pattern ORIGIN =
       Pattern.compile("\\*|[a-z][a-z0-9+.-]*://[0-9a-z.-]+(:[0-9]{1,5})?");
   private static final String ORIGIN_REMEDY =
-      "\"https://app.example.org\", in lower case and without a path or a slash at the end; or \"*\" for all";
+      "\"https://app.example.org\", in lower case and without a path or a slash at the end; or"
+          + " \"*\" for all";
 
   private final TomlFields fields;
   private final List<TomlFields> remotes;
@@ -53,8 +54,7 @@ final class ConfigReader {
 
   /** Returns the configuration, or empty if any error was recorded. */
   Optional<NodeConfig> read(Map<String, ConnectorProvider> families) {
-    Optional<Path> dataFolder =
-        fields.path(ConfigKey.DATA_FOLDER, "the folder that this node keeps its records in");
+    Optional<Path> dataFolder = fields.path(ConfigKey.DATA_FOLDER, "the node's data folder");
     Optional<NodeConfig.Identity> identity = identity();
     Optional<NodeConfig.Chain> chain = new ChainReader(fields, families).read();
     List<NodeConfig.Remote> served = new RemotesReader(fields, remotes, errors).read();
@@ -121,7 +121,8 @@ final class ConfigReader {
     if (fields.has(ConfigKey.CHAIN_LEDGER) && !fields.has(ConfigKey.NET_ENDPOINT)) {
       fields.note(
           ConfigKey.NET_ENDPOINT,
-          "write where others reach this node, \"host:port\": beside a ledger it tells them itself");
+          "write the address at which peers reach this node, \"host:port\": a ledger's node"
+              + " announces it itself");
     }
     Protection protection = protection();
     return fields
@@ -148,7 +149,7 @@ final class ConfigReader {
             && remotes.stream().allMatch(RemotesReader::hasNoContracts))) {
       fields.note(
           ConfigKey.NET_PROTECTION,
-          "write \"signed\": only ledgers do without signatures, and only among each other");
+          "write \"signed\": signatures may be turned off only between ledgers");
     }
     return protection;
   }
@@ -184,8 +185,8 @@ final class ConfigReader {
     if (api.isPresent() && api.get().isPublic() && !fields.has(ConfigKey.API_TOKEN_FILE)) {
       fields.note(
           ConfigKey.API_PUBLIC,
-          "name a file with a token in api.token-file: without one a proxy shows everything to everybody;"
-              + " or write false");
+          "name a file with a token in api.token-file: without one, a proxy exposes every route to"
+              + " the public; or write false");
     }
     return api;
   }

@@ -49,7 +49,7 @@ public final class Eip55 {
     }
     String digits = trimmed.substring(2);
     if (!digits.matches("[0-9a-fA-F]*")) {
-      throw new IllegalArgumentException("it has a character that is no hex digit");
+      throw new IllegalArgumentException("it has a character that is not a hex digit");
     }
     if (digits.length() != DIGITS) {
       throw new IllegalArgumentException("it has " + digits.length() + " digits, not " + DIGITS);

@@ -27,7 +27,7 @@ final class LogSettings {
       }
     } else if (name.equals(LEVEL)) {
       if (!normalized.matches("all|trace|debug|info|warn|error|off")) {
-        warnings.add(name + " is none of TRACE, DEBUG, INFO, WARN, ERROR and OFF");
+        warnings.add(name + " is not one of TRACE, DEBUG, INFO, WARN, ERROR and OFF");
       }
     } else if (name.startsWith(PREFIX)) {
       warnings.add(

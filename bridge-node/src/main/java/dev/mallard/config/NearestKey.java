@@ -14,7 +14,7 @@ final class NearestKey {
 
   /** Returns the remedy for an unknown key, which suggests the closest known key. */
   static String remedyFor(String unknown, Set<String> keys) {
-    return "no such key; did you mean " + nearest(unknown, keys) + "? Else remove it";
+    return "no such key; did you mean " + nearest(unknown, keys) + "? Otherwise remove it";
   }
 
   /**
@@ -23,7 +23,7 @@ final class NearestKey {
    */
   static String remedyForVariable(String unknown, Set<String> keys) {
     List<String> known = keys.stream().map(ConfigKey::variableOf).toList();
-    return "no such variable; did you mean " + nearest(unknown, known) + "? Else unset it";
+    return "no such variable; did you mean " + nearest(unknown, known) + "? Otherwise unset it";
   }
 
   /**

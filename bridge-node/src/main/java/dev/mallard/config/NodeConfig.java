@@ -183,6 +183,7 @@ public record NodeConfig(
    * @param takeoverBlocks T, the number of local blocks after which the next replica takes over
    *     ([DLV-2])
    * @param gasMax the gas limit of one delivery transaction
+   * @param retentionBundles the number of finally executed bundles kept for peers that were offline
    * @param waitSecondsMax the longest time that a message may wait for its next stage before the
    *     node becomes unhealthy
    */

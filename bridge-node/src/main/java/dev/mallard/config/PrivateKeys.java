@@ -26,7 +26,7 @@ public final class PrivateKeys {
     }
     if (!digits.matches("\\p{XDigit}*")) {
       throw new IllegalArgumentException(
-          "it has a character that is no hex digit; give one key, not a recovery phrase");
+          "it has a character that is not a hex digit; give one key, not a recovery phrase");
     }
     if (digits.length() != DIGITS) {
       throw new IllegalArgumentException("it has " + digits.length() + " digits, not " + DIGITS);

@@ -182,7 +182,8 @@ public final class TomlFields implements ChainSettings {
 
   /** Reads an optional {@code host:port} at which peers reach this node. */
   Optional<Endpoint> endpoint(String key) {
-    String remedy = "write the host name or IP address that others reach, a colon and the port";
+    String remedy =
+        "write the host name or IP address at which peers reach this node, a colon and the port";
     return has(key) ? text(key, remedy, Endpoint::parse) : Optional.empty();
   }
 

@@ -33,7 +33,7 @@ public final class CometBftProvider implements ConnectorProvider {
 
   @Override
   public String foreignKeyRemedy() {
-    return "remove it: it does not go with chain.abci-urls";
+    return "remove it: it cannot be combined with chain.abci-urls";
   }
 
   @Override

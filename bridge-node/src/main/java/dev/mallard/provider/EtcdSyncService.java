@@ -17,7 +17,7 @@ record EtcdSyncService(Clerk leader) implements NodeService {
   @Override
   public List<HealthCheck> health() {
     List<HealthCheck> checks = new ArrayList<>();
-    String remedy = "look at the member in chain.ledger; the node tries again by itself";
+    String remedy = "check the etcd member in chain.ledger; the node retries automatically";
     leader
         .failure()
         .ifPresent(reason -> checks.add(new HealthCheck("etcd", false, reason, remedy)));
@@ -48,7 +48,7 @@ record EtcdSyncService(Clerk leader) implements NodeService {
         gauges.add(
             new Gauge(
                 "mallard_shared_recovery_point_seconds",
-                "All that the other cluster wrote before this Unix time has arrived.",
+                "All writes of the other cluster before this Unix time have been replicated.",
                 status.point().asOfMillis() / 1e3,
                 labels));
       }

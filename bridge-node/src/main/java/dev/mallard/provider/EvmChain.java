@@ -62,7 +62,7 @@ public record EvmChain(
    * @throws IOException if the chain belongs to another family
    */
   public static EvmChain require(NodeConfig.Chain chain) throws IOException {
-    String message = "chain " + chain.id() + " has no contracts: there this can't be done";
+    String message = "chain " + chain.id() + " has no contracts, which this command requires";
     return of(chain).orElseThrow(() -> new IOException(message));
   }
 

@@ -59,8 +59,8 @@ record ProofsReader(ChainSettings fields) {
     Optional<TrustedBlock> trusted =
         fields.text(
             TRUSTED_BLOCK,
-            "write \"height:hash\" of a recent block: latest_block_height and latest_block_hash of /status,"
-                + " asked of a CometBFT node that you trust",
+            "write \"height:hash\" of a recent block: latest_block_height and latest_block_hash of"
+                + " /status, from a CometBFT node that you trust",
             TrustedBlock::parse);
     return urls.isPresent() && trusted.isPresent()
         ? Optional.of(

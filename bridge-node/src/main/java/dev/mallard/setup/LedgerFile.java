@@ -99,7 +99,7 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
     return String.format(
         Locale.ROOT,
         """
-        # Chain %1$d in epoch %2$s, written by `mallard ledger describe`. Nothing here is secret. Whoever connects to it
+        # Chain %1$d in epoch %2$s, written by `mallard ledger describe`. Nothing here is secret. A chain that connects
         # trusts these validators, so transfer it over an authenticated channel.
         id = %1$d
         validators = "%3$s"

@@ -98,14 +98,14 @@ public final class NodeFolder {
             Locale.ROOT,
             """
             # A validator's bridge node beside chain %1$d, written by `mallard init`.
-            # `mallard run --example-config` tells every other key, its meaning and its default.
+            # `mallard run --example-config` lists all other keys with their meanings and defaults.
             data-folder = %11$s
 
             [identity]
             keystore = "bridge-key.json"
             password-file = "bridge-key.password"
 
-            # The chain it runs beside. Write the RPC of your own chain node.
+            # The local chain. Set rpc-urls to your own chain node.
             [chain]
             id = %1$d
             rpc-urls = ["%2$s"]
@@ -115,7 +115,7 @@ public final class NodeFolder {
             bridge = "%12$s"
             deployment-block = %6$d
             %13$s
-            # Where the other validators of all these chains reach this node.
+            # The address at which the other validators of all these chains reach this node.
             [net]
             endpoint = "%7$s"
             listen-host = "%8$s"
@@ -158,7 +158,7 @@ public final class NodeFolder {
             Locale.ROOT,
             """
             # A bridge node beside chain %1$d, written by `mallard ledger init`.
-            # `mallard run --example-config` tells every other key, its meaning and its default.
+            # `mallard run --example-config` lists all other keys with their meanings and defaults.
             data-folder = "data"
 
             [identity]
@@ -236,7 +236,7 @@ public final class NodeFolder {
         Locale.ROOT,
         """
 
-        # A chain that is connected to this one. Any node of it will do: it is only asked where that chain's bridge nodes are.
+        # A chain that is connected to this one. Any RPC of it will do: it is used only to look up that chain's bridge nodes.
         [[remote]]
         id = %d
         inbox = "%s"
@@ -256,7 +256,8 @@ public final class NodeFolder {
     if (Files.exists(config())) {
       return false;
     }
-    SecretFile.write(config(), toml); // The file is private because its URLs may hold passwords.
+    SecretFile.write(
+        config(), toml); // SecretFile keeps the file private, because its URLs may hold passwords.
     return true;
   }
 }

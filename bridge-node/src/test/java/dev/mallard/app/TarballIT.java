@@ -138,12 +138,13 @@ final class TarballIT {
     try {
       Await.until("a start", () -> !node.isAlive() || text(log).contains("REST on"));
       assertEquals(200, live(restPort), () -> text(log));
-      assertTrue(Files.isDirectory(folder.resolve("state")), "records lie where init was told");
+      assertTrue(
+          Files.isDirectory(folder.resolve("state")), "the data folder is the one given to init");
       try (Stream<Path> unpacked = Files.walk(folder.resolve("temporary"))) {
         assertEquals(
             List.of(),
             unpacked.filter(Files::isRegularFile).toList(),
-            "where /tmp may run nothing, it still starts");
+            "nothing is unpacked, so the node starts even if /tmp is mounted noexec");
       }
     } finally {
       node.destroy();

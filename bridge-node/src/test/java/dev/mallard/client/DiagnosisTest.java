@@ -39,9 +39,9 @@ final class DiagnosisTest {
     assertEquals(
         List.of(
             "Node 1/2 has run for 1 d 1 h. It validates chain 1 in epoch 3, with 25 of 100 stake.",
-            "All is well.",
-            "Chain 1 is at block 100, 2 s old; final is 98.",
-            "To chain 2 nothing waits.",
+            "All checks passed.",
+            "Chain 1 is at block 100, 2 s old; the finalized block is 98.",
+            "To chain 2 no message is pending.",
             "From chain 2 the oldest message has waited for 1 min: the turn of 1/3 to submit;"
                 + " the last one was executed 2 min ago.",
             "All 1 peers are connected."),
@@ -58,7 +58,7 @@ final class DiagnosisTest {
             "streams": [{"side": "source", "destination": 2, "oldestSeconds": 0, "halted": ""}]}
             """;
     assertEquals(
-        "To chain 2 messages may wait that this node has not seen.",
+        "To chain 2 messages that this node has not seen may be pending.",
         diagnosis(status, "{\"peers\": []}").get(6));
   }
 
@@ -114,14 +114,14 @@ final class DiagnosisTest {
         """;
     assertEquals(
         List.of(
-            "Node 1/2 has run for 1 d 1 h. It does not validate now:"
+            "Node 1/2 has run for 1 d 1 h. It is not a validator now:"
                 + " `mallard validator status` says whether it may be stopped.",
             "",
             "1. store: disk full",
             "   What to do: free space",
             "",
-            "Chain 1 is at block 100, 2 s old; final is 98.",
-            "To chain 2 all stands: the disk is full",
+            "Chain 1 is at block 100, 2 s old; the finalized block is 98.",
+            "To chain 2 the stream is halted: the disk is full",
             "Peer 2/0 (there:7001) is unreachable: refused."),
         diagnosis(status, peers));
   }

@@ -152,7 +152,7 @@ final class ConfigFileTest {
     assertEquals(
         List.of(
             "MALLARD_LOG_FROMAT is ignored; did you mean MALLARD_LOG_FORMAT?",
-            "MALLARD_LOG_LEVEL is none of TRACE, DEBUG, INFO, WARN, ERROR and OFF"),
+            "MALLARD_LOG_LEVEL is not one of TRACE, DEBUG, INFO, WARN, ERROR and OFF"),
         ((ConfigResult.Valid) reading).warnings());
   }
 
@@ -174,11 +174,11 @@ final class ConfigFileTest {
     List<String> found = errors(example.read());
     assertEquals(6, found.size(), found::toString);
     assertTrue(has(found, "chain.outbox", "has no contracts"), found::toString);
-    assertTrue(has(found, "net.endpoint", "beside a ledger"), found::toString);
+    assertTrue(has(found, "net.endpoint", "a ledger's node"), found::toString);
     example
         .with("# endpoint", "endpoint = \"a:7001\"")
         .with("# protection", "protection = \"plain\"");
-    assertTrue(has(errors(example.read()), "net.protection", "only among each other"));
+    assertTrue(has(errors(example.read()), "net.protection", "only between ledgers"));
     for (String key : List.of("rpc-urls", "outbox", "inbox", "registry", "deployment-block")) {
       example.with(key, "");
     }
@@ -263,7 +263,7 @@ final class ConfigFileTest {
         .with(
             "# web-socket-url",
             "web-socket-url = \"http://user:hunter2@host:1/v3/hunter2?key=hunter2\"")
-        .with("# One line: the keystore's password", "passwd = \"hunter2\"")
+        .with("# A one-line file with the keystore's password", "passwd = \"hunter2\"")
         .with("# token-file", "token-file = \"hunter2\"");
     List<String> found =
         errors(example.read(Map.of("MALLARD_API_TOKEN", "hunter2"), Map.of("x", "hunter2")));

@@ -46,7 +46,7 @@ final class TypedValuesTest {
     "0x5aaeb6053f3e94c9b9a09f33669435e7ef1beae, 39 digits",
     "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAee, checksum",
     "5aaeb6053f3e94c9b9a09f33669435e7ef1beaed, 0x",
-    "0x5aaeb6O53f3e94c9b9a09f33669435e7ef1beaed, no hex digit",
+    "0x5aaeb6O53f3e94c9b9a09f33669435e7ef1beaed, not a hex digit",
     "0x0000000000000000000000000000000000000000, zero"
   })
   void anAddressIsRefused(String text, String cause) {
@@ -65,11 +65,11 @@ final class TypedValuesTest {
       value = {
         "1.0000001|6 decimals",
         "1,5|comma",
-        "1 000|no number",
-        "1e999999999|no number",
+        "1 000|not a number",
+        "1e999999999|not a number",
         "1e80|larger",
         "-1|negative",
-        ".|no number"
+        ".|not a number"
       })
   void anAmountIsRefused(String text, String cause) {
     assertTrue(cause(() -> Amounts.units(Amounts.parse(text), 6)).contains(cause));

@@ -89,13 +89,13 @@ final class ArrivalWait {
           isErrorPrinted = true;
           out.println("  " + unreachable.getMessage());
           out.println(
-              "  It is sent and not lost: don't send it again. Waiting until the chain answers …");
+              "  It is sent and not lost: don't send it again. Waiting until the chain responds …");
         }
         status = String.valueOf(unreachable.getMessage());
       }
     } while (waiting.pause(status));
-    out.println("not there after " + timeoutSeconds + " s; it is not lost");
-    out.println("Where it is:  mallard message " + id);
+    out.println("not delivered after " + timeoutSeconds + " s; it is not lost");
+    out.println("To track it:  mallard message " + id);
     return Result.IN_FLIGHT;
   }
 
@@ -108,7 +108,7 @@ final class ArrivalWait {
     } else {
       out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
       out.println(
-          "  it comes back by itself"
+          "  it will be refunded automatically"
               + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
     }
     ChainText.transactionUrl(destination, transaction).ifPresent(url -> out.println("  " + url));

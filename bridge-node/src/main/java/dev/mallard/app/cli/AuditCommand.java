@@ -38,8 +38,8 @@ public final class AuditCommand extends BaseCommand {
       converter = Converters.Decimal.class,
       paramLabel = "N",
       description =
-          "One native token of the first chain is worth so many of the second, to compare escrow"
-              + " and stake (default: the ratio of the two chains' message prices).")
+          "The value of one native token of the first chain in native tokens of the second, used to"
+              + " compare escrow and stake (default: the ratio of the two chains' message prices).")
   private @Nullable BigDecimal coinValue;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();

@@ -53,14 +53,15 @@ final class BridgeOptions extends CommandSupport {
   @Option(
       names = "--chain",
       paramLabel = "FILE",
-      description = "A chain as `mallard deploy` described it; once for each.")
+      description = "A chain file written by `mallard deploy`. Repeat for each chain.")
   private List<Path> files = List.of();
 
   @Option(
       names = "--dir",
       paramLabel = "FOLDER",
       description =
-          "A folder with these files (default: this one, or else the local network in .mallard/testnet).")
+          "A folder with chain files (default: the current folder, or else the local network in"
+              + " .mallard/testnet).")
   private @Nullable Path folder;
 
   /** Returns whether {@code --chain} or {@code --dir} was given. */
@@ -78,8 +79,8 @@ final class BridgeOptions extends CommandSupport {
               ? folder().toAbsolutePath()
                   + " describes "
                   + chains.size()
-                  + " chains, and a bridge joins two: give --chain for each, or start a local network"
-                  + " with `mallard testnet up`"
+                  + " chains, and a bridge joins two: give --chain for each, or start a local"
+                  + " network with `mallard testnet up`"
               : "a bridge joins two chains: give --chain for each");
     }
     return chains;
@@ -137,7 +138,7 @@ final class BridgeOptions extends CommandSupport {
     List<ChainFile> chains = findChains();
     if (chains.isEmpty()) {
       refuseLocalNetwork("a chain");
-      throw new IOException("no chain is described here: name its file with --chain");
+      throw new IOException("no chain file was found: name one with --chain");
     }
     List<ChainFile> named =
         chains.stream().filter(chain -> id == null || chain.id().value() == id).toList();
@@ -145,7 +146,7 @@ final class BridgeOptions extends CommandSupport {
       throw new IOException(
           "--at "
               + id
-              + " is none of the chains here: "
+              + " is not one of the known chains: "
               + chains.stream()
                   .map(chain -> chain.id().toString())
                   .collect(Collectors.joining(", ")));

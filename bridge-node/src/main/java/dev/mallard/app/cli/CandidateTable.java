@@ -21,14 +21,14 @@ final class CandidateTable {
    * terminal, so it is shown only if it is well-formed.
    */
   static List<String> lines(FirstEpoch epoch) {
-    TextTable table = new TextTable(List.of("bridge key", "coins", "stake", "endpoint"));
+    TextTable table = new TextTable(List.of("bridge key", "stake", "share", "endpoint"));
     for (FirstEpoch.Candidate candidate : epoch.candidates()) {
       table.row(
           List.of(
               candidate.key().toHex(),
               Amounts.rounded(candidate.stake()),
-              candidate.isExcluded() ? "left out" : share(candidate.stake(), epoch.totalStake()),
-              candidate.endpoint().map(Endpoint::toString).orElse("not readable")));
+              candidate.isExcluded() ? "excluded" : share(candidate.stake(), epoch.totalStake()),
+              candidate.endpoint().map(Endpoint::toString).orElse("malformed")));
     }
     return table.lines();
   }

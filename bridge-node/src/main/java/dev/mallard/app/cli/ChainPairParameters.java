@@ -11,7 +11,7 @@ final class ChainPairParameters extends CommandSupport {
   @Parameters(
       arity = "0..2",
       paramLabel = "FILE",
-      description = "The two chains, as `mallard deploy` described them; the same as --chain.")
+      description = "The two chain files written by `mallard deploy`; an alternative to --chain.")
   private List<Path> files = List.of();
 
   /** Returns whether the command line has no FILE parameter. */

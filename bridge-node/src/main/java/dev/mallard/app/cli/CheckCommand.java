@@ -20,10 +20,10 @@ import picocli.CommandLine.Option;
     description = "Validate a node's configuration and report all errors at once.",
     footer = {
       "",
-      "Without --live nothing but files is looked at. With it, each line tells what was tried, what",
-      "came of it, and for a failure what to do; nothing is sent or written.",
+      "Without --live, only files are checked. With it, each line shows a check, its result and,",
+      "for a failure, the remedy. Nothing is sent or written.",
       "",
-      "Exit codes: 0 no check failed, 1 something that --live tried failed, 2 wrong arguments,",
+      "Exit codes: 0 no check failed, 1 a --live check failed, 2 invalid arguments,",
       "78 errors in the configuration."
     })
 public final class CheckCommand extends BaseCommand {
@@ -34,7 +34,8 @@ public final class CheckCommand extends BaseCommand {
   @Option(
       names = "--live",
       description =
-          "Also tries chains, contracts, keys and peers, and compares the contracts with the remote chains'.")
+          "Also test the chains, contracts, keys and peers, and compare the contracts with those of"
+              + " the remote chains.")
   private boolean isLive;
 
   @Mixin private JsonOption json = new JsonOption();
@@ -103,7 +104,7 @@ public final class CheckCommand extends BaseCommand {
     } else if (warned > 0) {
       json.printText("No check failed, but see the " + (warned == 1 ? "warning." : "warnings."));
     } else {
-      json.printText("All is well.");
+      json.printText("All checks passed.");
     }
     return failed == 0 ? ExitCode.OK : ExitCode.FAILED;
   }

@@ -30,7 +30,8 @@ public final class ClaimCommand extends BaseCommand {
       paramLabel = "ID",
       arity = "0..1",
       description =
-          "One transfer, as in 31337-31338-7 (default: all open claims, and the account's delayed payouts).")
+          "One transfer, as in 31337-31338-7 (default: all open claims, and the account's delayed"
+              + " payouts).")
   private @Nullable String text;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
@@ -49,7 +50,7 @@ public final class ClaimCommand extends BaseCommand {
       if (found.isEmpty()) {
         println("There is no open claim and no delayed payout.");
         for (MessageId last : Claimables.inFlight(ends)) {
-          println("Entries in flight may still bring one:  mallard deliver " + last);
+          println("Entries in flight may still create one:  mallard deliver " + last);
         }
       }
       return collect(found);

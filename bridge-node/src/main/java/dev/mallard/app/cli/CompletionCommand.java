@@ -8,7 +8,11 @@ import picocli.CommandLine.Command;
 @Command(
     name = "completion",
     description = "Print a script that completes commands and options in bash and zsh.",
-    footer = {"", "For this shell, or in ~/.bashrc or ~/.zshrc:  source <(mallard completion)"})
+    footer = {
+      "",
+      "Run this in the current shell, or add it to ~/.bashrc or ~/.zshrc:  source <(mallard"
+          + " completion)"
+    })
 public final class CompletionCommand extends BaseCommand {
 
   @Override

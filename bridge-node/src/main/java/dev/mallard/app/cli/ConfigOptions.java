@@ -25,7 +25,8 @@ final class ConfigOptions extends CommandSupport {
       names = "--set",
       paramLabel = "KEY=VALUE",
       description = {
-        "Sets a key above the file and the environment, for example --set net.port=7002; again for more.",
+        "Override a key of the file and the environment, for example --set net.port=7002."
+            + " Repeatable.",
         "Lists are separated by commas."
       })
   private Map<String, String> flags = new LinkedHashMap<>();

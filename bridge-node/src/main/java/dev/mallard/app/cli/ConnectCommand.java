@@ -45,21 +45,25 @@ import picocli.CommandLine.Parameters;
     name = "connect",
     description = {
       "Register each chain's validator set, token bridge and tokens on the other chain.",
-      "Where no epoch has begun yet, shows who has registered, and begins the first one with them.",
+      "On a chain without an epoch, lists the registered validators and starts the first epoch with"
+          + " them.",
       "Proposes a rate limit for each token and direction that never had one."
     },
     footer = {
       "",
       "Every step is irreversible, and is verified against both chains first.",
-      "Each chain's administrator does its part. If that isn't one account, run this with each key in turn until it says that the chains are connected, always with the chains in the same order."
+      "Each chain's administrator performs that chain's steps. If they are different accounts, run"
+          + " this with each key in turn until it reports that the chains are connected. Always"
+          + " list the chains in the same order."
     })
 public final class ConnectCommand extends BaseCommand {
   /** How long to wait for finality. Ethereum finalizes in 13 to 19 minutes. */
   private static final Duration FINALITY_TIMEOUT = Duration.ofMinutes(45);
 
   /**
-   * The maximum number of transaction rounds: three stages, and two more rounds because version 1
-   * contracts open a stream late.
+   * The maximum number of transaction rounds: one for each of the three stages of {@link
+   * ChainConnection}, and two more for version 1 contracts, which open a stream only in a later
+   * stage.
    */
   private static final int ROUNDS_MAX = 5;
 
@@ -67,15 +71,16 @@ public final class ConnectCommand extends BaseCommand {
       arity = "2",
       paramLabel = "CHAIN",
       description =
-          "The two chains, as `mallard deploy` described them; or one of them as `mallard ledger describe` did.")
+          "The two chain files written by `mallard deploy`. One may instead be a ledger file"
+              + " written by `mallard ledger describe`.")
   private List<Path> files = List.of();
 
   @Option(
       names = "--wei-per-gas",
       paramLabel = "N",
       description =
-          "What a message pays for a unit of gas, in wei of the first chain (default: the higher of"
-              + " the two chains' current gas prices).")
+          "The price that a message pays per unit of gas, in wei of the first chain (default: the"
+              + " higher of the two chains' current gas prices).")
   private @Nullable BigInteger weiPerGas;
 
   @Option(
@@ -83,7 +88,9 @@ public final class ConnectCommand extends BaseCommand {
       converter = Converters.Decimal.class,
       paramLabel = "N",
       description =
-          "One native token of the first chain is worth so many of the second (default: 1). The price of messages depends on it, and can later change only slowly.")
+          "The value of one native token of the first chain in native tokens of the second"
+              + " (default: 1). The price of messages depends on it, and can later change only"
+              + " slowly.")
   private BigDecimal coinValue = BigDecimal.ONE;
 
   @Option(
@@ -97,8 +104,9 @@ public final class ConnectCommand extends BaseCommand {
   @Option(
       names = "--hand-over",
       description = {
-        "Then irreversibly makes the chain's validators its administrator: see `mallard council`.",
-        "Give it once all other chains are connected."
+        "After connecting, irreversibly transfer administration to the chain's validators: see"
+            + " `mallard council`.",
+        "Use it only after all other chains are connected."
       })
   private boolean isHandOverRequested;
 
@@ -156,7 +164,7 @@ public final class ConnectCommand extends BaseCommand {
       println(
           "Chain "
               + ledger.id()
-              + " pays no fees: this chain's validators pay the gas of all that it sends.");
+              + " pays no fees: this chain's validators pay the gas for all its messages.");
       TransactionOptions.Result end = options.execute(activations(List.of(here), excluded));
       if (end.isDone()) {
         awaitEpochs(List.of(here));
@@ -170,7 +178,8 @@ public final class ConnectCommand extends BaseCommand {
       }
       if (end.isDone()) {
         println(
-            "Next: its owner runs `mallard ledger connect`. Each validator here needs this in node.toml:");
+            "Next: the ledger's owner runs `mallard ledger connect`. Each validator here needs this"
+                + " in node.toml:");
         println(NodeFolder.remoteOf(ledger.id(), ledger.contacts()));
       }
       return end.exitCode();
@@ -191,8 +200,8 @@ public final class ConnectCommand extends BaseCommand {
       throw new IOException(
           "account "
               + left.wallet().address()
-              + " is the administrator of neither chain: give the key that deployed the contracts, or"
-              + " see `mallard council` if the validators administer it");
+              + " is the administrator of neither chain: give the key that deployed the contracts,"
+              + " or see `mallard council` if the validators are the administrator");
     }
     ChainCapacity.requireConnectable(left, right);
     ConnectionLimits limits = new ConnectionLimits(left, right, limitOptions);
@@ -355,7 +364,7 @@ public final class ConnectCommand extends BaseCommand {
     for (WritableChain end : administered) {
       FirstEpoch epoch = FirstEpoch.read(end, excluded);
       if (!epoch.candidates().isEmpty()) {
-        println("Who has registered on chain " + epoch.chain() + ":");
+        println("Registered validators on chain " + epoch.chain() + ":");
         CandidateTable.lines(epoch).forEach(line -> println("  " + line));
       }
       activations.add(epoch.plan());
@@ -373,7 +382,8 @@ public final class ConnectCommand extends BaseCommand {
         throw new IOException(
             "chain "
                 + end.file().id()
-                + " has no epoch yet: its administrator begins it with this command, then run it again");
+                + " has no epoch yet: its administrator begins it with this command, then run it"
+                + " again");
       }
       if (!end.hasFinalEpoch()) {
         println("Waiting until the first epoch of chain " + end.file().id() + " is final …");
@@ -402,7 +412,8 @@ public final class ConnectCommand extends BaseCommand {
       println(
           "Chain "
               + administered.file().id()
-              + " has registered the other chain. Next: the administrator there runs this command too.");
+              + " has registered the other chain. Next: the administrator there runs this command"
+              + " too.");
     }
   }
 }

@@ -29,14 +29,14 @@ import picocli.CommandLine.Parameters;
     name = "council",
     description = {
       "Govern the bridge contracts by a vote of the chain's validators.",
-      "They are its administrator once `mallard connect --hand-over` was run."
+      "The council becomes the administrator through `mallard connect --hand-over`."
     },
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "One validator proposes. Once two thirds of the stake agree, it waits as long as the",
-      "shortest epoch, and is carried out with the next `approve`. A validator who disagrees",
-      "meanwhile may stop it."
+      "A validator creates a proposal. Once 2/3 of the stake has approved it, it is delayed by the",
+      "minimum epoch duration, and the next `approve` then executes it. Withdrawing approvals",
+      "during the delay can stop it."
     })
 public final class CouncilCommand extends CommandGroup {
 
@@ -45,7 +45,7 @@ public final class CouncilCommand extends CommandGroup {
     @Option(
         names = "--at",
         paramLabel = "CHAIN",
-        description = "The id of the chain whose council it is (default: the first one found).")
+        description = "The ID of the council's chain (default: the first one found).")
     private @Nullable Long at;
 
     @Mixin private BridgeOptions bridge = new BridgeOptions();
@@ -72,7 +72,7 @@ public final class CouncilCommand extends CommandGroup {
       @Parameters(
               paramLabel = "NO",
               arity = "0..1",
-              description = "Only this proposal, with all who agree.")
+              description = "Show only this proposal, with the validators that approved it.")
           @Nullable Long id,
       @Mixin ChainSelection at,
       @Mixin JsonOption json)
@@ -89,9 +89,9 @@ public final class CouncilCommand extends CommandGroup {
       }
       List<Proposal> proposals = council.proposals();
       if (proposals.isEmpty()) {
-        json.printText("Nothing was proposed to the council of chain " + file.id() + ".");
+        json.printText("There are no proposals in the council of chain " + file.id() + ".");
       } else {
-        TextTable table = new TextTable(List.of("no", "what", "agreed", "needed", "state"));
+        TextTable table = new TextTable(List.of("no", "call", "approved", "needed", "state"));
         for (Proposal proposal : proposals) {
           table.row(
               List.of(
@@ -104,7 +104,7 @@ public final class CouncilCommand extends CommandGroup {
         table.lines().forEach(json::printText);
       }
       json.printText("");
-      json.printText("What can be proposed:");
+      json.printText("Calls that can be proposed:");
       ContractsVersion version = chain.version();
       List<CouncilCall> calls =
           CouncilCall.all().stream().filter(call -> call.refusal(version, true).isEmpty()).toList();
@@ -117,7 +117,8 @@ public final class CouncilCommand extends CommandGroup {
   private static void show(Proposal proposal, Map<String, BigDecimal> approvers, JsonOption json) {
     json.printText("Proposal " + proposal.id() + ": " + proposal.text());
     json.printText("  " + state(proposal));
-    json.printText("  " + proposal.agreed() + " % agree, " + proposal.needed() + " % are needed:");
+    json.printText(
+        "  " + proposal.agreed() + " % approve, " + proposal.needed() + " % are needed:");
     approvers.forEach((key, percent) -> json.printText("    " + key + "  " + percent + " %"));
   }
 
@@ -130,19 +131,21 @@ public final class CouncilCommand extends CommandGroup {
     }
     return proposal.isReady()
         ? "ready: `mallard council approve " + proposal.id() + "`"
-        : proposal.readyAt().map(ready -> "waits until " + ready).orElse("too few agree");
+        : proposal.readyAt().map(ready -> "waits until " + ready).orElse("too few approvals");
   }
 
   @Command(
       name = "propose",
       description = "Create a proposal and approve it.",
       mixinStandardHelpOptions = true,
-      footer = {"", "`mallard council show` lists what there is to decide."})
+      footer = {"", "`mallard council show` lists the calls that can be proposed."})
   int propose(
       @Parameters(
               paramLabel = "WHAT",
               arity = "1..*",
-              description = "As in: TokenBridge.cancel 7, or Inbox.renewTable 1002")
+              description =
+                  "The call and its arguments, for example TokenBridge.cancel 7, or"
+                      + " Inbox.renewTable 1002")
           List<String> what,
       @Mixin ChainSelection at,
       @Mixin TransactionOptions options)
@@ -170,7 +173,9 @@ public final class CouncilCommand extends CommandGroup {
       @Parameters(
               paramLabel = "WHAT",
               arity = "1..*",
-              description = "As in: TokenBridge.setPaused 1002 true, or Inbox.reanchor 1002")
+              description =
+                  "The call and its arguments, for example TokenBridge.setPaused 1002 true, or"
+                      + " Inbox.reanchor 1002")
           List<String> what,
       @Mixin ChainSelection at,
       @Mixin TransactionOptions options)
@@ -190,9 +195,9 @@ public final class CouncilCommand extends CommandGroup {
         CouncilCall.named(what.getFirst())
             .orElseThrow(() ->
                 usageError(
-                    "a council does not decide '"
+                    "unknown call '"
                         + what.getFirst()
-                        + "', but: "
+                        + "'; the calls are: "
                         + CouncilCall.all().stream()
                             .map(CouncilCall::name)
                             .collect(Collectors.joining(", "))));
@@ -212,12 +217,18 @@ public final class CouncilCommand extends CommandGroup {
       name = "approve",
       description = {
         "Approve a proposal.",
-        "If enough agree and it has waited, carries it out: then any account may run this."
+        "If it has enough approvals and its delay has passed, execute it instead; any account may"
+            + " do that."
       },
       mixinStandardHelpOptions = true)
   int approve(
-      @Parameters(paramLabel = "NO", description = "As `mallard council show` says.") long id,
-      @Option(names = "--not", description = "Disagrees, or does not agree any more.")
+      @Parameters(
+              paramLabel = "NO",
+              description = "The proposal's number, as listed by `mallard council show`.")
+          long id,
+      @Option(
+              names = "--not",
+              description = "Vote against the proposal, or withdraw an earlier approval.")
           boolean isRefused,
       @Mixin ChainSelection at,
       @Mixin TransactionOptions options)
@@ -228,7 +239,7 @@ public final class CouncilCommand extends CommandGroup {
         (chain, council, wallet) -> {
           Proposal proposal = council.proposal(id);
           if (proposal.isMade()) {
-            throw new IOException(proposal.text() + " is done already");
+            throw new IOException(proposal.text() + " was already executed");
           }
           if (proposal.isReady() && !isRefused) {
             council.verifyTokenProposal(id, at::other, this::warn);
@@ -257,7 +268,7 @@ public final class CouncilCommand extends CommandGroup {
       TransactionPlan plan = action.plan(chain, council, wallet);
       TransactionOptions.Result end = options.execute(plan);
       if (end.isDone()) {
-        println("See what becomes of it with `mallard council show`.");
+        println("Follow the proposal with `mallard council show`.");
       }
       return end.exitCode();
     }

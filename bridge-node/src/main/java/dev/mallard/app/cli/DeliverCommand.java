@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "deliver",
     description = {
-      "Deliver a message, and all before it, from your own account, without the destination's validators.",
+      "Deliver a message and all earlier ones from your own account, without the destination's"
+          + " validators.",
       "Any node of either chain supplies the certified bundles; the Inbox verifies them."
     })
 public final class DeliverCommand extends BaseCommand {
@@ -67,8 +68,7 @@ public final class DeliverCommand extends BaseCommand {
           .reply()
           .ifPresent(reply ->
               println(
-                  "Receipts and refunds travel back by themselves, or with:  mallard deliver "
-                      + reply));
+                  "Receipts and refunds return automatically, or with:  mallard deliver " + reply));
       return ExitCode.OK;
     }
   }

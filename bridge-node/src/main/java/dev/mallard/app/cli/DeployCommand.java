@@ -39,11 +39,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "deploy",
     description =
-        "Deploy Mallard's contracts and an ERC-7786 gateway on a chain, and record their addresses.",
+        "Deploy Mallard's contracts and an ERC-7786 gateway on a chain, and record their"
+            + " addresses.",
     footer = {
       "",
-      "The account that pays is the administrator: it names the other chain and sets prices. It can",
-      "replace a remote validator set after the notice. Interrupted, the same command goes on where it stopped."
+      "The paying account becomes the administrator: it registers the other chain and sets prices.",
+      "It can replace a remote validator set after the notice period.",
+      "If interrupted, repeat the command to resume."
     })
 public final class DeployCommand extends BaseCommand {
   private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(365);
@@ -57,42 +59,44 @@ public final class DeployCommand extends BaseCommand {
       converter = Converters.Url.class,
       required = true,
       description =
-          "JSON-RPC of a node of the chain. A password, path or query in it stays out of the chain file: it goes into a private file beside it, with the ending .rpc.")
+          "The JSON-RPC URL of a node of the chain. A password, path or query in it is kept out of"
+              + " the chain file and stored in a private .rpc file beside it.")
   private URI rpc = URI.create("");
 
   @Option(
       names = "--out",
       paramLabel = "FILE",
       required = true,
-      description = "Where the chain's public description goes, for example a.toml.")
+      description = "The public chain file to write, for example a.toml.")
   private Path file = Path.of("");
 
   @Option(
       names = "--token",
       paramLabel = "ADDRESS",
       converter = Converters.Address.class,
-      description = "An ERC-20 token that may leave the chain, beside its coin; again for more.")
+      description = "An ERC-20 token to bridge in addition to the native token. Repeatable.")
   private List<BridgeAddress> tokens = List.of();
 
   @Option(
       names = "--guardian",
       paramLabel = "ADDRESS",
       converter = Converters.Address.class,
-      description = "Who may pause the bridge for some days (default: the administrator).")
+      description =
+          "The account that may pause the bridge for a limited time (default: the administrator).")
   private @Nullable BridgeAddress guardian;
 
   @Option(
       names = "--bond-min",
       paramLabel = "AMOUNT",
       converter = Converters.NativeAmount.class,
-      description = "Least stake of a validator (default: ${DEFAULT-VALUE}).")
+      description = "Minimum stake of a validator (default: ${DEFAULT-VALUE}).")
   private BigDecimal bondMin = BigDecimal.ONE;
 
   @Option(
       names = "--stake",
       paramLabel = "PLACE",
       description =
-          "Where validators have their stake: 'bonds' in the StakeRegistry (default), or the"
+          "Where the validators' stake is held: 'bonds' in the StakeRegistry (default), or the"
               + " 'staking-module' of a Cosmos chain.")
   private StakeLocation stakeLocation = StakeLocation.BONDS;
 
@@ -100,7 +104,7 @@ public final class DeployCommand extends BaseCommand {
       names = "--unbonding-days",
       paramLabel = "DAYS",
       description =
-          "How long the staking module holds stake that was undelegated (default: 21); see the"
+          "The staking module's unbonding period (default: 21); see the"
               + " chain's parameter unbonding_time.")
   private @Nullable Integer unbondingDays;
 
@@ -108,8 +112,8 @@ public final class DeployCommand extends BaseCommand {
       names = "--admission",
       paramLabel = "WHO",
       description =
-          "Who may join after the first epoch began: 'open' to any account (default), or only owners"
-              + " that the administrator or the 'council' admits.")
+          "Who may join after the first epoch has begun: 'open' to any account (default), or only"
+              + " owners that the administrator or the 'council' admits.")
   private Admission admission = Admission.OPEN;
 
   @Option(
@@ -117,15 +121,15 @@ public final class DeployCommand extends BaseCommand {
       paramLabel = "DAYS",
       converter = Converters.Decimal.class,
       description =
-          "Time between announcing and replacing a remote validator set (default: 30). Less is for"
-              + " test networks only.")
+          "Time between announcing and replacing a remote validator set (default: 30). Shorter"
+              + " periods are for test networks only.")
   private BigDecimal noticeDays = BigDecimal.valueOf(Safeguards.DEFAULT.notice().toDays());
 
   @Option(
       names = "--stake-floor",
       paramLabel = "AMOUNT",
       converter = Converters.NativeAmount.class,
-      description = "Least total stake of an epoch (default: half of the first epoch's).")
+      description = "Minimum total stake of an epoch (default: half of the first epoch's).")
   private BigDecimal stakeFloor = BigDecimal.ZERO;
 
   @Option(
@@ -133,8 +137,8 @@ public final class DeployCommand extends BaseCommand {
       paramLabel = "DAYS",
       converter = Converters.Decimal.class,
       description =
-          "Time in which new bonds may add a tenth to the stake (default: 7). Less, or 0 for no"
-              + " cap, is for test networks only.")
+          "Period in which new bonds may increase the stake by at most 10 percent (default: 7). A"
+              + " shorter period, or 0 for no cap, is for test networks only.")
   private @Nullable BigDecimal growthDays;
 
   /** The policy for admitting new validators after the first epoch has begun. */
@@ -189,7 +193,8 @@ public final class DeployCommand extends BaseCommand {
       save(plan, existing);
       TransactionOptions.Result end = options.execute(admin.plan(steps));
       if (end.isDone()) {
-        println("The contracts are on chain " + plan.id() + "; " + file + " says where.");
+        println(
+            "The contracts are on chain " + plan.id() + "; " + file + " lists their addresses.");
         println("Next: give " + file + " to the chain's validators, for `mallard init`.");
       }
       return end.exitCode();
@@ -199,7 +204,7 @@ public final class DeployCommand extends BaseCommand {
   /**
    * Returns the step that deploys the ERC-7786 gateway, if one is needed. It must run last, because
    * it reads the finished Outbox. A running bridge gets no gateway automatically, because earlier
-   * releases reject a chain file with the gateway's key.
+   * releases reject a chain file that has a {@code gateway} entry.
    */
   private List<Step> gateway(WritableChain end) throws IOException {
     ChainClient chain = end.chain();
@@ -288,7 +293,8 @@ public final class DeployCommand extends BaseCommand {
     if (existing.isPresent() && !existing.get().tokens().equals(plan.tokens())) {
       println(
           file
-              + " lists more tokens now: `mallard connect` registers them, or `mallard token add` after the hand-over.");
+              + " lists more tokens now: `mallard connect` registers them, or `mallard token add`"
+              + " after the hand-over.");
     }
     if (!options.isDryRun() && !existing.equals(Optional.of(plan))) {
       plan.write(file);
@@ -301,7 +307,7 @@ public final class DeployCommand extends BaseCommand {
     if (existing.isPresent() && existing.get().id().value() != chain.chainId()) {
       throw new IOException(
           file
-              + " is of chain "
+              + " describes chain "
               + existing.get().id()
               + ", and "
               + HttpEndpoint.name(rpc)
@@ -315,8 +321,8 @@ public final class DeployCommand extends BaseCommand {
             : ContractDeployment.predictChainFile(chain, rpc, admin, List.of());
     if (ContractDeployment.isAbandoned(new WritableChain(planned, chain, admin))) {
       println(
-          "An earlier release left its contracts unfinished. They hold nothing, so the"
-              + " deployment begins again, at new addresses.");
+          "An earlier release left its contracts unfinished. They hold nothing, so the deployment"
+              + " restarts at new addresses.");
       planned =
           ContractDeployment.predictChainFile(chain, rpc, admin, planned.tokens())
               .with(planned.listing());

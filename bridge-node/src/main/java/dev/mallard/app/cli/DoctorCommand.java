@@ -38,7 +38,7 @@ public final class DoctorCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    warnOfUnused("here: doctor asks only nodes", "--chain");
+    warnOfUnused("here: doctor queries only nodes", "--chain");
     try (HttpClient http = NodeApi.newHttpClient()) {
       Map<String, NodeApi> clients = nodes.nodes(bridge.folder(), http);
       if (clients.isEmpty()) {
@@ -55,7 +55,7 @@ public final class DoctorCommand extends BaseCommand {
   }
 
   private Node examine(String name, NodeApi node) {
-    String absent = "No node answers at " + node.url() + ": start it with `mallard run`.";
+    String absent = "No node responds at " + node.url() + ": start it with `mallard run`.";
     List<String> diagnosis = node.diagnosis().orElse(List.of(absent));
     diagnosis.forEach(json::printText);
     json.printText("");

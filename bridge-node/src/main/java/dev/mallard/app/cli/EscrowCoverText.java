@@ -50,7 +50,7 @@ final class EscrowCoverText {
     return switch (cover.basis()) {
       case BONDS ->
           (Amounts.ofWei(cover.slashableStake().orElseThrow()) + unit(cover))
-              + ", the least that a quorum has bonded";
+              + ", the smallest bonded stake of any quorum";
       case STAKING_MODULE -> "none, because a staking module holds the stake";
       case LEDGER -> "none, because a ledger has no bonds";
       case NOT_REPORTABLE -> "none until the other chain has confirmed a validator set update";

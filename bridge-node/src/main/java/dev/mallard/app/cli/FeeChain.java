@@ -50,7 +50,7 @@ record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile p
   /** Connects to the first RPC endpoint that responds with this chain's ID. */
   ChainClient connect() throws IOException {
     IOException failure =
-        new IOException("no RPC of it is known: give the chain's file with --chain");
+        new IOException("no RPC endpoint is configured: give the chain's file with --chain");
     for (URI url : rpcUrls) {
       try {
         ChainClient chain = ChainClient.connect(url, profile);

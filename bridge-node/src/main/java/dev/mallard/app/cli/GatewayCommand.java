@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "`mallard deploy` installs a gateway and `mallard connect` links it. Begin with",
+      "`mallard deploy` installs a gateway and `mallard connect` links it. Start with",
       "`mallard gateway status`; docs/GATEWAY.md has the guide."
     })
 public final class GatewayCommand extends CommandGroup {
@@ -79,16 +79,18 @@ public final class GatewayCommand extends CommandGroup {
       name = "deploy",
       description = {
         "Add a gateway to a chain's bridge contracts, and write its address into the chain file.",
-        "Any account may, before or after the hand-over; it becomes the gateway's administrator."
+        "Any account may do this, before or after the hand-over; it becomes the gateway's"
+            + " administrator."
       },
       mixinStandardHelpOptions = true)
   int deploy(
-      @Parameters(paramLabel = "FILE", description = "The chain, as `mallard deploy` described it.")
+      @Parameters(paramLabel = "FILE", description = "The chain file written by `mallard deploy`.")
           Path path,
       @Option(
               names = "--replace",
               description =
-                  "Deploy although the file names a gateway. That one keeps its applications, credit and messages.")
+                  "Deploy even if the file names a gateway. The old gateway keeps its applications,"
+                      + " credit and messages.")
           boolean isReplaced,
       @Mixin TransactionOptions options)
       throws IOException {
@@ -99,7 +101,7 @@ public final class GatewayCommand extends CommandGroup {
       if (file.gateway().isPresent() && !isReplaced) {
         BridgeAddress present = GatewayContract.open(end).address();
         println(
-            "Chain " + file.id() + " has the gateway " + Eip55.checksummed(present) + " already.");
+            "Chain " + file.id() + " already has the gateway " + Eip55.checksummed(present) + ".");
         return ExitCode.OK;
       }
       file.gateway()
@@ -125,20 +127,22 @@ public final class GatewayCommand extends CommandGroup {
   @Command(
       name = "link",
       description = {
-        "Permanently link two chains' gateways, after verifying their code and the chains' connection.",
-        "Each gateway's administrator does its part."
+        "Permanently link two chains' gateways, after verifying their code and the chains'"
+            + " connection.",
+        "Each gateway's administrator links its own side."
       },
       mixinStandardHelpOptions = true)
   int link(
       @Parameters(
               arity = "2",
               paramLabel = "FILE",
-              description = "The two chains, with their gateways.")
+              description = "The two chain files, each of which names a gateway.")
           List<Path> paths,
       @Option(
               names = "--seal",
               description =
-                  "Once both are linked, irreversibly give up the administrator's role: no further chain can be linked.")
+                  "Once both are linked, irreversibly give up the administrator's role: no further"
+                      + " chain can be linked.")
           boolean isSealed,
       @Mixin TransactionOptions options)
       throws IOException {
@@ -153,7 +157,7 @@ public final class GatewayCommand extends CommandGroup {
       }
       TransactionOptions.Result result = linking.link(link);
       if (result == TransactionOptions.Result.ONLY_SHOWN && isSealed) {
-        println("Once both are linked, --seal ends this account's role.");
+        println("Once both are linked, --seal gives up this account's administrator role.");
       }
       if (!result.isDone()) {
         return result.exitCode();
@@ -191,7 +195,8 @@ public final class GatewayCommand extends CommandGroup {
       name = "deposit",
       description = {
         "Top up the account's credit for one application.",
-        "It pays for that application's messages in the account's own transactions, one in each block."
+        "The credit pays for that application's messages in the account's own transactions, at most"
+            + " one message per block."
       },
       mixinStandardHelpOptions = true)
   int deposit(
@@ -214,7 +219,7 @@ public final class GatewayCommand extends CommandGroup {
 
   @Command(
       name = "withdraw",
-      description = "Take back the account's whole credit for one application.",
+      description = "Withdraw the account's entire credit for one application.",
       mixinStandardHelpOptions = true)
   int withdraw(@Mixin CreditOptions credit, @Mixin TransactionOptions options) throws IOException {
     return changeCredit(
@@ -238,7 +243,7 @@ public final class GatewayCommand extends CommandGroup {
 
   @Command(
       name = "pay",
-      description = "Pay the fee of a message that was sent without credit. Any account may.",
+      description = "Pay the fee of a message that was sent without credit. Any account may pay.",
       mixinStandardHelpOptions = true)
   int pay(
       @Parameters(
@@ -251,7 +256,7 @@ public final class GatewayCommand extends CommandGroup {
     String hex = text.strip();
     require(
         hex.matches("0[xX]\\p{XDigit}{64}"),
-        "'" + text + "' is no hash: it has 0x and 64 hex digits");
+        "'" + text + "' is not a hash: expected 0x and 64 hex digits");
     Hash32 id = Hash32.fromHex("0x" + hex.substring(2));
     List<ChainFile> files =
         bridge.at(null).stream().filter(file -> file.gateway().isPresent()).toList();
@@ -273,7 +278,7 @@ public final class GatewayCommand extends CommandGroup {
 
   @Command(
       name = "retry",
-      description = "Run a failed message again. Any account may, at any time.",
+      description = "Execute a failed message again. Any account may do this at any time.",
       mixinStandardHelpOptions = true)
   int retry(
       @Parameters(paramLabel = "ID", description = "The message, as in 31337-31338-7.") String text,

@@ -81,7 +81,7 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
       lines.add("  the ERC-7786 gateway stores it: remove the cause, and run `" + retry(id) + "`");
     });
     error.ifPresent(cause ->
-        lines.add("  whether the ERC-7786 gateway stores a failure of it is unknown: " + cause));
+        lines.add("  could not check whether it failed in the ERC-7786 gateway: " + cause));
     return lines;
   }
 

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
     name = "status",
     description = {
       "Verify the gateways and their links, and list unpaid and failed messages. Needs no key.",
-      "Exits with 0 only if each two of the chains are linked."
+      "Exits with 0 only if every pair of chains is linked."
     })
 final class GatewayStatusCommand extends BaseCommand {
 
@@ -54,7 +54,7 @@ final class GatewayStatusCommand extends BaseCommand {
   @Option(
       names = "--blocks",
       paramLabel = "N",
-      description = "List the messages of so many recent blocks (default: ${DEFAULT-VALUE}).")
+      description = "List the messages of the last N blocks (default: ${DEFAULT-VALUE}).")
   private long blocks = 100_000;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
@@ -155,7 +155,7 @@ final class GatewayStatusCommand extends BaseCommand {
       json.printText(
           "  These are the newest "
               + GatewayMessages.LISTED_MAX
-              + " of a kind; --app narrows the list.");
+              + " of each kind; --app narrows the list.");
     } else if (unpaid.isEmpty() && failed.isEmpty()) {
       json.printText("  no unpaid or failed message in the last " + blocks + " blocks");
     }

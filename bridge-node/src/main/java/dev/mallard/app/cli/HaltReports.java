@@ -121,8 +121,8 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
   }
 
   /**
-   * Adds the halts that a node's status shows. Falls back to the less detailed warnings in quotes,
-   * because a public node serves its status only to its operator.
+   * Adds the halts that a node's status shows. Falls back to the less detailed warnings of its fee
+   * quotes ({@code /v1/quote}), because a public node serves its status only to its operator.
    */
   private void addHalts(NodeApi node, List<StreamId> streams) throws IOException {
     try {
@@ -170,8 +170,8 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
   }
 
   /**
-   * Adds the halts that the quotes' warnings show. A failed quote must not hide a halt in the other
-   * direction, so it causes an exception only if no halt was found.
+   * Adds the halts that the warnings in a node's fee quotes show. A failed quote must not hide a
+   * halt in the other direction, so it causes an exception only if no halt was found.
    */
   private void addQuotes(NodeApi node, List<StreamId> streams, List<IoFuture<List<String>>> quotes)
       throws IOException {
@@ -184,7 +184,7 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
           addHalt(node, streams.get(i), "finalized blocks were replaced", /* isReorg= */ true);
         } else if (codes.contains(Warning.NODE_UNHEALTHY)) {
           // A halted node of version 0.2.0 reports only this warning.
-          inconclusive.add("reports that it is unwell, which may be a halt");
+          inconclusive.add("reports that it is unhealthy, which may be a halt");
         }
       } catch (InterruptedIOException stopped) {
         throw stopped;

@@ -32,7 +32,7 @@ record InboxChecks(NodeConfig config, NodeDependencies parts) {
         rows.addAll(run(chain, remote.id()));
       }
     } catch (IOException unreachable) {
-      rows.add(CheckRow.fail("contracts", unreachable, "see the rpc rows above"));
+      rows.add(CheckRow.fail("contracts", unreachable, "see the rpc checks above"));
     }
     return rows;
   }
@@ -51,7 +51,7 @@ record InboxChecks(NodeConfig config, NodeDependencies parts) {
               part,
               String.format(
                   Locale.ROOT,
-                  "the Inbox knows its %d validators of epoch %d, and took %d messages",
+                  "the Inbox knows its %d validators of epoch %d, and has accepted %d messages",
                   chain.remoteStakeTable(source, state.epoch()).size(),
                   state.epoch().number(),
                   state.count())));
@@ -62,9 +62,10 @@ record InboxChecks(NodeConfig config, NodeDependencies parts) {
               unknown,
               EvmChain.of(config.chain()).isEmpty()
                   ? "fix the reported error, or the id of its [[remote]]"
-                  : "see the rpc rows above; if they are ok, the Inbox does not know chain "
+                  : "see the rpc checks above; if they are ok, the Inbox does not know chain "
                       + source
-                      + ": correct chain.inbox or the id of its [[remote]], or wait until the administrators have run `mallard connect`"));
+                      + ": correct chain.inbox or the id of its [[remote]], or wait until the"
+                      + " administrators have run `mallard connect`"));
     }
     return rows;
   }

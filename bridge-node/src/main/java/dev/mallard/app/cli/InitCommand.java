@@ -34,21 +34,22 @@ public final class InitCommand extends BaseCommand {
       names = "--chain",
       paramLabel = "FILE",
       required = true,
-      description = "The chain that the node runs beside, as `mallard deploy` described it.")
+      description = "The chain file of the node's own chain, written by `mallard deploy`.")
   private Path chain = Path.of("");
 
   @Option(
       names = "--remote",
       paramLabel = "FILE",
       required = true,
-      description = "A chain that is connected to it, likewise; once for each.")
+      description = "The file of a remote chain. Repeat for each remote chain.")
   private List<Path> remotes = List.of();
 
   @Option(
       names = "--endpoint",
       paramLabel = "HOST:PORT",
       description =
-          "Where the other validators of all these chains reach this node; asked for if missing.")
+          "The address at which the other validators of all these chains reach this node (default:"
+              + " prompt).")
   private @Nullable String endpoint;
 
   @Option(
@@ -56,7 +57,8 @@ public final class InitCommand extends BaseCommand {
       paramLabel = "URL",
       converter = Converters.Url.class,
       description =
-          "JSON-RPC of your own node of the chain (default: the one in the chain's file, which a third party runs).")
+          "The JSON-RPC URL of your own node of the chain (default: the one in the chain's file,"
+              + " which a third party runs).")
   private @Nullable URI rpc;
 
   @Mixin private ListenOptions listen = new ListenOptions();
@@ -64,7 +66,7 @@ public final class InitCommand extends BaseCommand {
   @Option(
       names = "--data",
       paramLabel = "FOLDER",
-      description = "Where the node keeps its records (default: data, beside node.toml).")
+      description = "The node's data folder (default: data, beside node.toml).")
   private @Nullable Path data;
 
   @Override
@@ -103,7 +105,7 @@ public final class InitCommand extends BaseCommand {
             ? node.config()
                 + " is written"
                 + (rpc == null ? "; set chain.rpc-urls to your own chain node." : ".")
-            : node.config() + " was there already and stays as it is.");
+            : node.config() + " already exists and was not changed.");
     if (!isNew) {
       warnOfUnused("on an existing node.toml: set chain.rpc-ca-file there", "--rpc-ca-file");
       printMissingRemotes(node, remoteChains);
@@ -120,7 +122,8 @@ public final class InitCommand extends BaseCommand {
     for (Path file : remotes) {
       ChainFile other = ChainFile.read(file);
       if (!ids.add(other.id())) {
-        throw new IOException(file + " is of chain " + other.id() + " again: name each chain once");
+        throw new IOException(
+            file + " also describes chain " + other.id() + ": name each chain once");
       }
       remoteChains.add(other);
     }
@@ -145,7 +148,10 @@ public final class InitCommand extends BaseCommand {
   private Endpoint endpoint() {
     String text = endpoint;
     if (text == null) {
-      text = Terminal.ofProcess().ask("Where do others reach this node (host:port)? ").orElse("");
+      text =
+          Terminal.ofProcess()
+              .ask("At which address do peers reach this node (host:port)? ")
+              .orElse("");
     }
     return listen.endpoint(text);
   }

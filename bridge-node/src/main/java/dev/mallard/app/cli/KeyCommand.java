@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "key",
-    description = "Create, import, inspect or fund an account, as --key takes it.",
+    description = "Create, import, inspect or fund an account for use with --key.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -82,7 +82,8 @@ public final class KeyCommand extends CommandGroup {
         names = "--private-key-file",
         paramLabel = "FILE",
         converter = Converters.SecretPath.class,
-        description = "The key as 64 hex digits; /dev/stdin for a pipe (default: it is asked for).")
+        description =
+            "A file with the key as 64 hex digits; /dev/stdin for a pipe (default: prompt).")
     private @Nullable Path hex;
 
     @Option(
@@ -90,7 +91,8 @@ public final class KeyCommand extends CommandGroup {
         paramLabel = "FILE",
         converter = Converters.SecretPath.class,
         description =
-            "Another keystore, to change its password. The old one is in FILE with the ending .password, or is asked for.")
+            "An existing keystore to re-encrypt with a new password. The old password is read from"
+                + " FILE with the extension .password, or prompted for.")
     private @Nullable Path keystore;
 
     private BridgeKey read(Terminal terminal) throws IOException {
@@ -133,7 +135,8 @@ public final class KeyCommand extends CommandGroup {
     String address = printIdentity(key, keystore.file(), json);
     password.ifPresent(file -> json.printText("Password  in " + file));
     json.printText(
-        "Back up the keystore and its password. For gas, fund the account with `mallard key send`.");
+        "Back up the keystore and its password. For gas, fund the account with `mallard key"
+            + " send`.");
     json.print(new Created(address, keystore.file().toString(), password.map(Path::toString)));
     return ExitCode.OK;
   }
@@ -160,12 +163,13 @@ public final class KeyCommand extends CommandGroup {
               names = "--password-file",
               paramLabel = "FILE",
               description =
-                  "One line: its password (default: FILE with the ending .password, or it is asked for).")
+                  "A one-line file with the keystore's password (default: the keystore's name with"
+                      + " the extension .password, or else prompt).")
           @Nullable Path passwordFile,
       @Option(
               names = "--chain",
               paramLabel = "FILE",
-              description = "Also show the native balance on this chain; once for each.")
+              description = "Also show the native balance on this chain. Repeatable.")
           @Nullable List<Path> chains,
       @Mixin JsonOption json)
       throws IOException {

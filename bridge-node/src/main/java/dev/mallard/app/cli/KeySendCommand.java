@@ -42,7 +42,7 @@ final class KeySendCommand extends BaseCommand {
       arity = "1..*",
       paramLabel = "ADDRESS",
       converter = Converters.Address.class,
-      description = "An externally owned account; `mallard key show` prints a keystore's.")
+      description = "An externally owned account; `mallard key show` prints a keystore's address.")
   private List<BridgeAddress> recipients = List.of();
 
   @Option(
@@ -55,14 +55,14 @@ final class KeySendCommand extends BaseCommand {
   @Option(
       names = "--chain",
       paramLabel = "FILE",
-      description = "A chain as `mallard deploy` described it; once for each.")
+      description = "A chain file written by `mallard deploy`. Repeat for each chain.")
   private List<Path> files = List.of();
 
   @Option(
       names = "--rpc",
       paramLabel = "URL",
       converter = Converters.Url.class,
-      description = "JSON-RPC of a chain that has no file yet; once for each.")
+      description = "The JSON-RPC URL of a chain that has no chain file yet. Repeatable.")
   private List<URI> rpcs = List.of();
 
   @Mixin private JsonOption json = new JsonOption();

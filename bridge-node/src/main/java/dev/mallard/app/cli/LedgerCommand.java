@@ -50,9 +50,9 @@ import picocli.CommandLine.Parameters;
     subcommands = {LedgerInitCommand.class, LedgerStatusCommand.class},
     footer = {
       "",
-      "  1. ledger init, run    a node beside each member; for a file, then members",
+      "  1. ledger init, run    start a node beside each member; for a file, also ledger members",
       "  2. ledger describe     each side writes a file for the other",
-      "  3. ledger connect      and registers the other's",
+      "  3. ledger connect      each side registers the other's file",
       "  4. reconcile start, ledger publish or ledger send",
       "",
       "For a mirror, `mallard mirror start` does steps 2 to 4."
@@ -63,7 +63,7 @@ public final class LedgerCommand extends CommandGroup {
       name = "members",
       description = {
         "Set a file's validators. An etcd cluster tracks its membership automatically.",
-        "Run it again when they change, and once a year. More than half must be up."
+        "Run it again when they change, and once a year. More than half of them must be online."
       },
       mixinStandardHelpOptions = true)
   int members(
@@ -74,7 +74,7 @@ public final class LedgerCommand extends CommandGroup {
               names = "--member",
               paramLabel = "KEY@HOST:PORT",
               required = true,
-              description = "A node's bridge key and where it listens; again for each.")
+              description = "A node's bridge key and endpoint. Repeat for each node.")
           List<String> members)
       throws IOException {
     Map<BridgeAddress, String> nodes = new HashMap<>();
@@ -124,7 +124,7 @@ public final class LedgerCommand extends CommandGroup {
       name = "connect",
       description = {
         "Enable messages to and from another chain.",
-        "Each of the two has to be connected to the other.",
+        "Both chains must connect to each other.",
         "Run it again if the other chain's validator set is no longer trusted."
       },
       mixinStandardHelpOptions = true)
@@ -133,7 +133,8 @@ public final class LedgerCommand extends CommandGroup {
       @Parameters(
               index = "1",
               paramLabel = "CHAIN",
-              description = "Its file, from `mallard ledger describe` or `mallard deploy`.")
+              description =
+                  "The other chain's file, from `mallard ledger describe` or `mallard deploy`.")
           Path file)
       throws IOException {
     if (Files.notExists(file)) {
@@ -177,7 +178,7 @@ public final class LedgerCommand extends CommandGroup {
       return NamedTable.read(file.id(), Bytes.wrap(source.tableUpdate(source.finalEpoch())))
           .orElseThrow(() ->
               new IOException(
-                  "the registry of chain " + file.id() + " names no sound validator set"));
+                  "the registry of chain " + file.id() + " has no valid validator set"));
     }
   }
 
@@ -191,25 +192,28 @@ public final class LedgerCommand extends CommandGroup {
               names = "--contract",
               paramLabel = "ADDRESS",
               required = true,
-              description = "It gets and sends abi.encode(bytes key, bytes value, bool isDeleted).")
+              description =
+                  "The contract. It receives and sends abi.encode(bytes key, bytes value, bool"
+                      + " isDeleted).")
           String contract,
       @Option(
               names = "--out",
               paramLabel = "PREFIX",
               required = true,
-              description = "Each change below it is a message to the contract, and public.")
+              description =
+                  "Each change under this prefix is sent to the contract, and becomes public.")
           String out,
       @Option(
               names = "--in",
               paramLabel = "PREFIX",
               required = true,
-              description = "What the contract sends is written below it.")
+              description = "The keys that the contract sends are written under this prefix.")
           String in,
       @Option(
               names = "--gas",
               paramLabel = "N",
               defaultValue = "300000",
-              description = "For each message (default: ${DEFAULT-VALUE}).")
+              description = "The gas limit of each message (default: ${DEFAULT-VALUE}).")
           long gas,
       @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
           @Nullable Long with)
@@ -217,13 +221,15 @@ public final class LedgerCommand extends CommandGroup {
     return ledgerOptions.withClient(client -> {
       LedgerOptions.sharing(client, with)
           .declare(Rules.ofContract(address("--contract", contract), gas, Key.of(out), Key.of(in)));
-      return done("The keys below " + out + " go to the contract now, and then their changes.");
+      return done(
+          "The keys under " + out + " are now sent to the contract, followed by their changes.");
     });
   }
 
   @Command(
       name = "unshare",
-      description = "End a mirror, a reconciliation or a publication on this side. The keys stay.",
+      description =
+          "End a mirror, a reconciliation or a publication on this side. No key is deleted.",
       mixinStandardHelpOptions = true)
   int unshare(
       @Mixin LedgerOptions ledgerOptions,
@@ -234,7 +240,7 @@ public final class LedgerCommand extends CommandGroup {
       Sharing sharing = LedgerOptions.sharing(client, with);
       sharing.declare(Rules.of(Rules.Kind.NOTHING, List.of()));
       return done(
-          "Chain " + client.rsm() + " shares no keys with chain " + sharing.other() + " any more.");
+          "Chain " + client.rsm() + " no longer shares keys with chain " + sharing.other() + ".");
     });
   }
 
@@ -246,7 +252,11 @@ public final class LedgerCommand extends CommandGroup {
       @Mixin LedgerOptions ledgerOptions,
       @Option(names = "--to", paramLabel = "ID", required = true, description = "The other chain.")
           long to,
-      @Option(names = "--text", paramLabel = "TEXT", required = true, description = "What it says.")
+      @Option(
+              names = "--text",
+              paramLabel = "TEXT",
+              required = true,
+              description = "The text of the message.")
           String text)
       throws IOException {
     LedgerMessage message =

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
     name = "init",
     description = {
       "Create the key and node.toml of a node beside an etcd member or a file.",
-      "What is there already stays."
+      "Existing files are kept."
     })
 final class LedgerInitCommand extends BaseCommand {
   @Mixin private LedgerOptions ledgerOptions = new LedgerOptions();
@@ -33,14 +33,16 @@ final class LedgerInitCommand extends BaseCommand {
       names = "--id",
       paramLabel = "ID",
       required = true,
-      description = "A number for this cluster: the same at all its nodes, and no other chain's.")
+      description =
+          "This cluster's chain ID. It must be the same on all its nodes, and differ from every"
+              + " other chain's.")
   private long id;
 
   @Option(
       names = "--endpoint",
       paramLabel = "HOST:PORT",
       required = true,
-      description = "Where the nodes of both sides reach this one.")
+      description = "The address at which the nodes of both sides reach this node.")
   private String endpoint = "";
 
   @Option(
@@ -48,14 +50,16 @@ final class LedgerInitCommand extends BaseCommand {
       paramLabel = "CHAIN",
       required = true,
       description =
-          "The other side, once for each: its id and some of its nodes, as in 2@b1:7001,b2:7001; or its file.")
+          "A remote chain: its ID and some of its nodes, as in 2@b1:7001,b2:7001, or its file."
+              + " Repeatable.")
   private List<String> remotes = List.of();
 
   @Option(
       names = "--protection",
       paramLabel = "KIND",
       description =
-          "signed (default). Between clusters of one owner also encrypted, without signatures, or plain, without TLS too. The same at all nodes.")
+          "'signed' (default). Clusters of one owner may instead use 'encrypted' (TLS, no"
+              + " signatures) or 'plain' (neither). It must be the same on all nodes.")
   private Protection protection = Protection.SIGNED;
 
   @Mixin private ListenOptions listen = new ListenOptions();
@@ -87,7 +91,7 @@ final class LedgerInitCommand extends BaseCommand {
         node.config()
             + (isNew
                 ? " is written."
-                : " was there already and stays as it is. It must have:\n" + remoteSections),
+                : " already exists and was not changed. It must contain:\n" + remoteSections),
         "Next: mallard run --config "
             + node.config()
             + ", and the same beside every other member.");
@@ -107,7 +111,8 @@ final class LedgerInitCommand extends BaseCommand {
     List<Endpoint> contacts =
         LedgerFile.endpoints(hasId ? parts[1] : "")
             .orElseThrow(() ->
-                usageError("--remote '" + text + "' is no file, nor another chain's ID@HOST:PORT"));
+                usageError(
+                    "--remote '" + text + "' is neither a file nor another chain's ID@HOST:PORT"));
     return NodeFolder.remoteOf(RsmId.parse(parts[0]), contacts);
   }
 }

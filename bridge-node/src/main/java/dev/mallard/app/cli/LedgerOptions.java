@@ -22,7 +22,8 @@ final class LedgerOptions {
       paramLabel = "LEDGER",
       converter = Converter.class,
       description =
-          "An etcd member and the bridge's prefix, as in chain.ledger: http://host:2379/mallard/. Or a file: file:/srv/blocks.log.")
+          "An etcd member and the bridge's prefix, as in chain.ledger: http://host:2379/mallard/."
+              + " Or a file: file:/srv/blocks.log.")
   URI url = URI.create("");
 
   /** Parses a ledger URL in the syntax of {@code chain.ledger} in a node's configuration. */
@@ -92,7 +93,7 @@ final class LedgerOptions {
           "chain "
               + client.rsm()
               + (all.isEmpty()
-                  ? " is connected to no other yet: see `mallard ledger --help`"
+                  ? " is not connected to another chain yet: see `mallard ledger --help`"
                   : " is connected to "
                       + all.stream().map(Sharing::other).toList()
                       + ": name one of them with --with"));

@@ -37,9 +37,9 @@ import picocli.CommandLine.Parameters;
     name = "status",
     description = {
       "Show shared keys, replication progress and problems.",
-      "Given a primary and its copy, it counts what would be lost now."
+      "Given a primary and its copy, also counts the changes that a failover would lose now."
     },
-    footer = {"", "Exits with 1 if a cluster does not answer, or there is something to look at."})
+    footer = {"", "Exits with 1 if a cluster is unreachable or a problem needs attention."})
 final class LedgerStatusCommand extends BaseCommand {
   private static final int FINDINGS_SHOWN = 200;
 
@@ -52,7 +52,8 @@ final class LedgerStatusCommand extends BaseCommand {
 
   @Option(
       names = "--dismiss",
-      description = "Forgets the findings that it shows, and a pending revision bump.")
+      description =
+          "Clear the findings that are shown, and the reminder of a pending revision bump.")
   private boolean isDismissing;
 
   @Mixin private JsonOption json = new JsonOption();
@@ -84,7 +85,7 @@ final class LedgerStatusCommand extends BaseCommand {
     try {
       LedgerDesk client = LedgerOptions.open(url);
       if (clients.putIfAbsent(client.rsm(), client) != null) {
-        warn(client.ledger().name() + " is chain " + client.rsm() + " again, and is left out");
+        warn(client.ledger().name() + " is chain " + client.rsm() + " again, and is ignored");
         client.close();
       }
     } catch (IOException unreachable) {
@@ -148,7 +149,7 @@ final class LedgerStatusCommand extends BaseCommand {
 
   private LedgerJson.Problem show(SharingStatus.Trouble trouble) {
     isHealthy = false;
-    row("LOOK", trouble.what());
+    row("PROBLEM", trouble.what());
     row("", "-> " + trouble.remedy());
     return new LedgerJson.Problem(trouble.what(), trouble.remedy());
   }
@@ -166,11 +167,11 @@ final class LedgerStatusCommand extends BaseCommand {
       row(
           "sent",
           status.sentRevision() == 0
-              ? "no whole snapshot yet"
+              ? "no complete snapshot yet"
               : "up to revision " + status.sentRevision());
     }
     if (rules.isReceiving() && status.point().term() == rules.term()) {
-      row("has of it", text(status.point()));
+      row("received", text(status.point()));
     }
     Optional<LedgerJson.Lag> lag =
         rules.isPrimary() && !isRolledBack ? showLag(sharing, status) : Optional.empty();
@@ -196,7 +197,7 @@ final class LedgerStatusCommand extends BaseCommand {
       throws IOException {
     LedgerDesk client = clients.get(primary.other());
     if (client == null) {
-      row("lag", "is known only with the other cluster's address too");
+      row("lag", "unknown; give the other cluster's address too");
       return Optional.empty();
     }
     SharingStatus copy =
@@ -220,8 +221,8 @@ final class LedgerStatusCommand extends BaseCommand {
       row("lag", bound + lag.revisions() + " revisions" + (isNone ? ", 0 s" : age));
     }
     row(
-        isPromoted ? "never copied" : "lost if it died",
-        bound + lag.changes() + " changes, behind revision " + copy.point().revision());
+        isPromoted ? "never copied" : "lost on failover",
+        bound + lag.changes() + " changes, after revision " + copy.point().revision());
     return Optional.of(
         new LedgerJson.Lag(
             lag.revisions(), lag.changes(), lag.isExact(), copy.point().revision(), isPromoted));
@@ -229,7 +230,7 @@ final class LedgerStatusCommand extends BaseCommand {
 
   static String text(RecoveryPoint point) {
     return (point.revision() == 0
-            ? "no whole snapshot"
+            ? "no complete snapshot"
             : "revision " + point.revision() + (point.isWhole() ? "" : " and a part of later ones"))
         + (point.asOfMillis() == 0
             ? ""

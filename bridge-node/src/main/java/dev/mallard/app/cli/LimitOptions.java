@@ -29,10 +29,10 @@ final class LimitOptions extends CommandSupport {
       names = "--limit",
       paramLabel = "[TOKEN=]N",
       description = {
-        "Rate limit: whole tokens that may arrive at once in each direction, or none (default: about"
-            + " 1 %% of an ERC-20 token's supply; 10 %% of the stake, and at least 1000, for a native"
-            + " token). May be repeated. TOKEN is a symbol, an origin address, native or native:CHAIN;"
-            + " without it, N applies to all other tokens.",
+        "Rate limit: whole tokens that may arrive at once in each direction, or none (default:"
+            + " about 1 %% of an ERC-20 token's supply; 10 %% of the stake, and at least 1000, for"
+            + " a native token). May be repeated. TOKEN is a symbol, an origin address, native or"
+            + " native:CHAIN; without it, N applies to all other tokens.",
         "A limit that was set or removed before is never changed: see `mallard token limit`."
       })
   private List<String> limits = List.of();
@@ -40,12 +40,12 @@ final class LimitOptions extends CommandSupport {
   @Option(
       names = "--limit-refill-hours",
       paramLabel = "N",
-      description = "Hours in which a used-up rate limit refills (default: 24).")
+      description = "Hours until an exhausted rate limit has refilled (default: 24).")
   private int refillHours = 24;
 
   @Option(
       names = "--no-limit",
-      description = "Goes without rate limits, and records that choice on the chains.")
+      description = "Set no rate limits, and record that choice on the chains.")
   private boolean isUnlimited;
 
   /**
@@ -65,13 +65,13 @@ final class LimitOptions extends CommandSupport {
   Map<BridgedAsset, LimitChoice> choose(List<BridgedAsset> assets) {
     require(
         !isUnlimited || (limits.isEmpty() && !isGiven("--limit-refill-hours")),
-        "--no-limit goes with neither --limit nor --limit-refill-hours; for one token, write"
+        "--no-limit cannot be combined with --limit or --limit-refill-hours; for one token, write"
             + " --limit TOKEN=none");
     require(
         refillHours > 0 && refillHours <= REFILL_HOURS_MAX,
         "--limit-refill-hours " + refillHours + " is not from 1 to " + REFILL_HOURS_MAX);
     List<String> general = limits.stream().filter(text -> !text.contains("=")).toList();
-    require(general.size() <= 1, "only one --limit may go without TOKEN=");
+    require(general.size() <= 1, "only one --limit may omit TOKEN=");
     List<String> unused = new ArrayList<>(limits.stream().filter(t -> t.contains("=")).toList());
     Map<BridgedAsset, LimitChoice> choices = new LinkedHashMap<>();
     for (BridgedAsset asset : assets) {
@@ -118,7 +118,7 @@ final class LimitOptions extends CommandSupport {
     String subject = "--limit '" + option + "' for " + asset.metadata().symbol();
     try {
       BigInteger units = Amounts.units(Amounts.parse(amount), asset.decimals());
-      require(units.signum() > 0, subject + " is not above 0; write none to go without a limit");
+      require(units.signum() > 0, subject + " is not above 0; write none for no limit");
       require(
           units.bitLength() <= LimitChoice.BITS_MAX, subject + " is more than a limit can hold");
       return units;

@@ -16,7 +16,7 @@ final class ListenOptions extends CommandSupport {
   @Option(
       names = "--listen-host",
       paramLabel = "ADDRESS",
-      description = "Address to listen on (default: ${DEFAULT-VALUE}, all).")
+      description = "Address to listen on (default: ${DEFAULT-VALUE}, all interfaces).")
   private String host = "0.0.0.0";
 
   @Option(
@@ -28,7 +28,7 @@ final class ListenOptions extends CommandSupport {
   @Option(
       names = "--dir",
       paramLabel = "FOLDER",
-      description = "Where the files go (default: this folder).")
+      description = "The folder to write the files to (default: the current folder).")
   private Path folder = Path.of(".");
 
   NodeFolder folder() {
@@ -50,13 +50,14 @@ final class ListenOptions extends CommandSupport {
   Endpoint endpoint(String text) {
     Optional<Endpoint> endpoint = Endpoint.parse(PastedText.trim(text));
     require(
-        endpoint.isPresent(), "--endpoint '" + text + "' is no host:port that others could reach");
+        endpoint.isPresent(),
+        "--endpoint '" + text + "' is not a host:port that peers could reach");
     require(
         Endpoint.parse((host().contains(":") ? "[" + host() + "]" : host()) + ":1").isPresent()
             && host().chars().filter(c -> c == ':').count() != 1,
         "--listen-host '"
             + host
-            + "' is no host name or IP address; write it without brackets and port");
+            + "' is not a host name or IP address; write it without brackets and port");
     require(
         apiPort >= 1 && apiPort <= PORT_MAX,
         "--api-port " + apiPort + " is not between 1 and " + PORT_MAX);

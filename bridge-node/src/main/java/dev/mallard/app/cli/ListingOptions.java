@@ -16,7 +16,7 @@ final class ListingOptions {
       paramLabel = "URL",
       converter = Converters.PublicUrl.class,
       description =
-          "JSON-RPC that anybody may use, for the chain file and for wallets (default: the scheme,"
+          "A public JSON-RPC URL, for the chain file and for wallets (default: the scheme,"
               + " host and port of --rpc).")
   private @Nullable URI publicRpc;
 

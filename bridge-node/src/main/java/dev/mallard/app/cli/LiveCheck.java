@@ -69,7 +69,8 @@ final class LiveCheck {
           CheckRow.fail(
               "bridge key",
               locked,
-              "correct identity.keystore and identity.password-file, or identity.signer and identity.signer-key"));
+              "correct identity.keystore and identity.password-file, or identity.signer and"
+                  + " identity.signer-key"));
       return Optional.empty();
     }
   }
@@ -87,8 +88,9 @@ final class LiveCheck {
                 registry.entry(index.getAsInt()).endpoint()))
         : CheckRow.fail(
             "registry",
-            own + " is no validator in the StakeRegistry's table",
-            "`mallard validator join` and wait for the next epoch, or correct identity.keystore or chain.registry");
+            own + " is not in the StakeRegistry's validator set",
+            "`mallard validator join` and wait for the next epoch, or correct identity.keystore or"
+                + " chain.registry");
   }
 
   /**
@@ -107,8 +109,8 @@ final class LiveCheck {
       return List.of(
           CheckRow.ok(
               "node",
-              "does not run here yet. Once it does, check again: it hears from its peers whether"
-                  + " remote.inbox is right"));
+              "is not running here yet. Check again once it is: it learns from its peers whether"
+                  + " remote.inbox is correct"));
     }
     List<CheckRow> failed =
         status
@@ -122,7 +124,7 @@ final class LiveCheck {
                     row.path("detail").asString(""),
                     row.path("remedy").asString("")))
             .toList();
-    return failed.isEmpty() ? List.of(CheckRow.ok("node", "runs, and is well")) : failed;
+    return failed.isEmpty() ? List.of(CheckRow.ok("node", "is running and healthy")) : failed;
   }
 
   private List<CheckRow> peers(Registry local, BridgeSigner key) throws InterruptedException {
@@ -168,7 +170,7 @@ final class LiveCheck {
                   unreadable,
                   EvmChain.of(config.chain()).isEmpty()
                       ? "fix the reported error, or the address below [chain]"
-                      : "see the rpc rows above; if they are ok, correct chain.registry")));
+                      : "see the rpc checks above; if they are ok, correct chain.registry")));
       return Optional.empty();
     }
   }
@@ -192,7 +194,8 @@ final class LiveCheck {
               unreadable,
               remedy(
                   unreadable,
-                  "correct registry or rpc-urls of its [[remote]], or write contacts = [\"host:port\"] of one of its nodes")));
+                  "correct registry or rpc-urls of its [[remote]], or write contacts ="
+                      + " [\"host:port\"] of one of its nodes")));
       return Optional.empty();
     }
   }

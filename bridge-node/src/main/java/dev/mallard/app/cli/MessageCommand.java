@@ -71,7 +71,8 @@ public final class MessageCommand extends BaseCommand {
     json.printText(
         "no node here knows message "
             + id
-            + ": its number may be wrong, or say whom to ask with --config, --chain or --dir");
+            + ": its number may be wrong, or select the nodes or chains to query with --config,"
+            + " --chain or --dir");
     json.print(new Report(id.toString(), false, null, GatewayOutcome.NONE.toJson(id)));
     return ExitCode.FAILED;
   }
@@ -145,7 +146,7 @@ public final class MessageCommand extends BaseCommand {
       MessageId id, ChainLocation departure, Optional<Arrival> arrival) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "message " + id + ": " + arrival.map(MessageCommand::outcomeName).orElse("on its way"));
+        "message " + id + ": " + arrival.map(MessageCommand::outcomeName).orElse("in flight"));
     lines.add(line("sent", id.stream().source(), departure));
     arrival.ifPresent(arrived -> {
       lines.add(line(outcomeName(arrived), id.stream().destination(), arrived.mark()));

@@ -28,7 +28,8 @@ import picocli.CommandLine.Option;
     name = "migrate",
     description = {
       "Exchange a bridge's wrapped tokens for those of its successor between the same two chains.",
-      "--chain or --dir names the old bridge. With --wait, exit with 0 only if the new tokens arrived."
+      "--chain or --dir names the old bridge. With --wait, exit with 0 only if the new tokens"
+          + " arrived."
     })
 public final class MigrateCommand extends BaseCommand {
   private static final String NATIVE = "native";
@@ -37,14 +38,15 @@ public final class MigrateCommand extends BaseCommand {
       names = "--successor",
       paramLabel = "FILE",
       required = true,
-      description = "A chain file of the new bridge; once for each of the two chains.")
+      description = "A chain file of the new bridge. Give it twice, once for each chain.")
   private List<Path> successors = List.of();
 
   @Option(
       names = "--token",
       paramLabel = NATIVE + "|ADDRESS",
       description =
-          "The wrapped token or its original; native is the other chain's native token (default: ${DEFAULT-VALUE}).")
+          "The wrapped token or its original; native is the other chain's native token (default:"
+              + " ${DEFAULT-VALUE}).")
   private String token = NATIVE;
 
   @Option(
@@ -65,7 +67,8 @@ public final class MigrateCommand extends BaseCommand {
       converter = Converters.Address.class,
       paramLabel = "ADDRESS",
       description =
-          "Gets the new tokens, or the originals if the successor refunds (default: the sender).")
+          "The account that receives the new tokens, or the originals if the successor refunds"
+              + " (default: the sender).")
   private @Nullable BridgeAddress recipient;
 
   @Option(
@@ -77,10 +80,10 @@ public final class MigrateCommand extends BaseCommand {
 
   @Option(
       names = "--withdraw",
-      description = "Only takes unused prepaid fees back; needs --migrator and --from.")
+      description = "Only withdraw unused prepaid fees; needs --migrator and --from.")
   private boolean withdraw;
 
-  @Option(names = "--wait", description = "Waits until the new tokens have arrived.")
+  @Option(names = "--wait", description = "Wait until the new tokens have arrived.")
   private boolean wait;
 
   @Option(
@@ -135,7 +138,7 @@ public final class MigrateCommand extends BaseCommand {
     if (from == null || from == one.id().value()) {
       return List.of(one, other);
     }
-    require(from == other.id().value(), "--from " + from + " is none of the successor's chains");
+    require(from == other.id().value(), "--from " + from + " is not one of the successor's chains");
     return List.of(other, one);
   }
 
@@ -211,7 +214,7 @@ public final class MigrateCommand extends BaseCommand {
             + (" on " + ChainText.label(bridges.newOrigin()))
             + (migration.isNative()
                 ? "; the second comes out of the amount."
-                : "; the second is prepaid twice over."));
+                : "; twice the second fee is prepaid."));
     TransactionOptions.Result result = options.execute(migration.plans());
     if (!result.isDone()) {
       return result.exitCode();
@@ -219,7 +222,7 @@ public final class MigrateCommand extends BaseCommand {
     println("sent " + migration.firstLeg() + " through the old bridge");
     if (!migration.isNative()) {
       println(
-          "Once it has arrived, take the unused fee back: repeat with  --withdraw --from "
+          "Once it has arrived, withdraw the unused fee: repeat with  --withdraw --from "
               + holderChain
               + " --migrator "
               + contract.address().toHex());
@@ -254,7 +257,7 @@ public final class MigrateCommand extends BaseCommand {
       return false;
     }
     MessageId id = migration.secondLeg(first.transaction());
-    println("sent " + id + " through the successor; commands for it take the successor's files");
+    println("sent " + id + " through the successor; use the successor's chain files to track it");
     return waiting.await(List.of(bridges.newOrigin(), bridges.newHolder()), id).hasArrived();
   }
 }

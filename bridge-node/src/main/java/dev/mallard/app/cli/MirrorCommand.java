@@ -26,7 +26,10 @@ import picocli.CommandLine.Option;
     description = "Replicate an etcd cluster, and fail over to the copy after a disaster.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {LedgerStatusCommand.class, MirrorVerifyCommand.class},
-    footer = {"", "First a node has to run beside each member of both: see mallard ledger init."})
+    footer = {
+      "",
+      "A node must already run beside each member of both clusters: see mallard ledger init."
+    })
 public final class MirrorCommand extends CommandGroup {
 
   @Command(
@@ -42,7 +45,8 @@ public final class MirrorCommand extends CommandGroup {
               paramLabel = "LEDGER",
               required = true,
               converter = LedgerOptions.Converter.class,
-              description = "A member and the bridge's prefix: http://host:2379/mallard/.")
+              description =
+                  "A member of the primary and the bridge's prefix: http://host:2379/mallard/.")
           URI primaryUrl,
       @Option(
               names = "--copy",
@@ -55,15 +59,18 @@ public final class MirrorCommand extends CommandGroup {
               names = "--prefix",
               paramLabel = "FROM[=TO]",
               description =
-                  "Keys to mirror, and their prefix on the copy; again for more (default: as before, or all keys).")
+                  "Keys to mirror, and their prefix on the copy. Repeatable (default: as before, or"
+                      + " all keys).")
           @Nullable List<String> prefixes,
       @Option(
               names = "--overwrite",
-              description = "Lets keys that the copy has there be replaced or deleted.")
+              description =
+                  "Allow the copy's existing keys under these prefixes to be replaced or deleted.")
           boolean mayOverwrite,
       @Option(
               names = "--unfenced",
-              description = "Accepts a copy without authentication, which can't refuse writes.")
+              description =
+                  "Accept a copy without authentication, which cannot reject client writes.")
           boolean mayBeUnfenced)
       throws IOException {
     try (LedgerDesk primaryClient = LedgerOptions.open(primaryUrl);
@@ -99,8 +106,10 @@ public final class MirrorCommand extends CommandGroup {
           roles
               .map(revoked ->
                   "Only roles root and mallard may write there"
-                      + (revoked.isEmpty() ? "." : "; " + String.join(", ", revoked) + " no more."))
-              .orElse("It can't refuse writes; they are reported."),
+                      + (revoked.isEmpty()
+                          ? "."
+                          : "; " + String.join(", ", revoked) + " may no longer."))
+              .orElse("The copy cannot reject client writes; they are reported."),
           "Next: mallard mirror status PRIMARY COPY");
     } catch (IllegalArgumentException rejected) {
       throw new IOException(rejected.getMessage(), rejected);
@@ -123,14 +132,16 @@ public final class MirrorCommand extends CommandGroup {
       @Mixin LedgerOptions ledgerOptions,
       @Option(
               names = "--force",
-              description = "Also while changes still arrive, or during the first snapshot.")
+              description =
+                  "Promote even while changes still arrive, or during the first snapshot.")
           boolean isForced,
       @Option(
               names = "--quiet-seconds",
               paramLabel = "N",
               defaultValue = "" + Mirror.QUIET_SECONDS,
               description =
-                  "If the primary still responds, no change may arrive for this long (default: ${DEFAULT-VALUE}).")
+                  "If the primary still responds, no change may arrive for this long (default:"
+                      + " ${DEFAULT-VALUE}).")
           int quietSeconds,
       @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
           @Nullable Long with)
@@ -143,7 +154,7 @@ public final class MirrorCommand extends CommandGroup {
         throw new IOException(
             "chain "
                 + client.rsm()
-                + " is no copy of chain "
+                + " is not a copy of chain "
                 + copy.other()
                 + ": there is nothing to promote");
       }
@@ -156,15 +167,16 @@ public final class MirrorCommand extends CommandGroup {
         println("Chain " + client.rsm() + " is a primary already.");
       } else {
         println(
-            "Chain " + client.rsm() + " is the primary now, and takes writes.",
-            "It has of chain "
+            "Chain " + client.rsm() + " is the primary now, and accepts writes.",
+            "Replicated from chain "
                 + copy.other()
                 + ": "
                 + LedgerStatusCommand.text(point)
                 + (findings == 0
                     ? "."
                     : "; but " + findings + " keys may differ: `mirror status` names them."),
-            "When that one is back, `mirror status` with both counts what was lost, and",
+            "When the former primary is back, `mirror status` with both counts the lost changes,"
+                + " and",
             "`mirror start --overwrite` makes it the copy.");
       }
       RevisionBump.pending(copy).ifPresent(this::printRevisionBumpGuide);
@@ -176,14 +188,16 @@ public final class MirrorCommand extends CommandGroup {
     println(
         "",
         bump.isKubernetes()
-            ? "Warning: start no Kubernetes API server yet. This cluster needs a revision bump first."
+            ? "Warning: start no Kubernetes API server yet. This cluster needs a revision bump"
+                  + " first."
             : "Warning: if any client resumes a watch, this cluster needs a revision bump first.",
         "Its revisions are not the former primary's, so such a watch would miss changes silently.",
         "  1. Stop this cluster's nodes.",
         "  2. etcdctl snapshot save copy.db",
         "  3. Stop all members. For each, with its own name and URL:",
         "     etcdutl snapshot restore copy.db " + bump.options() + " \\",
-        "       --data-dir NEW --name NAME --initial-advertise-peer-urls URL --initial-cluster NAME=URL,...",
+        "       --data-dir NEW --name NAME --initial-advertise-peer-urls URL --initial-cluster"
+            + " NAME=URL,...",
         "  4. Start the members on the new folders, then the nodes, then the clients.",
         "`mirror status` warns until then. See docs/ETCD.md#failover.");
   }

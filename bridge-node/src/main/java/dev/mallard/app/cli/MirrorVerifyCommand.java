@@ -30,7 +30,7 @@ final class MirrorVerifyCommand extends BaseCommand {
       index = "0",
       paramLabel = "PRIMARY",
       converter = LedgerOptions.Converter.class,
-      description = "A member and the bridge's prefix: http://host:2379/mallard/.")
+      description = "A member of the primary and the bridge's prefix: http://host:2379/mallard/.")
   private URI primaryUrl = URI.create("");
 
   @Parameters(

@@ -26,8 +26,9 @@ final class NewKeystore {
       names = "--password-file",
       paramLabel = "FILE",
       description =
-          "One line: its password (default: FILE with the ending .password if that exists; else it is"
-              + " asked for, or without a terminal generated into that file).")
+          "A one-line file with the keystore's password (default: the keystore's name with the"
+              + " extension .password; if that does not exist, prompt, or without a terminal"
+              + " generate it).")
   private @Nullable Path passwordFile;
 
   Path file() {

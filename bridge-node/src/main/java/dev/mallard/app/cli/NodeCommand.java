@@ -21,14 +21,14 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     footer = {
       "",
-      "mallard init makes node.toml; mallard check --live tells what is not right yet.",
+      "mallard init creates node.toml; mallard check --live reports setup problems.",
       "Environment variables override the file: MALLARD_NET_PORT sets net.port.",
-      "The log goes to standard error; MALLARD_LOG_LEVEL=DEBUG makes it talk more.",
+      "The log goes to standard error; MALLARD_LOG_LEVEL=DEBUG makes it more verbose.",
       "MALLARD_LOG_FORMAT=json writes it as JSON lines.",
       "",
-      "Exit codes: 0 stopped, 1 the node could not start, 2 wrong arguments, 78 errors in the",
-      "configuration; a node that a signal stopped has closed its store in order and ends with 128",
-      "and the signal's number (143 for SIGTERM, 130 for Ctrl-C)."
+      "Exit codes: 0 stopped, 1 the node could not start, 2 invalid arguments, 78 errors in the",
+      "configuration. After a signal, the node shuts down gracefully and exits with 128",
+      "plus the signal's number (143 for SIGTERM, 130 for Ctrl-C)."
     })
 public final class NodeCommand extends BaseCommand {
   private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
@@ -41,7 +41,7 @@ public final class NodeCommand extends BaseCommand {
 
   @Option(
       names = "--example-config",
-      description = "Only prints a configuration with every key, its meaning and its default.")
+      description = "Only print a configuration with every key, its meaning and its default.")
   private boolean isExample;
 
   public NodeCommand(NodeStarter starter, ExitHook exitHook) {
@@ -75,7 +75,7 @@ public final class NodeCommand extends BaseCommand {
       return ExitCode.FAILED;
     }
     exitHook.atExit(new Thread(() -> stop(node), "stop"));
-    LOG.info("The node runs; REST on http://{}:{}", config.api().host(), config.api().port());
+    LOG.info("The node is running; REST on http://{}:{}", config.api().host(), config.api().port());
     stopped.await();
     return ExitCode.OK;
   }
@@ -86,7 +86,8 @@ public final class NodeCommand extends BaseCommand {
       node.close();
       LOG.info("Stopped");
     } catch (Exception failure) {
-      LOG.error("The node did not stop in order; the next start recovers", failure);
+      LOG.error(
+          "The node did not shut down gracefully; it will recover at the next start", failure);
     } finally {
       stopped.countDown();
     }

@@ -31,7 +31,8 @@ final class NodeOptions {
       names = "--config",
       paramLabel = "FILE",
       description =
-          "Configuration of a running node, which is asked over REST (default: node.toml, if it is here).")
+          "The configuration of a running node to query over REST (default: node.toml, if"
+              + " present).")
   private List<Path> files = List.of();
 
   /**

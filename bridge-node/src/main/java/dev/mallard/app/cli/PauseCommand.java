@@ -7,12 +7,12 @@ import picocli.CommandLine.Mixin;
 /** {@code mallard pause}: lets a guardian pause the bridge contracts. */
 @Command(
     name = "pause",
-    description = "As guardian, hold transfers and payouts, or messages, for up to 7 days.",
+    description = "As guardian, pause transfers and payouts, or messages, for up to 7 days.",
     footer = {
       "",
       "TokenBridge: transfers are refused, and arriving payouts wait for `mallard release`.",
       "Inbox: no message is delivered. Outbox: no message is accepted.",
-      "If one chain fails, it goes on with the others and exits with 1."
+      "If one chain fails, the command continues with the others and exits with 1."
     })
 public final class PauseCommand extends BaseCommand {
 

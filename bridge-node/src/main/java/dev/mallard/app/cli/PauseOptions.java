@@ -29,7 +29,8 @@ final class PauseOptions extends CommandSupport {
       names = "--at",
       paramLabel = "CHAIN",
       description =
-          "The id of the chain whose contracts are meant (default: each one here that --key guards).")
+          "The ID of the chain with the contracts (default: every known chain on which --key is the"
+              + " guardian).")
   private @Nullable Long at;
 
   @Option(
@@ -76,7 +77,8 @@ final class PauseOptions extends CommandSupport {
         bridge.at(at).stream().filter(file -> with == null || file.id().value() != with).toList();
     if (files.isEmpty()) {
       throw new IOException(
-          "--with names the remote chain, and only its file is here: give the other's with --chain");
+          "--with names the remote chain, and only its file is here: give the other's with"
+              + " --chain");
     }
     BridgeKey key = options.open();
     for (ChainFile file : files) {
@@ -124,7 +126,8 @@ final class PauseOptions extends CommandSupport {
     }
     if (pauses && !steps.isEmpty()) {
       println(
-          "A pause ends within 7 days. The next must wait nine times its length, and at least 9 hours.");
+          "A pause ends within 7 days. The next must wait nine times its length, and at least 9"
+              + " hours.");
     }
     TransactionPlan plan = end.plan(steps);
     TransactionOptions.Result result = options.execute(plan);

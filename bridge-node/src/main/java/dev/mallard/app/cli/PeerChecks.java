@@ -72,8 +72,8 @@ record PeerChecks(PeerProbe probe) {
                 + response.replica().key()
                 + " of chain "
                 + response.replica().rsm()
-                + " is there",
-            "its endpoint is another node's: ask its operator");
+                + " responded instead",
+            "its endpoint belongs to another node: ask its operator");
       }
       return response.isCompatible()
           ? CheckRow.ok(target.name(), endpoint + " accepts this node")
@@ -85,7 +85,8 @@ record PeerChecks(PeerProbe probe) {
       return CheckRow.fail(
           target.name(),
           endpoint + ": " + unreachable.getMessage(),
-          "ask its operator whether it runs, and look at firewalls between; the bridge works without it as long as enough stake is connected");
+          "ask its operator whether it is running, and check the firewalls in between; the bridge"
+              + " works without it as long as enough stake is connected");
     }
   }
 }

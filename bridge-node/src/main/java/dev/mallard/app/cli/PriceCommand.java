@@ -31,9 +31,11 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "A price can at most double or halve in a day, within its range. --set makes the next step: repeat it as the schedule says.",
-      "An administrator with a key sets the price. On a council each validator runs this with its bridge key: the first proposes, and the others approve.",
-      "With --set it exits with 1 if the account can do nothing towards the wanted price now."
+      "A price can at most double or halve in a day, within its range. --set makes the next step:"
+          + " repeat it according to the printed schedule.",
+      "An administrator with a key sets the price. On a council each validator runs this with its"
+          + " bridge key: the first proposes, and the others approve.",
+      "With --set it exits with 1 if the account cannot contribute to the target price now."
     })
 public final class PriceCommand extends BaseCommand {
   @Mixin private ChainPairParameters files = new ChainPairParameters();
@@ -43,37 +45,40 @@ public final class PriceCommand extends BaseCommand {
       converter = Converters.Decimal.class,
       paramLabel = "N",
       description =
-          "One native token of the first chain is worth so many of the second. Without it, only the break-even rate is shown.")
+          "The value of one native token of the first chain in native tokens of the second. Without"
+              + " it, only the break-even rate is shown.")
   private @Nullable BigDecimal coinValue;
 
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
-      description = "Id of the chain that messages leave (default: both directions).")
+      description = "The ID of the source chain (default: both directions).")
   private @Nullable Long from;
 
   @Option(
       names = "--wei-per-gas",
       paramLabel = "N",
       description =
-          "The wanted price, in wei of the chain of --from, or else of the first chain (default with --coin-value: the higher of the two chains' current gas prices, or more if the recent deliveries need it).")
+          "The target price, in wei of the chain of --from, or else of the first chain (default"
+              + " with --coin-value: the higher of the two chains' current gas prices, or more if"
+              + " the recent deliveries need it).")
   private @Nullable BigInteger weiPerGas;
 
   @Option(
       names = "--message-gas",
       paramLabel = "N",
       description =
-          "The wanted gas on top of each message's own (default: what the two validator sets need).")
+          "The target gas overhead charged per message, on top of its own gas limit (default: what"
+              + " the two validator sets need).")
   private @Nullable Long messageGas;
 
   @Option(
       names = "--blocks",
       paramLabel = "N",
-      description =
-          "Search so many of the newest blocks for the last 64 deliveries (default: 50000).")
+      description = "Search the last N blocks for the last 64 deliveries (default: 50000).")
   private long blocks = 50_000;
 
-  @Option(names = "--set", description = "Set or propose the next step towards the wanted price.")
+  @Option(names = "--set", description = "Set or propose the next step towards the target price.")
   private boolean isSet;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
@@ -193,7 +198,7 @@ public final class PriceCommand extends BaseCommand {
     require(
         wei.compareTo(Price.WEI_PER_GAS_MAX) <= 0,
         (wei + " wei per gas is more than the Outbox of chain " + stream.source().id())
-            + " can ask: check --coin-value and --wei-per-gas");
+            + " can charge: check --coin-value and --wei-per-gas");
     return new Price(wei, gas);
   }
 }

@@ -130,7 +130,7 @@ final class PriceText {
 
   private void schedule(PriceChange change) {
     PriceSchedule schedule = change.schedule();
-    String wanted = "  Wanted: " + schedule.wanted().text();
+    String wanted = "  Target: " + schedule.wanted().text();
     List<PriceSchedule.Step> steps = schedule.steps();
     if (!schedule.isReachable()) {
       lines.add(wanted + ". The Outbox's bounds never allow that.");
@@ -156,8 +156,8 @@ final class PriceText {
     table.lines().forEach(line -> lines.add("    " + line));
     if (change.isRangeHeld()) {
       lines.add(
-          "  A pause or a cancellation holds the range for 30 days after its end. The dates assume"
-              + " that it ends now, so a move may be possible earlier or later.");
+          "  A pause or a cancellation freezes the range for 30 days after its end. The dates"
+              + " assume that it ends now, so a move may be possible earlier or later.");
     } else if (steps.stream().anyMatch(PriceSchedule.Step::movesRange)) {
       lines.add(
           "  A move of the range warns holders to leave, and needs 30 days without a pause or a"

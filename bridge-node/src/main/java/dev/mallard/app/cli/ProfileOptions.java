@@ -15,7 +15,9 @@ final class ProfileOptions extends CommandSupport {
       names = "--finality",
       paramLabel = "RULE",
       description =
-          "Which block is final: 'node', the one that the chain node tags as finalized, or 'instant', the newest (only for consensus without reorgs). Default: detected, or the command refuses.")
+          "Which block is final: 'node', the one that the chain node tags as finalized, or"
+              + " 'instant', the newest (only for consensus without reorgs). Default: detected, or"
+              + " the command fails.")
   private @Nullable String finality;
 
   @Option(
@@ -47,6 +49,6 @@ final class ProfileOptions extends CommandSupport {
   private ProfileKey key(String name) {
     return ProfileKey.find(name)
         .orElseThrow(() ->
-            usageError("--profile '" + name + "' is none of " + List.of(ProfileKey.values())));
+            usageError("--profile '" + name + "' is not one of " + List.of(ProfileKey.values())));
   }
 }

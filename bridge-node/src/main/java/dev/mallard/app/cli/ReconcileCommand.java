@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
     description = "Synchronize selected keys of an etcd cluster with another owner's, both ways.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = LedgerStatusCommand.class,
-    footer = {"", "First the two have to be connected: see mallard ledger."})
+    footer = {"", "The two clusters must already be connected: see mallard ledger."})
 public final class ReconcileCommand extends CommandGroup {
 
   @Command(
@@ -39,18 +39,23 @@ public final class ReconcileCommand extends CommandGroup {
       @Option(
               names = "--ours",
               paramLabel = "PREFIX",
-              description = "Only this cluster writes there.")
+              description = "A prefix that only this cluster writes.")
           @Nullable List<String> ours,
-      @Option(names = "--theirs", paramLabel = "PREFIX", description = "Only the other one does.")
+      @Option(
+              names = "--theirs",
+              paramLabel = "PREFIX",
+              description = "A prefix that only the other cluster writes.")
           @Nullable List<String> theirs,
       @Option(
               names = "--both",
               paramLabel = "PREFIX",
-              description = "Both do. The higher version wins, and conflicts are reported.")
+              description =
+                  "A prefix that both clusters write. The higher version wins, and conflicts are"
+                      + " reported.")
           @Nullable List<String> both,
       @Option(
               names = "--overwrite",
-              description = "Lets keys that are below --theirs now be replaced or deleted.")
+              description = "Allow existing keys under --theirs to be replaced or deleted.")
           boolean mayOverwrite,
       @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
           @Nullable Long with)
@@ -72,7 +77,7 @@ public final class ReconcileCommand extends CommandGroup {
       }
       sharing.declare(rules);
       return done(
-          "Declared. Keys cross once chain " + sharing.other() + " has run this:",
+          "Declared. Synchronization starts once chain " + sharing.other() + " has run this:",
           "  mallard reconcile start LEDGER"
               + shares.stream().map(ReconcileCommand::theirOption).collect(Collectors.joining()));
     });

@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "Each needs both chain files, and RPCs that are up to date and have all logs since the",
-      "deployment. Begin with `mallard recover status`; docs/SECURITY.md has the runbook."
+      "Each command needs both chain files, and up-to-date RPCs that have all logs since the",
+      "deployment. Start with `mallard recover status`; docs/SECURITY.md has the runbook."
     })
 public final class RecoverCommand extends CommandGroup {
 
@@ -112,7 +112,7 @@ public final class RecoverCommand extends CommandGroup {
       name = "report",
       description = {
         "Slash the signers of the false certificates that an Inbox accepted.",
-        "Any account on their chain may; it earns a twentieth of their bonds."
+        "Any account on the signers' chain may do this; it earns 5 percent of their bonds."
       },
       mixinStandardHelpOptions = true)
   int report(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
@@ -129,7 +129,7 @@ public final class RecoverCommand extends CommandGroup {
       name = "unwind",
       description = {
         "Finish the rewind that Inbox.reanchor began, and cancel the forged payouts that are void.",
-        "Any account on the Inbox's chain may. If interrupted, run it again."
+        "Any account on the Inbox's chain may do this. If interrupted, run it again."
       },
       mixinStandardHelpOptions = true)
   int unwind(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {

@@ -45,7 +45,7 @@ public final class ReleaseCommand extends BaseCommand {
   @Option(
       names = "--at",
       paramLabel = "CHAIN",
-      description = "The id of the chain that pays (default: each one here).")
+      description = "The id of the chain that pays (default: every known chain).")
   private @Nullable Long at;
 
   @Option(names = "--list", description = "Only list the payouts; needs no key.")
@@ -125,7 +125,7 @@ public final class ReleaseCommand extends BaseCommand {
     Optional<String> typed = Optional.ofNullable(text).map(PastedText::trim);
     number = typed.filter(id -> id.matches("[0-9]{1,19}")).map(BigInteger::new);
     transfer = typed.filter(id -> number.isEmpty()).map(id -> messageId(id));
-    require(isListing || !json.isChosen(), "--json goes with --list");
+    require(isListing || !json.isChosen(), "--json requires --list");
     require(
         to == null || (number.isPresent() && !isListing),
         "--to needs a payout's number, and no --list");
@@ -140,7 +140,7 @@ public final class ReleaseCommand extends BaseCommand {
       return files;
     }
     List<ChainFile> ends = bridge.of(transfer.get()).stream().filter(files::contains).toList();
-    require(!ends.isEmpty(), "--at " + at + " is no chain of " + transfer.get());
+    require(!ends.isEmpty(), "--at " + at + " is not a chain of " + transfer.get());
     return ends;
   }
 

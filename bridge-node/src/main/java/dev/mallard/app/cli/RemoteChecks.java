@@ -24,7 +24,7 @@ import java.util.Set;
 /** Compares the local contracts with those of each remote chain whose RPC the node can reach. */
 final class RemoteChecks {
   private static final String CHAIN_FILES_REMEDY =
-      "name both chain files in api.chain-files, each with an rpc that answers";
+      "name both chain files in api.chain-files, each with a reachable rpc";
 
   private final NodeConfig config;
 

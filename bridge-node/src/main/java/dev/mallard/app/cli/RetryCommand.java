@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "retry",
     description = {
-      "Run a failed message again, or a response that its sender's contract did not take.",
+      "Retry a failed message, or a response that failed in the sender's contract.",
       "Any account may pay the gas. A retry that would fail is not sent."
     },
     footer = {

@@ -49,8 +49,9 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
       rows.add(
           CheckRow.fail(
               component,
-              "does not answer as a chain node should: " + unusable.getMessage(),
-              "check that the chain's node runs and serves its RPC to this machine, or correct chain.rpc-urls"));
+              "does not respond as a chain node should: " + unusable.getMessage(),
+              "check that the chain's node runs and serves its RPC to this machine, or correct"
+                  + " chain.rpc-urls"));
     }
   }
 
@@ -90,7 +91,8 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
         : CheckRow.fail(
             component,
             detail + ", more than chain.head-age-seconds-max = " + chain.headAgeSecondsMax(),
-            "look whether the chain's node is synchronised and this machine's clock is right; if the chain builds blocks only for transactions, set chain.empty-blocks = false");
+            "check that the chain's node is synchronised and this machine's clock is right; if the"
+                + " chain builds blocks only for transactions, set chain.empty-blocks = false");
   }
 
   private static CheckRow finalized(String component, Optional<BlockHead> finalized) {

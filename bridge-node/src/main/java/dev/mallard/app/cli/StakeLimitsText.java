@@ -44,7 +44,7 @@ final class StakeLimitsText {
       lines.add(
           "Only "
               + amount(outlook.stayingStake())
-              + " stay, so this epoch lasts until more is bonded.");
+              + " remain, so this epoch lasts until more is bonded.");
     }
     if (outlook.epoch() > 0) {
       lines.add(limits.cap().map(this::cap).orElse("New stake is not capped."));
@@ -57,7 +57,8 @@ final class StakeLimitsText {
         .endWithoutSilent()
         .ifPresent(time ->
             lines.add(
-                "A third of the stake or more is silent. The others can end the epoch without it, not before "
+                "At least 1/3 of the stake sends no heartbeats. The other validators can end the"
+                    + " epoch without it, but not before "
                     + time
                     + "."));
     return lines;
@@ -92,14 +93,15 @@ final class StakeLimitsText {
                   + amount(part.bond())
                   + ", of the "
                   + amount(wanted)
-                  + " that you want.",
-              "Repeat the command to top it up. The allowance covers the rest, or is full, not before "
+                  + " requested.",
+              "Repeat the command to top it up. The allowance covers the rest, or is full, not"
+                  + " before "
                   + part.moreAt()
                   + ".");
       case BondPlan.NotYet wait ->
           throw new IOException(
               cap
-                  + " A place takes "
+                  + " Joining requires at least "
                   + amount(wait.minimum())
                   + ": repeat the command, not before "
                   + wait.possibleAt());
@@ -108,7 +110,8 @@ final class StakeLimitsText {
               cap
                   + " The bond of "
                   + amount(member.bonded())
-                  + " is too large to come back at once: withdraw it after the unbonding period, and join again");
+                  + " is too large to rejoin at once: withdraw it after the unbonding period, and"
+                  + " join again");
     };
   }
 
@@ -131,9 +134,9 @@ final class StakeLimitsText {
         .map(floor ->
             "Warning: without this validator "
                 + amount(rest)
-                + " stay, below the stake floor of "
+                + " remain, below the stake floor of "
                 + amount(floor)
-                + ". No epoch can begin until more is bonded: this node must go on validating, and"
+                + ". No epoch can begin until more is bonded: this node must keep validating, and"
                 + " the bridge stops when the present validator set expires.");
   }
 

@@ -52,8 +52,8 @@ public final class StatusCommand extends BaseCommand {
       Map<String, NodeApi> apis = nodes.nodes(bridge.folder(), http);
       if (chains.size() < 2 && apis.isEmpty()) {
         throw new IOException(
-            "there is neither a node.toml here nor the files of several chains: name them with --config"
-                + " or --chain, or start a local network with `mallard testnet up`");
+            "there is neither a node.toml here nor the files of several chains: name them with"
+                + " --config or --chain, or start a local network with `mallard testnet up`");
       }
       List<Traffic> streams = chains.size() > 1 ? showTraffic(chains) : List.of();
       json.printText("");
@@ -77,7 +77,7 @@ public final class StatusCommand extends BaseCommand {
     for (ChainFile from : chains) {
       chains.stream().filter(to -> !to.equals(from)).forEach(to -> streams.add(count(from, to)));
     }
-    TextTable table = new TextTable(List.of("from", "to", "sent", "arrived", "on their way"));
+    TextTable table = new TextTable(List.of("from", "to", "sent", "arrived", "in flight"));
     for (Traffic stream : streams) {
       String from = "chain " + stream.source();
       String to = "chain " + stream.destination();
@@ -88,7 +88,7 @@ public final class StatusCommand extends BaseCommand {
               () -> table.row(from, to, "?", "?", "?"));
     }
     table.lines().forEach(json::printText);
-    json.printText("(messages, receipts among them)");
+    json.printText("(messages, including receipts)");
     streams.stream().flatMap(stream -> stream.error().stream()).distinct().forEach(json::printText);
     return streams;
   }
@@ -107,7 +107,7 @@ public final class StatusCommand extends BaseCommand {
 
   /** Prints a single node's own status text, and returns the exit code. */
   private int showFullStatus(NodeApi node) {
-    String absent = "no node answers at " + node.url() + ": start it with `mallard run`";
+    String absent = "no node responds at " + node.url() + ": start it with `mallard run`";
     println(node.statusText().orElse(absent));
     return node.isReady() ? ExitCode.OK : ExitCode.FAILED;
   }

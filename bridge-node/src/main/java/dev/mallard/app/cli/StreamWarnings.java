@@ -26,8 +26,8 @@ import java.util.concurrent.TimeoutException;
  */
 final class StreamWarnings {
   /**
-   * The timeout for all checks together. It is long because the last delivery of an idle stream may
-   * be many log ranges back.
+   * The timeout for all checks together. It is long because finding the last delivery of an idle
+   * stream may take many log queries.
    */
   private static final Duration CHAINS_TIMEOUT = Duration.ofSeconds(30);
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     footer = {"", TokenCommand.SIGNERS_HELP})
 final class TokenAddCommand extends BaseCommand {
   private static final String IF_MISSING =
-      "For a token that reports none; otherwise it must be the token's own.";
+      "The value to use if the token reports none; otherwise it must match the token's.";
 
   @Parameters(
       paramLabel = "TOKEN",
@@ -38,13 +38,14 @@ final class TokenAddCommand extends BaseCommand {
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
-      description = "Id of the origin chain (default: the only one with a contract at TOKEN).")
+      description = "The ID of the origin chain (default: the only one with a contract at TOKEN).")
   private @Nullable Long from;
 
   @Option(
       names = "--to",
       paramLabel = "CHAIN",
-      description = "Id of a chain to wrap it on; may be repeated (default: all connected ones).")
+      description =
+          "The ID of a chain to wrap it on; may be repeated (default: all connected ones).")
   private List<Long> to = List.of();
 
   @Option(

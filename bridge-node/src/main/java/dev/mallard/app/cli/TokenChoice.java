@@ -36,7 +36,7 @@ record TokenChoice(CommandSupport command) {
   TokenCatalog.Entry only(String option, String text, List<TokenCatalog.Entry> found) {
     String subject = option + " '" + text + "' ";
     command.require(
-        !found.isEmpty(), subject + "is no token of this bridge: see `mallard token list`");
+        !found.isEmpty(), subject + "is not a token of this bridge: see `mallard token list`");
     command.require(
         found.size() == 1,
         subject
@@ -55,7 +55,7 @@ record TokenChoice(CommandSupport command) {
         .findFirst()
         .orElseThrow(() ->
             command.usageError(
-                (option + " " + id + " is none of the chains here: ")
+                (option + " " + id + " is not one of the known chains: ")
                     + chains.stream().map(ChainFile::id).toList()));
   }
 }

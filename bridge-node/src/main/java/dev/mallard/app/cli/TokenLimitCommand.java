@@ -27,13 +27,14 @@ import picocli.CommandLine.Parameters;
     name = "limit",
     description = {
       "Set or remove a token's rate limit in one direction.",
-      "The destination delays what exceeds it, by a week at most."
+      "The destination delays payouts that exceed it, by at most a week."
     },
     footer = {"", TokenCommand.SIGNERS_HELP})
 final class TokenLimitCommand extends BaseCommand {
   @Parameters(
       paramLabel = "TOKEN",
-      description = "Its symbol, its address on any chain, or native for that of --from.")
+      description =
+          "The token's symbol, its address on any chain, or native for the native token of --from.")
   private String token = "";
 
   @Option(
@@ -47,22 +48,23 @@ final class TokenLimitCommand extends BaseCommand {
       names = "--per-day",
       paramLabel = "N",
       converter = Converters.Decimal.class,
-      description = "Whole tokens by which the capacity refills in a day (default: all of it).")
+      description =
+          "Whole tokens by which the capacity refills in a day (default: the full capacity).")
   private @Nullable BigDecimal perDay;
 
-  @Option(names = "--none", description = "Removes the limit.")
+  @Option(names = "--none", description = "Remove the limit.")
   private boolean isRemoved;
 
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
-      description = "Id of the chain that transfers leave (default: the origin chain).")
+      description = "The ID of the source chain (default: the origin chain).")
   private @Nullable Long from;
 
   @Option(
       names = "--to",
       paramLabel = "CHAIN",
-      description = "Id of the chain that enforces the limit (default: the only other one).")
+      description = "The ID of the chain that enforces the limit (default: the only other one).")
   private @Nullable Long to;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
@@ -143,7 +145,7 @@ final class TokenLimitCommand extends BaseCommand {
       }
     }
     String name = ChainText.token(entry.origin(), entry.address());
-    require(!found.isEmpty(), name + " does not cross in that direction: see `mallard token list`");
+    require(!found.isEmpty(), name + " is not bridged in that direction: see `mallard token list`");
     require(found.size() == 1, name + " is wrapped on several chains: give both --from and --to");
     return found.getFirst();
   }

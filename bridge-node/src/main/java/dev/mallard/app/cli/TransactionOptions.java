@@ -32,18 +32,22 @@ final class TransactionOptions extends CommandSupport {
       paramLabel = "FILE",
       converter = Converters.SecretPath.class,
       description = {
-        "The paying account's keystore, from `mallard key`, geth or a wallet. Its password is in FILE",
-        "with the ending .password, or in --password-file, or is asked for."
+        "The paying account's keystore, from `mallard key`, geth or a wallet. Its password is read"
+            + " from --password-file, or else from FILE with the extension .password, or else"
+            + " prompted for."
       })
   private @Nullable Path keystore;
 
-  @Option(names = "--password-file", paramLabel = "FILE", description = "One line: the password.")
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description = "A one-line file with the keystore's password.")
   private @Nullable Path passwordFile;
 
-  @Option(names = "--yes", description = "Goes on without asking.")
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
 
-  @Option(names = "--dry-run", description = "Only says what would be done, and what it costs.")
+  @Option(names = "--dry-run", description = "Only show the planned transactions and their cost.")
   private boolean dryRun;
 
   /**
@@ -75,10 +79,7 @@ final class TransactionOptions extends CommandSupport {
     return open(Optional.empty());
   }
 
-  /**
-   * Opens the keystore given with {@code --key}, or else the default keystore {@code
-   * defaultKeystore}.
-   */
+  /** Opens the keystore given with {@code --key}, or else {@code defaultKeystore}. */
   BridgeKey open(Optional<Path> defaultKeystore) throws IOException {
     Path key =
         Optional.ofNullable(keystore)
@@ -115,7 +116,7 @@ final class TransactionOptions extends CommandSupport {
                         + key
                         + ": write it into "
                         + defaultFile
-                        + ", readable for you alone"));
+                        + ", readable only by you"));
     return BridgeKeystore.open(key, password, SignatureSchemes.fastest());
   }
 
@@ -155,8 +156,7 @@ final class TransactionOptions extends CommandSupport {
     if (dryRun) {
       return Result.ONLY_SHOWN;
     }
-    // A default key holds none of the user's own funds, so only a key given with --key needs
-    // confirmation.
+    // Only a key given with --key needs confirmation: the default key belongs to a test network.
     if (!yes && keystore != null && !isConfirmed()) {
       return Result.REFUSED;
     }
@@ -174,7 +174,7 @@ final class TransactionOptions extends CommandSupport {
 
   private boolean isConfirmed() throws IOException {
     return terminal
-        .ask("Go on? [y/N] ")
+        .ask("Continue? [y/N] ")
         .orElseThrow(() -> new IOException("there is no terminal to confirm on: add --yes"))
         .strip()
         .toLowerCase(Locale.ROOT)

@@ -35,9 +35,12 @@ import picocli.CommandLine.Option;
 @Command(
     name = "transfer",
     description = {
-      "Send native or ERC-20 tokens to another chain. With --wait, exit with 0 only if the recipient has them.",
-      "Refuses if the chains show a reorg or a forgery, or a node (--node, --config) reports a halt for a reorg.",
-      "For a Safe or another smart account, --sender prints the calls, and --follow finds the transfer."
+      "Send native or ERC-20 tokens to another chain. With --wait, exit with 0 only if the"
+          + " recipient has them.",
+      "Refuses if the chains show a reorg or a forgery, or a node (--node, --config) reports a halt"
+          + " for a reorg.",
+      "For a Safe or another smart account, --sender prints the calls, and --follow finds the"
+          + " transfer."
     })
 public final class TransferCommand extends BaseCommand {
   private static final String NATIVE = TokenChoice.NATIVE;
@@ -71,28 +74,30 @@ public final class TransferCommand extends BaseCommand {
   @Option(
       names = "--deadline",
       paramLabel = "SECONDS",
-      description = "From now; what comes later comes back (default: none).")
+      description = "Seconds from now; a transfer that arrives later is refunded (default: none).")
   private long deadline;
 
   @Option(
       names = "--data",
       paramLabel = "0x...",
-      description = "Calls the recipient with this; if it reverts, the transfer comes back.")
+      description =
+          "Call the recipient with this data; if the call reverts, the transfer is refunded.")
   private String data = "0x";
 
   @Option(
       names = "--gas",
       paramLabel = "N",
       description = {
-        "Gas for the recipient's code, which is called then, even without --data (default: 150000 with",
-        "--data, else none)."
+        "Call the recipient with this gas limit, even without --data (default: 150000 with --data,"
+            + " otherwise no call)."
       })
   private @Nullable Long gas;
 
   @Option(
       names = "--wait",
       description =
-          "Waits until it has arrived, has failed, or is delayed by a pause or a rate limit.")
+          "Wait until the transfer has arrived, has failed, or is delayed by a pause or a rate"
+              + " limit.")
   private boolean wait;
 
   @Option(
@@ -118,13 +123,14 @@ public final class TransferCommand extends BaseCommand {
       paramLabel = "ADDRESS",
       converter = Converters.Address.class,
       description =
-          "Sends nothing, and prints the calls that this account must make; needs --recipient. With --follow, only this account's transfers.")
+          "Send nothing, and print the calls that this account must make; needs --recipient. With"
+              + " --follow, only this account's transfers.")
   private @Nullable BridgeAddress sender;
 
   @Option(
       names = "--follow",
       paramLabel = "HASH",
-      description = "Sends nothing, and finds the transfers in a mined transaction.")
+      description = "Send nothing, and find the transfers in a mined transaction.")
   private @Nullable String followed;
 
   @Mixin private JsonOption output = new JsonOption();
@@ -173,7 +179,7 @@ public final class TransferCommand extends BaseCommand {
     require(!wait, "--sender sends nothing: wait afterwards, with --follow HASH --wait");
     require(
         recipient != null,
-        "--sender needs --recipient: a smart account's address may belong to nobody on the other"
+        "--sender needs --recipient: a smart account's address may have no owner on the other"
             + " chain");
     List<ChainFile> chains = sourceAndDestination(bridge.chains());
     try (ChainClient source = ChainClient.connect(chains.getFirst())) {
@@ -191,7 +197,7 @@ public final class TransferCommand extends BaseCommand {
     refuse(NodeUrlOptions.NAMES, "--follow");
     require(
         hash.matches("(?i)0x[0-9a-f]{64}"),
-        "--follow '" + hash + "' is no transaction hash: it has 0x and 64 hex digits");
+        "--follow '" + hash + "' is not a transaction hash: expected 0x and 64 hex digits");
     List<ChainFile> chains = bridge.chains();
     for (ChainFile source : from == null ? chains : List.of(choice.chain("--from", from, chains))) {
       Optional<List<TransferSent>> found = TransferSent.find(source, hash.toLowerCase(Locale.ROOT));
@@ -270,7 +276,7 @@ public final class TransferCommand extends BaseCommand {
     } catch (IOException unreachable) {
       report
           .out()
-          .println("  " + unreachable.getMessage() + ": what waits for it there is not known.");
+          .println("  " + unreachable.getMessage() + ": the destination could not be checked.");
       warnings = calls.localWarnings();
     }
     boolean isPossible = report.warnings(warnings);
@@ -354,7 +360,7 @@ public final class TransferCommand extends BaseCommand {
           .orElseThrow(() ->
               new IOException(
                   ChainText.token(chains.getFirst(), token)
-                      + " is no token of this bridge: see `mallard token list`"));
+                      + " is not a token of this bridge: see `mallard token list`"));
     }
   }
 
@@ -365,7 +371,7 @@ public final class TransferCommand extends BaseCommand {
     BigInteger units = units(amount, decimals(chains, source, sent));
     require(
         gas == null || (gas >= 0 && gas <= Integer.MAX_VALUE),
-        "--gas " + gas + " is no amount of gas");
+        "--gas " + gas + " is not a valid amount of gas");
     require(deadline >= 0, "--deadline " + deadline + " is in the past");
     return new TransferRequest(
         sent,

@@ -56,7 +56,7 @@ final class TransferReport {
     fee = Optional.of(new Fee(source.id(), wei));
     out.println(
         ("The fee is " + Amounts.rounded(wei) + " " + ChainText.nativeUnit(source))
-            + "; twice that is sent, and the excess is returned at once. Gas comes on top.");
+            + "; twice that is sent, and the excess is returned at once. Gas is extra.");
   }
 
   /** Records and prints the warnings, and returns true if none of them is fatal. */

@@ -34,12 +34,13 @@ import picocli.CommandLine.Option;
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "Who validates changes only from one epoch to the next; status says when.",
-      "The others are paid by the account that owns the bond, which is --key."
+      "The validator set changes only between epochs; `mallard validator status` shows when.",
+      "To change a membership, give the account that owns the bond as --key; it pays the gas."
     })
 public final class ValidatorCommand extends CommandGroup {
   private static final String UNUSED_KEY =
-      "You vouch that the key never served another deployment on this chain: the chain's logs are not searched for it.";
+      "Confirm that the key was never used in another deployment on this chain, and skip searching"
+          + " the chain's logs for it.";
 
   @Override
   public CommandLine withSubcommands() {
@@ -52,16 +53,18 @@ public final class ValidatorCommand extends CommandGroup {
       name = "join",
       description = {
         "Bond stake and add this node to its chain's validator set.",
-        "Where a staking module holds the stake, --key operates the validator there, and bonds nothing.",
-        "Run again, it bonds what is missing to --bond, and tells the registry where the node is now.",
-        "Who has left comes back by it."
+        "Where a staking module holds the stake, --key is the validator's operator account, and"
+            + " nothing is bonded.",
+        "Run it again to top up the bond to --bond, or to update the node's endpoint in the"
+            + " registry.",
+        "A validator that has left rejoins with it."
       },
       mixinStandardHelpOptions = true,
       footer = {
         "",
-        "New stake counts from the first epoch that begins when others had time to",
-        "answer it: hours later on most chains. The node must run by then.",
-        "Where new stake is capped, it bonds what the allowance covers, and says when",
+        "New stake counts from the first epoch that begins after other validators have had",
+        "time to react: hours later on most chains. The node must be running by then.",
+        "Where new stake is capped, it bonds as much as the allowance covers, and shows when",
         "to repeat it."
       })
   int join(
@@ -71,7 +74,7 @@ public final class ValidatorCommand extends CommandGroup {
               paramLabel = "AMOUNT",
               converter = Converters.NativeAmount.class,
               description =
-                  "What is bonded, in all (default: what is, or else the least that the registry takes).")
+                  "The total bond (default: the current bond, or else the registry's minimum).")
           Optional<BigDecimal> bond,
       @Option(
               names = "--fund",
@@ -79,7 +82,8 @@ public final class ValidatorCommand extends CommandGroup {
               converter = Converters.NativeAmount.class,
               defaultValue = "0",
               description =
-                  "Fills the bridge key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")
+                  "Top up the bridge key's account to this many native tokens. That account pays"
+                      + " for deliveries (default: ${DEFAULT-VALUE}).")
           BigDecimal fund,
       @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
       @Mixin TransactionOptions options)
@@ -96,7 +100,8 @@ public final class ValidatorCommand extends CommandGroup {
                   .endpoint()
                   .orElseThrow(() ->
                       new IOException(
-                          config.file() + ": write net.endpoint, where others reach this node"));
+                          config.file()
+                              + ": set net.endpoint, the address at which peers reach this node"));
           BigInteger allowed = allowedBond(context, bond(bond, context.registration()));
           requireUnused(context, context.key().address(), isUnused);
           return List.of(
@@ -133,7 +138,7 @@ public final class ValidatorCommand extends CommandGroup {
       if (chosen.isPresent()) {
         throw new IOException(
             "--bond: this chain's staking module holds the stake; delegate to your validator there,"
-                + " and leave --bond out");
+                + " and omit --bond");
       }
       return BigInteger.ZERO;
     }
@@ -143,7 +148,7 @@ public final class ValidatorCommand extends CommandGroup {
       throw new IOException(
           "--bond "
               + Amounts.rounded(given)
-              + " is below the registry's least bond, "
+              + " is below the registry's minimum bond, "
               + Amounts.rounded(minimum));
     }
     return given;
@@ -155,8 +160,8 @@ public final class ValidatorCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       footer = {
         "",
-        "The node has to run on for a while: `mallard validator status` says when it may",
-        "be stopped, and when the bond is free. Then withdraw it."
+        "The node must keep running for a while: `mallard validator status` shows when it may",
+        "be stopped, and when the unbonding period ends. Then withdraw the bond."
       })
   int leave(@Mixin ConfigOptions config, @Mixin TransactionOptions options) throws IOException {
     return change(
@@ -176,16 +181,16 @@ public final class ValidatorCommand extends CommandGroup {
       name = "rotate-key",
       description = {
         "Move this node's membership and bond to another bridge key at the next epoch.",
-        "Each key has a node of its own, and for a while both run."
+        "Each key needs its own node, and both nodes run during the transition."
       },
       mixinStandardHelpOptions = true,
       footer = {
         "",
-        "First make the other node, with another port or on another machine:",
+        "First create the new node, on another port or on another machine:",
         "  mallard init --dir new --chain ... --remote ... --endpoint ...",
         "  mallard validator rotate-key --new-key new/bridge-key.json --fund 1 --key ...",
         "The old key validates until the epoch ends, and can get the bond slashed",
-        "until its unbonding ends; the command and status say when that is."
+        "until its unbonding period ends; this command and status show the date."
       })
   int rotateKey(
       @Mixin ConfigOptions config,
@@ -194,7 +199,9 @@ public final class ValidatorCommand extends CommandGroup {
               paramLabel = "FILE",
               converter = Converters.SecretPath.class,
               required = true,
-              description = "The other key's keystore; its password is beside it, or is asked for.")
+              description =
+                  "The new key's keystore. Its password is read from FILE with the extension"
+                      + " .password, or prompted for.")
           Path keystore,
       @Option(
               names = "--fund",
@@ -202,7 +209,8 @@ public final class ValidatorCommand extends CommandGroup {
               converter = Converters.NativeAmount.class,
               defaultValue = "0",
               description =
-                  "Fills the other key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")
+                  "Top up the new key's account to this many native tokens. That account pays for"
+                      + " deliveries (default: ${DEFAULT-VALUE}).")
           BigDecimal fund,
       @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
       @Mixin TransactionOptions options)
@@ -223,8 +231,9 @@ public final class ValidatorCommand extends CommandGroup {
               context.registration(next.address()).planFunding(Amounts.toWei(fund)), replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
-        "If others reach it elsewhere: mallard validator join --config NEW/node.toml",
-        "Keep the old key: fees that it has earned are paid to its account (`mallard validator fees`).");
+        "If it has a different endpoint: mallard validator join --config NEW/node.toml",
+        "Keep the old key: fees that it has earned are paid to its account (`mallard validator"
+            + " fees`).");
   }
 
   @Command(
@@ -247,7 +256,9 @@ public final class ValidatorCommand extends CommandGroup {
           }
           if (own.unbondsAt().filter(free -> !free.isAfter(outlook.now())).isEmpty()) {
             throw new IOException(
-                "the bond is free from " + own.unbondsAt().orElseThrow() + ": try again then");
+                "the unbonding period ends at "
+                    + own.unbondsAt().orElseThrow()
+                    + ": try again then");
           }
           return List.of(context.registration().planWithdrawal());
         });
@@ -318,6 +329,6 @@ public final class ValidatorCommand extends CommandGroup {
             + Amounts.rounded(balance)
             + " native tokens"
             + (balance.signum() == 0 ? ": send it some, or run this again with --fund 1." : "."));
-    println("Next: mallard check --live, until only peers fail; then mallard run");
+    println("Next: mallard check --live, until only peer checks fail; then mallard run");
   }
 }

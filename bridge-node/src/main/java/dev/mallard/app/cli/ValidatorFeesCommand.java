@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Without node.toml, give --bridge-key, and the chains with --chain or --dir.",
-      "If one chain fails, it goes on with the others and exits with 1."
+      "If one chain fails, the command continues with the others and exits with 1."
     })
 final class ValidatorFeesCommand extends BaseCommand {
   /** The maximum number of epochs that one run reads on each chain. */
@@ -49,7 +49,8 @@ final class ValidatorFeesCommand extends BaseCommand {
       names = "--bridge-key",
       converter = Converters.Address.class,
       paramLabel = "ADDRESS",
-      description = "Whose fees, for example a former key's (default: this node's).")
+      description =
+          "The bridge key that earned the fees, for example a former one (default: this node's).")
   private Optional<BridgeAddress> chosenKey = Optional.empty();
 
   @Option(
@@ -59,12 +60,14 @@ final class ValidatorFeesCommand extends BaseCommand {
           "The last of the " + EPOCHS_MAX + " epochs that are read (default: the newest).")
   private Optional<Long> toEpoch = Optional.empty();
 
-  @Option(names = "--claim", description = "Claims what is due, with one transaction an epoch.")
+  @Option(
+      names = "--claim",
+      description = "Claim the fees that are due, with one transaction per epoch.")
   private boolean claims;
 
   @Option(
       names = "--include-small",
-      description = "Also claims amounts that are below the gas cost of their claim.")
+      description = "Also claim amounts that are below the gas cost of their claim.")
   private boolean includesSmall;
 
   @Mixin private TransactionOptions options = new TransactionOptions();
@@ -120,7 +123,8 @@ final class ValidatorFeesCommand extends BaseCommand {
       return processFromChainFiles(
           key.orElseThrow(() ->
               new IOException(
-                  "there is no node.toml here: name one with --config, or a validator with --bridge-key")));
+                  "there is no node.toml here: name one with --config, or a validator with"
+                      + " --bridge-key")));
     }
     Optional<NodeConfig> node = config.load();
     if (node.isEmpty()) {
@@ -173,7 +177,7 @@ final class ValidatorFeesCommand extends BaseCommand {
         });
   }
 
-  /** Lists the chains as whose validator the key may have earned fees on a given paying chain. */
+  /** Lists the chains whose validators can earn fees from a given chain's Outbox. */
   @FunctionalInterface
   private interface ValidatorChains {
     List<RsmId> on(FeeChain chain, ChainClient client) throws IOException;

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
     name = "status",
     description = {
       "Show the validator set, its stakes and the changes pending for the next epoch.",
-      "Says of the node whose configuration is here whether it may be stopped."
+      "With a node's configuration, also shows whether that node may be stopped."
     },
     footer = {
       "",
@@ -63,8 +63,8 @@ final class ValidatorStatusCommand extends BaseCommand {
       own = Optional.of(showOwn(node.get()));
     } else if (chains.isEmpty()) {
       throw new IOException(
-          "there is neither a node.toml here nor the file of a chain: name one with --config or --chain,"
-              + " or start a local network with `mallard testnet up`");
+          "there is neither a node.toml here nor the file of a chain: name one with --config or"
+              + " --chain, or start a local network with `mallard testnet up`");
     } else {
       for (ChainFile chain : chains) {
         if (!chain.equals(chains.getFirst())) {

@@ -47,7 +47,8 @@ final class ValidatorText {
       lines.add(
           "Chain "
               + outlook.chain()
-              + ": the first epoch has not begun. `mallard connect` begins it with whom it shows.");
+              + ": the first epoch has not begun. `mallard connect` starts it with the registered"
+              + " validators.");
     } else {
       lines.add(
           "Chain "
@@ -88,7 +89,7 @@ final class ValidatorText {
   private List<String> table() {
     TextTable table =
         new TextTable(
-            List.of("bridge key", isInWei ? "wei" : "coins", "share", "node", "next epoch"));
+            List.of("bridge key", isInWei ? "wei" : "stake", "share", "node", "next epoch"));
     for (Member member : outlook.members()) {
       table.row(
           List.of(
@@ -107,7 +108,7 @@ final class ValidatorText {
    */
   private String heartbeatState(Member member) {
     boolean isNeeded = outlook.epoch() > 0 && (member.isActive() || member.isListed());
-    return isNeeded ? member.hasRecentHeartbeat() ? "awake" : "silent" : "-";
+    return isNeeded ? member.hasRecentHeartbeat() ? "online" : "offline" : "-";
   }
 
   private String amount(BigInteger wei) {
@@ -124,7 +125,7 @@ final class ValidatorText {
       return member.isActive() ? "leaves" : "has left, " + bond(member);
     }
     if (!outlook.isStaying(member) && member.stakeBehind().signum() > 0) {
-      return "is left out: silent for 30 days";
+      return "is excluded: no heartbeat for 30 days";
     }
     if (member.isReplacement()) {
       return "takes over " + amount(member.bonded()) + " from another key";
@@ -132,7 +133,7 @@ final class ValidatorText {
     if (member.isActive() && member.bonded().equals(member.stake())) {
       return member.hasRecentHeartbeat()
           ? "stays"
-          : "stays; left out if still silent after " + member.silentAfter();
+          : "stays; excluded if still offline after " + member.silentAfter();
     }
     return (member.isActive() ? "grows to " : "joins with ")
         + amount(member.bonded())
@@ -156,10 +157,10 @@ final class ValidatorText {
             .unbondsAt()
             .filter(free -> free.isAfter(outlook.now()))
             .map(free ->
-                " is free from "
+                " can be withdrawn from "
                     + free
                     + (member.isTrusted() ? ", or sooner once all connected chains know it" : ""))
-            .orElse(" is free");
+            .orElse(" can be withdrawn");
   }
 
   /**
@@ -200,12 +201,14 @@ final class ValidatorText {
     String node = "The node of " + own.key().toHex();
     if (own.isSlashed() && outlook.hasStakingModule()) {
       return List.of(
-          node + " is tombstoned (permanently excluded): the key signed what the chain never sent.",
-          "The stake of its operator does not count any more, with another key either.");
+          node
+              + " is tombstoned (permanently excluded): the key attested to a message that the"
+              + " chain never sent.",
+          "Its operator's stake no longer counts, even with another key.");
     }
     if (own.isSlashed()) {
       return List.of(
-          node + " has lost its bond: the key signed what the chain never sent.",
+          node + " was slashed: the key attested to a message that the chain never sent.",
           "If that was not you, a third party has the key. Make a new one with `mallard init`.");
     }
     if (own.isListed()) {
@@ -213,8 +216,9 @@ final class ValidatorText {
     }
     if (own.isActive()) {
       return List.of(
-          node + " leaves with the end of this epoch. Keep it running: others need it.",
-          "`mallard validator status` says when it may be stopped, and when its bond is free.");
+          node + " leaves at the end of this epoch. Keep it running: its peers need it.",
+          "`mallard validator status` says when it may be stopped, and when its bond can be"
+              + " withdrawn.");
     }
     if (own.isTrusted()) {
       return List.of(
@@ -226,16 +230,16 @@ final class ValidatorText {
           node + " has left. Keep it running: it holds " + held + " bundles that others may need.");
     }
     if (own.bonded().signum() == 0 || outlook.hasStakingModule()) {
-      return List.of(node + " is no validator, and may be stopped.");
+      return List.of(node + " is not a validator, and may be stopped.");
     }
     return List.of(
         node + " has left, and may be stopped; " + bond(own) + ".",
-        "Then take it back:  mallard validator withdraw --key OWNER.json");
+        "Then withdraw it:  mallard validator withdraw --key OWNER.json");
   }
 
   private String staying(Member own) {
     if (!own.hasRecentHeartbeat()) {
-      return " validates, but has not said for a day that it runs: look at `mallard check --live`.";
+      return " validates, but has sent no heartbeat for a day: run `mallard check --live`.";
     }
     return " validates.";
   }

@@ -33,7 +33,7 @@ final class CommandsTest {
   @TempDir private Path folder = Path.of("");
   private String file = "";
 
-  /** Bound and not listening, so that its port refuses connections. */
+  /** A socket that is bound but not listening, so that its port refuses connections. */
   private final Socket reserved = new Socket();
 
   private String closedEndpoint = "";
@@ -220,7 +220,7 @@ final class CommandsTest {
       assertTrue(run.out().contains("serves chain 5, not 31337"), run.out());
       assertTrue(run.out().contains("s old, more than chain.head-age-seconds-max"), run.out());
       assertTrue(run.out().contains("no contract at"), run.out());
-      assertTrue(run.out().contains("is no validator in the StakeRegistry"), run.out());
+      assertTrue(run.out().contains("is not in the StakeRegistry's validator set"), run.out());
       assertTrue(run.out().contains("FAIL  contracts: no Inbox here"), run.out());
       assertTrue(run.out().contains("FAIL  a node of chain 31338: " + closedEndpoint), run.out());
       assertTrue(run.out().contains("WARN  connection to chain 31338: could not"), run.out());
@@ -242,7 +242,7 @@ final class CommandsTest {
             "chain.rpc-urls=http://" + closedEndpoint);
     assertEquals(ExitCode.FAILED, run.exitCode());
     assertTrue(
-        run.out().contains("FAIL  rpc http://" + closedEndpoint + ": does not answer"), run.out());
+        run.out().contains("FAIL  rpc http://" + closedEndpoint + ": does not respond"), run.out());
   }
 
   @Test
@@ -257,14 +257,14 @@ final class CommandsTest {
             .contains("FAIL  node, peers: none\n      -> wait\n"));
     assertTrue(
         liveCheckWithNodeResponse(200, "{\"health\": []}")
-            .contains("ok    node: runs, and is well"));
+            .contains("ok    node: is running and healthy"));
   }
 
   @Test
   void aRejectedStatusRequestDoesNotCountAsAHealthyNode() throws IOException {
     assertTrue(
         liveCheckWithNodeResponse(401, "{\"status\": 401}")
-            .contains("node: does not run here yet"));
+            .contains("node: is not running here yet"));
   }
 
   /** Returns the output of a live check while the node's REST port serves the given response. */

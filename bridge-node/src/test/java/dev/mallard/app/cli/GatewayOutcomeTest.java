@@ -33,7 +33,7 @@ final class GatewayOutcomeTest {
       GatewayOutcome unread = GatewayOutcome.ofRecipient(ID, file, GATEWAY.toHex());
       assertEquals(
           Set.of("gatewayError"), new JsonObject(Json.write(unread.toJson(ID))).fieldNames());
-      assertTrue(unread.addTo(ID, REPORT).getLast().contains("is unknown"));
+      assertTrue(unread.addTo(ID, REPORT).getLast().contains("could not check"));
     }
   }
 

@@ -81,7 +81,7 @@ final class HaltReportsTest {
     assertOnlyFails(read(Access.PRIVATE, "http", FIRST), "(status 401)");
     assertOnlyFails(read(Access.PUBLIC, "https", FIRST), "TLS");
     view.becomeUnhealthy();
-    assertOnlyFails(read(Access.PUBLIC, "http", FIRST), "unwell");
+    assertOnlyFails(read(Access.PUBLIC, "http", FIRST), "unhealthy");
   }
 
   @Test

@@ -53,7 +53,7 @@ final class WarningCommandsTest {
   }
 
   private static boolean reportsHealthy(String text) {
-    return text.lines().anyMatch("All is well."::equals);
+    return text.lines().anyMatch("All checks passed."::equals);
   }
 
   @Test
