@@ -33,7 +33,10 @@ public record Governance(String version, List<Notice> notices) {
     REWIND,
     /** A remote validator set has expired, or is about to. */
     EXPIRY,
-    /** The price range of a stream has moved in the last 30 days. */
+    /**
+     * The range within which the administrator may set a stream's message price has moved in the
+     * last 30 days.
+     */
     PRICE_RANGE,
     /** A stream's {@code messageGas} is far from the value that the two validator sets need. */
     MESSAGE_GAS,

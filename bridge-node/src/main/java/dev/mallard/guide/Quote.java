@@ -72,7 +72,8 @@ public record Quote(
               stream.destination(),
               waited,
               cause),
-          "Yours would wait behind it for an unknown time. If it is urgent, do not send it now.",
+          "Your message would wait behind it for an unknown time. If it is urgent, do not send it"
+              + " now.",
           false);
     }
   }

@@ -51,18 +51,19 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
   private void writeNode(Samples samples, NodeStatus status) {
     NodeStatus.Identity self = status.identity();
     String[] build = {"version", status.version(), "replica", self.name()};
-    samples.gauge("mallard_build_info", "Always 1; who and which version.", 1, build);
+    samples.gauge(
+        "mallard_build_info", "Always 1; the labels give the replica and version.", 1, build);
     samples.gauge(
         "mallard_start_time_seconds",
-        "When the node started, seconds since 1970.",
+        "Start time of the node, in Unix seconds.",
         status.startedMillis() / 1e3);
     samples.gauge(
-        "mallard_ready", "1 when every health row is ok.", view.unhealthy().isEmpty() ? 1 : 0);
-    samples.gauge("mallard_epoch", "Epoch of the own chain's validators.", self.epoch().number());
+        "mallard_ready", "1 when all health checks pass.", view.unhealthy().isEmpty() ? 1 : 0);
+    samples.gauge("mallard_epoch", "Epoch of the local validator set.", self.epoch().number());
     for (NodeStatus.Health check : status.health()) {
       String[] component = {"component", check.component()};
       samples.gauge(
-          "mallard_health_ok", "1 when this part is well.", check.ok() ? 1 : 0, component);
+          "mallard_health_ok", "1 when this health check passes.", check.ok() ? 1 : 0, component);
     }
   }
 
@@ -85,16 +86,16 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
       Funds funds = chain.funds().get();
       samples.gauge(
           "mallard_submitter_balance_coins",
-          "What the account has that pays for deliveries.",
+          "Balance of the account that pays for deliveries, in native tokens.",
           funds.balance().doubleValue() / WEI);
       samples.gauge(
           "mallard_submitter_delivery_coins",
-          "What the largest delivery may cost at the present price.",
+          "Maximum cost of the largest delivery at the current gas price, in native tokens.",
           funds.delivery().doubleValue() / WEI);
     }
     samples.counter(
         "mallard_chain_suspect_reads_total",
-        "Readings that did not fit together and were read again.",
+        "Inconsistent chain reads that were retried.",
         chain.health().suspectReads());
     for (ChainHealth.Endpoint rpc : chain.health().endpoints()) {
       samples.counter(
@@ -114,7 +115,7 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
         status.connected() ? 1 : 0,
         peer);
     samples.gauge(
-        "mallard_peer_queued_bytes", "Bytes that wait to be sent.", status.queuedBytes(), peer);
+        "mallard_peer_queued_bytes", "Bytes queued for sending.", status.queuedBytes(), peer);
     samples.counter(
         "mallard_peer_dropped_messages_total",
         "Messages dropped because the peer was unreachable or its queue full.",
@@ -125,7 +126,10 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
         .forEach((fault, count) -> {
           String[] labels = {"peer", name, "fault", fault.name()};
           samples.counter(
-              "mallard_peer_faults_total", "What a peer sent that was turned down.", count, labels);
+              "mallard_peer_faults_total",
+              "Rejected messages from a peer, by reason.",
+              count,
+              labels);
         });
   }
 
@@ -144,7 +148,8 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
     for (Governance.Kind kind : Governance.Kind.values()) {
       samples.gauge(
           "mallard_governance_notices",
-          "Notices by kind: replacement, remote_replacement, lapsed, rewind, expiry, price_range, message_gas, pause, proposal, weakness.",
+          "Notices by kind: replacement, remote_replacement, lapsed, rewind, expiry, price_range,"
+              + " message_gas, pause, proposal, weakness.",
           governance.of(kind).size(),
           "rsm",
           rsm,
@@ -154,7 +159,8 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
     for (Governance.Notice notice : governance.of(Governance.Kind.REPLACEMENT)) {
       samples.gauge(
           "mallard_governance_replacement_time_seconds",
-          "When an announced replacement of a remote validator set becomes possible, seconds since 1970.",
+          "When an announced replacement of a remote validator set becomes possible, in Unix"
+              + " seconds.",
           notice.time().orElseThrow().getEpochSecond(),
           "rsm",
           rsm,

@@ -23,7 +23,8 @@ final class ProcessMetrics {
   static void write(Samples samples) {
     long resident = residentBytes();
     if (resident > 0) {
-      samples.gauge("mallard_process_resident_memory_bytes", "Memory of the process.", resident);
+      samples.gauge(
+          "mallard_process_resident_memory_bytes", "Resident memory of the process.", resident);
     }
     samples.counter("mallard_process_cpu_seconds_total", "Processor time used.", cpuSeconds());
     Runtime runtime = Runtime.getRuntime();
@@ -34,7 +35,9 @@ final class ProcessMetrics {
     samples.gauge("mallard_jvm_heap_max_bytes", "Limit of the Java heap.", runtime.maxMemory());
     samples.counter("mallard_jvm_gc_seconds_total", "Time spent collecting garbage.", gcSeconds());
     samples.gauge(
-        "mallard_jvm_threads", "Threads.", ManagementFactory.getThreadMXBean().getThreadCount());
+        "mallard_jvm_threads",
+        "Live JVM threads.",
+        ManagementFactory.getThreadMXBean().getThreadCount());
   }
 
   private static double cpuSeconds() {

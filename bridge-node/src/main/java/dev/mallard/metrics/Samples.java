@@ -48,7 +48,7 @@ public final class Samples {
   private Samples add(
       String name, boolean hasValidSuffix, String help, Number value, String... labels) {
     if (!hasValidSuffix || !name.startsWith("mallard_")) {
-      throw new IllegalArgumentException("no name for a metric of this type: " + name);
+      throw new IllegalArgumentException("invalid name for a metric of this type: " + name);
     }
     if (count++ < SAMPLES_MAX) {
       Family family = families.computeIfAbsent(name, any -> new Family(help, new HashMap<>()));

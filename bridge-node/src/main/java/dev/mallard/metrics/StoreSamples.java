@@ -12,26 +12,25 @@ public record StoreSamples(StoreMetrics store) implements MetricSource {
         .counter("mallard_store_commits_total", "Commits made durable.", store.get(Counter.COMMITS))
         .counter(
             "mallard_store_syncs_total",
-            "Synced writes that carried them.",
+            "Synced batch writes of commits.",
             store.get(Counter.BATCHES))
         .counter(
-            "mallard_store_written_bytes_total", "Bytes of those writes.", store.get(Counter.BYTES))
+            "mallard_store_written_bytes_total",
+            "Bytes written in synced batches.",
+            store.get(Counter.BYTES))
         .counter(
             "mallard_store_sync_seconds_total",
-            "Time spent in those writes, fsync included.",
+            "Time spent writing batches, including fsync.",
             store.get(Counter.SYNC_MICROS) / 1e6)
         .counter(
             "mallard_store_contradictions_total",
-            "Commits refused because they contradict what is durable.",
+            "Commits refused because they conflict with stored data.",
             store.get(Counter.CONTRADICTIONS))
         .counter(
             "mallard_store_overflows_total",
             "Times that work was refused because the disk was behind.",
             store.get(Counter.OVERFLOWS))
-        .counter(
-            "mallard_store_failures_total",
-            "Writes that the disk refused.",
-            store.get(Counter.FAILURES))
+        .counter("mallard_store_failures_total", "Failed disk writes.", store.get(Counter.FAILURES))
         .counter(
             "mallard_index_batches_total",
             "Writes of the message index.",

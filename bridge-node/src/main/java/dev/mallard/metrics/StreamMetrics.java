@@ -6,7 +6,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeView;
 
 /**
- * Writes the metrics of each stream. Quacked, held and executed bundles are separate series
+ * Writes the metrics of each stream. Quacked, stored and executed bundles are separate series
  * ([G-7]).
  */
 final class StreamMetrics {
@@ -64,7 +64,7 @@ final class StreamMetrics {
     new StreamMetrics(to, d.stream())
         .counter(
             "mallard_destination_bundles_announced_total",
-            "Highest bundle that source nodes told of.",
+            "Highest bundle number that source nodes have announced.",
             d.announced())
         .counter(
             "mallard_destination_bundles_held_total",
@@ -92,7 +92,7 @@ final class StreamMetrics {
             d.submitted())
         .counter(
             "mallard_destination_deliveries_failed_total",
-            "Those that were mined and reverted.",
+            "Delivery transactions of this node that reverted.",
             d.submittedFailed())
         .gauge(
             "mallard_destination_halted",
@@ -109,7 +109,7 @@ final class StreamMetrics {
     if (wait.quietMillis().isPresent()) {
       stream.gauge(
           "mallard_destination_quiet_seconds",
-          "Since the Inbox last accepted a message, as far as this node has seen.",
+          "Time since this node last saw the Inbox accept a message.",
           wait.quietMillis().getAsLong() / 1e3);
     }
   }

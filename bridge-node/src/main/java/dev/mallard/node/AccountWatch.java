@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Periodically polls the local chain for two facts that operators need early: the submitter
- * account's balance, and whether all sent messages are reported as executed. Runs on the follower's
- * thread.
+ * account's balance, and whether all sent messages are reported as executed. Runs on the chain
+ * follower's thread.
  */
 final class AccountWatch {
   /** The number of blocks between two polls, which keeps the RPC load of an idle node low. */
@@ -67,7 +67,7 @@ final class AccountWatch {
         }
       }
     } catch (ChainUnavailableException e) {
-      LOG.debug("looking at the account later: {}", e.getMessage());
+      LOG.debug("could not poll the account, will retry: {}", e.getMessage());
     }
   }
 }

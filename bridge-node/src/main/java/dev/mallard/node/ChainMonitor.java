@@ -29,8 +29,8 @@ import java.util.function.Consumer;
 
 /**
  * Connects a node's streams to its own chain, and derives the health checks and warnings that
- * depend on that chain. It has no thread, socket or clock of its own, so the fault campaign runs it
- * unchanged.
+ * depend on that chain. It has no thread, socket or clock of its own, so the simulated
+ * fault-injection tests can run it unchanged.
  */
 public final class ChainMonitor implements ChainListener {
 

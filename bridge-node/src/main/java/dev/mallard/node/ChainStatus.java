@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the follower's latest observations of the local chain, and derives the chain's health
+ * Holds the chain follower's latest observations of the local chain, and derives the chain's health
  * checks from them. Written by the follower's thread and read by any thread. Times are on the clock
  * of {@link NodeClock#nowMillis} unless their names say otherwise.
  */
@@ -38,8 +38,8 @@ final class ChainStatus {
   private static final int CURRENT_BLOCKS_MAX = 16;
 
   /**
-   * The head age may exceed its limit by the limit divided by this number, so that a chain whose
-   * block interval equals the limit stays healthy.
+   * The age of the newest block may exceed {@code chain.head-age-seconds-max} by that limit divided
+   * by this number, so that a chain whose block interval equals the limit stays healthy.
    */
   private static final int HEAD_AGE_GRACE_DIVISOR = 6;
 
@@ -221,7 +221,8 @@ final class ChainStatus {
                 + remote
                 + " when its clock passes "
                 + trustedUntil.get(remote),
-            "correct the clock, or wait if the chain node is syncing; the bridge node goes on by itself"));
+            "correct the clock, or wait if the chain node is syncing; the bridge node recovers"
+                + " automatically"));
   }
 
   /**
@@ -238,19 +239,20 @@ final class ChainStatus {
                     + remote
                     + " until "
                     + end
-                    + ", and knows no newer ones; this machine's clock says "
+                    + ", and has no newer validator set; this machine's clock says "
                     + now.truncatedTo(ChronoUnit.SECONDS),
                 end.isAfter(now)
-                    ? "ask operators of that chain why its epoch does not end, and see whether messages arrive"
-                    : "this chain's validators name the present ones: `mallard council propose"
-                        + " Inbox.renewTable "
+                    ? "ask operators of that chain why its epoch does not end, and check whether"
+                          + " messages arrive"
+                    : "this chain's council must register the current validator set: `mallard"
+                          + " council propose Inbox.renewTable "
                         + remote
                         + "`"));
   }
 
   /**
-   * Returns the check of whether this node can pay for its delivery turns. Returns empty while the
-   * funds are unknown, or if deliveries cost nothing.
+   * Returns the check of whether this node can pay for its share of the delivery transactions.
+   * Returns empty while the funds are unknown, or if deliveries cost nothing.
    */
   Optional<Health> fundsHealth() {
     boolean isBad = isLowOnFunds;
@@ -379,7 +381,7 @@ final class ChainStatus {
       return rpcFault(unread.get(), new EndpointHealth(endpoints.get()).remedy());
     }
     if (now == null) {
-      return rpcFault("no block seen yet", "wait, or see whether the chain node answers");
+      return rpcFault("no block seen yet", "wait, or check that the chain node responds");
     }
     BlockRef before = readTo;
     if (before != null && now.finalized().ref().number() < before.number()) {
@@ -389,8 +391,9 @@ final class ChainStatus {
               + " is behind "
               + before
               + ", up to which this node has read already",
-          "wait if the chain node is syncing; else chain.rpc-urls names a node of another chain with this id. If the chain"
-              + " itself was reset, reset its bridge too: deploy new contracts and use a new data folder");
+          "wait if the chain node is syncing; else chain.rpc-urls names a node of another chain"
+              + " with this id. If the chain itself was reset, reset its bridge too: deploy new"
+              + " contracts and use a new data folder");
     }
     return stall(now, nowMillis)
         .or(() ->
@@ -400,7 +403,8 @@ final class ChainStatus {
                 .flatMap(reason ->
                     rpcFault(
                         reason,
-                        "the RPC drops logs or is behind; use another or a second one in chain.rpc-urls")));
+                        "the RPC drops logs or is behind; use another or a second one in"
+                            + " chain.rpc-urls")));
   }
 
   private boolean isHeadOld(long nowMillis) {
@@ -418,19 +422,20 @@ final class ChainStatus {
                   + " s (chain.head-age-seconds-max "
                   + headAgeSecondsMax
                   + ")",
-              "see whether the chain node is synced and the chain produces blocks; if it produces them"
-                  + " only for transactions, set chain.empty-blocks = false"));
+              "check that the chain node is synced and the chain produces blocks; if it produces"
+                  + " them only for transactions, set chain.empty-blocks = false"));
     }
     long finalityAgeSeconds = (nowMillis - finalizedMillis) / 1000;
     if (finalityAgeSeconds > waitSecondsMax && !isIdle(now)) {
       return Optional.of(
           new Fault(
               Cause.FINALITY,
-              "no block became final for "
+              "no block was finalized for "
                   + finalityAgeSeconds
-                  + " s, newest final is "
+                  + " s, the newest finalized block is "
                   + now.finalized().ref(),
-              "nothing that is sent leaves this chain until it finalizes again: ask its other validators"));
+              "no message leaves this chain until it finalizes blocks again: contact its other"
+                  + " validators"));
     }
     return Optional.empty();
   }

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Opens the local chain through its family's provider. */
+/** Opens the local chain through the provider of its chain family, such as EVM or etcd. */
 public final class Connectors {
   private Connectors() {}
 
@@ -27,7 +27,7 @@ public final class Connectors {
   public static ValidatorList localValidators(NodeConfig config) throws IOException {
     NodeContext.Signer none =
         _ -> {
-          throw new ChainUnavailableException("a list of validators has no key to sign with");
+          throw new ChainUnavailableException("a read-only validator list has no signing key");
         };
     return config.chain().familyConfig().validators(context(config, BridgeAddress.ZERO, none));
   }

@@ -13,7 +13,7 @@ import java.util.Map;
  * Tracks the token transfers whose payout is delayed on the local chain. When a delay ends, the
  * TokenBridge's event has only the delay's id, which this class maps back to the message. An
  * instance follows either the newest blocks or the finalized blocks; queries from the remote
- * chain's nodes see only the finalized view. Confined to the follower's thread.
+ * chain's nodes see only the finalized view. Confined to the chain follower's thread.
  */
 final class DelayedTransfers {
   /**

@@ -47,13 +47,14 @@ record EndpointHealth(List<EndpointStatus> endpoints) {
     String action =
         switch (state) {
           case UNCHECKED, HEALTHY, FAILING -> UNREACHABLE_REMEDY;
-          case REFUSING -> "see the chain node's log and the settings of its transaction pool";
-          case BEHIND -> "see whether the chain node is synced and has peers";
+          case REFUSING -> "check the chain node's log and the settings of its transaction pool";
+          case BEHIND -> "check that the chain node is synced and has peers";
           case INCONSISTENT -> "repair the chain node, or replace it in chain.rpc-urls";
-          case FORKED -> "see whether chain.rpc-urls names a node of another network with this id";
+          case FORKED ->
+              "check whether chain.rpc-urls names a node of another network with this id";
           case WRONG_CHAIN -> "correct chain.rpc-urls, or the proxy behind that URL";
         };
-    return action + "; the bridge node goes on by itself";
+    return action + "; the bridge node recovers automatically";
   }
 
   private List<EndpointStatus> faulty() {

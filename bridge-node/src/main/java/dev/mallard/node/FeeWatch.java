@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Polls whether the deliveries to this chain run at a loss. It has its own thread, because a search
- * for logs may be slow. A loss is a notice: the node stays ready and keeps delivering.
+ * for logs may be slow. A loss is only a warning: the node stays ready and keeps delivering.
  */
 final class FeeWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FeeWatch.class);

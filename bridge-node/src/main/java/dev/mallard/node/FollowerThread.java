@@ -68,7 +68,8 @@ final class FollowerThread implements AutoCloseable {
       if (errorThrottle.recordEvent(e.toString(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
           > 0) {
         LOG.error(
-            "chain {}: reading it met a bug and is tried again. Report this with the log",
+            "chain {}: unexpected error while polling; retrying. Please report this bug with the"
+                + " log",
             chain.rsm(),
             e);
       }

@@ -28,8 +28,8 @@ final class FreeMessages {
   private volatile long newest;
 
   /**
-   * The index of a message that is queried until it is executed, so that progress shows even while
-   * newer messages keep arriving.
+   * The index of the message whose status is requested from the remote nodes until it is executed,
+   * so that progress shows even while newer messages keep arriving.
    */
   private long awaited;
 

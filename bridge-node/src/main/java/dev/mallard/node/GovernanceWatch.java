@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the chains' governance on its own thread, logs each new notice once, and publishes the last
- * result. Governance notices never make the node unready.
+ * Polls the chains' governance on its own thread, logs each new {@link Governance.Notice} once, and
+ * publishes the last result. Governance notices never make the node unready.
  */
 final class GovernanceWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GovernanceWatch.class);
@@ -87,8 +87,8 @@ final class GovernanceWatch implements AutoCloseable {
   }
 
   /**
-   * Returns a chain's governance health check. It always passes, but is flagged as a notice if
-   * something is pending or the last poll failed.
+   * Returns a chain's governance health check. It always passes, but is flagged for the operator's
+   * attention if something is pending or the last poll failed.
    */
   static NodeStatus.Health health(GovernanceStatus status) {
     List<String> parts = new ArrayList<>();
@@ -116,8 +116,8 @@ final class GovernanceWatch implements AutoCloseable {
   }
 
   /**
-   * Returns a health notice for each of a chain's streams that has a governance notice about its
-   * price range or message gas.
+   * Returns a passing health check, flagged for attention, for each of a chain's streams whose
+   * range of allowed prices has moved or whose {@code messageGas} is unusual.
    */
   static List<NodeStatus.Health> priceHealth(GovernanceStatus status) {
     Map<RsmId, String> texts = new TreeMap<>();

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the local ledger with its pair of streams to one remote chain after each poll. It
- * releases the payloads that receipts cover, and detects the symptoms of a ledger that was restored
- * from a backup. Runs on the follower's thread.
+ * Compares the local ledger with its pair of streams to one remote chain after each poll. It lets
+ * the store erase the payloads of messages that have a receipt, and detects the symptoms of a
+ * ledger that was restored from a backup. Runs on the follower's thread.
  */
 final class LedgerLinkWatch {
   private static final Logger LOG = LoggerFactory.getLogger(LedgerLinkWatch.class);
@@ -38,8 +38,8 @@ final class LedgerLinkWatch {
   private long executed = UNKNOWN;
 
   /**
-   * The highest quacked bundle at the last check, which this node may not have built yet. {@code
-   * headAfterAck} is the first head that was read after that quack.
+   * The highest quacked bundle at the last check, which this node may not have built yet. {@link
+   * #headAfterAck} is the number of the first ledger head that was read after that quack.
    */
   private long unbuilt;
 
@@ -66,7 +66,8 @@ final class LedgerLinkWatch {
   }
 
   /**
-   * Releases receipted payloads and runs all checks after a poll.
+   * Lets the store erase the payloads of messages that have a receipt, and checks for signs of a
+   * restore. Called after each poll.
    *
    * @param head the head that the poll read at its start
    */
@@ -86,7 +87,7 @@ final class LedgerLinkWatch {
         checkDivergence(replica.destination().inbox().divergence());
       }
     } catch (ChainUnavailableException e) {
-      LOG.debug("stream {}: receipts are read later: {}", outgoing, e.getMessage());
+      LOG.debug("stream {}: could not read receipts, will retry: {}", outgoing, e.getMessage());
     }
   }
 
@@ -129,10 +130,11 @@ final class LedgerLinkWatch {
   }
 
   /**
-   * Reports a restore of the remote ledger if its nodes withdraw the ack of an executed bundle.
-   * Nodes that lost their disks also withdraw acks, but never those of executed bundles. The check
-   * uses the receipts of the previous poll, because local peers may have resent the bundles since.
-   * It is also called after the follower has stopped for a rewind.
+   * Reports a restore of the remote ledger if its nodes withdraw the ack of an executed bundle,
+   * that is, acknowledge fewer bundles than before. Nodes that lost their disks also withdraw acks,
+   * but never those of executed bundles. The check uses the receipts of the previous poll, because
+   * local peers may have resent the bundles since. It is also called after the follower has stopped
+   * for a rewind.
    */
   void checkWithdrawal() {
     OptionalLong held = replica.source().withdrawnTo();
@@ -152,7 +154,7 @@ final class LedgerLinkWatch {
             "its nodes no longer hold bundle " + next + ", which it had executed");
       }
     } catch (StoreException e) {
-      LOG.debug("stream {}: withdrawn acks are not diagnosed: {}", outgoing, e.getMessage());
+      LOG.debug("stream {}: could not diagnose the withdrawn acks: {}", outgoing, e.getMessage());
     }
   }
 

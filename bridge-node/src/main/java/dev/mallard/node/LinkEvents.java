@@ -108,7 +108,7 @@ final class LinkEvents implements LinkListener {
   public void onSuspect(String reason) {
     chainStatus.onSuspect(outgoing, reason, clock.nowMillis());
     // A health check warns if this persists.
-    LOG.debug("stream {}: the Outbox is read again: {}", outgoing, reason);
+    LOG.debug("stream {}: inconsistent Outbox read, will retry: {}", outgoing, reason);
   }
 
   @Override
@@ -184,7 +184,7 @@ final class LinkEvents implements LinkListener {
         }
         case InboxEvent.AnswerReceived answer -> {
           LOG.info(
-              "stream {}: the sender of message {} was told that it {}",
+              "stream {}: the sender of message {} received its outcome: {}",
               outgoing,
               answer.index(),
               answer.outcome());

@@ -23,7 +23,8 @@ final class LinkHealth {
   private static final long UNSENT_MILLIS_MAX = 60_000;
 
   private static final String FORGERY_REMEDY =
-      "follow the recovery runbook in docs/SECURITY.md; keep the node running and keep its data folder";
+      "follow the recovery runbook in docs/SECURITY.md; keep the node running and keep its data"
+          + " folder";
 
   private final ChainStatus chainStatus;
   private final WaitClock acknowledged;
@@ -52,8 +53,9 @@ final class LinkHealth {
     if (stream.halted().isEmpty() && acknowledged.isTooLong(unackedMillis)) {
       String remedy =
           stream.certified() < stream.built()
-              ? "start the nodes of this chain that it names"
-              : "the other chain's nodes do not acknowledge: see /v1/peers, and ask their operators";
+              ? "start the listed nodes of this chain"
+              : "the other chain's nodes do not acknowledge: see /v1/peers, and ask their"
+                    + " operators";
       return waiting(stream.stream(), unackedMillis, stream.waitsOn(), remedy);
     }
     if (stream.halted().isEmpty() && reported.isTooLong(unreportedMillis)) {
@@ -62,11 +64,11 @@ final class LinkHealth {
           unreportedMillis,
           "message "
               + (chainStatus.reported(stream.stream()) + 1)
-              + " or a later one is held by the other chain's validators, and no receipt says that it"
-              + " was executed",
+              + " or a later one is held by the other chain's validators, and no receipt reports"
+              + " its execution",
           "ask an operator of chain "
               + stream.stream().destination()
-              + ": the health of its nodes says what deliveries wait for");
+              + ": its nodes' health checks show why deliveries are delayed");
     }
     return stream(stream.stream().toString(), stream.halted());
   }
@@ -78,16 +80,17 @@ final class LinkHealth {
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
       String remedy =
           stream.held() > stream.executed()
-              ? "fix the reported error; if it is another replica's turn all the time, look at the"
-                  + " accounts that pay for deliveries, and whether the Inbox is paused"
-              : "the nodes that hold it do not answer: see /v1/peers";
+              ? "fix the reported error; if it is always another replica's turn to deliver, check"
+                    + " the accounts that pay for deliveries, and whether the Inbox is paused"
+              : "the nodes that hold it do not respond: see /v1/peers";
       return waiting(stream.stream(), waited, stream.waitsOn(), remedy);
     }
     if (stream.halted().isEmpty() && !stream.unable().isEmpty()) {
       return Health.failing(
           "stream " + stream.stream(),
-          "this node can't deliver: " + stream.unable(),
-          "name an RPC in chain.rpc-urls that takes transactions; meanwhile only other validators can deliver");
+          "this node cannot deliver: " + stream.unable(),
+          "add an RPC that accepts transactions to chain.rpc-urls; meanwhile only other validators"
+              + " can deliver");
     }
     return stream(stream.stream().toString(), stream.halted());
   }
@@ -112,7 +115,8 @@ final class LinkHealth {
     return Optional.of(
         Health.failing(
             "forgery " + stream.stream(),
-            "the other chain's Inbox has accepted entries that this chain did not send: its nodes acknowledge bundle "
+            "the other chain's Inbox has accepted entries that this chain did not send: its nodes"
+                + " acknowledge bundle "
                 + stream.quacked()
                 + ", and the last one sent is "
                 + stream.built()
@@ -127,7 +131,8 @@ final class LinkHealth {
         : Optional.of(
             Health.failing(
                 "forgery " + stream,
-                "the Inbox has accepted entries that the source did not send, or the source's validators certify two streams: "
+                "the Inbox has accepted entries that the source did not send, or the source's"
+                    + " validators certify two conflicting streams: "
                     + divergence,
                 FORGERY_REMEDY));
   }
@@ -166,13 +171,14 @@ final class LinkHealth {
 
   private static Health stream(String stream, String halted) {
     return halted.isEmpty()
-        ? Health.passing("stream " + stream, "runs")
+        ? Health.passing("stream " + stream, "running")
         : Health.failing("stream " + stream, "halted: " + halted, haltRemedy(halted));
   }
 
   static String haltRemedy(String halted) {
     return halted.startsWith(SourceStatus.REORG)
-        ? "compare that block with other validators' chain nodes. If the RPC is wrong, correct it; on an EVM chain the stream then resumes, elsewhere restart. Keep the data folder"
+        ? "compare that block with other validators' chain nodes. If the RPC is wrong, correct it;"
+              + " on an EVM chain the stream then resumes, elsewhere restart. Keep the data folder"
         : "see the log for the cause and fix it, then restart; keep the data folder";
   }
 }

@@ -27,7 +27,7 @@ final class LinkMonitor {
   private final boolean isBetweenLedgers;
 
   /**
-   * Watches a link that has not started.
+   * Creates a monitor for a replica that has not started yet.
    *
    * @param isBetweenLedgers whether both chains are crash-fault ledgers, whose members do not forge
    */
@@ -66,7 +66,10 @@ final class LinkMonitor {
     overdue.onSent(count);
   }
 
-  /** Sends the status queries that are due. Called on the follower's thread after each poll. */
+  /**
+   * Sends the message status queries that are due to the remote chain's nodes. Called on the
+   * follower's thread after each poll.
+   */
   void onPoll(long nowMillis) {
     free.onPoll(nowMillis);
     replica.remoteStatus().retryDue();

@@ -153,7 +153,7 @@ final class LiveView implements NodeView {
     Optional<StoreException> diskFailure = store.failure();
     String remedy =
         diskFailure.isPresent()
-            ? "repair the disk, then restart the node; nothing was acknowledged that is not on it"
+            ? "repair the disk, then restart the node; everything that was acknowledged is on disk"
             : "restart the node; no message is lost";
     return diskFailure
         .or(store::indexFailure)

@@ -46,7 +46,10 @@ public final class MallardNode implements AutoCloseable {
   private static final int RETRY_POLLS_MAX = 15;
   private static final int HEALTH_MILLIS = 5_000;
 
-  /** The interval between upkeep rounds once all chains are served and their peers are found. */
+  /**
+   * The interval between rounds of {@link #runUpkeep} once all chains are served and their peers
+   * are found.
+   */
   private static final int UPKEEP_MILLIS = 15_000;
 
   private final NodeConfig config;
@@ -139,7 +142,7 @@ public final class MallardNode implements AutoCloseable {
                 samples ->
                     samples.gauge(
                         "mallard_queue_length",
-                        "Work waiting in loops and workers",
+                        "Tasks queued on event loops and workers.",
                         queuedTasks())),
             System::currentTimeMillis);
     this.api = new ApiServer(config.api(), view, metrics::scrape, guide);
@@ -172,11 +175,12 @@ public final class MallardNode implements AutoCloseable {
       throw new IOException(
           "net.protection is \""
               + config.net().protection().configName()
-              + "\", but what "
+              + "\", but the data in "
               + config.dataFolder()
-              + " holds is "
+              + " is "
               + other
-              + ": write it as before. To change it, first stop all nodes that are to change, then set data-folder of each to a new folder; the ledger has all they need");
+              + ": restore the previous value. To change it, first stop all affected nodes, then"
+              + " set data-folder of each to a new folder; they resync from the ledger");
     }
     Files.writeString(config.dataFolder().resolve(isSigned ? "signed" : "unsigned"), "");
   }
@@ -262,7 +266,7 @@ public final class MallardNode implements AutoCloseable {
   private boolean runUpkeepRound() {
     RunningNode node = running;
     if (node != null && loader.isRewindDue(node)) {
-      // All in-memory state may stem from the forgery: peers, validator sets and frontiers.
+      // All in-memory state may stem from the forgery: peers, validator sets and stream positions.
       view.onRewinding();
       closeRunning();
       loader.rewind(node);
@@ -282,7 +286,7 @@ public final class MallardNode implements AutoCloseable {
         unconnected.remove(remote);
         view.onConnected(remote.id());
       } catch (IOException | RuntimeException e) {
-        LOG.debug("chain {} waits: {}", remote.id(), e.getMessage());
+        LOG.debug("chain {} is not served yet: {}", remote.id(), e.getMessage());
         view.onWaiting(remote.id(), String.valueOf(e.getMessage()));
       }
     }
@@ -311,7 +315,7 @@ public final class MallardNode implements AutoCloseable {
     } catch (IOException | RuntimeException | Error e) {
       closeRunning();
       String reason = String.valueOf(e.getMessage());
-      LOG.debug("the node waits: {}", reason);
+      LOG.debug("the node cannot start yet: {}", reason);
       view.onWaiting(reason);
       return null;
     }
@@ -366,7 +370,7 @@ public final class MallardNode implements AutoCloseable {
     try {
       closing.run();
     } catch (IOException e) {
-      LOG.warn("a part did not stop in order: {}", e.getMessage());
+      LOG.warn("a component did not shut down gracefully: {}", e.getMessage());
     }
   }
 }

@@ -7,8 +7,8 @@ import dev.mallard.store.kv.StoreLimits;
 
 /**
  * Divides the heap that messages may use in a node, regardless of the number of peers and streams
- * ([G-4]). Each stage gets a fixed number of the 24 parts, so that a full stage cannot starve the
- * stage that drains it.
+ * ([G-4]). Each processing stage gets a fixed share, in 24ths, so that a full stage cannot starve
+ * the stage that drains it.
  */
 record MemoryBudget(long bytes) {
   private static final long MIB = 1L << 20;
@@ -35,21 +35,21 @@ record MemoryBudget(long bytes) {
   }
 
   /**
-   * Returns the network limits: 4 parts for send queues and 4 for unprocessed messages, from which
-   * 2 more follow for partial frames.
+   * Returns the network limits: 4/24 of the budget for send queues, 4/24 for unprocessed messages,
+   * and another 2/24 for partially received frames.
    */
   NetLimits net() {
     return NetLimits.defaults().withMemoryLimit(parts(4));
   }
 
-  /** Returns the store limits, with 5 parts for the journal's queue. */
+  /** Returns the store limits, with 5/24 of the budget for the journal's queue. */
   StoreLimits store() {
     return StoreLimits.defaults().withQueueBytesAtMost(parts(5));
   }
 
   /**
-   * Returns the memory that all streams share: 4 parts for unquacked bundles and 5 for unverified
-   * bundles.
+   * Returns the memory that all streams share: 4/24 of the budget for unquacked bundles, and 5/24
+   * for unverified bundles.
    */
   StreamMemory streams(int remotes) {
     return new StreamMemory(

@@ -66,7 +66,8 @@ final class MisbehaviourReporter {
    * Advances the report of each piece of unsettled evidence. Blocks; a failed step is retried
    * later.
    *
-   * @param turnsAhead the number of validators whose turn to report comes before this node's
+   * @param turnsAhead the number of validators that precede this node in the order in which
+   *     validators take turns to report
    */
   void proceed(int turnsAhead) {
     List<StoreWrite.Evidence> unsettled = new ArrayList<>();
@@ -75,7 +76,7 @@ final class MisbehaviourReporter {
         unsettled.addAll(store.readEvidence(stream));
       }
     } catch (StoreException unreadable) { // The store's health check reports this.
-      LOG.debug("no evidence can be read: {}", unreadable.getMessage());
+      LOG.debug("could not read stored evidence: {}", unreadable.getMessage());
       return;
     }
     unsettled.removeIf(StoreWrite.Evidence::isSettled);
@@ -98,7 +99,8 @@ final class MisbehaviourReporter {
     } catch (IOException | RuntimeException failed) { // An RPC response may be malformed.
       entry.notBefore = seconds + entry.pauseSeconds;
       LOG.warn(
-          "stream {}: validator {} contradicted itself, and the chain can't be told now: {}. Next try in {} s",
+          "stream {}: validator {} equivocated, and reporting it to the chain failed: {}. Retrying"
+              + " in {} s",
           evidence.stream(),
           evidence.replica().key(),
           failed.getMessage(),
@@ -131,7 +133,7 @@ final class MisbehaviourReporter {
   /** Marks the evidence as settled. If the write fails, the next round settles it again. */
   private void settle(StoreWrite.Evidence evidence, LieReport.Stage stage) {
     LOG.warn(
-        "stream {}: validator {}, which contradicted itself, {}",
+        "stream {}: validator {}, which equivocated, {}",
         evidence.stream(),
         evidence.replica().key(),
         stage.text());

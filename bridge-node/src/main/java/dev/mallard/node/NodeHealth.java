@@ -31,7 +31,8 @@ final class NodeHealth {
                 Health.failing(
                     "signer",
                     reason,
-                    "start it, or correct identity.signer and restart; until then this node signs nothing")));
+                    "start the signer, or correct identity.signer and restart; until then this node"
+                        + " signs nothing")));
     checks.add(peers(node, node.validators(), true));
     node.links().forEach(link -> checks.add(peers(node, link)));
 
@@ -76,6 +77,6 @@ final class NodeHealth {
         : Health.failing(
             component,
             detail + ", unreachable: " + node.network().names(unreachable),
-            "/v1/peers says why: start the nodes that are offline, or correct their endpoints");
+            "/v1/peers shows why: start the nodes that are offline, or correct their endpoints");
   }
 }

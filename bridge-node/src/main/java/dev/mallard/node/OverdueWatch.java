@@ -143,7 +143,7 @@ final class OverdueWatch {
                 Cause.VALIDATORS,
                 local,
                 stream.waitsOn(),
-                "see the status of this chain's other nodes, and whether the Inbox is paused"));
+                "check the status of this chain's other nodes, and whether the Inbox is paused"));
   }
 
   private static Reason unacknowledged(SourceStatus stream) {
@@ -152,7 +152,7 @@ final class OverdueWatch {
             Cause.VALIDATORS,
             stream.stream().source(),
             stream.waitsOn(),
-            "see the status of the nodes that it names")
+            "check the status of the listed nodes")
         : new Reason(
             Cause.REMOTE_CHAIN,
             stream.stream().destination(),
@@ -165,7 +165,7 @@ final class OverdueWatch {
         Cause.REMOTE_CHAIN,
         stream.stream().destination(),
         "its validators hold the message, and have not reported that it was executed",
-        "ask the other chain's operators: their nodes' status says what deliveries wait for");
+        "ask the other chain's operators: their nodes' status shows why deliveries are delayed");
   }
 
   /**
@@ -179,7 +179,8 @@ final class OverdueWatch {
           Cause.RPC,
           stream.stream().source(),
           "this node has read the Outbox up to block " + stream.readBlock() + " of " + finalized,
-          "wait while it catches up; if the RPC is slow or fails often, add another to chain.rpc-urls");
+          "wait while it catches up; if the RPC is slow or fails often, add another to"
+              + " chain.rpc-urls");
     }
     return new Reason(
         Cause.FINALITY,

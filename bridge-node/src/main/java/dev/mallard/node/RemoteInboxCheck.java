@@ -63,7 +63,7 @@ final class RemoteInboxCheck {
         return Health.failing(
             "net.protection",
             "validators of chain " + witnesses + " have \"" + theirs.configName() + "\"",
-            "write the same net.protection at all nodes, then restart");
+            "set the same net.protection on all nodes, then restart");
       }
     }
     return Health.failing(

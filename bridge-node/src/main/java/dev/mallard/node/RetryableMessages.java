@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the entries that failed on the local chain and may be retried: messages, and answers that
- * the original sender did not handle. They need tracking because a retry can occur in a block
- * without a delivery. Confined to the follower's thread.
+ * Tracks the entries that failed on the local chain and may be retried: messages, and receipts
+ * ("answers") that the original sender's contract failed to handle. They need tracking because a
+ * retry can occur in a block without a delivery. Confined to the follower's thread.
  */
 final class RetryableMessages {
   /** The maximum number of tracked entries; the newest are kept ([G-4]). */
@@ -29,9 +29,10 @@ final class RetryableMessages {
   private final Map<Long, Long> open = BoundedMap.fifo(OPEN_MAX);
 
   /**
-   * Loads the unhandled answers from the message index. Blocks.
+   * Loads the receipts that their senders' contracts failed to handle from the message index.
+   * Blocks.
    *
-   * @param stream the incoming stream, which carries the messages and answers
+   * @param stream the incoming stream, which carries the messages and receipts
    */
   RetryableMessages(MessageIndex index, StreamId stream, long nowMillis) throws StoreException {
     this.index = index;
@@ -58,16 +59,16 @@ final class RetryableMessages {
   }
 
   /**
-   * Records that the sender of a message did not handle its answer.
+   * Records that the sender of a message failed to handle the message's receipt.
    *
-   * @param answer the index of the entry that carried the answer
+   * @param answer the index of the receipt's entry
    */
   void onAnswerUnhandled(long message, long answer, long nowMillis) {
     open.put(answer, nowMillis + WATCHED_MILLIS);
     index.onAnswer(stream.reverse(), message, answer);
   }
 
-  /** Records that the sender of a message handled its answer, possibly after a retry. */
+  /** Records that the sender of a message handled the message's receipt, possibly after a retry. */
   void onAnswerHandled(long message, long answer) {
     if (open.containsKey(answer)) {
       index.onAnswer(stream.reverse(), message, 0);

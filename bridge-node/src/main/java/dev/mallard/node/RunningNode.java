@@ -193,7 +193,7 @@ final class RunningNode implements AutoCloseable {
       store.finalizedState().saveTrusted(trusted);
     } catch (StoreException e) {
       LOG.error(
-          "chain {}: its trusted validator set is not stored. Check the disk: {}",
+          "chain {}: could not store its trusted validator set. Check the disk: {}",
           trusted.start().table().rsm(),
           e.getMessage());
     }
@@ -342,7 +342,8 @@ final class RunningNode implements AutoCloseable {
   }
 
   /**
-   * Probes the signer in the background, so that even an idle node notices when it is unreachable.
+   * Checks the signer's availability in the background, so that even an idle node notices when it
+   * is unreachable.
    */
   void probeSigner() {
     signing.offer(key::probe);

@@ -103,8 +103,8 @@ final class StartupState {
   }
 
   /**
-   * Returns whether the RPC endpoints may be on another chain than the store. If so, the stored
-   * copies must not be overwritten.
+   * Returns whether the RPC endpoints may follow a different chain from the one that the stored
+   * data came from. If so, the stored copies must not be overwritten.
    */
   private boolean isChainInDoubt() throws ChainUnavailableException {
     if (chain.continuity() instanceof Continuity.Untracked) {
@@ -119,7 +119,8 @@ final class StartupState {
         new ChainUnavailableException(
             "chain "
                 + chain.rsm()
-                + ": no RPC has the finalized block that this node has stored. Wait if the chain node is syncing, or correct chain.rpc-urls"));
+                + ": no RPC has the finalized block that this node has stored. Wait if the chain"
+                + " node is syncing, or correct chain.rpc-urls"));
   }
 
   private <T> T fallBack(Optional<T> copy, ChainUnavailableException cause)

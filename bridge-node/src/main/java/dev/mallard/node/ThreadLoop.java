@@ -92,7 +92,7 @@ public final class ThreadLoop implements StreamLoop {
       return;
     }
     if (!queue.offer(new Work(completion, ThreadLoop::noOp))) {
-      halt(new IllegalStateException("more than " + QUEUE_MAX + " completions wait"));
+      halt(new IllegalStateException("more than " + QUEUE_MAX + " completions are queued"));
     }
     drainIfEnded();
   }
@@ -157,7 +157,8 @@ public final class ThreadLoop implements StreamLoop {
   public void halt(Throwable cause) {
     if (!closed && haltCause.compareAndSet(null, cause)) {
       LOG.error(
-          "stream loop {} halted; the node goes on without it. Report this with the log",
+          "stream loop {} halted; the node continues without it. Please report this bug with the"
+              + " log",
           name,
           cause);
       drainIfEnded();

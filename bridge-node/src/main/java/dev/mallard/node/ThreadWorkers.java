@@ -50,7 +50,7 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
       pool.execute(() -> run(work, failed));
     } catch (RejectedExecutionException refused) {
       if (!pool.isShutdown()) {
-        throw new IllegalStateException("more work waits than the windows allow", refused);
+        throw new IllegalStateException("the worker queue has overflowed", refused);
       }
     }
   }
@@ -61,7 +61,10 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
     } catch (SignerUnavailableException unreachable) { // The signer's health check reports this.
       failed.run();
     } catch (RuntimeException | Error bug) {
-      LOG.error("a worker met a bug; others go on. Report this with the log", bug);
+      LOG.error(
+          "unexpected error in a worker task; other tasks continue. Please report this bug with the"
+              + " log",
+          bug);
       failed.run();
     }
   }

@@ -45,7 +45,10 @@ final class ValidatorSetLoader {
   private final ValidatorDuties duties;
   private final MisbehaviourReporter reports;
 
-  /** The remote chains that have withdrawn acks since this process started. */
+  /**
+   * The remote chains whose nodes have withdrawn acks, as after a rewind, since this process
+   * started.
+   */
   private final Set<RsmId> withdrawn = new HashSet<>();
 
   ValidatorSetLoader(NodeConfig config, ChainConnector chain, BridgeAddress key, BridgeStore store)
@@ -82,14 +85,14 @@ final class ValidatorSetLoader {
       throw new IOException(
           "bridge key "
               + key.toHex()
-              + " is no validator of chain "
+              + " is not a validator of chain "
               + config.chain().id()
               + "; register it, or set identity.keystore to the registered key");
     }
     if (local.table().indexOf(key).isEmpty() && config.net().endpoint().isEmpty()) {
       throw new IOException(
-          "write net.endpoint, where others reach this node: it does not validate now, so the"
-              + " registry does not tell them");
+          "set net.endpoint to this node's public address: it is not an active validator, so peers"
+              + " cannot read its address from the registry");
     }
     return local;
   }
@@ -119,7 +122,7 @@ final class ValidatorSetLoader {
         }
       }
     } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
-      LOG.debug("looking for replacements later: {}", e.getMessage());
+      LOG.debug("could not check for validator set replacements, will retry: {}", e.getMessage());
     }
     return false;
   }
@@ -137,7 +140,9 @@ final class ValidatorSetLoader {
         }
       } catch (IOException e) {
         LOG.error(
-            "stream {} is rewound later. Check the disk: {}", source.stream(), e.getMessage());
+            "could not rewind stream {}, will retry. Check the disk: {}",
+            source.stream(),
+            e.getMessage());
       }
     }
   }
@@ -165,7 +170,7 @@ final class ValidatorSetLoader {
     try {
       duties.perform(turnsAhead);
     } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
-      LOG.debug("the StakeRegistry is called later: {}", e.getMessage());
+      LOG.debug("could not call the StakeRegistry, will retry: {}", e.getMessage());
     }
     reports.proceed(turnsAhead);
   }
@@ -181,7 +186,7 @@ final class ValidatorSetLoader {
         StakeTable current = registry.read().table();
         node.links().forEach(link -> link.replica().source().onRegistry(current));
       } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
-        LOG.debug("looking for present validators later: {}", e.getMessage());
+        LOG.debug("could not read the current validator set, will retry: {}", e.getMessage());
       }
     }
   }
@@ -195,7 +200,7 @@ final class ValidatorSetLoader {
       try {
         node.network().addRegistryEndpoints(registry.read());
       } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
-        LOG.debug("looking for peers later: {}", e.getMessage());
+        LOG.debug("peer discovery failed, will retry: {}", e.getMessage());
       }
     }
   }
@@ -211,7 +216,7 @@ final class ValidatorSetLoader {
             .addRegistryEndpoints(
                 ContractServices.installed().remoteRegistry(remote.id(), remote.registry().get()));
       } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
-        LOG.debug("chain {}: looking for peers later: {}", remote.id(), e.getMessage());
+        LOG.debug("chain {}: peer discovery failed, will retry: {}", remote.id(), e.getMessage());
       }
     }
   }

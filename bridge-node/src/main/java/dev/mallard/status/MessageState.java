@@ -36,16 +36,10 @@ public enum MessageState {
   EXPIRED,
   RECEIPT;
 
-  /**
-   * How long a message stays non-final while it awaits status that only the remote chain's nodes
-   * know.
-   */
+  /** How long {@link #isFinal} waits for status that only the remote chain's nodes know. */
   private static final long REMOTE_STATUS_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
 
-  /**
-   * How long a message stays non-final while it awaits only a detail: the transaction that
-   * delivered it.
-   */
+  /** How long {@link #isFinal} waits if only the hash of the delivery transaction is missing. */
   private static final long DETAILS_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
 
   /** Returns the state's name as it appears in JSON. */

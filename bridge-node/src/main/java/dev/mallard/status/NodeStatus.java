@@ -51,7 +51,7 @@ public record NodeStatus(
     @Override
     public String toString() {
       return index < 0
-          ? name() + ", no validator in epoch " + epoch
+          ? name() + ", not a validator in epoch " + epoch
           : "validator " + name() + " with stake " + stake + " of " + total + " in epoch " + epoch;
     }
   }
@@ -84,7 +84,7 @@ public record NodeStatus(
       String detail,
       String remedy,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isNotice) {
-    /** Creates a check that is not a notice. */
+    /** Creates a check that is not flagged for an operator's attention. */
     public Health(String component, boolean ok, String detail, String remedy) {
       this(component, ok, detail, remedy, false);
     }

@@ -30,7 +30,10 @@ public interface NodeView {
   /** Returns how long each stream's messages have been waiting. */
   List<StreamWait> waits();
 
-  /** Returns the streams in which a message is overdue. {@link #status} has a notice for each. */
+  /**
+   * Returns the streams in which a message is overdue. {@link #status} has a warning for each among
+   * its health checks.
+   */
   default List<Overdue> overdue() {
     return List.of();
   }
@@ -82,11 +85,11 @@ public interface NodeView {
   record StreamWait(StreamId stream, long oldestMillis, OptionalLong quietMillis) {}
 
   /**
-   * A peer and its weight.
+   * A peer with its stake.
    *
-   * @param name how people name it: {@code 31338/2}
-   * @param index its place in its chain's stake table
-   * @param share of that chain's stake, 0 to 1, for display
+   * @param name the peer's display name, such as {@code 31338/2}
+   * @param index the peer's index in its chain's validator set
+   * @param share the peer's share of that chain's stake, from 0 to 1, for display
    * @param quorum the stake that a certificate of that chain needs
    */
   record Peer(PeerStatus status, String name, int index, Stake stake, double share, Stake quorum) {

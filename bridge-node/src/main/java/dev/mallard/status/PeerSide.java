@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * One chain's nodes, seen from this one.
+ * A summary of this node's connections to the validators of one chain.
  *
- * @param isLocal the chain of this node, which counts itself as connected
- * @param peers other nodes
+ * @param isLocal whether it is this node's own chain, in which case both stakes include this node's
+ * @param peers the number of the chain's validators, excluding this node
  * @param quorum the stake that a certificate of this chain needs
  */
 public record PeerSide(
@@ -26,7 +26,7 @@ public record PeerSide(
   private static final long SHARE_STEPS = 1_000_000;
 
   /**
-   * Returns the local chain's side and the side of each chain that has a peer, ordered by chain id.
+   * Returns a summary for the local chain and for each chain that has a peer, ordered by chain id.
    */
   public static List<PeerSide> of(NodeStatus.Identity identity, List<NodeView.Peer> peers) {
     TreeSet<RsmId> rsms = new TreeSet<>();
@@ -52,7 +52,10 @@ public record PeerSide(
     return peers.stream().map(NodeView.Peer::stake).reduce(first, Stake::plus);
   }
 
-  /** Whether they can certify what leaves their chain ([CERT-2]). */
+  /**
+   * Returns whether the connected validators have enough stake to certify their chain's bundles
+   * ([CERT-2]).
+   */
   public boolean hasQuorum() {
     return !stake.isZero() && connectedStake.isAtLeast(quorum);
   }

@@ -191,8 +191,8 @@ class ByzantinePeerTest {
         Await.until("connected", () -> attacker.isConnected(victim));
         long startNanos = System.nanoTime();
         flood(attacker, victim, invalidMessages);
-        Await.until("cut off", () -> disconnects.get() > 0);
-        Await.until("nothing waits", () -> workers.queuedTasks() == 0);
+        Await.until("the peer is banned", () -> disconnects.get() > 0);
+        Await.until("the worker queue is empty", () -> workers.queuedTasks() == 0);
         long seconds = 1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
 
         assertEquals("", replica.source().status().halted());

@@ -55,7 +55,7 @@ class ChainStatusTest {
     observeHeads(5, 0);
     chainStatus.onHeads(new ChainHeads(head(300), head(5)), 600_000, 0);
     assertTrue(chainStatus.health(600_000).ok());
-    assertTrue(assertUnhealthy(601_000).detail().startsWith("no block became final for 601 s"));
+    assertTrue(assertUnhealthy(601_000).detail().startsWith("no block was finalized for 601 s"));
     observeHeads(299, 602_000);
     assertTrue(chainStatus.health(602_000).ok());
   }
@@ -152,7 +152,8 @@ class ChainStatusTest {
     failUntil(10_000, at -> chainStatus.onUnavailable("refused", at));
     assertEquals("refused", assertUnhealthy(10_000).detail());
     observeHeads(6, 10_000);
-    assertEquals("refused", assertUnhealthy(10_000).detail(), "heads alone are not the Inbox");
+    assertEquals(
+        "refused", assertUnhealthy(10_000).detail(), "new heads alone do not complete a poll");
     chainStatus.onPollSucceeded();
     assertTrue(chainStatus.health(10_000).ok());
   }

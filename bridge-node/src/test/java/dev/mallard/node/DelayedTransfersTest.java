@@ -49,15 +49,15 @@ class DelayedTransfersTest {
       assertFalse(delays.isAnyOpen());
       delays.onDelayed(new MessageId(IN, 7), DELAY);
       assertTrue(delays.isAnyOpen());
-      Await.until("it is kept", () -> delayedCount(store) == 1);
+      Await.until("the delay is stored", () -> delayedCount(store) == 1);
     }
     try (BridgeStore store = open()) {
       DelayedTransfers delays = new DelayedTransfers(store.messages(), BOTH, true);
       delays.onEnded(6, TransferDelay.State.RELEASED);
-      assertTrue(delays.isAnyOpen(), "that was another stream's");
+      assertTrue(delays.isAnyOpen(), "delay 6 belongs to another stream");
       delays.onEnded(5, TransferDelay.State.RELEASED);
       assertFalse(delays.isAnyOpen());
-      Await.until("its end is kept", () -> delayedCount(store) == 0);
+      Await.until("the release is stored", () -> delayedCount(store) == 0);
     }
   }
 

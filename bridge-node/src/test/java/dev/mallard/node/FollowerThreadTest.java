@@ -110,22 +110,22 @@ class FollowerThreadTest {
   void readingResumesAfterAnOutage() {
     chain.isUnreachable = true;
     follower.start();
-    Await.until("it is away", () -> listener.unavailable.get() > 1);
+    Await.until("the outage is reported", () -> listener.unavailable.get() > 1);
     chain.isUnreachable = false;
     Await.until("read", () -> listener.readTo == chain.finalized);
     chain.isUnreachable = true;
     int before = listener.unavailable.get();
     chain.advance(10);
-    Await.until("it is away again", () -> listener.unavailable.get() > before);
+    Await.until("the second outage is reported", () -> listener.unavailable.get() > before);
     chain.isUnreachable = false;
-    Await.until("read on", () -> listener.readTo == chain.finalized);
+    Await.until("the new blocks are read", () -> listener.readTo == chain.finalized);
   }
 
   @Test
   void anErrorInAConnectorDoesNotStopTheFollower() {
     chain.injectedError = new StackOverflowError("wanted by the test");
     follower.start();
-    Await.until("it is told", () -> listener.unavailable.get() > 0);
+    Await.until("the error is reported", () -> listener.unavailable.get() > 0);
     chain.injectedError = null;
     follower.wake();
     Await.until("read", () -> listener.readTo == chain.finalized);
@@ -135,10 +135,10 @@ class FollowerThreadTest {
   void theInboxIsFollowedWhileTheOutboxIsUnreachable() {
     chain.isOutboxUnreachable = true;
     follower.start();
-    Await.until("the Inbox is told", () -> listener.inboxUpdates.get() > 0);
+    Await.until("the Inbox is reported", () -> listener.inboxUpdates.get() > 0);
     int before = listener.inboxUpdates.get();
     chain.advance(1);
-    Await.until("the Inbox is told on", () -> listener.inboxUpdates.get() > before);
+    Await.until("the Inbox is reported again", () -> listener.inboxUpdates.get() > before);
     assertEquals(0, listener.readTo);
   }
 
@@ -150,7 +150,7 @@ class FollowerThreadTest {
     assertEquals(0, listener.inboxUpdates.get());
     assertTrue(listener.unavailable.get() > 0);
     chain.isInboxUnreachable = false;
-    Await.until("the Inbox is told", () -> listener.inboxUpdates.get() > 0);
+    Await.until("the Inbox is reported", () -> listener.inboxUpdates.get() > 0);
   }
 
   @Test
@@ -158,7 +158,7 @@ class FollowerThreadTest {
   void readingPausesUnderBackpressureAndResumesWhenWoken() {
     listener.isWanted = false;
     follower.start();
-    Await.until("it looked", () -> listener.inboxUpdates.get() > 0);
+    Await.until("the chain is polled", () -> listener.inboxUpdates.get() > 0);
     assertEquals(0, listener.readTo);
     listener.isWanted = true;
     follower.wake();
@@ -171,22 +171,23 @@ class FollowerThreadTest {
     OutboxCursor cursor = new OutboxCursor(new BlockRef(500, Blocks.hash(500)), 0, Hash32.ZERO);
     try (FollowerThread restarted = follower(Optional.of(cursor), 0)) {
       restarted.start();
-      Await.until("it is told", () -> listener.behind == 500);
+      Await.until("the reset is reported", () -> listener.behind == 500);
       assertEquals(0, listener.readTo);
       chain.advance(401);
-      Await.until("read on", () -> listener.readTo == 501);
+      Await.until("the new blocks are read", () -> listener.readTo == 501);
     }
   }
 
   @Test
   void recoveryFromAnOutageIsReportedWithoutANewBlock() {
     follower.start();
-    Await.until("answered", () -> listener.responses.get() > 0);
+    Await.until("a poll succeeds", () -> listener.responses.get() > 0);
     chain.isUnreachable = true;
-    Await.until("away", () -> listener.unavailable.get() > 1);
+    Await.until("the outage is reported", () -> listener.unavailable.get() > 1);
     int before = listener.responses.get();
     chain.isUnreachable = false;
-    Await.until("answered again, without a new block", () -> listener.responses.get() > before);
+    Await.until(
+        "a poll succeeds again, without a new block", () -> listener.responses.get() > before);
   }
 
   @Test
@@ -195,9 +196,10 @@ class FollowerThreadTest {
     Await.until("read", () -> listener.readTo == chain.finalized);
     chain.advance(1);
     chain.headListener.run();
-    Await.until("read on", () -> listener.readTo == chain.finalized);
+    Await.until("the new blocks are read", () -> listener.readTo == chain.finalized);
     chain.advance(1);
-    Await.until("read on without a hint", () -> listener.readTo == chain.finalized);
+    Await.until(
+        "the new block is read without a notification", () -> listener.readTo == chain.finalized);
   }
 
   @Test
@@ -238,7 +240,7 @@ class FollowerThreadTest {
     Await.until("read", () -> listener.readTo == chain.finalized);
     int before = chain.eventsFrom.size();
     chain.advance(1);
-    Await.until("read on, without a delivery", () -> chain.eventsFrom.size() > before);
+    Await.until("events are read without a delivery", () -> chain.eventsFrom.size() > before);
   }
 
   @Test
@@ -248,7 +250,7 @@ class FollowerThreadTest {
         new OutboxRead.FinalityBroken(
             new BlockRef(5, Blocks.hash(5)), new BlockRef(5, Blocks.hash(55)));
     follower.start();
-    Await.until("told", () -> listener.finalityViolations.get() == 1);
+    Await.until("the violation is reported", () -> listener.finalityViolations.get() == 1);
     int before = listener.inboxUpdates.get();
     chain.advance(1);
     Await.until("followed", () -> listener.inboxUpdates.get() > before);

@@ -166,7 +166,7 @@ class LinkHealthTest {
     assertTrue(chainStatus.fundsHealth().isEmpty());
     assertTrue(fundsHealth(20).ok());
     assertUnhealthy(fundsHealth(19), "enough for 1 of the largest", "to " + BridgeAddress.ZERO);
-    assertFalse(fundsHealth(21).ok(), "a price that moves is no end of it");
+    assertFalse(fundsHealth(21).ok(), "a small recovery must not clear the failure");
     assertTrue(fundsHealth(80).ok());
     assertEquals("", fundsHealth(80).remedy());
   }

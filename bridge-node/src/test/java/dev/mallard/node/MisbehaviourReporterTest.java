@@ -97,7 +97,7 @@ final class MisbehaviourReporterTest {
     for (seconds = 0; seconds < 86_400; seconds += 15) {
       reporter.proceed(0);
     }
-    assertEquals(8 + 22, chain.reports.size(), "30 s, twice as much each time, then each hour");
+    assertEquals(8 + 22, chain.reports.size(), "the pause doubles from 30 s up to an hour");
     chain.isUnreachable = false;
     chain.reportStage = LieReport.Stage.NO_LIE;
     seconds += 3_600;

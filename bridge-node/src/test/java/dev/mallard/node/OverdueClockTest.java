@@ -35,7 +35,10 @@ final class OverdueClockTest {
     for (int i = 0; i < 3; i++) {
       waitFor(800);
     }
-    assertEquals(OptionalLong.empty(), waitFor(1_260), "finality came in its latest step");
+    assertEquals(
+        OptionalLong.empty(),
+        waitFor(1_260),
+        "1.5 times the usual wait plus a minute is not overdue");
     assertEquals(OptionalLong.of(1_261_000), waitFor(1_261));
   }
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the tracking of retryable messages. In these tests, entry 12 of {@link #IN} is the answer
- * to message 7 of {@link #OUT}.
+ * Tests the tracking of retryable messages. In these tests, entry 12 of {@link #IN} is the receipt
+ * for message 7 of {@link #OUT}.
  */
 class RetryableMessagesTest {
   private static final StreamId OUT = Blocks.STREAM;
@@ -50,19 +50,19 @@ class RetryableMessagesTest {
     try (BridgeStore store = open()) {
       RetryableMessages retryable = new RetryableMessages(store.messages(), IN, 0);
       retryable.onAnswerHandled(6, 11);
-      assertFalse(retryable.isAnyOpen(0), "nearly all are taken at once");
+      assertFalse(retryable.isAnyOpen(0), "a handled receipt is not tracked");
       retryable.onAnswerUnhandled(7, 12, 0);
       assertTrue(retryable.isAnyOpen(DAY));
-      assertFalse(retryable.isAnyOpen(DAY + 1), "not for ever: each new block is read for it");
-      Await.until("it is kept", () -> untaken(store).equals(Map.of(7L, 12L)));
+      assertFalse(retryable.isAnyOpen(DAY + 1), "tracking must end, because it reads every block");
+      Await.until("the unhandled receipt is stored", () -> untaken(store).equals(Map.of(7L, 12L)));
     }
     try (BridgeStore store = open()) {
       RetryableMessages kept = new RetryableMessages(store.messages(), IN, 0);
       kept.onAnswerHandled(7, 12);
-      assertTrue(kept.isAnyOpen(0), "its block may still vanish");
+      assertTrue(kept.isAnyOpen(0), "a reorg may still undo the retry");
       kept.onRetryFinalized(12);
       assertFalse(kept.isAnyOpen(0));
-      Await.until("its end is kept", () -> untaken(store).isEmpty());
+      Await.until("the retry is stored", () -> untaken(store).isEmpty());
     }
   }
 }

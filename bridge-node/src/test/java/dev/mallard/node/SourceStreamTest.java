@@ -182,7 +182,7 @@ class SourceStreamTest {
           local.replica(0),
           List.of(new PeerMessage.QuackMessage(ack.epoch(), proof)),
           done::incrementAndGet);
-      Await.until("it is worked off", () -> done.get() > before);
+      Await.until("the quack is processed", () -> done.get() > before);
     }
 
     @Override
@@ -282,14 +282,14 @@ class SourceStreamTest {
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
       source.replica.source().onOutbox(reading(6, 200_000));
-      Await.until("it pauses", () -> !source.replica.source().isReadWanted());
+      Await.until("reading pauses", () -> !source.replica.source().isReadWanted());
       Await.until("certified", () -> source.status().certified() == 6);
     }
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
-      Await.until("it pauses again", () -> !source.replica.source().isReadWanted());
+      Await.until("reading pauses again", () -> !source.replica.source().isReadWanted());
       source.onAck(ack(6));
-      Await.until("it goes on", () -> source.replica.source().isReadWanted());
+      Await.until("reading resumes", () -> source.replica.source().isReadWanted());
     }
   }
 
@@ -308,8 +308,8 @@ class SourceStreamTest {
 
       source.onAck(ack(3));
 
-      Await.until("it goes on", () -> source.replica.source().isReadWanted());
-      assertTrue(other.hasCapacity(3_000), "all was returned");
+      Await.until("reading resumes", () -> source.replica.source().isReadWanted());
+      assertTrue(other.hasCapacity(3_000), "all shared memory was released");
     }
   }
 
@@ -323,7 +323,7 @@ class SourceStreamTest {
       source.replica.source().onOutbox(reading(3));
       Await.until("crossed", () -> bundlesSent() == 3);
       var _ = remotes.add(new EpochStart(table(STREAM.destination(), second, next), 1));
-      Await.until("the newcomer hears of it", () -> recipients.contains(next.address()));
+      Await.until("the new validator gets a message", () -> recipients.contains(next.address()));
       Await.until(
           "quacked",
           () -> {
@@ -353,7 +353,7 @@ class SourceStreamTest {
     }
   }
 
-  /** Covers a loop that ticks before it has restored the stored state. */
+  /** Guards against an event loop that ticks before it has restored the stored state. */
   @Test
   @Tag("SEND-2")
   void recoveredCertificatesBeyondTheWindowWaitForCapacity(@TempDir Path folder) throws Exception {
@@ -431,7 +431,7 @@ class SourceStreamTest {
       source.replica.source().onOutbox(reading(7));
       Await.until("two more cross", () -> bundlesSent() == 2);
       assertEquals("", source.status().halted());
-      Await.until("top", () -> source.status().certified() == 7);
+      Await.until("all bundles are certified", () -> source.status().certified() == 7);
     }
   }
 
@@ -473,7 +473,7 @@ class SourceStreamTest {
       assertEquals(List.of(PeerFault.BAD_SIGNATURE, PeerFault.BAD_SIGNATURE), List.copyOf(faults));
       source.onQuack(5, ack(remoteKey, Epoch.FIRST.next(), 5));
       source.onQuack(2, ack(2));
-      Await.until("the true one counts", () -> source.status().quacked() == 2);
+      Await.until("the valid quack counts", () -> source.status().quacked() == 2);
       assertEquals(2, faults.size(), "a peer may be an epoch ahead");
     }
   }

@@ -51,7 +51,7 @@ class ThreadLoopTest {
       assertEquals(1, ticks.get());
       idle.set(false);
     });
-    Await.until("it ticks on", () -> ticks.get() > 2 && steps.get() == 1);
+    Await.until("ticking resumes", () -> ticks.get() > 2 && steps.get() == 1);
   }
 
   @AfterEach
@@ -83,7 +83,7 @@ class ThreadLoopTest {
     assertTrue(loop.offer(steps::incrementAndGet, done::incrementAndGet));
     loop.start(new CountingHandler());
     Await.until("halted", () -> halts.get() == 1);
-    Await.until("nobody waits", () -> done.get() == 3);
+    Await.until("all done callbacks have run", () -> done.get() == 3);
     assertEquals(0, steps.get());
     assertFalse(loop.offer(steps::incrementAndGet, done::incrementAndGet));
     assertTrue(loop.isHalted());
@@ -94,7 +94,7 @@ class ThreadLoopTest {
   void aHaltInTheVeryFirstStepIsFollowedByNoTick() {
     loop.post(() -> loop.halt(new IllegalStateException("sick at once, says the test")));
     loop.start(new CountingHandler());
-    Await.until("told", () -> halts.get() == 1);
+    Await.until("the halt is reported", () -> halts.get() == 1);
     assertEquals(0, ticks.get());
   }
 
@@ -104,7 +104,7 @@ class ThreadLoopTest {
     Await.until("it ticks", () -> ticks.get() > 2);
     loop.halt(new IllegalStateException("the disk is sick, says the test"));
     loop.halt(new IllegalStateException("said twice"));
-    Await.until("told", () -> halts.get() == 1);
+    Await.until("the halt is reported", () -> halts.get() == 1);
     int last = ticks.get();
     Thread thread = haltedOn.get();
     Await.until("the loop's thread ends", () -> thread != null && !thread.isAlive());

@@ -92,7 +92,7 @@ class UnfinalFollowerTest {
 
     chain.unfinal = List.of(sent(101, 0, 1), sent(104, 1, 1));
     poll(104, 1, 1);
-    assertEquals(93, chain.unfinalFrom.getLast(), "all are read anew");
+    assertEquals(93, chain.unfinalFrom.getLast(), "all blocks are read again");
     assertEquals(List.of(101L, 104L), shown());
   }
 

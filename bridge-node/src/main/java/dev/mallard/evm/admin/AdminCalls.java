@@ -130,7 +130,8 @@ public final class AdminCalls {
     CouncilCall call = invocation.call();
     if (call.name().equals("Outbox.setBridge")
         && !isSame(invocation.arguments().getFirst(), local.file().bridge().toHex())) {
-      throw new IOException(subject + " names another TokenBridge than the chain file does");
+      throw new IOException(
+          subject + " names a TokenBridge that differs from the one in the chain file");
     }
     if (call.name().equals(BIND_PEER) || call.name().equals(REGISTER_WRAPPED)) {
       verifyBinding(invocation, subject, isByCouncil);
@@ -229,9 +230,9 @@ public final class AdminCalls {
     if (!isEpoch || !Numeric.toHexString(remote.tableUpdate(epoch)).equals(invocation.table())) {
       throw new IOException(
           subject
-              + " names others than validate chain "
+              + " names a validator set that is not that of chain "
               + remote.id()
-              + ": its proposer wants to speak for that chain. Don't agree");
+              + ": its proposer could forge that chain's messages. Do not approve it");
     }
   }
 
@@ -245,13 +246,13 @@ public final class AdminCalls {
       return;
     }
     if (local.firstEpoch(remote.number()).signum() == 0) {
-      throw new IOException("first carry out `" + OPEN + " " + remote.id() + "` on this chain");
+      throw new IOException("first execute `" + OPEN + " " + remote.id() + "` on this chain");
     }
     BigInteger first = remote.firstEpoch(local.number());
     if (!remote.isOpenInFinalBlock(local.number())) {
       String missing = remote.version().has(OPENING) ? OPEN : ADD_SOURCE;
       throw new IOException(
-          "first carry out `"
+          "first execute `"
               + missing
               + " "
               + local.id()
@@ -329,7 +330,7 @@ public final class AdminCalls {
       throw new IOException(
           String.format(
               Locale.ROOT,
-              "bundles would not fit a transaction on chain %1$s: first propose and carry out"
+              "bundles would not fit a transaction on chain %1$s: first propose and execute"
                   + " `Outbox.setBundleLimits %1$s %2$d %3$d %4$d`",
               remote.id(),
               limits.gasMax(),

@@ -172,7 +172,7 @@ public final class AdminChange {
     if (proposal.isPresent() && proposal.get().isReady() && isPrerequisiteMet) {
       long id = proposal.get().id();
       return withDescription(
-          council.planExecution(deployment.wallet(), id), "carry out proposal " + id + ": ");
+          council.planExecution(deployment.wallet(), id), "execute proposal " + id + ": ");
     }
     if (!hasRole()) {
       return deployment.plan(List.of());
@@ -226,7 +226,7 @@ public final class AdminChange {
   private static Status status(Proposal proposal) {
     OptionalLong id = OptionalLong.of(proposal.id());
     String name = "proposal " + proposal.id();
-    String executeHint = "any account repeats this command, to carry out " + name;
+    String executeHint = "any account repeats this command, to execute " + name;
     if (proposal.isReady()) {
       return new Status(State.READY, id, executeHint);
     }

@@ -187,8 +187,9 @@ public final class ChainConnection {
     }
     NamedTable validators =
         RemoteSet.of(remote, epoch)
-            .orElseThrow(
-                () -> new IOException("the registry of chain " + remoteId + " names no sound set"));
+            .orElseThrow(() ->
+                new IOException(
+                    "the registry of chain " + remoteId + " has no valid validator set"));
     String note =
         set.state() == RemoteSet.State.STALE
             ? " in place of those of epoch " + set.epoch() + ": the stream begins in epoch " + epoch
@@ -315,7 +316,8 @@ public final class ChainConnection {
               + remoteId
               + " would cost "
               + fee
-              + " native tokens, more than the Outbox can ask: look at --coin-value and --wei-per-gas");
+              + " native tokens, more than the Outbox can charge: check --coin-value and"
+              + " --wei-per-gas");
     }
     return new Step(
         "set the price of messages to chain "

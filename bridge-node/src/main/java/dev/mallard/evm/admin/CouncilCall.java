@@ -50,34 +50,34 @@ public record CouncilCall(
 
   private static final List<CouncilCall> ALL =
       """
-      Inbox.addSource uint64 chain, bytes table : takes messages from that chain, certified by its present validators
-      Inbox.prolongPause uint64 chain : takes nothing from that chain for as long again
+      Inbox.addSource uint64 chain, bytes table : accepts messages from that chain, certified by its validator set
+      Inbox.prolongPause uint64 chain : extends the pause of deliveries from that chain by another pause period
       Inbox.reanchor uint64 chain, bytes table, uint64 count, uint64 sequence : after a forgery and the notice, registers that chain's current validator set and rewinds to the last genuine delivery
       Inbox.renewTable uint64 chain, bytes table : registers that chain's current validator set, after the notice (version 1: once the set known here has expired)
-      Inbox.setAdmin address account : gives the Inbox another administrator, irreversibly
-      Inbox.setGuardian address account : says who may pause the Inbox for a while
+      Inbox.setAdmin address account : transfers the Inbox to another administrator, irreversibly
+      Inbox.setGuardian address account : sets the account that may pause the Inbox temporarily
       Inbox.setPaused uint64 chain, bool paused : as guardian, stops or resumes deliveries from that chain
       Outbox.announceReplacement uint64 chain : starts the notice after which that chain's validator set may be replaced; deposits to it stop, and from version 2.1 also those from it
-      Outbox.open uint64 chain, address outbox, address inbox : names that chain's contracts, irreversibly; before Inbox.addSource
-      Outbox.prolongPause uint64 chain : sends nothing to that chain for as long again
-      Outbox.setAdmin address account : gives the Outbox another administrator, irreversibly
-      Outbox.setBridge address bridge : names the TokenBridge that may hold and cancel payouts, irreversibly
+      Outbox.open uint64 chain, address outbox, address inbox : opens the stream to that chain and records its contracts, irreversibly; call it before Inbox.addSource
+      Outbox.prolongPause uint64 chain : extends the pause of sending to that chain by another pause period
+      Outbox.setAdmin address account : transfers the Outbox to another administrator, irreversibly
+      Outbox.setBridge address bridge : sets the TokenBridge that may hold and cancel payouts, irreversibly
       Outbox.setBundleLimits uint64 chain, uint64 gas, uint32 entries, uint32 payloadBytes : limits each bundle to that chain, so that it fits one transaction there; only before Outbox.open and Inbox.addSource
-      Outbox.setGuardian address account : says who may pause the Outbox for a while
+      Outbox.setGuardian address account : sets the account that may pause the Outbox temporarily
       Outbox.setPaused uint64 chain, bool paused : as guardian, stops or resumes sending to that chain
-      Outbox.setPrice uint64 chain, uint56 weiPerGas, uint32 messageGas : a message there costs WEIPERGAS for each unit of gas: its own, and MESSAGEGAS more
+      Outbox.setPrice uint64 chain, uint56 weiPerGas, uint32 messageGas : sets the fee of a message to that chain to WEIPERGAS times the sum of its gas limit and MESSAGEGAS
       Outbox.withdrawReplacement uint64 chain : ends the notice without a replacement; from version 2.1, any account may call it once the announcement has lapsed
-      StakeRegistry.admit address owner, bool admitted : lets an account bond stake, or no longer, where admission is required
+      StakeRegistry.admit address owner, bool admitted : grants or revokes an account's permission to bond stake, where admission is required
       TokenBridge.bindPeer uint64 chain, address bridge : connects that chain's TokenBridge, irreversibly
       TokenBridge.cancel uint256 payment : cancels a delayed payout, because it was forged
       TokenBridge.cancelRange uint64 chain, uint256 first, uint256 last : cancels the delayed payouts FIRST to LAST from that chain
-      TokenBridge.prolongPause uint64 chain : pays nothing from that chain for as long again
-      TokenBridge.registerHome address token : lets a token of this chain leave
-      TokenBridge.registerWrapped uint64 chain, address token, string name, string symbol, uint8 decimals : creates the wrapped token for one of that chain, irreversibly; `mallard token add` reads the values for you
-      TokenBridge.setAdmin address account : gives the TokenBridge another administrator, irreversibly
-      TokenBridge.setArrivalGas uint64 chain, uint32 gasLimit : gives each transfer there so much gas to arrive, 150000 to 600000; its sender pays for it
-      TokenBridge.setGuardian address account : says who may pause the TokenBridge for a while
-      TokenBridge.setLimit address token, uint64 chain, uint128 capacity, uint128 perSecond : lets CAPACITY of a token, or of `native`, arrive from that chain at once, and PERSECOND more each second, in its smallest units; 0 0 is no limit
+      TokenBridge.prolongPause uint64 chain : extends the pause of payouts from that chain by another pause period
+      TokenBridge.registerHome address token : allows deposits of a token that originates on this chain
+      TokenBridge.registerWrapped uint64 chain, address token, string name, string symbol, uint8 decimals : creates the wrapped token for a token of that chain, irreversibly; `mallard token add` reads the values for you
+      TokenBridge.setAdmin address account : transfers the TokenBridge to another administrator, irreversibly
+      TokenBridge.setArrivalGas uint64 chain, uint32 gasLimit : sets the gas limit of each transfer to that chain, 150000 to 600000; the sender pays for it
+      TokenBridge.setGuardian address account : sets the account that may pause the TokenBridge temporarily
+      TokenBridge.setLimit address token, uint64 chain, uint128 capacity, uint128 perSecond : sets the rate limit for a token, or `native`, from that chain to CAPACITY at once, refilled by PERSECOND each second, in its smallest units; 0 0 is no limit
       TokenBridge.setPaused uint64 chain, bool paused : as guardian, holds or resumes payouts from that chain
       """
           .lines()
@@ -273,14 +273,14 @@ public record CouncilCall(
           yield new Address(Eip55.parse(argument).toHex());
         } catch (IllegalArgumentException wrong) {
           throw new IllegalArgumentException(
-              name + " '" + argument + "' is no address: " + wrong.getMessage(), wrong);
+              name + " '" + argument + "' is not an address: " + wrong.getMessage(), wrong);
         }
       }
       default -> {
         int bits = Integer.parseInt(type.substring("uint".length()));
         if (!argument.matches("[0-9]{1,78}") || new BigInteger(argument).bitLength() > bits) {
           throw new IllegalArgumentException(
-              name + " '" + argument + "' is no number of " + bits + " bits");
+              name + " '" + argument + "' is not an unsigned integer of " + bits + " bits");
         }
         yield new Uint(new BigInteger(argument));
       }

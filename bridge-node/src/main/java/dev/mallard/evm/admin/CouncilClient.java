@@ -81,7 +81,7 @@ public final class CouncilClient {
                     + " administers chain "
                     + deployment.id()
                     + " alone: with its key, `mallard council call` makes a call, and"
-                    + " `mallard connect --hand-over` lets the validators do it"));
+                    + " `mallard connect --hand-over` transfers the role to the validators"));
   }
 
   /**
@@ -249,7 +249,7 @@ public final class CouncilClient {
                         + id
                         + " calls "
                         + call.get().name()
-                        + " with arguments that cannot be checked. Don't agree"));
+                        + " with arguments that cannot be checked. Do not approve it"));
     new AdminCalls(deployment, chains, warnings)
         .verify(invocation, "proposal " + id, /* isByCouncil= */ true);
   }
@@ -295,7 +295,8 @@ public final class CouncilClient {
     if (isAgreed) {
       requireValidator(validator);
     }
-    String description = (isAgreed ? "agree to " : "disagree with ") + proposal(id).text();
+    String description =
+        (isAgreed ? "approve " : "withdraw the approval of ") + proposal(id).text();
     Step.Check isDone = () -> callView(council.agrees(number, validator.address())) == isAgreed;
     Step.Task task = validator.transaction(council, council.approve(number, isAgreed));
     return validator.plan(List.of(new Step(description, 400_000, isDone, task)));
@@ -308,7 +309,8 @@ public final class CouncilClient {
   private void requireValidator(Wallet wallet) throws IOException {
     if (!isValidator(wallet)) {
       throw new IOException(
-          wallet.address() + " does not validate now: give a validator's bridge key with --key");
+          wallet.address()
+              + " is not an active validator: give a validator's bridge key with --key");
     }
   }
 
@@ -317,7 +319,7 @@ public final class CouncilClient {
     BigInteger number = BigInteger.valueOf(id);
     Step execute =
         new Step(
-            "carry out " + proposal(id).text(),
+            "execute " + proposal(id).text(),
             1_500_000,
             () -> proposal(id).isMade(),
             payer.transaction(council, council.make(number)));

@@ -62,7 +62,7 @@ public final class FirstEpoch {
       }
       if (candidates.stream().allMatch(Candidate::isExcluded)) {
         throw new IOException(
-            "chain " + deployment.id() + " has no validators yet: they register first");
+            "chain " + deployment.id() + " has no validators yet: they must register first");
       }
     }
     FirstEpoch epoch = new FirstEpoch(deployment, candidates);
@@ -77,8 +77,8 @@ public final class FirstEpoch {
     if (totalStake().compareTo(floor) < 0) {
       throw new IOException(
           ("the validators of chain " + chain() + " have a stake of " + Amounts.ofWei(totalStake()))
-              + (", below its floor of " + Amounts.ofWei(floor))
-              + ": they bond more, or `mallard deploy` is repeated with a lower --stake-floor");
+              + (", below its stake floor of " + Amounts.ofWei(floor))
+              + ": they must bond more, or repeat `mallard deploy` with a lower --stake-floor");
     }
   }
 
@@ -101,7 +101,7 @@ public final class FirstEpoch {
                   + deployment.id()
                   + " has begun its first epoch with "
                   + key.toHex()
-                  + ": it can't be left out any more");
+                  + ": it can no longer be excluded");
         }
         isNeeded |= !deployment.hasEpoch();
         isKnown |= isNonZero(callView(deployment.registry().ownerOf(key.toHex())));
@@ -110,7 +110,7 @@ public final class FirstEpoch {
         throw new IOException(
             "no validator has registered "
                 + key.toHex()
-                + ", which is to be left out: look at the list");
+                + ", which is to be excluded: check the list of candidates");
       }
     }
   }
@@ -177,7 +177,7 @@ public final class FirstEpoch {
   private Step planNoteLosses(BigInteger offset) {
     RemoteFunctionCall<TransactionReceipt> call = registry.noteLosses(offset);
     return new Step(
-        "look for stake that was moved",
+        "check for stake that was moved",
         3_000_000,
         () -> deployment.wallet().revertReason(registry, call).isPresent(),
         deployment.transaction(registry, call));
@@ -185,7 +185,7 @@ public final class FirstEpoch {
 
   private Step planExclusion(String key) {
     return new Step(
-        "leave out " + key,
+        "exclude " + key,
         200_000,
         deployment::hasEpoch,
         deployment.transaction(registry, registry.leaveOut(key)));

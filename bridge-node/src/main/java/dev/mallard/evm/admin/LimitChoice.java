@@ -34,7 +34,10 @@ public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
         : units.divide(BigInteger.valueOf(refill.toSeconds())).max(BigInteger.ONE);
   }
 
-  /** Describes a capacity with the refill time that results from the stored rate. */
+  /**
+   * Describes a capacity with the refill time that results from the rounded rate of {@link
+   * #perSecond}.
+   */
   String describe(TokenMetadata token, BigInteger units) {
     long seconds = units.divide(perSecond(units)).longValueExact();
     return token.format(units) + " at once, refilled in " + time(seconds);

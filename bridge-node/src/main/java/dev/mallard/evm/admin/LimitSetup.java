@@ -138,8 +138,9 @@ public final class LimitSetup {
   }
 
   /**
-   * Returns whether a registered token's limit was decided earlier, or may have been. Adds a note
-   * if there is no limit, or if the limit differs from the user's choice.
+   * Returns whether {@code setLimit} was already called for a registered token, or the logs cannot
+   * rule that out. Adds a note if there is no limit, or if the limit differs from the user's
+   * choice.
    */
   private boolean isAlreadyDecided(Direction direction, BridgeAddress token, LimitChoice choice)
       throws IOException {

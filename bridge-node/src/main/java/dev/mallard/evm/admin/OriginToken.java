@@ -42,11 +42,11 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
     ChainClient chain = origin.chain();
     String token = ChainText.token(origin.file(), address);
     if (!chain.hasCode(address.toHex())) {
-      throw new IOException(token + " is an address where there is no contract");
+      throw new IOException(token + " has no contract code");
     }
     var balanceOf = origin.token(address).balanceOf(origin.file().bridge().toHex());
     if (TokenMetadata.callRaw(chain, address, balanceOf).size() < Hash32.HASH_BYTES) {
-      throw new IOException(token + " is no ERC-20 token: it does not answer balanceOf");
+      throw new IOException(token + " is not an ERC-20 token: it does not implement balanceOf");
     }
     var home = callView(origin.bridge().homeOf(address.toHex()));
     BigInteger homeChain = home.component1();

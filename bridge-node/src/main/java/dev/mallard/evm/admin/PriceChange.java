@@ -22,16 +22,17 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * The schedule of steps from a stream's current price to a target price, and the administrator's
  * call for the first step.
  *
- * @param isRangeHeld whether a pause or a cancellation delays the next move of the price range. The
- *     Outbox does not expose until when, so the schedule assumes that the cause ends now
+ * @param isRangeHeld whether a pause or a cancellation delays the next move of the range within
+ *     which the Outbox lets the administrator set the price. The Outbox does not expose until when,
+ *     so the schedule assumes that the cause ends now
  */
 public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean isRangeHeld) {
   private static final long GAS = 100_000;
   private static final long MOVING_GAS = 200_000;
 
   /**
-   * Plans the change. If a move of the price range is due, simulates it to learn whether the Outbox
-   * would accept it.
+   * Plans the change. If the first step is due and moves the Outbox's range of allowed prices,
+   * simulates it to learn whether the Outbox would accept it.
    */
   public static PriceChange plan(StreamPrice stream, Price wanted) throws IOException {
     PriceSchedule schedule = schedule(stream, stream.bounds(), wanted);

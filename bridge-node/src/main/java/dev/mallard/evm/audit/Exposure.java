@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds what a forgery would gain: payouts without a rate limit, and escrow above the stake. */
+/**
+ * Finds a connection's exposure to a forgery: tokens without a rate limit, and escrow that is worth
+ * more than the slashable stake.
+ */
 public final class Exposure {
   private Exposure() {}
 

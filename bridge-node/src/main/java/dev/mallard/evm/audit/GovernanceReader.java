@@ -30,8 +30,8 @@ import java.util.Optional;
  */
 final class GovernanceReader {
   /**
-   * The remaining trusting period below which a notice is raised. A healthy stream renews its
-   * validator set much earlier.
+   * The remaining trusting period below which an expiry warning is reported. A healthy stream
+   * renews its validator set much earlier.
    */
   private static final Duration EXPIRY_WARNING = Duration.ofDays(3);
 
@@ -116,7 +116,10 @@ final class GovernanceReader {
     }
   }
 
-  /** Returns advice that also holds after a lapse, which the announcing chain does not report. */
+  /**
+   * Returns advice for holders about a replacement that the remote chain has announced. The advice
+   * also covers a lapsed announcement, because the remote chain does not report a lapse.
+   */
   private static String remoteAdvice(RsmId remote) {
     return "; only chain "
         + remote

@@ -49,14 +49,17 @@ final class Obligations {
     final BridgeHistory history;
     final SentEntries sent;
 
-    /** The highest index of the incoming stream that was ever rewound. */
+    /**
+     * The highest entry index of the incoming stream that a rewind has undone; 0 if there was no
+     * rewind.
+     */
     final long voidUntil;
 
     final Set<Hash32> refundsCounted = new HashSet<>();
 
     /**
-     * The sums of payable delayed payouts from the other chain, by local token. The next two maps
-     * hold the void payouts and those from third chains.
+     * The sums of payable delayed payouts from the other chain, by local token. {@link
+     * #delayedVoid} holds the void payouts, and {@link #delayedElsewhere} those from third chains.
      */
     final Map<BridgeAddress, BigInteger> delayed = new HashMap<>();
 
@@ -238,8 +241,8 @@ final class Obligations {
   }
 
   /**
-   * Returns the refund that an entry leads to, following cancellations back to their cause; empty
-   * if a cause was never sent.
+   * Returns the refund that an entry leads to. A cancellation is followed back to the entry that it
+   * cancels; the result is empty if that entry was never sent.
    */
   private Optional<Refund> refundOf(Side source, Entry entry) throws IOException {
     Side from = source;
@@ -273,7 +276,7 @@ final class Obligations {
     BigInteger other = other(refund.payer()).pinned.number();
     if (payer.version().has(RECORDED_TRANSFERS)
         && !callView(payer.bridge().isSent(other, refund.name().toBytes()))) {
-      return false; // The answer to a forged transfer pays nothing.
+      return false; // The receipt for a forged transfer pays nothing.
     }
     return refund.payer().refundsCounted.add(refund.name())
         && !callView(payer.bridge().isRefunded(other, refund.name().toBytes()));

@@ -16,7 +16,7 @@ public final class StreamCheck {
 
   /**
    * Checks that the source chain still has the entries that the destination has executed, in the
-   * blocks that validators certified.
+   * blocks that validators certified. Returns the fault, or empty if there is none.
    *
    * @throws IOException if a chain cannot be read
    */

@@ -46,7 +46,8 @@ final class TokenAudit {
           name
               + ": the escrow is "
               + token.format(difference.negate())
-              + " short of the wrapped supply and what is in flight, as after a forged payout");
+              + " short of the wrapped supply plus the amounts in flight, as after a forged"
+              + " payout");
     } else if (difference.signum() > 0) {
       found.add(
           name

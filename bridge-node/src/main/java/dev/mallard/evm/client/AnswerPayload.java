@@ -17,24 +17,24 @@ public record AnswerPayload(Bytes payload) {
   private static final int LENGTH_AT = 30;
   private static final int HEAD_BYTES = 32;
 
-  /** Returns an entry's answer payload, or empty if the entry is not an answer. */
+  /** Returns a receipt entry's payload, or empty if the entry is not a receipt. */
   public static Optional<AnswerPayload> of(OutboxEntry entry) {
     return entry.has(OutboxEntry.SYSTEM) && entry.payload().get(0) == KIND
         ? Optional.of(new AnswerPayload(entry.payload()))
         : Optional.empty();
   }
 
-  /** Returns the index of the answered message. */
+  /** Returns the stream index of the message that this receipt is for. */
   public long index() {
     return payload.getLong(1);
   }
 
-  /** Returns whether the answered message executed successfully. */
+  /** Returns whether the message that this receipt is for executed successfully. */
   public boolean isExecuted() {
     return payload.get(OUTCOME_AT) == EXECUTED;
   }
 
-  /** Returns the sender of the answered message. */
+  /** Returns the sender of the message that this receipt is for. */
   public BridgeAddress sender() {
     return BridgeAddress.of(payload.toArrayUnsafe(), SENDER_AT);
   }
@@ -44,7 +44,7 @@ public record AnswerPayload(Bytes payload) {
     return payload.slice(HEAD_BYTES, payload.slice(LENGTH_AT, 2).toInt());
   }
 
-  /** Returns the answered message's own payload, or no bytes if the answer does not include it. */
+  /** Returns the original message's payload, or no bytes if the receipt does not include it. */
   public Bytes echo() {
     return payload.slice(HEAD_BYTES + result().size());
   }

@@ -146,7 +146,11 @@ public final class ChainClient implements AutoCloseable {
       return new ChainClient(node.chainId(), node, /* isBatched= */ false);
     } catch (IOException cause) {
       throw new IOException(
-          "no chain answers at " + node.name() + " (" + cause.getMessage() + "): check the address",
+          "no RPC node responds at "
+              + node.name()
+              + " ("
+              + cause.getMessage()
+              + "): check the address",
           cause);
     }
   }
@@ -173,7 +177,10 @@ public final class ChainClient implements AutoCloseable {
     progress = lines;
   }
 
-  /** Probes the chain on the first call, and returns the cached report afterwards. */
+  /**
+   * Detects the chain's properties, such as finality and gas limits, on the first call, and returns
+   * the cached report afterwards.
+   */
   public synchronized ProbeReport probe() throws IOException {
     if (probed == null) {
       try {
@@ -186,7 +193,7 @@ public final class ChainClient implements AutoCloseable {
     return probed;
   }
 
-  /** Returns the probed chain profile with the overrides applied. */
+  /** Returns the chain's detected properties, with the user's overrides applied. */
   public ChainProfile profile() throws IOException {
     return probe().profile();
   }
@@ -256,7 +263,8 @@ public final class ChainClient implements AutoCloseable {
         if (to.isEmpty() || attempt == NONCES_TRIED_MAX) {
           throw taken;
         }
-        progress.accept("another program used nonce " + from.nonce() + "; taking the next one");
+        progress.accept(
+            "another program used nonce " + from.nonce() + "; retrying with the next nonce");
         from.skipTo(nonce(from.address()));
       }
     }

@@ -69,7 +69,7 @@ public record ChainFile(
                   ChainListing.KEYS.stream(),
                   Stream.of(ProfileKey.values()).map(ProfileKey::toString)))
           .collect(Collectors.toUnmodifiableSet());
-  private static final String ADDRESS = "write the address that `mallard deploy` has written there";
+  private static final String ADDRESS = "write the address that `mallard deploy` wrote there";
 
   public ChainFile {
     tokens = List.copyOf(tokens);
@@ -185,7 +185,7 @@ public record ChainFile(
       text = TextFile.read(file);
     } catch (NoSuchFileException absent) {
       throw new IOException(
-          file + " does not exist; the chain's administrator makes it with `mallard deploy`",
+          file + " does not exist; the chain's administrator creates it with `mallard deploy`",
           absent);
     }
     List<Mistake> errors = new ArrayList<>();
@@ -263,7 +263,7 @@ public record ChainFile(
         fields.note("tokens", remedy);
       }
     } catch (IllegalArgumentException wrong) {
-      fields.note("tokens", remedy + "; one is no address: " + wrong.getMessage());
+      fields.note("tokens", remedy + "; an entry is not an address: " + wrong.getMessage());
     }
     return List.of();
   }
@@ -278,7 +278,7 @@ public record ChainFile(
             # validators, to the other chain's administrator, and to dapps.
             id = %d
 
-            # A node of the chain; write the one that you trust. Put a URL with a password or an access key into a file
+            # The RPC URL of a chain node that you trust. Put a URL with a password or an access key into a file
             # beside this one, with the same name and the ending .rpc: commands then use that.
             rpc = "%s"
 
@@ -287,10 +287,10 @@ public record ChainFile(
             registry = "%s"
             bridge = "%s"
 
-            # In which the Outbox was deployed: there is nothing to read before it.
+            # The block in which the Outbox was deployed; log searches start there.
             deployment-block = %d
 
-            # ERC-20 tokens that may leave the chain, beside its coin.
+            # ERC-20 tokens that may be bridged, in addition to the native token.
             tokens = [%s]
             """,
             id.value(),

@@ -32,7 +32,9 @@ public final class ChainFiles {
           new Mistake(
               KEY,
               chains.stream().map(chain -> "chain " + chain.id()).collect(Collectors.joining(", ")),
-              "name the file of chain " + config.chain().id() + " too, and those of the others"));
+              "list the file of chain "
+                  + config.chain().id()
+                  + " and the files of the remote chains"));
     }
   }
 
@@ -83,7 +85,7 @@ public final class ChainFiles {
    */
   private Optional<String> remedy(ChainFile chain) {
     if (chains.stream().anyMatch(other -> other.id().equals(chain.id()))) {
-      return Optional.of("remove it: chain " + chain.id() + " is there already");
+      return Optional.of("remove it: chain " + chain.id() + " is already listed");
     }
     if (isOwn(chain)) {
       return EvmChain.of(config.chain())
@@ -104,7 +106,7 @@ public final class ChainFiles {
         : Optional.of(
             String.format(
                 Locale.ROOT,
-                "one of two is wrong: its %s is %s, and %s in this configuration is %s",
+                "correct the mismatch: its %s is %s, but %s in this configuration is %s",
                 name,
                 inFile.toHex(),
                 key,

@@ -74,8 +74,7 @@ public record ChainListing(
 
   static ChainListing read(TomlFields fields) {
     return new ChainListing(
-        fields.parsedIfAny(
-            "public-rpc", "write a URL that anybody may use", ChainListing::parseUrl),
+        fields.parsedIfAny("public-rpc", "write a public RPC URL", ChainListing::parseUrl),
         fields.parsedIfAny("name", "write the chain's name", ChainListing::parseName),
         fields.parsedIfAny("native-symbol", "write a symbol like ETH", ChainListing::parseSymbol),
         fields.parsedIfAny("native-name", "write a name like Ether", ChainListing::parseName),

@@ -66,8 +66,8 @@ public final class EntryProof {
   }
 
   /**
-   * Returns the count at which an earlier run stopped. If there is none, records the current
-   * accumulator and returns its count.
+   * Returns the entry count whose accumulator an earlier run of this proof recorded last. If there
+   * is none, records the current accumulator in the registry and returns its entry count.
    */
   private long lowestNoted(long index) throws IOException {
     long before = count();
@@ -83,7 +83,8 @@ public final class EntryProof {
         return at;
       }
     }
-    throw new IOException("the chain's node does not show the note yet: repeat this command");
+    throw new IOException(
+        "the chain's node does not show the recorded accumulator yet: repeat this command");
   }
 
   /**

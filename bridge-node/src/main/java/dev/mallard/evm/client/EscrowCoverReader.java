@@ -48,7 +48,8 @@ public final class EscrowCoverReader {
   }
 
   /**
-   * Returns the cover for a connected chain that has no chain file: a ledger, or an unknown chain.
+   * Returns the escrow for a connected chain that has no chain file. Its slashable stake is zero
+   * for a ledger, and unknown otherwise.
    */
   public static EscrowCover withoutFile(DeployedChain local, RsmId remote, List<Holding> escrow)
       throws IOException {
@@ -94,8 +95,8 @@ public final class EscrowCoverReader {
 
   /**
    * Derives the exchange rate from the message prices: both directions charge the same value for a
-   * unit of gas, each in its own native token. It uses the centre of each price range, which a
-   * temporary price change does not move.
+   * unit of gas, each in its own native token. It uses the centre of each Outbox's range of allowed
+   * prices, which a temporary price change does not move.
    */
   private Optional<BigDecimal> rateOfPrices() throws IOException {
     BigInteger localPrice = callView(local.outbox().priceBounds(remote.number())).component2();

@@ -27,7 +27,8 @@ public record PrivateRpcFile(Path path) {
           ? Optional.of(Urls.parse(TextFile.read(path), Urls.HTTP))
           : Optional.empty();
     } catch (IllegalArgumentException wrong) {
-      throw new IOException(path + " holds no RPC URL: " + wrong.getMessage(), wrong);
+      throw new IOException(
+          path + " does not contain a valid RPC URL: " + wrong.getMessage(), wrong);
     }
   }
 

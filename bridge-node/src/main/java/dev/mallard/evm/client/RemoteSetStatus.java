@@ -51,7 +51,7 @@ public record RemoteSetStatus(
         + time(end);
   }
 
-  /** Formats a chain timestamp in seconds as an ISO-8601 instant. */
+  /** Formats a chain timestamp, given in seconds, as an ISO-8601 instant. */
   public static String time(BigInteger seconds) {
     BigInteger latest = BigInteger.valueOf(Instant.MAX.getEpochSecond());
     return Instant.ofEpochSecond(seconds.min(latest).longValueExact()).toString();

@@ -84,6 +84,6 @@ public record ReplacementNotice(
         + remote
         + " has announced a replacement of the validator set of chain "
         + chain
-        + ", so the bridge takes no deposits";
+        + ", so the bridge accepts no deposits";
   }
 }

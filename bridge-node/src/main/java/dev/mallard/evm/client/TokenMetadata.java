@@ -66,7 +66,8 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
     } catch (RefusedException notImplemented) {
       return Bytes.EMPTY;
     } catch (IllegalArgumentException notHex) {
-      throw new IOException("the RPC of chain " + chain.chainId() + " answered no hex", notHex);
+      throw new IOException(
+          "the RPC of chain " + chain.chainId() + " returned invalid hex data", notHex);
     }
   }
 

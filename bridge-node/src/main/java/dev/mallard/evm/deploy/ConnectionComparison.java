@@ -157,7 +157,9 @@ public final class ConnectionComparison {
     if (peer.equals(BridgeAddress.ZERO)) {
       add(
           Severity.WARNING,
-          "chain " + source.id() + " has not bound the remote TokenBridge, so no token can cross",
+          "chain "
+              + source.id()
+              + " has not bound the remote TokenBridge, so no token can be bridged",
           CONNECT);
     }
     requireSame("TokenBridge", peer, destination.file().bridge());
@@ -216,7 +218,7 @@ public final class ConnectionComparison {
           Severity.WARNING,
           "the Inbox would trust a forged validator set for "
               + longest.divide(BigInteger.valueOf(Duration.ofDays(1).toSeconds()))
-              + " days, because its first set had so long left",
+              + " days, because its first set had that much of its trusting period left",
           "bridge nothing of value");
     }
   }
@@ -232,7 +234,7 @@ public final class ConnectionComparison {
     if (count.compareTo(sent.component1()) > 0) {
       add(
           Severity.ERROR,
-          "the Inbox took " + count + " entries, and the Outbox sent " + sent.component1(),
+          "the Inbox accepted " + count + " entries, but the Outbox sent " + sent.component1(),
           FORGED);
       return;
     }

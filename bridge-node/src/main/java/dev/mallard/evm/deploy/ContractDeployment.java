@@ -124,7 +124,8 @@ public record ContractDeployment(
       throw new IOException(
           "an earlier release left version "
               + end.version()
-              + " contracts unfinished, and versions cannot be mixed: deploy again with another file");
+              + " contracts unfinished, and versions cannot be mixed: deploy again with another"
+              + " file");
     }
     boolean usesStakingModule = rules.stakeLocation() == RegistryRules.StakeLocation.STAKING_MODULE;
     BridgeAddress staking = usesStakingModule ? stakingContractAddress() : BridgeAddress.ZERO;
@@ -170,7 +171,7 @@ public record ContractDeployment(
     }
     steps.add(
         new Step(
-            "tell the Outbox who writes receipts and validator sets",
+            "register the Inbox and the StakeRegistry with the Outbox",
             90_000,
             () -> end.isDeployed(end.outbox()) && isNonZero(callView(end.outbox().inbox())),
             end.transaction(
@@ -267,6 +268,7 @@ public record ContractDeployment(
     return new IOException(
         "account "
             + end.wallet().address()
-            + " did not start this deployment, or has sent other transactions since; restart with another file");
+            + " did not start this deployment, or has sent other transactions since; restart with"
+            + " another file");
   }
 }

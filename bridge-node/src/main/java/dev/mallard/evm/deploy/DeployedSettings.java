@@ -34,7 +34,7 @@ public record DeployedSettings(DeployedChain deployment) {
       BigInteger present = callView(deployment.registry().bondMin());
       if (!present.equals(bondMin)) {
         throw new IOException(
-            "the StakeRegistry was deployed with a least bond of "
+            "the StakeRegistry was deployed with a minimum bond of "
                 + Amounts.ofWei(present)
                 + REMEDY);
       }

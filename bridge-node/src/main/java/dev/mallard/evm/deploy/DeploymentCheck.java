@@ -131,7 +131,7 @@ public final class DeploymentCheck {
       String key, BridgeAddress address, String contract, RemoteFunctionCall<BigInteger> chainId)
       throws IOException {
     if (!callViewIfImplemented(chainId).equals(Optional.of(side.number()))) {
-      add(Severity.ERROR, key + " " + address.toHex() + " is no " + contract, REMEDY);
+      add(Severity.ERROR, key + " " + address.toHex() + " is not the " + contract, REMEDY);
     }
   }
 

@@ -67,7 +67,7 @@ public record RegistryRules(
   /**
    * Returns the rules for a chain with a staking module. No chain may trust keys whose stake has
    * unbonded. The trusting period and the evidence period therefore total at most 11/12 of the
-   * unbonding period; the margin covers the hour by which the registry learns late of an
+   * unbonding period; the margin covers the up to one hour that the registry may take to notice an
    * undelegation.
    *
    * @param unbonding how long the module holds stake after it was undelegated
@@ -77,9 +77,9 @@ public record RegistryRules(
       throw new IllegalArgumentException(
           "an unbonding time of "
               + unbonding.toDays()
-              + " days is too short: other chains could not trust validators for long enough; "
+              + " days is too short for a usable trusting period; "
               + UNBONDING_MIN.toDays()
-              + " are needed, or bonds in the StakeRegistry");
+              + " days are needed, or use bonds in the StakeRegistry");
     }
     Duration trustingPeriod =
         Collections.min(List.of(unbonding.multipliedBy(2).dividedBy(3), TRUSTING_PERIOD_MAX));

@@ -97,8 +97,8 @@ public final class GatewayContract {
             Eip55.checksummed(address)
                 + " on chain "
                 + file.id()
-                + " is not this release's gateway for the file's Outbox: correct the chain file, or run"
-                + " `mallard gateway deploy FILE --replace`")
+                + " is not this release's gateway for the file's Outbox: correct the chain file, or"
+                + " run `mallard gateway deploy FILE --replace`")
         .orElse(
             "the file of chain "
                 + file.id()
@@ -190,7 +190,7 @@ public final class GatewayContract {
     if (!side.chain().hasCode(app.toHex()) && !isSame(app.toHex(), payer.address())) {
       throw new IOException(
           Eip55.checksummed(app)
-              + " is no contract on chain "
+              + " is not a contract on chain "
               + chain()
               + ": name the application that calls the gateway there");
     }

@@ -175,7 +175,8 @@ public final class GatewayMessages {
               + gateway.chain()
               + " has no message "
               + id
-              + " to retry: it has run, has not arrived, is void, or is no gateway message; see `mallard gateway status`");
+              + " to retry: it has run, has not arrived, is void, or is not a gateway message; see"
+              + " `mallard gateway status`");
     }
     var failure = stored.getFirst();
     var call = contract.retry(failure.source, failure.index, failure.entryHash, failure.envelope);

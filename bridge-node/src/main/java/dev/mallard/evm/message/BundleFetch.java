@@ -63,7 +63,7 @@ final class BundleFetch {
     if (page.bundles().isEmpty()) {
       throw new IOException(
           page.next() == BundlePage.Next.PRUNED
-              ? "has pruned message " + next() + "; ask another node of either chain"
+              ? "has pruned message " + next() + "; try another node of either chain"
               : "has no certificate for message "
                   + next()
                   + " yet; validators certify it once its block is final");

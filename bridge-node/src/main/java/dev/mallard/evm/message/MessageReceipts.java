@@ -61,7 +61,7 @@ public final class MessageReceipts {
       throws IOException {
     try {
       if (!reads.tryAcquire(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new IOException("earlier reads of receipts have not ended");
+        throw new IOException("too many receipt reads are in progress");
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();

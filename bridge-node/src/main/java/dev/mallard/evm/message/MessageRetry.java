@@ -122,7 +122,8 @@ public final class MessageRetry {
       throw new IOException(
           "message "
               + id
-              + " has reached the ERC-7786 gateway, which stores its own failures: use `mallard gateway retry "
+              + " has reached the ERC-7786 gateway, which stores its own failures: use `mallard"
+              + " gateway retry "
               + id
               + "`");
     }
@@ -139,7 +140,7 @@ public final class MessageRetry {
     }
     if (end.chain().hasCode(end.wallet().address())) {
       return Optional.of(
-          "the Inbox takes no retry from an account with code (EIP-7702): use another --key");
+          "the Inbox accepts no retry from an account with code (EIP-7702): use another --key");
     }
     return end.wallet().revertReason(inbox, call);
   }

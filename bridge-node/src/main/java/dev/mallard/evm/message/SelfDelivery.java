@@ -191,7 +191,7 @@ public final class SelfDelivery {
     }
     if (chain.hasCode(destination.wallet().address())) {
       throw new IOException(
-          name + " takes no deliveries from an account with code (EIP-7702): use another --key");
+          name + " accepts no deliveries from an account with code (EIP-7702): use another --key");
     }
   }
 

@@ -84,8 +84,8 @@ public final class FeeSource implements AutoCloseable {
   }
 
   /**
-   * Returns the source chain's version and price centre. While the source is unreachable, it
-   * returns the values that were last read.
+   * Returns the source chain's contracts version and the centre of its range of allowed prices.
+   * While the source is unreachable, it returns the values that were last read.
    */
   private Optional<LossNote.Side> readSource() {
     try {

@@ -20,7 +20,8 @@ public final class LossNote {
   /**
    * One chain's inputs to the comparison.
    *
-   * @param centreWei the centre of the price range towards the other chain; zero without a price
+   * @param centreWei the centre of the Outbox's {@link PriceRange} for messages to the other chain,
+   *     in wei per gas; zero if no price is set
    */
   public record Side(ContractsVersion version, BigInteger centreWei) {}
 
@@ -59,12 +60,15 @@ public final class LossNote {
             + share.orElse(FeeShare.BY_STAKE).earners();
     Optional<String> breakEven = coverage.breakEvenRate();
     if (breakEven.isEmpty()) {
-      return new FeeReport(isLoss, facts + (isLoss ? ": a loss" : ": no loss") + " at any rate");
+      return new FeeReport(
+          isLoss, facts + (isLoss ? ": a loss" : ": no loss") + " at any exchange rate");
     }
     if (implied.isEmpty()) {
       return new FeeReport(
           false,
-          facts + "; this node knows no rate, and the break-even rate is " + breakEven.get());
+          facts
+              + "; this node knows no exchange rate, and the break-even rate is "
+              + breakEven.get());
     }
     String assumed =
         Coverage.formatRate(implied.get())

@@ -16,14 +16,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the governance notices about one chain's prices: a moved price range and an unusual {@code
- * messageGas}. Results are cached, so a repeated read costs two contract calls while a stream's
- * bounds are unchanged. Not thread-safe.
+ * Reads the governance notices about one chain's prices: a move of the range of allowed prices, and
+ * an unusual {@code messageGas}. Results are cached, so a repeated read costs two contract calls
+ * while a stream's bounds are unchanged. Not thread-safe.
  */
 public final class PriceNotices {
   /**
-   * How long a result is cached. It must expire because the validator sets and the age of a range
-   * move change even if the bounds do not.
+   * How long a result is cached. It must expire even if the Outbox's {@link PriceBounds} are
+   * unchanged, because the validator sets can change, and a move of the {@link PriceRange} is
+   * reported for only 30 days.
    */
   private static final Duration REFRESH = Duration.ofHours(1);
 
@@ -42,8 +43,8 @@ public final class PriceNotices {
   /**
    * Returns the notices about the stream to a remote chain. A failed log search is not an error, so
    * that it does not hide the other governance notices. After such a failure the previous notices
-   * are kept, provided that the bounds are unchanged and the range is less than 30 days old. This
-   * avoids a false warning.
+   * are kept, provided that the {@link PriceBounds} are unchanged and the range of allowed prices
+   * was set or moved in the last 30 days. This avoids a false warning.
    */
   public List<Notice> read(PinnedChain source, RsmId remote, Instant now) throws IOException {
     Optional<PriceBounds> bounds = PriceBounds.read(source, BigInteger.valueOf(remote.value()));
@@ -90,7 +91,8 @@ public final class PriceNotices {
     boolean isCertain = true;
     Optional<Instant> recent = bounds.rangeSetAt().filter(time -> isMoveRecent(bounds, now));
     if (recent.isPresent()) {
-      // A first price becomes the centre. A price that moves the range is never the new centre.
+      // A stream's first price becomes the centre of its range, while a price that moves the range
+      // never does. This tells a move from the initial setting.
       List<Price> set = history.setAt(recent.get());
       isCertain = !set.isEmpty();
       if (!set.contains(bounds.range().centre())) {

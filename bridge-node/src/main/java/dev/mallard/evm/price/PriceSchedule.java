@@ -14,8 +14,8 @@ import java.util.Optional;
  */
 public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
   /**
-   * A limit on the steps that no schedule reaches: each step doubles or halves a 56-bit or a 32-bit
-   * value.
+   * An upper bound on the number of steps. No schedule reaches it, because each step doubles or
+   * halves a 56-bit or a 32-bit value.
    */
   private static final int STEPS_MAX = 400;
 
@@ -27,7 +27,7 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
    * One call of {@code setPrice}.
    *
    * @param notBefore the first timestamp at which the contract accepts the call; may be in the past
-   * @param movesRange whether the call also moves the price range
+   * @param movesRange whether the call also moves the Outbox's range of allowed prices
    */
   public record Step(Price price, Instant notBefore, boolean movesRange) {}
 
@@ -36,12 +36,13 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
     /** The stream is unused and tokens cannot arrive yet, so any price can be set at once. */
     UNBOUND,
     /**
-     * Tokens can arrive, but the stream has sent nothing. The bounds apply, but without the wait of
-     * a day between changes.
+     * Tokens can arrive, but the stream has sent nothing. The {@link PriceRange} limits each
+     * change, but changes need not be a day apart.
      */
     BOUND,
     /**
-     * The stream has sent an entry. Both the bounds and the wait of a day between changes apply.
+     * The stream has sent an entry. The {@link PriceRange} limits each change, and changes must be
+     * a day apart.
      */
     STARTED
   }
@@ -53,7 +54,7 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
 
   /**
    * Plans the steps to the wanted price, assuming that no pause or cancellation delays a move of
-   * the range.
+   * the {@link PriceRange}.
    */
   public static PriceSchedule plan(
       Price present, PriceBounds bounds, Stage stage, Price wanted, Instant now) {
@@ -84,8 +85,8 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
   }
 
   /**
-   * Returns the next step, or empty if no change is possible. It waits for a range move only when
-   * no step fits the current range.
+   * Returns the next step, or empty if no change is possible. The step waits until the {@link
+   * PriceRange} can move only if no change fits the current range.
    */
   private static Optional<Step> next(
       Price present, PriceBounds bounds, Price wanted, Instant allowed, Instant now) {

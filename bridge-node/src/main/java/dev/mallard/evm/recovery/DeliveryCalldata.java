@@ -132,7 +132,7 @@ public final class DeliveryCalldata {
   private byte[] dynamic(BigInteger at) throws IOException {
     BigInteger length = number(at);
     if (length.compareTo(BigInteger.valueOf(BYTES_MAX)) > 0) {
-      throw new IOException("the chain node returned call data that is no delivery");
+      throw new IOException("the chain node returned call data that is not a delivery");
     }
     return copy(plus(at, 1), length.intValueExact());
   }

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Completes the rewind that {@code Inbox.reanchor} began, by voiding the entries after the anchor,
- * newest first.
+ * Completes the rewind that {@code Inbox.reanchor} began, by voiding the entries after the last
+ * genuine delivery, newest first.
  */
 public final class Rewind {
   /**

@@ -104,7 +104,7 @@ final class Claim {
       lines.add(
           "Next, "
               + followUp.id()
-              + " must arrive: by itself, or with  mallard deliver "
+              + " must be delivered: automatically, or with  mallard deliver "
               + followUp.id());
       lines.add(
           isForRefund

@@ -86,8 +86,8 @@ final class ClaimSearch {
   }
 
   /**
-   * Returns the sent entry for each claim subject that has one, newest first. The logs are read in
-   * one pass.
+   * Returns the sent entry for each claim subject (the entry hash or refund ID that a claim names)
+   * that has one, newest first. The logs are read in one pass.
    */
   private Map<Hash32, Sent> proofs(Set<Hash32> subjects) throws IOException {
     Map<Hash32, Sent> proofs = new LinkedHashMap<>();

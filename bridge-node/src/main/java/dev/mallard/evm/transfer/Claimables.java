@@ -70,7 +70,7 @@ public final class Claimables {
     return sent.transfer(source.file())
         .orElseThrow(() ->
             new IOException(
-                "message " + sent.id() + " is no token transfer: give the transfer's ID"));
+                "message " + sent.id() + " is not a token transfer: give the transfer's ID"));
   }
 
   /**

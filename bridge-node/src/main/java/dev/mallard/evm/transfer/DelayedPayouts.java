@@ -164,7 +164,9 @@ public final class DelayedPayouts {
           .chain()
           .revertReason(zeroAddress, bridge.getContractAddress(), data, UNSELECTED_GAS_MAX)
           .map(why ->
-              "it needs more than " + UNSELECTED_GAS_MAX + " gas: name its number to pay that");
+              "it needs more than "
+                  + UNSELECTED_GAS_MAX
+                  + " gas: select it by its number to pay for that");
     }
     return refusal;
   }

@@ -88,7 +88,7 @@ public final class QuoteService implements BridgeGuide {
     String name = contract.getSimpleName() + ".abi";
     try (InputStream in = contract.getResourceAsStream(name)) {
       if (in == null) {
-        throw new IllegalStateException("the build left out " + name);
+        throw new IllegalStateException("the build lacks " + name);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

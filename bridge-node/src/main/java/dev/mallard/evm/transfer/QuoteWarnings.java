@@ -37,11 +37,7 @@ final class QuoteWarnings {
   void sourcePaused() {
     add(
         "paused",
-        "Nothing may leave chain "
-            + source.id()
-            + " for chain "
-            + destination.id()
-            + " at present.",
+        "Sending from chain " + source.id() + " to chain " + destination.id() + " is paused.",
         PAUSE_REMEDY,
         true);
   }
@@ -49,11 +45,7 @@ final class QuoteWarnings {
   void destinationPaused(boolean isFatal) {
     add(
         "paused",
-        "What comes from chain "
-            + source.id()
-            + " waits on chain "
-            + destination.id()
-            + " at present.",
+        "Arrivals from chain " + source.id() + " are paused on chain " + destination.id() + ".",
         PAUSE_REMEDY,
         isFatal);
   }
@@ -61,8 +53,8 @@ final class QuoteWarnings {
   void insufficientBalance() {
     add(
         "balance",
-        "The account has too little for the fee and what it sends.",
-        "Send less, or give the account more; gas comes on top.",
+        "The account's balance does not cover the fee and the amount sent.",
+        "Send less, or fund the account; it also needs to pay for gas.",
         true);
   }
 
@@ -70,7 +62,7 @@ final class QuoteWarnings {
     add(
         "recipient-has-no-receiver",
         "There is no contract at " + recipient.toHex() + " on chain " + destination.id() + ".",
-        "Name a contract that takes calls from other chains.",
+        "Choose a contract that accepts cross-chain calls.",
         true);
   }
 

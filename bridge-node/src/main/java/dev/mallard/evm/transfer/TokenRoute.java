@@ -88,9 +88,10 @@ record TokenRoute(
 
   /**
    * Returns whether the token can be sent although the source's TokenBridge is paused. Wrapped
-   * tokens can return once the guardian's part of a pause is over, but no view function reports
-   * that. The method therefore simulates a transfer with too little gas for its recipient, which
-   * the contract refuses right after the pause check.
+   * tokens can return to their origin chain once the guardian's pause has ended, even if the
+   * administrator has prolonged it, but no view function reports that. The method therefore
+   * simulates a transfer with too little gas for its recipient, which the contract refuses right
+   * after the pause check.
    */
   private static boolean passesPause(
       DeployedChain source, DeployedChain destination, BridgeAddress token) throws IOException {

@@ -127,7 +127,7 @@ final class TokenScan implements AutoCloseable {
 
   private void read(long from, long to) throws IOException {
     if (Thread.currentThread().isInterrupted()) {
-      throw new IOException("the node stops");
+      throw new IOException("the node is shutting down");
     }
     registrations.all(from, to).forEach(this::add);
   }

@@ -64,8 +64,12 @@ final class TransferQuote {
     if (route.destinationToken().isEmpty()) {
       warnings.add(
           "unknown-token",
-          "Token " + request.token().toHex() + " doesn't go to chain " + destination.id() + ".",
-          "Choose one of /v1/deployment or `mallard token list`.",
+          "Token "
+              + request.token().toHex()
+              + " cannot be bridged to chain "
+              + destination.id()
+              + ".",
+          "Choose a token from /v1/deployment or `mallard token list`.",
           true);
       return new Quote(
           Optional.empty(),
@@ -124,13 +128,14 @@ final class TransferQuote {
           "limit",
           String.format(
               Locale.ROOT,
-              "Chain %s releases only so much of this token at once%s: your transfer would wait there for %s%s.",
+              "Chain %s has a rate limit on this token%s: your transfer would wait there for %s%s.",
               destination.id(),
-              isFull ? ", and earlier transfers have used that up" : "",
+              isFull ? ", and earlier transfers have exhausted it" : "",
               minutes(seconds),
               bucket.isExact() ? "" : " or longer"),
           request.isCall()
-              ? (isFull ? "Send later" : "Send less") + ", or without a call: a call can't wait."
+              ? (isFull ? "Send later" : "Send less")
+                  + ", or without a call: a call cannot be delayed."
               : (isFull ? "Send later" : "Send less")
                   + ", or wait; then any account can release it.",
           request.isCall());
@@ -204,24 +209,25 @@ final class TransferQuote {
       warnings.add(
           "recipient-not-allowed",
           QuoteWarnings.sentence(refusal.get()),
-          "Name another recipient.",
+          "Choose another recipient.",
           true);
     } else if (isContract) {
       warnings.add(
           "recipient-is-a-contract",
-          recipient.toHex() + " is a contract, and isn't told that tokens have come.",
-          "Make sure that it can pass them on.",
+          recipient.toHex() + " is a contract, and is not notified when tokens arrive.",
+          "Make sure that it can transfer them.",
           false);
     } else if (arrival.isContractOnSource().get()) {
       warnings.add(
           "recipient-is-a-contract",
           String.format(
               Locale.ROOT,
-              "%s is a contract on chain %s, but not on chain %s: perhaps nobody can use what it gets there.",
+              "%s is a contract on chain %s, but not on chain %s: tokens sent to it there may be"
+                  + " lost.",
               recipient.toHex(),
               source.id(),
               destination.id()),
-          "Name an account that is yours on chain " + destination.id() + ".",
+          "Choose an account that you control on chain " + destination.id() + ".",
           false);
     }
   }

@@ -121,8 +121,9 @@ final class TrustWarnings {
             + set.remote()
             + ", possible from "
             + RemoteSetStatus.time(readyAt)
-            + (isFatal ? "; the bridge takes no deposits meanwhile." : "."),
-        "Unless you trust that administrator, return your wrapped tokens to their origin chain before then.",
+            + (isFatal ? "; the bridge accepts no deposits meanwhile." : "."),
+        "Unless you trust that administrator, return your wrapped tokens to their origin chain"
+            + " before then.",
         isFatal);
   }
 }

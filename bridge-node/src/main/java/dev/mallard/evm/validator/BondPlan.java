@@ -22,26 +22,30 @@ public sealed interface BondPlan {
    * Only part of the wanted amount can be bonded now, possibly nothing beyond the current bond.
    *
    * @param bond the total bond afterwards
-   * @param moreAt when the allowance will cover the rest, or will have fully recovered if the rest
-   *     exceeds it
+   * @param moreAt when the registry's allowance for new bonds will cover the rest, or will have
+   *     fully recovered if the rest exceeds it
    */
   record Part(BigInteger bond, Instant moreAt) implements BondPlan {}
 
   /**
-   * The remaining allowance does not cover even the smallest bond with which the key enters the
-   * validator set.
+   * The registry's remaining allowance for new bonds does not cover even the smallest bond with
+   * which the key enters the validator set.
    *
    * @param minimum that smallest bond
    * @param possibleAt when the allowance will cover it
    */
   record NotYet(BigInteger minimum, Instant possibleAt) implements BondPlan {}
 
-  /** The key has left, and its bond is too large ever to return within one allowance. */
+  /**
+   * The key has left, and its bond exceeds even the registry's full allowance for new bonds, so it
+   * cannot rejoin.
+   */
   record TooLarge() implements BondPlan {}
 
   /**
-   * Computes the plan by mirroring the registry's rule. The registry does not report how much of
-   * the allowance for returning bonds is in use, so it may still refuse a return for a while.
+   * Computes the plan by mirroring the registry's cap on new stake. The registry does not report
+   * how much of the allowance for returning bonds is in use, so it may still temporarily refuse a
+   * key that rejoins.
    *
    * @param wanted the wanted total bond
    * @param bondMin the registry's minimum bond
@@ -105,9 +109,10 @@ public sealed interface BondPlan {
   }
 
   /**
-   * Returns the remaining allowance rounded down to three significant digits, or zero if less than
-   * 1 % of the allowance remains. Tiny top-ups are not worthwhile: the allowance recovers every
-   * second, and each top-up restarts the wait of all the key's stake that does not count yet.
+   * Returns the remaining allowance for new bonds, rounded down to three significant digits, or
+   * zero if less than 1 % of the allowance remains. Tiny top-ups are not worthwhile: the allowance
+   * recovers every second, and each top-up restarts the wait of all the key's stake that does not
+   * count yet.
    */
   private static BigInteger worthBonding(BigInteger available, StakeLimits.Cap cap) {
     return available.multiply(BigInteger.valueOf(100)).compareTo(cap.allowance()) < 0

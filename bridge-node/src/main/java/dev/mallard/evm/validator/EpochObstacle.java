@@ -83,7 +83,7 @@ record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd)
             + (" wei of stake with a heartbeat, but has " + awake);
     String silent = "; validators with " + offline + " wei have sent no heartbeat in the last day";
     if (awake.compareTo(neededOfRemaining) < 0) {
-      return leaving + silent + ", which holds the epoch after that time too";
+      return leaving + silent + ", which blocks the end of the epoch after that time too";
     }
     return awake.add(offline).compareTo(needed) >= 0
         ? leaving + silent + ": start their nodes, or wait until that time"

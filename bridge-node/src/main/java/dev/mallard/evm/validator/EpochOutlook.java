@@ -260,8 +260,8 @@ public record EpochOutlook(
   /**
    * Returns when enough validators without a heartbeat stop counting for the others to end the
    * epoch. The result is empty if no wait is needed, or if waiting cannot help: on contracts
-   * version 1, and where the validators with a heartbeat have at most half of the stake, or less
-   * than the floor.
+   * version 1, and where the validators with a heartbeat have at most half of the stake, or where
+   * the remaining stake would be below the registry's minimum total stake.
    */
   public Optional<Instant> endWithoutSilent() {
     List<Member> listed = members.stream().filter(Member::isListed).toList();

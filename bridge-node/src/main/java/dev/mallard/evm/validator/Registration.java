@@ -80,9 +80,7 @@ public final class Registration {
         hasStakingModule() ? BigInteger.ZERO : bond.subtract(bonded()).max(BigInteger.ZERO);
     Step add =
         new Step(
-            (isListed()
-                    ? "have more stake count for " + key.toHex()
-                    : "let " + key.toHex() + " come back")
+            (isListed() ? "update the stake of " + key.toHex() : "rejoin with " + key.toHex())
                 + describeBond(missing),
             200_000,
             () ->
@@ -93,7 +91,7 @@ public final class Registration {
             transaction(missing, registry.addStake(key.toHex(), missing)));
     Step updateEndpoint =
         new Step(
-            "tell the registry that the node is at " + endpoint,
+            "set the node's endpoint in the registry to " + endpoint,
             80_000,
             () -> hasEndpoint(endpoint),
             owner.transaction(registry, registry.updateEndpoint(key.toHex(), endpoint.toString())));
@@ -125,10 +123,10 @@ public final class Registration {
       throw new IOException(
           "chain "
               + chain.chainId()
-              + " takes only owners that its administrator has admitted: ask its validators for"
+              + " accepts only owners that its administrator has admitted: ask its validators for"
               + " `mallard council propose StakeRegistry.admit "
               + owner.address()
-              + " true`, and repeat this command once that is carried out");
+              + " true`, and repeat this command once that proposal is executed");
     }
     long validatorsMax = callView(registry.validatorsMax()).longValueExact();
     return BondPlan.of(outlook, own, bond, bondMin(), validatorsMax, leftFrom);
@@ -138,7 +136,8 @@ public final class Registration {
     return new IOException(
         "another key has replaced "
             + key.toHex()
-            + ": name that one's node.toml with --config, or make a new key with `mallard init`");
+            + ": give the new key's node.toml with --config, or make a new key with `mallard"
+            + " init`");
   }
 
   /**
@@ -149,7 +148,7 @@ public final class Registration {
     requireRegistered();
     Step leave =
         new Step(
-            "take " + key.toHex() + " out of the next epoch",
+            "remove " + key.toHex() + " from the next epoch",
             120_000,
             () -> !isListed(),
             owner.transaction(registry, registry.resign(key.toHex())));
@@ -170,18 +169,18 @@ public final class Registration {
             BridgeAddress.fromHex(registry.getContractAddress()), owner, next.address());
     if (after.isRegistered() && bonded().signum() > 0) {
       throw new IOException(
-          successor + " is registered already: make a new key with `mallard init --dir FOLDER`");
+          successor + " is already registered: make a new key with `mallard init --dir FOLDER`");
     }
     Step heartbeat =
         new Step(
-            "say that the node of " + successor + " runs",
+            "send a heartbeat for " + successor,
             50_000,
             after::isRegistered,
             () -> Wallet.open(chain, next).send(registry, BigInteger.ZERO, registry.awake()));
     byte[] proof = proof(next);
     Step replace =
         new Step(
-            "let " + successor + " take the place of " + key.toHex(),
+            "replace " + key.toHex() + " with " + successor,
             350_000,
             after::isRegistered,
             owner.transaction(registry, registry.replaceKey(key.toHex(), successor, proof)));
@@ -193,8 +192,8 @@ public final class Registration {
     Step withdraw =
         new Step(
             hasStakingModule()
-                ? "forget " + key.toHex() + ", so that its operator may register another key"
-                : "take back the bond of " + key.toHex(),
+                ? "deregister " + key.toHex() + ", so that its operator may register another key"
+                : "withdraw the bond of " + key.toHex(),
             100_000,
             () -> !isRegistered(),
             owner.transaction(registry, registry.withdraw(key.toHex())));
@@ -307,9 +306,9 @@ public final class Registration {
     if (!isRegistered()) {
       throw new IOException(
           key.toHex()
-              + " is no validator of chain "
+              + " is not a validator of chain "
               + chain.chainId()
-              + ": `mallard validator status` shows who is");
+              + ": `mallard validator status` lists the validators");
     }
   }
 

@@ -60,8 +60,13 @@ final class CouncilCallTest {
   void invalidArgumentIsNamedInTheError() {
     CouncilCall price = CouncilCall.named("outbox.setprice").orElseThrow();
     assertRefused(price, "Outbox.setPrice CHAIN WEIPERGAS MESSAGEGAS", "7");
-    assertRefused(price, "messageGas '4294967296' is no number of 32 bits", "7", "1", "4294967296");
-    assertRefused(price, "chain '-7' is no number", "-7", "1", "1");
+    assertRefused(
+        price,
+        "messageGas '4294967296' is not an unsigned integer of 32 bits",
+        "7",
+        "1",
+        "4294967296");
+    assertRefused(price, "chain '-7' is not an unsigned integer", "-7", "1", "1");
     assertEquals("0x11 0x22334455", CouncilCall.describe("0x11", new byte[] {34, 51, 68, 85}));
   }
 
@@ -73,7 +78,7 @@ final class CouncilCallTest {
     assertEquals(
         "TokenBridge.setLimit " + zero + " 7 5 1",
         CouncilCall.describe("TokenBridge", Numeric.hexStringToByteArray(data)));
-    assertRefused(CouncilCall.named("Inbox.setAdmin").orElseThrow(), "is no address", zero);
+    assertRefused(CouncilCall.named("Inbox.setAdmin").orElseThrow(), "is not an address", zero);
     assertRefused(CouncilCall.named("Inbox.setPaused").orElseThrow(), "true or false", "7", "on");
   }
 

@@ -71,14 +71,16 @@ final class LossNoteTest {
     FeeReport report = LossNote.of(STREAM, cost(3, 2), Optional.empty(), side(V20, 7));
     assertFalse(report.isLoss());
     assertTrue(
-        report.text().endsWith("this node knows no rate, and the break-even rate is 1.5"),
+        report.text().endsWith("this node knows no exchange rate, and the break-even rate is 1.5"),
         report.text());
   }
 
   @Test
   void freeGasAndFreeMessagesNeedNoRate() {
     assertTrue(
-        note(cost(1, 0), side(V20, 0), side(V20, 1)).text().endsWith(": a loss at any rate"));
+        note(cost(1, 0), side(V20, 0), side(V20, 1))
+            .text()
+            .endsWith(": a loss at any exchange rate"));
     assertFalse(note(cost(0, 0), side(V20, 0), side(V20, 0)).isLoss());
     assertFalse(note(DeliveryTotals.NONE, side(V20, 1), side(V20, 1)).isLoss());
   }

@@ -183,7 +183,7 @@ final class BusyNodeTest {
     failing = NAME;
     assertFalse(isListComplete());
     failure = error(3, "execution reverted");
-    assertTrue(isListComplete(), "a token without a name never gets one");
+    assertTrue(isListComplete(), "a reverting name() is not an RPC failure");
   }
 
   /**

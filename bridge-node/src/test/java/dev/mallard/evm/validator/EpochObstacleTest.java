@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
  */
 final class EpochObstacleTest {
   private static final String LEAVING =
-      "stake is leaving, and until 2030-01-08T00:00:00Z the next validator set needs 67 wei of stake with a heartbeat, but has ";
+      "stake is leaving, and until 2030-01-08T00:00:00Z the next validator set needs 67 wei of"
+          + " stake with a heartbeat, but has ";
 
   private static String explain(long awake, long offline, long excluded, long needed) {
     return new EpochObstacle(
@@ -41,11 +42,13 @@ final class EpochObstacleTest {
   void bothCausesAreNamedWhereBothCount() {
     assertEquals(
         LEAVING
-            + "60; validators with 20 wei have sent no heartbeat in the last day: start their nodes, or wait until that time",
+            + "60; validators with 20 wei have sent no heartbeat in the last day: start their"
+            + " nodes, or wait until that time",
         explain(60, 20, 0, 67));
     assertEquals(
         LEAVING
-            + "30; validators with 30 wei have sent no heartbeat in the last day, which holds the epoch after that time too",
+            + "30; validators with 30 wei have sent no heartbeat in the last day, which blocks the"
+            + " end of the epoch after that time too",
         explain(30, 30, 0, 67));
   }
 }
