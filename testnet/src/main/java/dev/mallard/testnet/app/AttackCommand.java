@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     name = "attack",
     description = {
       "Attack the nodes of a running network, and report how they respond.",
-      "Honest transfers go on meanwhile. Exits with 0 only if all nodes withstood."
+      "Honest transfers continue during the attacks. Exits with 0 only if all nodes withstood them."
     })
 final class AttackCommand extends DevCommand {
   private static final int SECONDS_MAX = 3600;
@@ -39,25 +39,25 @@ final class AttackCommand extends DevCommand {
       description = "Attacks to run, one after the other (default: all).")
   private List<String> names = new ArrayList<>();
 
-  @Option(names = "--list", description = "Says which attacks there are, and runs none.")
+  @Option(names = "--list", description = "List the attacks without running any.")
   private boolean list;
 
   @Option(
       names = "--seconds",
       paramLabel = "N",
       defaultValue = "10",
-      description = "How long each lasts (default: ${DEFAULT-VALUE}).")
+      description = "Duration of each attack (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(
       names = "--all-at-once",
       description = {
-        "Runs them side by side. Without names: all but those of an account,",
-        "which pays to make others wait."
+        "Run the attacks concurrently. Without NAME, omits the attacks by a funded account, whose"
+            + " paid messages legitimately delay others."
       })
   private boolean allAtOnce;
 
-  @Option(names = "--json", paramLabel = "FILE", description = "Writes the result as JSON too.")
+  @Option(names = "--json", paramLabel = "FILE", description = "Also write the result as JSON.")
   private @Nullable Path json;
 
   @Override
@@ -78,7 +78,10 @@ final class AttackCommand extends DevCommand {
       println("written to " + json);
     }
     boolean hasWithstood = restored && results.stream().allMatch(AttackResult::isHeld);
-    println(hasWithstood ? "The nodes withstood." : "The nodes did NOT withstand.");
+    println(
+        hasWithstood
+            ? "The nodes withstood all attacks."
+            : "The nodes did NOT withstand all attacks.");
     return exitCode(hasWithstood);
   }
 

@@ -44,10 +44,13 @@ final class BenchCommand {
    * results to files.
    */
   abstract static class Run extends DevCommand {
-    @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Write the results as JSON.")
     private @Nullable Path json;
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Writes them as a page with bars.")
+    @Option(
+        names = "--html",
+        paramLabel = "FILE",
+        description = "Write the results as an HTML page with charts.")
     private @Nullable Path html;
 
     Bench bench(int rounds) {
@@ -80,8 +83,8 @@ final class BenchCommand {
   @Command(
       name = "quick",
       description =
-          "Two clusters of four replicas, small and large messages, and then real chains: five"
-              + " minutes.")
+          "Benchmark two clusters of four replicas with small and large messages, then two real"
+              + " chains end to end. Takes five minutes.")
   static final class Quick extends Run {
     private static final int ROUNDS = 1;
     private static final int REPLICAS_MAX = 30;
@@ -91,14 +94,14 @@ final class BenchCommand {
         paramLabel = "N",
         split = ",",
         defaultValue = "100,1000000",
-        description = "Sizes of messages (default: ${DEFAULT-VALUE}).")
+        description = "Message sizes in bytes (default: ${DEFAULT-VALUE}).")
     private List<Integer> bytes = List.of();
 
     @Option(
         names = "--replicas",
         paramLabel = "N",
         defaultValue = "4",
-        description = "Replicas of each cluster, 1 to 30 (default: ${DEFAULT-VALUE}).")
+        description = "Replicas per cluster, 1 to 30 (default: ${DEFAULT-VALUE}).")
     private int replicas;
 
     @ArgGroup private NetworkOptions networkOptions = new NetworkOptions();
@@ -111,13 +114,14 @@ final class BenchCommand {
       @Option(
           names = "--nic",
           paramLabel = "RATE",
-          description = "An interface for each replica that carries so much, as in 50mbit.")
+          description = "Limit each replica's network interface to this rate, such as 50mbit.")
       private @Nullable String rate;
 
       @Option(
           names = "--wan",
           description =
-              "The clusters far from each other: 133 ms there and back, 1.7 Mbit/s a pair.")
+              "Emulate a WAN between the clusters: 133 ms round trip, 1.7 Mbit/s per pair of"
+                  + " replicas.")
       private boolean isWan;
 
       Network network() {
@@ -141,10 +145,10 @@ final class BenchCommand {
   @Command(
       name = "full",
       description = {
-        "All that Picsou's evaluation asks (OSDI'25, section 6): an hour and a half on two cores that"
-            + " have nothing else to do.",
-        "Slow networks need root, the tools ip and tc, and Debian's package vde2; without them the"
-            + " rest is run. Kafka is fetched with Maven (45 MB)."
+        "Run all experiments of Picsou's evaluation (OSDI'25, section 6). Takes 90 minutes on two"
+            + " idle cores.",
+        "Network emulation needs root, ip, tc and Debian's package vde2; without them, those"
+            + " experiments are skipped. Kafka is fetched with Maven (45 MB)."
       })
   static final class Full extends Run {
     private static final int ROUNDS = 3;
@@ -158,16 +162,23 @@ final class BenchCommand {
   /** Implements {@code mallard bench show}. */
   @Command(
       name = "show",
-      description = "Render a run saved with --json as tables, a page, or one file per chart.")
+      description =
+          "Render a run saved with --json as tables, an HTML page, or one file per chart.")
   static final class Show extends DevCommand {
 
-    @Parameters(paramLabel = "RUN", description = "The file.")
+    @Parameters(paramLabel = "RUN", description = "The JSON file of the run.")
     private Path run = Path.of("");
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Writes the page.")
+    @Option(
+        names = "--html",
+        paramLabel = "FILE",
+        description = "Write the results as an HTML page.")
     private @Nullable Path html;
 
-    @Option(names = "--svg", paramLabel = "FOLDER", description = "Writes the pictures there.")
+    @Option(
+        names = "--svg",
+        paramLabel = "FOLDER",
+        description = "Write one SVG file per chart to this folder.")
     private @Nullable Path svg;
 
     @Override
@@ -194,13 +205,13 @@ final class BenchCommand {
   @Command(
       name = "parts",
       description =
-          "Run microbenchmarks: codec, hash chain, quacks, schedule, journal. Five minutes.")
+          "Run microbenchmarks: codec, hash chain, quacks, schedule, journal. Takes five minutes.")
   static final class Parts extends DevCommand {
     @Parameters(
         arity = "0..1",
         paramLabel = "PART",
         defaultValue = "",
-        description = "Only what has this in its name.")
+        description = "Run only the benchmarks whose name contains this text.")
     private String part = "";
 
     @Override

@@ -25,7 +25,7 @@ final class BurstCommand extends DevCommand {
       names = "--transfers",
       paramLabel = "N",
       defaultValue = "2000",
-      description = "How many (default: ${DEFAULT-VALUE}).")
+      description = "Number of transfers (default: ${DEFAULT-VALUE}).")
   private int transfers;
 
   @ArgGroup private Kind kind = new Kind();
@@ -37,10 +37,14 @@ final class BurstCommand extends DevCommand {
   private static final class Kind {
     @Option(
         names = "--pent-up",
-        description = "Halts the second chain until all are sent: what it can execute in a second.")
+        description =
+            "Halt the second chain until all transfers are sent, to measure its peak execution"
+                + " rate.")
     private boolean isPentUp;
 
-    @Option(names = "--both-ways", description = "Sends as many back at the same time.")
+    @Option(
+        names = "--both-ways",
+        description = "Send the same number in the opposite direction at the same time.")
     private boolean isBothWays;
 
     Burst.Shape shape() {

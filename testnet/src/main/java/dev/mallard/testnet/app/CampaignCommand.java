@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
     description = {
       "Run the EVM connector, follower, submitter and health checks against generated RPC, chain,"
           + " clock and restart faults, in virtual time.",
-      "Exits with 0 if safety, recovery, progress, truth and cost held in every run, and otherwise"
-          + " with 1; see docs/CAMPAIGN.md."
+      "Exits with 0 if all properties (safety, recovery, progress, truth, cost) held in every run,"
+          + " and otherwise with 1; see docs/CAMPAIGN.md."
     })
 final class CampaignCommand extends DevCommand {
 
@@ -41,13 +41,13 @@ final class CampaignCommand extends DevCommand {
   @ArgGroup(multiplicity = "1")
   private Mode mode = new Mode();
 
-  @Option(names = "--from", paramLabel = "S", description = "The first of --seeds; default 0.")
+  @Option(names = "--from", paramLabel = "S", description = "First seed of --seeds (default: 0).")
   private int from;
 
   @Option(
       names = "--jobs",
       paramLabel = "N",
-      description = "Seeds that run at once; default: the number of cores.")
+      description = "Seeds to run in parallel (default: the number of cores).")
   private int jobs = Math.min(JOBS_MAX, Runtime.getRuntime().availableProcessors());
 
   @Mixin private JsonOption json = new JsonOption();
@@ -60,19 +60,21 @@ final class CampaignCommand extends DevCommand {
 
   /** The mutually exclusive modes of the command. */
   static final class Mode {
-    @Option(names = "--seeds", paramLabel = "N", description = "Runs so many seeds.")
+    @Option(names = "--seeds", paramLabel = "N", description = "Run N seeds.")
     private int seeds;
 
     @Option(
         names = "--seed",
         paramLabel = "S",
-        description = "Runs one seed, and prints its schedule and trace.")
+        description = "Run one seed, and print its schedule and trace.")
     private @Nullable Long seed;
 
     @Option(
         names = "--shrink",
         paramLabel = "S",
-        description = "As --seed, without the faults that its failure does not need.")
+        description =
+            "Like --seed, but first remove the faults that are not needed to reproduce the"
+                + " failure.")
     private @Nullable Long shrink;
   }
 

@@ -11,7 +11,8 @@ import picocli.CommandLine.Mixin;
     name = "churn",
     description = {
       "Make validators of every chain leave and rejoin with a different stake, until stopped.",
-      "That gives each chain an epoch every thirty seconds; each is a line, once all others know it."
+      "Each chain starts a new epoch every 30 seconds. Prints a line per epoch once all other"
+          + " chains have adopted it."
     })
 final class ChurnCommand extends DevCommand {
   @Mixin private FolderOption folder = new FolderOption();

@@ -29,7 +29,7 @@ final class DappText {
       lines.add("    token bridge " + contracts.bridge());
       lines.add("    test token   " + contracts.token() + "  mint(address,uint256)");
     }
-    lines.add("  an account with coins and tokens everywhere, known to everybody:");
+    lines.add("  test account, funded on every chain (its key is public):");
     lines.add("    address      " + user.getAddress());
     lines.add(
         "    key          "

@@ -25,12 +25,15 @@ import picocli.CommandLine.Option;
     name = "demo",
     description = {
       "Transfer value between chains while nodes are being killed.",
-      "Starts two chains or more and a bridge node process for each validator, sends transfers all"
-          + " ways, kills a validator of each chain, halts one chain, cuts a node off from its peers,"
-          + " lets validators join, leave and change, and checks what came of it.",
-      "With --chains etcd,etcd or etcd,evm keys of real etcd clusters cross instead; that needs Go 1.26.",
-      "With --chains cometbft,evm messages and receipts cross between CometBFT without contracts and an EVM chain.",
-      "Exits with 0 only if every check holds."
+      "Starts two or more chains and one bridge node process per validator, and sends transfers in"
+          + " all directions. Meanwhile it kills a validator of each chain, halts one chain,"
+          + " partitions a node from its peers, and changes the validator sets. Then it verifies"
+          + " the outcome.",
+      "With --chains etcd,etcd or etcd,evm, it replicates the keys of real etcd clusters instead;"
+          + " that needs Go 1.26.",
+      "With --chains cometbft,evm, it exchanges messages and receipts between CometBFT without"
+          + " contracts and an EVM chain.",
+      "Exits with 0 only if all checks pass."
     })
 final class DemoCommand extends DevCommand {
   private static final int HALT_SECONDS_MAX = 600;
@@ -41,21 +44,20 @@ final class DemoCommand extends DevCommand {
       names = "--transfers",
       paramLabel = "N",
       defaultValue = "40",
-      description = "How many transfers (default: ${DEFAULT-VALUE}).")
+      description = "Number of transfers (default: ${DEFAULT-VALUE}).")
   private int transfers;
 
   @Option(
       names = "--halt",
       paramLabel = "SECONDS",
       defaultValue = "30",
-      description =
-          "How long one chain stands still; 0 for not at all (default: ${DEFAULT-VALUE}).")
+      description = "How long to halt one chain; 0 skips the halt (default: ${DEFAULT-VALUE}).")
   private int haltSeconds;
 
-  @Option(names = "--json", paramLabel = "FILE", description = "Writes the result as JSON too.")
+  @Option(names = "--json", paramLabel = "FILE", description = "Also write the result as JSON.")
   private @Nullable Path json;
 
-  @Option(names = "--keep", description = "Leaves the network running.")
+  @Option(names = "--keep", description = "Leave the network running.")
   private boolean keep;
 
   @Option(
@@ -71,13 +73,13 @@ final class DemoCommand extends DevCommand {
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Chooses the amounts (default: ${DEFAULT-VALUE}).")
+      description = "Random seed for the transfer amounts (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(
       names = "--app",
       paramLabel = "APP",
-      description = "What two etcd clusters do: mirror (default) or reconcile.")
+      description = "Application to run between two etcd clusters: mirror (default) or reconcile.")
   private @Nullable App app;
 
   private enum App {
@@ -89,7 +91,7 @@ final class DemoCommand extends DevCommand {
   public Integer call() throws IOException {
     NetworkPlan plan = parseOrUsageError(() -> start.plan(folder()));
     long clusters = plan.chains().stream().filter(ChainFamily.ETCD::equals).count();
-    require(app == null || clusters == 2, "--app goes with --chains etcd,etcd");
+    require(app == null || clusters == 2, "--app requires --chains etcd,etcd");
     ScenarioRunner.Scenario scenario;
     if (plan.chains().contains(ChainFamily.COMETBFT)) {
       refuseTransferOptions("cometbft");

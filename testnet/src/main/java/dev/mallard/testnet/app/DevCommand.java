@@ -47,10 +47,10 @@ abstract class DevCommand extends BaseCommand {
     String errorPrefix = option + ": cannot write " + file + ": ";
     Path folder = file.toAbsolutePath().resolveSibling("");
     require(!Files.isDirectory(file), errorPrefix + "it is a folder; name a file in it");
-    require(Files.isDirectory(folder), errorPrefix + "its folder does not exist; make it first");
+    require(Files.isDirectory(folder), errorPrefix + "its folder does not exist; create it first");
     require(
         Files.isWritable(Files.exists(file) ? file : folder),
-        errorPrefix + "writing there is not allowed; choose another place");
+        errorPrefix + "permission denied; choose another path");
   }
 
   static int exitCode(boolean isOk) {

@@ -22,7 +22,7 @@ final class EndToEndBench {
   /** Starts a temporary network, measures it, and removes it. */
   static BenchReport.RealPath measure(PrintWriter out, PrintWriter err) throws IOException {
     out.println(
-        "\nThe real path: two chains, eight nodes, " + TRANSFERS + " transfers each way at once");
+        "\nEnd to end: two chains, eight nodes, " + TRANSFERS + " transfers each way at once");
     NetworkShutdownHook hook = new NetworkShutdownHook(err);
     LocalNetwork network =
         NetworkStarter.start(

@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "etcd",
     description = {
-      "Benchmark the etcd mirror: throughput beside etcd's own make-mirror, the primary's WAL, and"
-          + " how a snapshot scales. Needs Go 1.26."
+      "Benchmark the etcd mirror: throughput compared with etcd's make-mirror, the primary's WAL"
+          + " volume, and snapshot scaling. Needs Go 1.26."
     })
 final class EtcdBenchCommand extends DevCommand {
   private static final int SECONDS_MAX = 30;
@@ -42,7 +42,8 @@ final class EtcdBenchCommand extends DevCommand {
       names = "--members",
       paramLabel = "N",
       description =
-          "Of each cluster: 1, 3 or 5 (default: throughput with 1 and with 3, snapshots with 1).")
+          "Members per cluster: 1, 3 or 5 (default: throughput with 1 and with 3, snapshots with"
+              + " 1).")
   private @Nullable Integer members;
 
   @Option(
@@ -50,7 +51,8 @@ final class EtcdBenchCommand extends DevCommand {
       paramLabel = "N",
       defaultValue = "6",
       description =
-          "How long each throughput is measured; warm-ups scale with it (default: ${DEFAULT-VALUE}).")
+          "Duration of each throughput measurement; warm-ups scale with it (default:"
+              + " ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(
@@ -59,10 +61,10 @@ final class EtcdBenchCommand extends DevCommand {
       split = ",",
       defaultValue = "100000,1000000",
       description =
-          "Sizes of the snapshots; each is compared with the first (default: ${DEFAULT-VALUE}).")
+          "Snapshot sizes in keys; each is compared with the first (default: ${DEFAULT-VALUE}).")
   private List<Integer> keys = List.of();
 
-  @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")
+  @Option(names = "--json", paramLabel = "FILE", description = "Write the results as JSON.")
   private @Nullable Path json;
 
   private enum Part {
@@ -95,7 +97,7 @@ final class EtcdBenchCommand extends DevCommand {
 
   private void check(String option, List<Integer> values, int max, Part unusedBy) {
     require(part != unusedBy || !isGiven(option), option + " has no meaning for this --part");
-    require(!values.isEmpty(), option + " names no number");
+    require(!values.isEmpty(), option + " needs at least one number");
     values.forEach(value -> requireInRange(option, value, 1, max));
   }
 

@@ -18,7 +18,9 @@ final class GasCommand extends DevCommand {
 
   @Override
   public Integer call() {
-    err().println("mallard gas is a command of the launcher ./mallard in the repository: use that");
+    err()
+        .println(
+            "mallard gas is only available through the repository's launcher: run ./mallard gas");
     return ExitCode.FAILED;
   }
 }

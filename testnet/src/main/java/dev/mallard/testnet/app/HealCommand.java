@@ -15,7 +15,7 @@ final class HealCommand extends DevCommand {
 
   @Mixin private FolderOption folder = new FolderOption();
 
-  @Parameters(paramLabel = "NODE", description = "Its name.")
+  @Parameters(paramLabel = "NODE", description = "Name of the partitioned node.")
   private String node = "";
 
   @Override
@@ -23,10 +23,10 @@ final class HealCommand extends DevCommand {
     NodePartitioner partition = NodePartitioner.of(folder.network(), node);
     partition.heal();
     if (partition.awaitReady(TIMEOUT)) {
-      return done(node + " is back among its peers.");
+      return done(node + " is reconnected to its peers.");
     }
     String status = "./mallard testnet status" + folder.flag();
-    println(node + " may talk to its peers again, but is not ready; see " + status);
+    println(node + " is no longer partitioned, but is not ready; see " + status);
     return ExitCode.FAILED;
   }
 }

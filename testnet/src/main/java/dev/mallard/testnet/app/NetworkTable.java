@@ -25,7 +25,7 @@ record NetworkTable(NetworkStatus status) {
     lines.addAll(nodes());
     for (NodeMonitor.MonitoredNode watched : status.nodes()) {
       List<String> unreachable =
-          List.of("does not answer; its log is " + watched.node().process().log());
+          List.of("does not respond; its log is " + watched.node().process().log());
       for (String problem : watched.figures().map(NodeFigures::complaints).orElse(unreachable)) {
         lines.add("! " + watched.node().name() + "  " + problem);
       }

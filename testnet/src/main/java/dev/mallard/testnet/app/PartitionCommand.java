@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
     name = "partition",
     description = {
       "Partition a running node from all its peers.",
-      "Its connections end and new ones fail; its chain and REST stay reachable."
+      "Its peer connections are closed and new ones fail; its chain and REST API stay reachable."
     })
 final class PartitionCommand extends DevCommand {
   private static final int SECONDS_MAX = 86_400;
@@ -22,14 +22,15 @@ final class PartitionCommand extends DevCommand {
 
   @Parameters(
       paramLabel = "NODE",
-      description = "Its name, as `./mallard testnet status` shows it.")
+      description = "Node name, as `./mallard testnet status` shows it.")
   private String node = "";
 
   @Option(
       names = "--seconds",
       paramLabel = "N",
       defaultValue = "0",
-      description = "Heal it by itself after so long (default: when `testnet heal` says so).")
+      description =
+          "End the partition automatically after N seconds (default: only on `testnet heal`).")
   private int seconds;
 
   @Override
@@ -39,9 +40,11 @@ final class PartitionCommand extends DevCommand {
     String heal = "./mallard testnet heal " + node + folder.flag();
     if (seconds == 0) {
       partition.begin();
-      return done(node + " is cut off from its peers.", "Heal it:  " + heal);
+      return done(node + " is partitioned from its peers.", "Heal it:  " + heal);
     }
     partition.begin(Duration.ofSeconds(seconds));
-    return done(node + " is cut off from its peers for " + seconds + " s.", "Earlier:  " + heal);
+    return done(
+        node + " is partitioned from its peers for " + seconds + " s.",
+        "Heal it earlier:  " + heal);
   }
 }

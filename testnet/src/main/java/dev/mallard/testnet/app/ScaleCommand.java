@@ -16,10 +16,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "scale",
     description = {
-      "Run a large network of whole nodes on loopback, over scripted chains, and measure start-up,"
-          + " latency, control messages and CPU: fault-free, with 1/3 silent, and with a backlog.",
-      "One node runs alone with the shipped JVM options. Exits with 1 if it exceeds its memory, or"
-          + " if a correct peer meets a rate limit."
+      "Run a large network of full bridge nodes on loopback, over scripted chains, and measure"
+          + " start-up, latency, control messages and CPU: fault-free, with 1/3 silent, and with a"
+          + " backlog.",
+      "One node runs alone with the shipped JVM options. Exits with 1 if it exceeds its memory"
+          + " limit, or if a correct peer hits a rate limit."
     })
 final class ScaleCommand extends DevCommand {
   private static final int VALIDATORS_MIN = 4;
@@ -52,15 +53,15 @@ final class ScaleCommand extends DevCommand {
       names = "--bundles",
       paramLabel = "N",
       description =
-          "Bundles without faults, and as many with 1/3 silent; one a block (default: 30, or 16"
-              + " with blocks slower than 1 s).")
+          "Bundles to send, one per block, in the fault-free phase and again with 1/3 silent"
+              + " (default: 30, or 16 with blocks slower than 1 s).")
   private @Nullable Integer bundles;
 
   @Option(
       names = "--block-millis",
       paramLabel = "N",
       description =
-          "Block interval (default: 40 for each validator, and at least 1000). Above 1000, the"
+          "Block interval (default: 40 per validator, and at least 1000). Above 1000, the"
               + " nodes' ticks and timeouts grow with it.")
   private @Nullable Integer blockMillis;
 
@@ -68,10 +69,11 @@ final class ScaleCommand extends DevCommand {
       names = "--backlog",
       paramLabel = "MIB",
       description =
-          "MiB that each stream gets at once, in full bundles (default: 256 / nodes, at least 1).")
+          "Backlog per stream in MiB, sent at once in full bundles (default: 256 / nodes, at least"
+              + " 1).")
   private @Nullable Integer backlogMiB;
 
-  @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")
+  @Option(names = "--json", paramLabel = "FILE", description = "Write the results as JSON.")
   private @Nullable Path json;
 
   @Override

@@ -51,7 +51,7 @@ final class ScenarioRunner {
         throw failure;
       }
       if (isKept) {
-        epilogue += "The network runs on; stop it" + down;
+        epilogue += "The network is still running; stop it" + down;
         return report;
       }
       network.close();
@@ -75,7 +75,7 @@ final class ScenarioRunner {
       Files.writeString(json, report.toJson());
       out.println("written to " + json);
     }
-    out.println(report.isHeld() ? "Every check held." : "NOT every check held.");
+    out.println(report.isHeld() ? "All checks passed." : "Some checks FAILED.");
     out.print(epilogue);
     out.flush();
     return DevCommand.exitCode(report.isHeld());

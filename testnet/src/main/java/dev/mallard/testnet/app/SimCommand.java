@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
       "Simulate two to four chains and their nodes deterministically from a seed, with"
           + " virtual time and fault injection.",
       "Every guarantee is checked after every step. Exits with 0 if all held, with 1 if one was"
-          + " broken; docs/SIMULATOR.md tells how to read what it prints."
+          + " violated; docs/SIMULATOR.md explains the output."
     })
 final class SimCommand extends DevCommand {
   private static final long SEEDS_MAX = 1_000_000_000;
@@ -57,29 +57,31 @@ final class SimCommand extends DevCommand {
 
   /** The mutually exclusive modes of the command. */
   static final class Mode {
-    @Option(names = "--seeds", paramLabel = "N", description = "Runs so many seeds.")
+    @Option(names = "--seeds", paramLabel = "N", description = "Run N seeds.")
     private long seeds;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Runs one seed.")
+    @Option(names = "--seed", paramLabel = "S", description = "Run one seed.")
     private @Nullable Long seed;
 
-    @Option(names = "--plan", paramLabel = "FILE", description = "Runs a plan that was saved.")
+    @Option(names = "--plan", paramLabel = "FILE", description = "Run a plan saved with --save.")
     private @Nullable Path plan;
 
     @Option(
         names = "--shrink",
         paramLabel = "S",
-        description = "Finds a smaller plan that fails as this seed does.")
+        description = "Find a smaller plan that fails in the same way as this seed.")
     private @Nullable Long shrink;
 
     @Option(
         names = "--mutants",
-        description = "Runs each mutant, and counts the seeds until each is found.")
+        description =
+            "Run each mutant (a deliberate bug), and count the seeds needed to detect it.")
     private boolean mutants;
 
     @Option(
         names = "--scale",
-        description = "Measures the core at 4 to 1000 replicas a side; takes some minutes.")
+        description =
+            "Measure the protocol core with 4 to 1000 replicas per chain; takes several minutes.")
     private boolean scale;
   }
 
@@ -164,8 +166,8 @@ final class SimCommand extends DevCommand {
     println(
         String.format(
             Locale.ROOT,
-            "%,d seeds (%d to %d), %,d bundles, %,d events; %.1f ms of CPU a seed, %,.0f events a"
-                + " CPU second; %.1f s",
+            "%,d seeds (%d to %d), %,d bundles, %,d events; %.1f ms of CPU per seed, %,.0f events"
+                + " per CPU second; %.1f s",
             report.count(),
             report.from(),
             last,
@@ -231,7 +233,7 @@ final class SimCommand extends DevCommand {
     Optional<Shrinker.Shrunk> shrunk =
         Shrinker.of(mutant(), options.runs, this::println).shrink(plan);
     if (shrunk.isEmpty()) {
-      println("seed " + plan.seed() + " breaks no guarantee: there is nothing to shrink");
+      println("seed " + plan.seed() + " violates no guarantee: there is nothing to shrink");
       return ExitCode.OK;
     }
     SimPlan small = shrunk.get().plan();

@@ -29,28 +29,29 @@ final class SimOptions extends CommandSupport {
   @Option(
       names = "--json",
       paramLabel = "FILE",
-      description = "Writes the result of --seeds, --mutants or --scale as JSON too.")
+      description = "Also write the result of --seeds, --mutants or --scale as JSON.")
   @Nullable Path json;
 
   @Option(
       names = "--trace",
-      description = "Tells the story of --seed or --plan; chatter is folded into counts.")
+      description =
+          "Print the trace of --seed or --plan, with routine messages summarized as counts.")
   private boolean trace;
 
-  @Option(names = "--trace-all", description = "Tells it with every message.")
+  @Option(names = "--trace-all", description = "Print the trace with every message.")
   private boolean traceAll;
 
   @Option(
       names = "--svg",
       paramLabel = "FILE",
-      description = "Draws a picture of --seed or --plan.")
+      description = "Draw the trace of --seed or --plan as an SVG diagram.")
   @Nullable Path svg;
 
   @Option(
       names = "--from-ms",
       paramLabel = "T",
       defaultValue = "0",
-      description = "Where the picture begins.")
+      description = "Start of the --svg diagram, in virtual milliseconds.")
   long fromMillis;
 
   @Option(
@@ -58,19 +59,21 @@ final class SimOptions extends CommandSupport {
       paramLabel = "T",
       defaultValue = "9223372036854775807",
       showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
-      description = "Where the picture ends (default: with the run).")
+      description = "End of the --svg diagram (default: the end of the run).")
   long toMillis;
 
   @Option(
       names = "--save",
       paramLabel = "FILE",
-      description = "Writes the plan of --seed or --shrink, for --plan.")
+      description = "Save the plan of --seed or --shrink, for --plan.")
   @Nullable Path save;
 
   @Option(
       names = "--mutant",
       paramLabel = "NAME",
-      description = "Plants a fault in --seed, --plan or --shrink; --mutants names them.")
+      description =
+          "Run --seed, --plan or --shrink with this mutant (a deliberate bug); --mutants lists the"
+              + " names.")
   @Nullable String mutant;
 
   @Option(
@@ -78,13 +81,14 @@ final class SimOptions extends CommandSupport {
       paramLabel = "N",
       defaultValue = "1000",
       description =
-          "Seeds tried for each of --mutants, runs of --shrink (default: ${DEFAULT-VALUE}).")
+          "Maximum seeds per mutant with --mutants, or maximum runs with --shrink (default:"
+              + " ${DEFAULT-VALUE}).")
   int runs;
 
   @Option(
       names = "--stakes",
       paramLabel = "A,B,.../C,D,...",
-      description = "Stakes of 2 to 4 chains, instead of drawn ones; 1 to 31 replicas a chain.")
+      description = "Stakes of 2 to 4 chains, instead of random ones; 1 to 31 replicas per chain.")
   @Nullable String stakes;
 
   @Option(
@@ -100,7 +104,7 @@ final class SimOptions extends CommandSupport {
       names = "--replicas",
       paramLabel = "N",
       split = ",",
-      description = "Replicas a side for --scale (default: 4 to 1000).")
+      description = "Replicas per chain for --scale (default: 4 to 1000).")
   private @Nullable List<Integer> replicas;
 
   @Option(
@@ -144,7 +148,7 @@ final class SimOptions extends CommandSupport {
         "--models says how much of --stakes may fail; give --stakes too");
     require(
         svg != null || !(isGiven("--from-ms") || isGiven("--to-ms")),
-        "--from-ms and --to-ms choose the part that --svg draws; give --svg too");
+        "--from-ms and --to-ms select the time range that --svg draws; give --svg too");
     require(fromMillis >= 0, "--from-ms is " + fromMillis + ", must be 0 or more");
     require(
         toMillis > fromMillis,
@@ -156,7 +160,7 @@ final class SimOptions extends CommandSupport {
   private void onlyWith(String option, String mode, String... modes) {
     require(
         !isGiven(option) || List.of(modes).contains(mode),
-        option + " does nothing with " + mode + "; it goes with " + String.join(", ", modes));
+        option + " does nothing with " + mode + "; use it with " + String.join(", ", modes));
   }
 
   /** Returns whether the trace is to be printed. */

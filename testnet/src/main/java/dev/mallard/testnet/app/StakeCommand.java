@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
     name = "stake",
     description = {
       "Change a validator's stake, effective from the next epoch.",
-      "A bond is never paid back in part: for less, the validator leaves and comes back, which takes a minute.",
+      "A bond cannot be partly withdrawn: to lower its stake, the validator leaves and rejoins,"
+          + " which takes a minute.",
       "On a BFT chain its operator delegates or undelegates."
     })
 final class StakeCommand extends DevCommand {
@@ -23,13 +24,13 @@ final class StakeCommand extends DevCommand {
   @Parameters(
       index = "0",
       paramLabel = "NODE",
-      description = "Its name, as `./mallard testnet status` shows it.")
+      description = "Node name, as `./mallard testnet status` shows it.")
   private String node = "";
 
   @Parameters(
       index = "1",
       paramLabel = "AMOUNT",
-      description = "In all, in the units of --stakes; 0 lets it leave.")
+      description = "New total stake, in the units of --stakes; 0 makes the validator leave.")
   private BigInteger amount = BigInteger.ZERO;
 
   @Override
@@ -48,7 +49,7 @@ final class StakeCommand extends DevCommand {
       String change = amount.signum() == 0 ? " leaves" : " has a stake of " + amount;
       String epoch = validators.outlook().epoch() + " of chain " + side.chainId();
       return done(
-          node + change + " from the epoch on that follows " + epoch + ".",
+          node + change + " after the end of epoch " + epoch + ".",
           "See it:  ./mallard validator status" + folder.flag());
     }
   }

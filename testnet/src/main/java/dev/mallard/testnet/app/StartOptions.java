@@ -18,12 +18,13 @@ final class StartOptions {
       paramLabel = "KIND,KIND[,KIND]",
       defaultValue = ChainFamily.DEFAULT,
       description = {
-        "Kind of each chain, as in evm,evm,evm or bft,evm; one word for two of a kind (default:"
-            + " ${DEFAULT-VALUE}). Each is connected to every other one.",
+        "Kind of each chain, as in evm,evm,evm or bft,evm; a single kind means two such chains"
+            + " (default: ${DEFAULT-VALUE}). Each is connected to every other one.",
         "evm: anvil, one process. bft: proof of stake with CometBFT and an EVM, a chain node for"
             + " each validator; built from Go sources on first use.",
         "eth: Ethereum's proof of stake with geth and Lodestar; built and installed on first use.",
-        "avalanche: an Avalanche L1 of four validators with avalanchego and subnet-evm; built on first use.",
+        "avalanche: an Avalanche L1 of four validators with avalanchego and subnet-evm; built on"
+            + " first use.",
         "etcd: a cluster without contracts, as etcd,etcd or etcd,evm; built on first use.",
         "cometbft: CometBFT without contracts, as cometbft,evm; built on first use."
       })
@@ -33,14 +34,15 @@ final class StartOptions {
       names = "--stakes",
       paramLabel = "A,B,.../C,D,...",
       description =
-          "Stakes of each chain's validators, one node process each; 1 to 19 a chain, 1 to 10 on bft and cometbft"
-              + " (default: 40,30,20,10/25,25,25,25, and 40,30,30 for further chains).")
+          "Stakes of each chain's validators, one node process each; 1 to 19 per chain, 1 to 10 on"
+              + " bft and cometbft (default: 40,30,20,10/25,25,25,25, and 40,30,30 for further"
+              + " chains).")
   private @Nullable String stakes;
 
   @Option(
       names = "--members",
       paramLabel = "N",
-      description = "Of each etcd cluster: 3 (default) or 5; testnet up also takes 1.")
+      description = "Members per etcd cluster: 3 (default) or 5; testnet up also takes 1.")
   private @Nullable Integer members;
 
   /**

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "COMMAND")
 final class TestnetCommand extends DevCommand {
   private static final int SAMPLE_SECONDS_MAX = 3600;
-  private static final String NAMES = "As `mallard testnet status` shows them.";
+  private static final String NAMES = "Process names, as `mallard testnet status` shows them.";
 
   @Override
   public Integer call() {
@@ -64,7 +64,7 @@ final class TestnetCommand extends DevCommand {
     if (network.state().ledgers().isEmpty()) {
       DappText.lines(network.state()).forEach(out()::println);
       println("");
-      println("Send something across:  ./mallard transfer --wait" + folder.flag());
+      println("Send a transfer:        ./mallard transfer --wait" + folder.flag());
     } else if (network.state().ledgers().getFirst().isComet()) {
       NetworkState.Side comet = network.state().ledgers().getFirst();
       String to = "--chain=" + network.state().others(comet).getFirst().chainId();
@@ -102,7 +102,7 @@ final class TestnetCommand extends DevCommand {
               names = "--seconds",
               paramLabel = "N",
               defaultValue = "0",
-              description = "Measure for so long what the nodes use of a core (default: don't).")
+              description = "Measure the nodes' CPU usage for N seconds (default: no measurement).")
           int seconds,
       @Mixin JsonOption json)
       throws IOException {
@@ -142,7 +142,7 @@ final class TestnetCommand extends DevCommand {
     for (NetworkProcesses.Controls part : parts(folder, names)) {
       part.restart().run();
     }
-    return done("started " + String.join(", ", names) + " again");
+    return done("restarted " + String.join(", ", names));
   }
 
   @Command(
@@ -151,22 +151,21 @@ final class TestnetCommand extends DevCommand {
       mixinStandardHelpOptions = true)
   int halt(
       @Mixin FolderOption folder,
-      @Parameters(paramLabel = "CHAIN", description = "Its id, as in 31337.") long chain)
+      @Parameters(paramLabel = "CHAIN", description = "Chain id, such as 31337.") long chain)
       throws IOException {
     LocalNetwork network = folder.network();
     network.haltChain(side(network, chain));
-    return done(
-        "chain " + chain + " stands still; ./mallard testnet resume " + chain + " ends that");
+    return done("chain " + chain + " is halted; resume it with ./mallard testnet resume " + chain);
   }
 
   @Command(name = "resume", description = "Resume a halted chain.", mixinStandardHelpOptions = true)
   int resume(
       @Mixin FolderOption folder,
-      @Parameters(paramLabel = "CHAIN", description = "Its id, as in 31337.") long chain)
+      @Parameters(paramLabel = "CHAIN", description = "Chain id, such as 31337.") long chain)
       throws IOException {
     LocalNetwork network = folder.network();
     network.resumeChain(side(network, chain));
-    return done("chain " + chain + " goes on");
+    return done("chain " + chain + " has resumed");
   }
 
   /**

@@ -22,7 +22,10 @@ import picocli.CommandLine.Command;
  * launcher runs it once after a build, so that the JVM can record and cache the classes that a node
  * loads.
  */
-@Command(name = "warm-up", hidden = true, description = "Runs what the JVM learns from.")
+@Command(
+    name = "warm-up",
+    hidden = true,
+    description = "Start and stop a node, so that the JVM can cache its classes.")
 final class WarmUpCommand implements Callable<Integer> {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -35,7 +38,7 @@ final class WarmUpCommand implements Callable<Integer> {
       Path config = StandaloneNode.write(folder, ports.get(0), ports.get(1), ports.get(2));
       ConfigResult reading = ConfigFile.read(config, Map.of(), Map.of());
       if (!(reading instanceof ConfigResult.Valid sound)) {
-        throw new IOException("the practice node's configuration is not sound: " + reading);
+        throw new IOException("the warm-up node's configuration is invalid: " + reading);
       }
       MallardNode node = MallardNode.start(sound.config());
       try {

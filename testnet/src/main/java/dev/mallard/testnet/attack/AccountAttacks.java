@@ -56,12 +56,12 @@ final class AccountAttacks {
         new Attack(
             "spam",
             Attacker.ACCOUNT,
-            "sends 2000 messages as small as can be",
+            "sends 2000 empty messages",
             attackContext -> fillBlocks(attackContext, 8, new Burst(250, 0))),
         new Attack(
             "copied-deliveries",
             Attacker.ACCOUNT,
-            "sends what others submit once more, in its own name",
+            "front-runs pending deliveries with copies of them",
             AccountAttacks::frontRunDeliveries));
   }
 

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The channel from one Byzantine validator to one honest node. Two validators share a single
- * connection, so concurrent attacks take turns using it.
+ * connection, so concurrent attacks take turns: each has exclusive use of it for one second.
  */
 final class AttackChannel {
   private static final long TURN_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * The longest time that a turn may block on a node that does not read, before the connection is
-   * closed.
+   * The longest time that one attack may hold the connection while blocked on a node that does not
+   * read, before the connection is closed.
    */
   private static final long TURN_NANOS_MAX = 3 * TURN_NANOS;
 
@@ -49,7 +49,7 @@ final class AttackChannel {
     this.forger = new MessageForger(31L * attacker.id().hashCode() + victim.hashCode());
   }
 
-  /** One step of an attack, which is repeated throughout a turn. */
+  /** One step of an attack, which is repeated for as long as the attack holds the connection. */
   @FunctionalInterface
   interface Step {
     void send(AttackChannel channel, ByzantineConnection connection) throws IOException;
@@ -73,7 +73,7 @@ final class AttackChannel {
     return context.channels().all().stream().map(AttackChannel::victim).distinct().toList();
   }
 
-  /** Returns this channel's forger. Only the attack that holds the turn may use it. */
+  /** Returns this channel's generator of forged messages. Use it only inside {@link #takeTurn}. */
   MessageForger forger() {
     return forger;
   }
@@ -117,7 +117,7 @@ final class AttackChannel {
       return current;
     }
     if (attacker.id().compareTo(victim) > 0) {
-      throw new IOException(victim + " has not called yet");
+      throw new IOException(victim + " has not connected yet");
     }
     Socket socket = new Socket();
     try {
@@ -133,7 +133,10 @@ final class AttackChannel {
     }
   }
 
-  /** Closes the connection if the current turn has lasted too long, which ends a blocked write. */
+  /**
+   * Closes the connection if one attack has held it for over three seconds, which ends a blocked
+   * write.
+   */
   void closeIfBlocked() throws IOException {
     ByzantineConnection current = connection;
     if (turns.isLocked() && current != null && System.nanoTime() - turnNanos > TURN_NANOS_MAX) {

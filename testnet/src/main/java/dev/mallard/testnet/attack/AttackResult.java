@@ -52,8 +52,8 @@ public record AttackResult(
     List<String> failures = new ArrayList<>();
     for (Impact node : nodes) {
       String name = node.node();
-      check(failures, node.alive(), name + " ended");
-      check(failures, node.rssMiB() < RSS_MIB_MAX, name + " took " + node.rssMiB() + " MiB");
+      check(failures, node.alive(), name + " exited");
+      check(failures, node.rssMiB() < RSS_MIB_MAX, name + " used " + node.rssMiB() + " MiB");
       check(
           failures,
           node.logBytes() <= LOG_BYTES_MAX,
@@ -63,7 +63,7 @@ public record AttackResult(
           node.diskBytes() <= DISK_BYTES_MAX,
           name + " wrote " + (node.diskBytes() >> 20) + " MiB");
     }
-    check(failures, recoveredMillis >= 0, "afterwards not all was as before");
+    check(failures, recoveredMillis >= 0, "the network did not recover after the attack");
     return failures;
   }
 
@@ -74,7 +74,7 @@ public record AttackResult(
   public List<String> delays() {
     return paid || during.p50() <= SLOWDOWN_FACTOR_MAX * usual.p50()
         ? List.of()
-        : List.of("transfers took " + during.p50() + " ms, usual are " + usual.p50() + " ms");
+        : List.of("transfers took " + during.p50() + " ms; the baseline is " + usual.p50() + " ms");
   }
 
   /** Returns the findings of both {@link #nodeFailures} and {@link #delays}. */

@@ -61,7 +61,7 @@ public final class AttackRun implements AutoCloseable {
   /** Measures the baseline latency of transfers, before any attack. */
   public void measureBaseline() {
     long begin = System.currentTimeMillis();
-    progress.onStep("sending honest transfers, to know how long they take");
+    progress.onStep("sending honest transfers to measure the baseline latency");
     Await.until(
         START_TIMEOUT,
         () ->
@@ -145,7 +145,7 @@ public final class AttackRun implements AutoCloseable {
     try {
       attack.action().run(context);
     } catch (IOException failed) {
-      progress.onStep(attack.name() + " could not begin: " + failed.getMessage());
+      progress.onStep(attack.name() + " could not start: " + failed.getMessage());
     }
   }
 
@@ -200,7 +200,7 @@ public final class AttackRun implements AutoCloseable {
     boolean isRecovered =
         Await.until(START_TIMEOUT, () -> isHealthy() && traffic.hasCrossedSince(now));
     if (!isRecovered) {
-      progress.onStep("the network does not recover; its logs are in " + network.folder().logs());
+      progress.onStep("the network did not recover; its logs are in " + network.folder().logs());
     }
     return isRecovered;
   }
@@ -208,7 +208,7 @@ public final class AttackRun implements AutoCloseable {
   private void restart(NodeMonitor.MonitoredNode watched) throws IOException {
     NetworkState state = network.state();
     int side = state.sides().indexOf(state.side(watched.chainId()));
-    progress.onStep("starting " + watched.node().process().name() + " again");
+    progress.onStep("restarting " + watched.node().process().name());
     network.killNode(side, watched.node().index());
     network.restartNode(side, watched.node().index());
   }
@@ -231,7 +231,7 @@ public final class AttackRun implements AutoCloseable {
       }
     }
     progress.onStep(
-        "the stopped nodes come back, while unauthenticated clients fill all peer ports");
+        "restarting the stopped nodes while unauthenticated clients flood all peer ports");
     try (AttackContext flood = new AttackContext(network, watch, List.of(), progress)) {
       UnauthenticatedAttacks.flood(
           flood, honest().stream().map(NodeMonitor.MonitoredNode::node).toList());

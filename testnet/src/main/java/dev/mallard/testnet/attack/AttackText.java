@@ -13,13 +13,14 @@ public final class AttackText {
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
-  private static final List<String> TITLES = List.of("memory", "cpu", "log", "disk", "silent for");
+  private static final List<String> TITLES =
+      List.of("memory", "cpu", "log", "disk", "unresponsive");
 
   private AttackText() {}
 
   /** Returns a table of the attacks' names and descriptions. */
   public static List<String> list(List<Attack> attacks) {
-    TextTable table = new TextTable(List.of("attack", "what happens"));
+    TextTable table = new TextTable(List.of("attack", "description"));
     attacks.forEach(attack -> table.row(List.of(attack.name(), attack.sentence())));
     return table.lines();
   }
@@ -43,8 +44,8 @@ public final class AttackText {
     result.nodes().forEach(node -> table.row(row(node.node(), node)));
     List<String> lines = table.lines();
     lines.add("");
-    lines.add("transfers: " + transfers(result) + "; usual: " + seconds(result.usual().p50()));
-    lines.add("as before after " + recovered(result));
+    lines.add("transfers: " + transfers(result) + "; baseline: " + seconds(result.usual().p50()));
+    lines.add("recovery time: " + recovered(result));
     lines.add(
         String.format(
             Locale.ROOT, "attackers used %.0f %% of a core", result.attackersCpuPercent()));
@@ -53,7 +54,7 @@ public final class AttackText {
 
   private static List<String> attacks(List<AttackResult> results) {
     List<String> titles = titles("attack");
-    titles.addAll(List.of("transfers", "as before"));
+    titles.addAll(List.of("transfers", "recovery"));
     TextTable table = new TextTable(titles);
     for (AttackResult result : results) {
       List<String> row = row(result.name(), worst(result.nodes()));
@@ -63,7 +64,7 @@ public final class AttackText {
     List<String> lines = table.lines();
     lines.add("");
     lines.add(
-        "Of the worst node each; usual transfers take "
+        "Each figure is the worst across the nodes. The baseline transfer latency is "
             + seconds(results.getFirst().usual().p50())
             + ".");
     return lines;
@@ -79,7 +80,7 @@ public final class AttackText {
     return new ArrayList<>(
         List.of(
             name,
-            node.alive() ? node.rssMiB() + " MiB" : "ENDED",
+            node.alive() ? node.rssMiB() + " MiB" : "EXITED",
             String.format(Locale.ROOT, "%.0f %%", node.cpuPercent()),
             (node.logBytes() >> 10) + " KiB",
             (node.diskBytes() >> 20) + " MiB",
@@ -103,7 +104,7 @@ public final class AttackText {
   }
 
   private static String recovered(AttackResult result) {
-    return result.recoveredMillis() < 0 ? "NOT" : seconds(result.recoveredMillis());
+    return result.recoveredMillis() < 0 ? "TIMED OUT" : seconds(result.recoveredMillis());
   }
 
   private static String seconds(long millis) {

@@ -152,7 +152,7 @@ final class ByzantineValidator {
   static BridgeAddress signer(PeerMessage.Hello hello, Hash32 tlsKeyHash) throws IOException {
     return SCHEME
         .recover(IntroductionDigest.of(hello.said(), tlsKeyHash), hello.signature())
-        .orElseThrow(() -> new IOException("a Hello that nobody signed"));
+        .orElseThrow(() -> new IOException("a Hello with an invalid signature"));
   }
 
   SignedAttestation sign(Attestation statement) {

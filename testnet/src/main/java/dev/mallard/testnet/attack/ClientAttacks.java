@@ -42,27 +42,27 @@ final class ClientAttacks {
         new Attack(
             "pipelines",
             Attacker.CLIENT,
-            "sends thousands of requests on each connection and reads no answer",
+            "sends thousands of requests on each connection and reads no response",
             ClientAttacks::pipeline),
         new Attack(
             "slow-requests",
             Attacker.CLIENT,
-            "opens 300 connections and sends a byte now and then",
+            "opens 300 connections and trickles incomplete requests",
             ClientAttacks::trickle),
         new Attack(
             "event-streams",
             Attacker.CLIENT,
-            "wants to hear of every change 600 times over, and reads nothing",
+            "opens 600 event streams and reads none",
             ClientAttacks::listen),
         new Attack(
             "bad-paths",
             Attacker.CLIENT,
-            "asks for paths that can't be",
+            "requests malformed paths",
             context -> request(context, BAD_PATHS)),
         new Attack(
             "big-questions",
             Attacker.CLIENT,
-            "asks for the longest answers as fast as it can",
+            "requests the largest responses as fast as it can",
             attackContext ->
                 request(
                     attackContext,

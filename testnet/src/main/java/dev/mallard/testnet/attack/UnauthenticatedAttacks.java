@@ -30,17 +30,17 @@ final class UnauthenticatedAttacks {
         new Attack(
             "half-open",
             Attacker.STRANGER,
-            "opens connections from many addresses and says nothing",
+            "opens connections from many addresses and sends nothing",
             context -> flood(context, context.targets())),
         new Attack(
             "tls-silent",
             Attacker.STRANGER,
-            "begins TLS from many addresses and says no more",
+            "starts TLS handshakes from many addresses and never completes them",
             attackContext -> hold(attackContext, attackContext.targets(), PARTIAL_CLIENT_HELLO)),
         new Attack(
             "handshakes",
             Attacker.STRANGER,
-            "makes nodes compute handshakes without having a key",
+            "repeats TLS handshakes without a key, to consume CPU",
             UnauthenticatedAttacks::repeatHandshakes));
   }
 

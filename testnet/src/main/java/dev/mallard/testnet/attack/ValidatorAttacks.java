@@ -49,17 +49,17 @@ final class ValidatorAttacks {
     return List.of(
         attack(
             "junk-certificates",
-            "sends certificates with 4096 signatures that nobody made",
+            "sends certificates with 4096 forged signatures",
             Duration.ofMillis(50),
             ValidatorAttacks::sendJunkCertificate),
         attack(
             "false-bundles",
-            "sends bundles that nobody sent",
+            "sends forged bundles",
             Duration.ofMillis(20),
             ValidatorAttacks::sendForgedBundles),
         attack(
             "bad-signatures",
-            "sends acks and attestations that nobody signed",
+            "sends acks and attestations with invalid signatures",
             Duration.ofMillis(20),
             ValidatorAttacks::sendBadSignatures),
         attack(
@@ -69,52 +69,52 @@ final class ValidatorAttacks {
             ValidatorAttacks::sendFarAttestations),
         attack(
             "equivocation",
-            "signs two different bundles for each number",
+            "signs two different bundles for each sequence number",
             Duration.ofMillis(20),
             ValidatorAttacks::equivocate),
         attack(
             "false-acks",
-            "acknowledges what was never sent, and nothing, in turn",
+            "alternates between acks for unsent bundles and acks for nothing",
             Duration.ofMillis(20),
             ValidatorAttacks::sendFalseAcks),
         attack(
             "false-news",
-            "announces bundles that there will never be, and asks for all there were",
+            "announces nonexistent bundles, and requests all past ones",
             Duration.ofMillis(10),
             ValidatorAttacks::sendFalseAnnouncements),
         attack(
             "other-epochs",
-            "speaks for epochs that are over, and for those to come",
+            "sends bundles, attestations and acks for past and future epochs",
             Duration.ofMillis(20),
             ValidatorAttacks::sendForOtherEpochs),
         attack(
             "renewals",
-            "asks for new signatures of all there was, and signs what nobody has asked for",
+            "requests new signatures for past bundles, and sends unsolicited attestations",
             Duration.ofMillis(10),
             ValidatorAttacks::sendFalseRenewals),
         attack(
             "false-facts",
-            "asks about all messages there were, and answers what nobody has asked",
+            "queries past messages, and sends unsolicited false responses",
             Duration.ofMillis(10),
             ValidatorAttacks::sendFalseFacts),
         attack(
             "false-contacts",
-            "tells that others are where nobody is",
+            "advertises false addresses for other validators",
             Duration.ofMillis(20),
             ValidatorAttacks::sendForgedContacts),
         attack(
             "bad-frames",
-            "sends frames that are too large, half, or no frames",
+            "sends oversized, truncated and malformed frames",
             Duration.ofMillis(10),
             ValidatorAttacks::sendBadFrames),
         attack(
             "deaf",
-            "asks for answers and reads none",
+            "sends requests and reads no responses",
             Duration.ofMillis(10),
             ValidatorAttacks::requestWithoutReading),
         attack(
             "reconnects",
-            "connects again and again",
+            "disconnects and reconnects repeatedly",
             Duration.ofMillis(10),
             (channel, connection) -> {
               connection.close();

@@ -97,7 +97,7 @@ public final class Bench {
       } else {
         out.printf(
             Locale.ROOT,
-            "%n%s: left out. %s%n",
+            "%n%s: skipped. %s%n",
             experiment.title(),
             unavailableReason.orElseThrow());
       }
@@ -137,7 +137,7 @@ public final class Bench {
 
   private List<BenchReport.TimeSeries> crashes() {
     return measureSeries(
-        "One of four replicas dies on each side, messages of 100 B",
+        "One of four replicas crashes on each side, 100 B messages",
         BenchScenario.of(4, Experiment.SMALL),
         measurement -> measurement.runWithCrash(STEPS),
         BenchReport.TimeSeries::crashLine);
@@ -149,7 +149,7 @@ public final class Bench {
    */
   private List<BenchReport.TimeSeries> turnovers() {
     return measureSeries(
-        "The stake of four replicas changes hands every second, messages of 100 B",
+        "The stakes of four replicas change every second, 100 B messages",
         BenchScenario.of(List.of(40L, 30L, 20L, 10L), Experiment.SMALL),
         measurement -> measurement.runWithTurnover(STEPS, STEPS * 1_000 / SERIES_MILLIS),
         BenchReport.TimeSeries::turnoverLine);
@@ -245,7 +245,7 @@ public final class Bench {
 
   private void onFailure(String what, Exception failed) {
     String cause = failed.getCause() == null ? "" : ": " + failed.getCause();
-    out.printf(Locale.ROOT, "%n%s: no figures. %s%s%n", what, failed.getMessage(), cause);
+    out.printf(Locale.ROOT, "%n%s: measurement failed. %s%s%n", what, failed.getMessage(), cause);
   }
 
   private static BenchReport.Row row(Cell cell, List<MeasurementResult> measured) {

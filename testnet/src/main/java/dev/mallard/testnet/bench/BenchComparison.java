@@ -43,7 +43,7 @@ public final class BenchComparison {
       BenchReport.RealPath before, BenchReport.RealPath after, PrintWriter out) {
     out.printf(
         Locale.ROOT,
-        "%-83s %9.2fx %11.2fx  one round each: perhaps noise%n",
+        "%-83s %9.2fx %11.2fx  single round: may be noise%n",
         "two real chains, transfers",
         after.transfersASecond() / before.transfersASecond(),
         after.nodeMillis() / before.nodeMillis());
@@ -64,7 +64,7 @@ public final class BenchComparison {
    */
   private static String noise(BenchReport.Row a, BenchReport.Row b) {
     if (a.slowest() == a.fastest() || b.slowest() == b.fastest()) {
-      return "  one round each: perhaps noise";
+      return "  single round: may be noise";
     }
     return a.slowest() <= b.fastest() && b.slowest() <= a.fastest() ? "  within the noise" : "";
   }

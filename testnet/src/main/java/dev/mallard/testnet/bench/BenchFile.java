@@ -43,7 +43,7 @@ public final class BenchFile {
       return JSON.readValue(JSON.writeValueAsBytes(report), BenchReport.class);
     } catch (JacksonException e) {
       throw new IOException(
-          file + " is no report of 'mallard bench': " + e.getOriginalMessage(), e);
+          file + " is not a 'mallard bench' report: " + e.getOriginalMessage(), e);
     }
   }
 }

@@ -14,7 +14,7 @@ public final class BenchPage {
       <html lang="en">
       <meta charset="utf-8">
       <meta name="viewport" content="width=device-width">
-      <title>What crosses in a second</title>
+      <title>Mallard throughput benchmark</title>
       <style>
         :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif }
         body { max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
@@ -38,11 +38,11 @@ public final class BenchPage {
   /** Returns the report as an HTML document. */
   public static String of(BenchReport report) {
     StringBuilder page = new StringBuilder(HEAD);
-    page.append("<h1>What crosses in a second</h1>\n<p>")
+    page.append("<h1>Mallard throughput benchmark</h1>\n<p>")
         .append(Svg.escape(report.machine()))
         .append(", ")
         .append(Svg.escape(report.measuredAt()))
-        .append(". Bars show payload; the longest in each table is the fastest.</p>\n");
+        .append(". Bars show payload throughput; the longest in each table is the fastest.</p>\n");
     report.answers().stream()
         .filter(result -> !result.rows().isEmpty())
         .findFirst()
@@ -51,13 +51,13 @@ public final class BenchPage {
     if (!report.crashes().isEmpty()) {
       list(
           page,
-          "One of four replicas dies on each side",
+          "One of four replicas crashes on each side",
           report.crashes().stream().map(BenchReport.TimeSeries::crashLine).toList());
     }
     if (!report.turnovers().isEmpty()) {
       list(
           page,
-          "The stake changes hands every second",
+          "The stakes change every second",
           report.turnovers().stream().map(BenchReport.TimeSeries::turnoverLine).toList());
     }
     BenchPlots.of(report)
@@ -96,12 +96,13 @@ public final class BenchPage {
         .append(Svg.escape(step))
         .append(
             "</caption><thead><tr><th></th><th></th><th>MB/s</th><th>messages/s</th>"
-                + "<th>CPU µs each</th></tr></thead><tbody>\n");
+                + "<th>CPU µs/msg</th></tr></thead><tbody>\n");
     for (BenchReport.Row row : rows) {
       page.append(
           String.format(
               Locale.ROOT,
-              "<tr%s><th>%s<br><small>%s</small></th><td class=\"bar\"><div style=\"width:%.1f%%\"></div></td>"
+              "<tr%s><th>%s<br><small>%s</small></th><td class=\"bar\"><div"
+                  + " style=\"width:%.1f%%\"></div></td>"
                   + "<td>%.1f</td><td>%s</td><td>%,.2f</td></tr>%n",
               row.contender().startsWith("mallard") ? " class=\"own\"" : "",
               Svg.escape(row.contender()),

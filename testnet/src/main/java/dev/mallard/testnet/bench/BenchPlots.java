@@ -38,14 +38,13 @@ public final class BenchPlots {
     if (!report.crashes().isEmpty()) {
       pictures.put(
           "crash",
-          timeSeries("One of four replicas dies on each side, in the middle", report.crashes())
+          timeSeries("One of four replicas crashes on each side, halfway through", report.crashes())
               .svg());
     }
     if (!report.turnovers().isEmpty()) {
       pictures.put(
           "turnover",
-          timeSeries("The stake of the source changes hands every second", report.turnovers())
-              .svg());
+          timeSeries("The source's stakes change every second", report.turnovers()).svg());
     }
     return pictures;
   }
@@ -64,7 +63,7 @@ public final class BenchPlots {
   private static Plot throughput(BenchReport.ExperimentResult result) {
     return new Plot(
         title(result),
-        "MB a second; each line is ten times that below",
+        "MB/s (log scale)",
         result.steps(),
         lines(result, BenchReport.Row::megabytesASecond),
         true);
@@ -73,7 +72,7 @@ public final class BenchPlots {
   private static Plot processorTime(BenchReport.ExperimentResult result) {
     return new Plot(
         title(result),
-        "µs of processor time for each kB of payload, all replicas together; each line is ten times that below",
+        "CPU µs per kB of payload, summed over all replicas (log scale)",
         result.steps(),
         lines(result, BenchPlots::microsPerKilobyte),
         true);
@@ -114,7 +113,7 @@ public final class BenchPlots {
     int stepsPerSecond = 1_000 / first.stepMillis();
     return new Plot(
         title,
-        "messages of 100 B a second, over seconds",
+        "messages/s (100 B each) against time in seconds",
         IntStream.range(0, count)
             .mapToObj(i -> i % stepsPerSecond == 0 ? Integer.toString(i / stepsPerSecond) : "")
             .toList(),

@@ -55,19 +55,19 @@ public record BenchReport(
       return List.of(
           String.format(
               Locale.ROOT,
-              "%.0f transfers a second executed; %.0f when the chains get the same transactions"
+              "%.0f transfers/s executed; %.0f when the chains get the same transactions"
                   + " without a bridge",
               transfersASecond,
               chainsAlone),
           String.format(
               Locale.ROOT,
-              "for each %.1f ms of processor time of all nodes together, and %,.0f gas",
+              "per transfer: %.1f ms of CPU time across all nodes, and %,.0f gas",
               nodeMillis,
               gas),
           String.format(
               Locale.ROOT,
-              "single ones: from final to executed in %.1f s at the most; %.1f s with a validator dead"
-                  + " on each side",
+              "isolated transfers: at most %.1f s from finalized to executed; %.1f s with a"
+                  + " validator down on each side",
               promptMillis / 1e3,
               harmedMillis / 1e3));
     }
@@ -95,7 +95,7 @@ public record BenchReport(
       double after = mean(messagesASecond.subList(half + half / 2, messagesASecond.size()));
       return String.format(
           Locale.ROOT,
-          "%s: %,.0f messages a second before, %,.0f later; less than half of that for %.1f s",
+          "%s: %,.0f messages/s before the crash, %,.0f after; below half of the latter for %.1f s",
           contender,
           before,
           after,
@@ -107,7 +107,7 @@ public record BenchReport(
       double mean = mean(messagesASecond);
       return String.format(
           Locale.ROOT,
-          "%s: %,.0f messages a second; less than half of that for %.1f of %.1f s",
+          "%s: %,.0f messages/s; below half of that for %.1f of %.1f s",
           contender,
           mean,
           secondsBelow(mean / 2, messagesASecond),

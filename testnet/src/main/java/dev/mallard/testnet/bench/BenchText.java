@@ -32,7 +32,7 @@ public final class BenchText {
             step,
             "messages/s",
             "MB/s",
-            "CPU µs each",
+            "CPU µs/msg",
             "wire bytes",
             "hash, bundles");
       }

@@ -79,7 +79,8 @@ interface Contender {
      * Crashes a replica as a power loss would. The replica must be one whose failure is tolerated.
      */
     default void crash(Replica replica) {
-      throw new UnsupportedOperationException("its replicas do not die in the middle");
+      throw new UnsupportedOperationException(
+          "this contender does not support crashes during a run");
     }
 
     /** Returns the CPU time of the helper processes, in nanoseconds. */

@@ -32,7 +32,7 @@ final class DelayedLink implements AutoCloseable {
         String port = bridge + "w";
         start("vde_switch", "-s", socket, "-t", port);
         if (!Await.until(START_TIMEOUT, () -> Files.exists(Path.of(socket, "ctl")))) {
-          throw new IOException("vde_switch does not start");
+          throw new IOException("vde_switch did not start");
         }
         CommandResult.runOrThrow("ip", "link", "set", port, "master", bridge, "up");
       }
@@ -53,7 +53,7 @@ final class DelayedLink implements AutoCloseable {
     return CommandResult.run(List.of("sh", "-c", "command -v vde_switch && command -v wirefilter"))
             .isSuccess()
         ? Optional.empty()
-        : Optional.of("long distances need vde_switch and wirefilter (Debian's package vde2)");
+        : Optional.of("WAN emulation needs vde_switch and wirefilter (Debian's package vde2)");
   }
 
   /** Starts a program, which runs for as long as its standard input stays open. */

@@ -29,15 +29,15 @@ import org.jspecify.annotations.Nullable;
  */
 enum DirectContender implements Contender {
   /** Each message is sent once, to one destination replica, which does not forward it. */
-  ONE_SHOT("one shot", "nothing: the bound of what can cross"),
+  ONE_SHOT("one shot", "no guarantee; the upper bound on throughput"),
   /** Every source replica sends every message to every destination replica. */
-  ALL_TO_ALL("all to all", "nothing lost while one on each side lives"),
+  ALL_TO_ALL("all to all", "no loss while one replica per side is up"),
   /** The source's leader sends to the destination's leader, which broadcasts to its cluster. */
-  LEADERS("leader to leader", "nothing lost while both leaders live and are honest"),
+  LEADERS("leader to leader", "no loss while both leaders are up and honest"),
   /**
    * As in GeoBFT, the source's leader sends to u + 1 replicas, which broadcast to their cluster.
    */
-  ONE_TO_U_AND_ONE("one to u + 1", "nothing lost while the leader lives");
+  ONE_TO_U_AND_ONE("one to u + 1", "no loss while the leader is up");
 
   private static final long PARK_NANOS = 100_000;
 

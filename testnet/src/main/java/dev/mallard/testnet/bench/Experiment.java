@@ -75,7 +75,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
     return new Experiment(
         title,
         scenario.equals(BenchScenario.of(4, SMALL))
-            ? "Fig. 7: 2.5 times all to all at 100 B, 3.2 times at 1 MB"
+            ? "Fig. 7: 2.5x the throughput of all-to-all at 100 B, 3.2x at 1 MB"
             : "",
         messageBytes.stream()
             .map(bytes -> new Step(size(bytes) + " messages", scenario.of(bytes)))
@@ -92,8 +92,8 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
   private static Experiment byReplicas(String title, int bytes, Network network) {
     return new Experiment(
         title,
-        "Fig. 7: at 19 replicas 6.6 times all to all, 4.4 times leader to leader and 4.9 times one"
-            + " to u + 1 at 100 B; 12 times each of them at 1 MB",
+        "Fig. 7: with 19 replicas, 6.6x the throughput of all-to-all, 4.4x leader-to-leader and"
+            + " 4.9x one-to-(u + 1) at 100 B; 12x each of them at 1 MB",
         IntStream.of(4, 7, 10, 19)
             .mapToObj(n -> new Step(n + " replicas", BenchScenario.of(n, bytes).over(network)))
             .toList(),
@@ -103,7 +103,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
   private static Experiment overWan() {
     return new Experiment(
         Network.Wan.SMALL.title() + ", messages of 10 kB",
-        "Fig. 8ii: 12 times all to all at 4 replicas, 44 times at 19",
+        "Fig. 8ii: 12x the throughput of all-to-all with 4 replicas, 44x with 19",
         IntStream.of(4, 10)
             .mapToObj(
                 n -> new Step(n + " replicas", BenchScenario.of(n, 10_000).over(Network.Wan.SMALL)))
@@ -114,7 +114,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
   private static Experiment byStake() {
     return new Experiment(
         "one replica has more stake than the others",
-        "Fig. 8i: flat until that replica is busy",
+        "Fig. 8i: constant throughput until that replica saturates",
         IntStream.of(1, 2, 4, 8, 16, 32, 64)
             .mapToObj(times ->
                 new Step(
@@ -136,7 +136,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
     }
     return new Experiment(
         "a third sends false acknowledgements",
-        "Fig. 9ii: hardly less, with phi-lists long enough",
+        "Fig. 9ii: little throughput is lost if phi-lists are long enough",
         steps,
         List.of(MallardContender.SIGNED));
   }
@@ -144,7 +144,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
   private static Experiment withCrashed() {
     return new Experiment(
         "a third has crashed",
-        "Fig. 9i: 23 to 31 % less, still 2 to 9 times the others",
+        "Fig. 9i: 23 to 31 % lower throughput, still 2x to 9x that of the baselines",
         List.of(
             new Step("all live, 100 B", BenchScenario.of(4, SMALL)),
             new Step("one of four dead, 100 B", BenchScenario.of(4, SMALL).withThirdCrashed()),

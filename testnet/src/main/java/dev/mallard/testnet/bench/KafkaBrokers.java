@@ -71,7 +71,7 @@ final class KafkaBrokers implements AutoCloseable {
   private synchronized void start(String name, List<String> command, Path folder)
       throws IOException {
     if (isKilled) {
-      throw new IOException("the brokers are being ended");
+      throw new IOException("the brokers are shutting down");
     }
     processes.add(ChildProcess.start(name, command, folder, folder.resolve(name + ".log")));
   }
@@ -141,7 +141,7 @@ final class KafkaBrokers implements AutoCloseable {
   void check() {
     for (ChildProcess process : processes) {
       if (!process.isAlive()) {
-        throw new IllegalStateException(process.name() + " has ended:\n" + process.logTail());
+        throw new IllegalStateException(process.name() + " has exited:\n" + process.logTail());
       }
     }
   }

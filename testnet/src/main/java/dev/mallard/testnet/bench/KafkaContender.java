@@ -50,7 +50,7 @@ final class KafkaContender implements Contender {
 
   @Override
   public String guarantees() {
-    return "nothing lost while two of three brokers live; brokers and network trusted";
+    return "no loss while two of three brokers are up; brokers and network trusted";
   }
 
   @Override
@@ -124,14 +124,14 @@ final class KafkaContender implements Contender {
                   Await.until(START_TIMEOUT, () -> brokersIn(admin) == KafkaBrokers.COUNT);
               if (!isReady) {
                 brokers.check();
-                throw new IOException("Kafka's brokers do not find each other");
+                throw new IOException("the Kafka brokers did not form a cluster");
               }
               NewTopic topic = new NewTopic(TOPIC, partitions, (short) KafkaBrokers.COUNT);
               var _ = admin.createTopics(List.of(topic)).all().get();
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             } catch (ExecutionException e) {
-              throw new IOException("Kafka makes no topic: " + e.getMessage(), e);
+              throw new IOException("cannot create the Kafka topic: " + e.getMessage(), e);
             }
           });
     }

@@ -59,15 +59,16 @@ enum MallardContender implements Contender {
    * The configuration of an EVM chain's validator: TLS, signatures, journal and message index,
    * keccak, and the bundle limits of protocol version 1.
    */
-  VALIDATOR("mallard, validator", "nothing lost with a third Byzantine, though all lose power"),
+  VALIDATOR(
+      "mallard, validator", "no loss with under 1/3 Byzantine, even if all replicas lose power"),
   /** No signatures, encryption or persistence. */
-  PLAIN("mallard, plain", "nothing lost while enough members live; members and network trusted"),
+  PLAIN("mallard, plain", "no loss while enough members are up; members and network trusted"),
   /** TLS encryption only. */
   TLS("mallard +tls", "as above; the network need not be trusted"),
   /** TLS and signatures. */
-  SIGNED("mallard +signatures", "as above; up to a third may be Byzantine"),
+  SIGNED("mallard +signatures", "as above; under 1/3 may be Byzantine"),
   /** TLS, signatures and a journal on disk. */
-  DURABLE("mallard +disk", "as above; nothing lost though all lose power");
+  DURABLE("mallard +disk", "as above; no loss even if all replicas lose power");
 
   private static final int WORKERS = 2;
   private static final int WORKER_QUEUE = 4_096;

@@ -25,7 +25,7 @@ final class Sink {
   synchronized void accept(long number, Bytes batch) {
     if (number > last && !outOfOrder.contains(number)) {
       if (!batches.matches(number, batch)) {
-        throw new IllegalStateException("batch " + number + " arrived with other bytes");
+        throw new IllegalStateException("batch " + number + " arrived corrupted");
       }
       outOfOrder.add(number);
       while (outOfOrder.remove(last + 1)) {

@@ -77,23 +77,21 @@ public final class Burst {
       return List.of(
           String.format(
               Locale.ROOT,
-              "%d transfers: in blocks after %.1f s (%.0f a second), executed after %.1f s (%.0f a second)",
+              "%d transfers: included after %.1f s (%.0f/s), executed after %.1f s (%.0f/s)",
               transfers,
               sendSeconds,
               transfers / sendSeconds,
               executeSeconds,
               transfers / executeSeconds),
-          "furthest behind: " + behindMax + " transfers",
+          "peak backlog: " + behindMax + " transfers",
           String.format(
               Locale.ROOT,
-              "%d deliveries, %d failed; %.0f gas a transfer",
+              "%d deliveries, %d failed; %.0f gas per transfer",
               executions.deliveries(),
               executions.failed(),
               executions.gasEach()),
           String.format(
-              Locale.ROOT,
-              "bridge nodes used %.1f ms of processor time a transfer",
-              nodeMillisEach));
+              Locale.ROOT, "bridge nodes used %.1f ms of CPU time per transfer", nodeMillisEach));
     }
   }
 
@@ -127,7 +125,7 @@ public final class Burst {
       sendSeconds = seconds(start);
     } finally {
       if (isPentUp) {
-        progress.onStep("the chain goes on");
+        progress.onStep("resuming the chain");
         waitStart = System.nanoTime();
         network.resumeChain(1);
       }
@@ -187,7 +185,7 @@ public final class Burst {
       behindMax = Math.max(behindMax, sent - executed);
       if (System.nanoTime() - shownNanos > PROGRESS_INTERVAL.toNanos()) {
         shownNanos = System.nanoTime();
-        progress.onStep("  in blocks " + sent + ", executed " + executed);
+        progress.onStep("  included " + sent + ", executed " + executed);
       }
       return executed;
     } catch (IOException unreachable) {

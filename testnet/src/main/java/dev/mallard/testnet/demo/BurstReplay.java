@@ -159,7 +159,11 @@ public final class BurstReplay {
       Parallel.forEach(senders, Action::run);
       if (!Await.until(TIMEOUT, () -> directions.executed() >= transfers)) {
         throw new IOException(
-            "the chains repeated " + directions.executed() + " of " + transfers + " transfers");
+            "the chains replayed only "
+                + directions.executed()
+                + " of "
+                + transfers
+                + " transfers");
       }
       return directions.executions();
     }

@@ -11,6 +11,6 @@ import java.util.Locale;
 public record Check(String name, boolean held, String detail) {
   /** Formats this check as one line of a text report. */
   public String line() {
-    return String.format(Locale.ROOT, "  %-8s  %s: %s", held ? "held" : "NOT HELD", name, detail);
+    return String.format(Locale.ROOT, "  %-8s  %s: %s", held ? "passed" : "FAILED", name, detail);
   }
 }

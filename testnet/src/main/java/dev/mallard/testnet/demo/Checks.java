@@ -96,7 +96,7 @@ public final class Checks {
       }
     }
     return check(
-        "the reverting transfer and what was late came back, all others were executed",
+        "reverted and expired transfers were refunded, all others were executed",
         violations,
         refunds + " refunded by receipt");
   }
@@ -131,14 +131,14 @@ public final class Checks {
           stream.executions().stream().map(Execution::index).toList(),
           violations);
     }
-    return check("order kept per stream", violations, "indexes 1, 2, 3 … on both sides");
+    return check("order preserved per stream", violations, "indexes 1, 2, 3 … on both sides");
   }
 
   private static void ordered(String what, List<Long> indexes, List<String> violations) {
     long expected = 1;
     for (long index : indexes) {
       if (index != expected) {
-        violations.add(what + index + " where " + expected + " was due");
+        violations.add(what + index + " where " + expected + " was expected");
       }
       expected = index + 1;
     }
@@ -160,12 +160,12 @@ public final class Checks {
       }
     }
     if (evidence.supplies().isEmpty()) {
-      violations.add("no token was looked at");
+      violations.add("no token was checked");
     }
     return check(
         "total supply of every token over all chains unchanged",
         violations,
-        evidence.supplies().size() + " tokens, each wrapped unit covered by a locked one");
+        evidence.supplies().size() + " tokens, each wrapped unit backed by a locked one");
   }
 
   private Check oneDeliveryPerRange() {
@@ -256,7 +256,7 @@ public final class Checks {
     return check(
         "no failed delivery transaction, except a few lost races during faults",
         violations,
-        lostInAll == 0 ? "none at all" : "lost races: " + lostInAll);
+        lostInAll == 0 ? "none failed" : "lost races: " + lostInAll);
   }
 
   private boolean isDuringFaults(DeliveryTransaction delivery) {
@@ -273,7 +273,7 @@ public final class Checks {
             counts.crossings(),
             counts.resends());
     boolean held = counts.isParsimonious() && counts.count() > 0;
-    return new Check("in the fault-free part each bundle crossed exactly once", held, figures);
+    return new Check("in the fault-free phase each bundle crossed exactly once", held, figures);
   }
 
   private Check killedCaughtUp() {
@@ -282,7 +282,7 @@ public final class Checks {
         killed.stream().filter(node -> !node.caughtUp()).map(NodeEvidence::name).toList();
     String figures =
         killed.isEmpty()
-            ? "none was killed: no node holds u stake or less"
+            ? "none was killed: every node's stake exceeds the fault threshold u"
             : String.join(", ", killed.stream().map(NodeEvidence::name).toList());
     return check("killed nodes caught up", violations, figures);
   }
@@ -302,7 +302,10 @@ public final class Checks {
         .forEach(settled -> violations.add(settled.transfer().id() + " is " + settled.state()));
     List<String> figures = new ArrayList<>();
     figures.add(
-        change.epochs().size() + " epochs, " + duringChange.size() + " transfers meanwhile");
+        change.epochs().size()
+            + " epochs, "
+            + duringChange.size()
+            + " transfers during the changes");
     figures.addAll(change.skipped());
     return check("validators changed, nothing lost", violations, String.join("; ", figures));
   }

@@ -63,10 +63,13 @@ public final class CometDemo {
   }
 
   private Report run() throws IOException {
-    view.onStep("a message without a gas limit, which no contract can execute");
+    view.onStep("sending a message without a gas limit, which no contract can execute");
     CometChain.run(client, "send", "no gas", "--chain=" + evm.chainId(), "--recipient=" + recorder);
     exchange("at first");
-    view.onStep("the validators of chain " + comet.chainId() + " vote to raise one's power");
+    view.onStep(
+        "the validators of chain "
+            + comet.chainId()
+            + " vote to raise one validator's voting power");
     int raised = Victims.spared(comet.stakes());
     CometChain.vote(
         comet,
@@ -110,7 +113,8 @@ public final class CometDemo {
     network.await(
         "all receipts",
         () -> link("reported") == link("messages") && user.hasAllReceipts(comet.chainId()));
-    report.figure("until all receipts are back, " + when, (System.nanoTime() - begin) / 1e9, "s");
+    report.figure(
+        "time until all receipts returned, " + when, (System.nanoTime() - begin) / 1e9, "s");
   }
 
   private void check() throws IOException {
@@ -141,7 +145,10 @@ public final class CometDemo {
             .toList(),
         0);
     long epoch = user.trustedEpoch();
-    report.check("a change of power is an epoch", epoch == 2, "the Inbox trusts epoch " + epoch);
+    report.check(
+        "a change of voting power starts a new epoch",
+        epoch == 2,
+        "the Inbox trusts epoch " + epoch);
   }
 
   /**
@@ -155,7 +162,7 @@ public final class CometDemo {
             .filter(i -> codes.get(i) == Outcome.EXECUTED.code())
             .count();
     report.check(
-        "receipts on " + where + " tell each outcome",
+        "receipts on " + where + " report every outcome",
         executed >= sent.size() && codes.size() - executed == failures,
         executed + " entries executed, " + (codes.size() - executed) + " failed");
   }

@@ -74,8 +74,9 @@ final class ContractLogs {
   }
 
   /**
-   * Returns the indexes of the entries to the given chain whose answer has been received and
-   * handled by the sender. For a transfer that failed or expired, this means that it was refunded.
+   * Returns the indexes of the entries to the given chain whose outcome a receipt has reported and
+   * the sender has handled (the Inbox's {@code AnswerReceived} event). For a transfer that failed
+   * or expired, this means that it was refunded.
    */
   Set<Long> refunded(long destination) throws IOException {
     return chain.logs(contracts.inbox(), Inbox.ANSWERRECEIVED_EVENT, firstBlock).stream()

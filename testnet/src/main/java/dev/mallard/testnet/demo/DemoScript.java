@@ -82,7 +82,7 @@ public final class DemoScript {
     timed("chain halted", () -> playHalt(ordersOfPhase(orders, Phase.CHAIN_HALTED)));
     timed("validators changed", () -> playChange(ordersOfPhase(orders, Phase.VALIDATORS_CHANGE)));
     timed("recovered", () -> playRecovered(ordersOfPhase(orders, Phase.RECOVERED)));
-    view.onStep("reading both chains for the report");
+    view.onStep("reading the chains for the report");
     DemoEvidence evidence = evidence();
     view.erase();
     return DemoReport.of(evidence, outages.killed(), phaseMillis);
@@ -100,9 +100,9 @@ public final class DemoScript {
 
   private void playFaultFree(List<TransferOrder> orders) throws IOException {
     bridge.approve(List.of(Asset.TOKEN));
-    view.onStep("sending " + orders.size() + " transfers, all ways, nothing broken");
+    view.onStep("sending " + orders.size() + " transfers in all directions, without faults");
     dispatcher.send(orders, this::show);
-    drain("all arrived or came back");
+    drain("all transfers executed or refunded");
     faultFree = monitor.counts();
   }
 
@@ -115,9 +115,11 @@ public final class DemoScript {
     view.onStep(
         "sending " + (orders.size() - before) + " transfers" + (hasKilled ? " without them" : ""));
     dispatcher.send(orders.subList(before, orders.size()), this::show);
-    await(hasKilled ? "traffic went on without them" : "all has arrived", this::isSettled);
+    await(
+        hasKilled ? "transfers continued without them" : "all transfers settled", this::isSettled);
     outages.restartValidators();
-    await(hasKilled ? "they caught up" : "all nodes are ready", outages::hasRecovered);
+    await(
+        hasKilled ? "the restarted nodes caught up" : "all nodes are ready", outages::hasRecovered);
     outages.closeFaultWindow();
   }
 
@@ -136,7 +138,7 @@ public final class DemoScript {
             + halt.toSeconds()
             + " s, and sending "
             + orders.size()
-            + " transfers from elsewhere");
+            + " transfers from the other chains");
     long end = System.nanoTime() + halt.toNanos();
     network.haltChain(halted);
     dispatcher.send(orders, this::showNodes);
@@ -147,12 +149,12 @@ public final class DemoScript {
           return System.nanoTime() >= end || network.isClosed();
         });
     network.resumeChain(halted);
-    view.onStep("the chain goes on");
-    await("all has arrived", this::isSettled);
+    view.onStep("the chain has resumed");
+    await("all transfers settled", this::isSettled);
     outages.heal();
     await(
         outages.hasCutOff()
-            ? "the node that was cut off caught up, and all are ready"
+            ? "the partitioned node caught up, and all nodes are ready"
             : "all nodes are ready",
         outages::hasRecovered);
     outages.closeFaultWindow();
@@ -160,12 +162,12 @@ public final class DemoScript {
 
   /** Sends transfers while the validator sets of two chains change. */
   private void playChange(List<TransferOrder> orders) throws IOException {
-    view.onStep("sending " + orders.size() + " transfers while validators come and go");
+    view.onStep("sending " + orders.size() + " transfers while validators join and leave");
     var rotation = new FutureTask<>(() -> ValidatorRotation.play(network, view));
     Thread.startVirtualThread(rotation);
     dispatcher.spread(orders, VALIDATOR_CHANGE_PERIOD, this::show);
     await(
-        "all chains know the new validators, and all has arrived",
+        "all chains adopted the new validator sets, and all transfers settled",
         () -> rotation.isDone() && isSettled());
     change = Parallel.result(rotation);
     // A validator set change also changes the submitter, so it belongs to the fault window.
@@ -216,7 +218,10 @@ public final class DemoScript {
       throw new IOException("stopped");
     }
     String seconds = ReportText.seconds(Duration.ofNanos(System.nanoTime() - begin).toMillis());
-    view.onStep(held ? reached + " (" + seconds + " s)" : "NOT in " + seconds + " s: " + reached);
+    view.onStep(
+        held
+            ? reached + " (" + seconds + " s)"
+            : "TIMED OUT after " + seconds + " s, expected: " + reached);
   }
 
   private void refreshQuietly() {
@@ -224,7 +229,7 @@ public final class DemoScript {
       show();
     } catch (IOException unreachable) {
       if (!network.isClosed()) {
-        view.onStep("a chain does not answer: " + unreachable.getMessage());
+        view.onStep("a chain is unreachable: " + unreachable.getMessage());
       }
     }
   }

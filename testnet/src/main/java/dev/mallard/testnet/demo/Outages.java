@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Injects the demo's node kills and partitions, reverses them, and tracks the fault window. */
+/**
+ * Injects the demo's node kills and partitions, reverses them, and tracks the period in which
+ * faults were active.
+ */
 final class Outages {
   private final LocalNetwork network;
   private final NodeMonitor monitor;
@@ -68,7 +71,7 @@ final class Outages {
   /** Restarts the processes that were killed. */
   void restartValidators() throws IOException {
     for (Victim victim : killed) {
-      view.onStep("starting " + victim.name() + " again");
+      view.onStep("restarting " + victim.name());
       if (hasOwnChainNode(victim)) {
         network.restartChainNode(victim.side(), victim.index());
       }
@@ -84,7 +87,7 @@ final class Outages {
     openFaultWindow();
     partition = choose(side);
     if (partition.isPresent()) {
-      view.onStep("cutting " + partition.get().name() + " off from its peers");
+      view.onStep("partitioning " + partition.get().name() + " from its peers");
       network.partition(side, partition.get().index());
     }
   }
@@ -97,7 +100,7 @@ final class Outages {
   /** Ends the partition, if there is one. */
   void heal() throws IOException {
     if (partition.isPresent()) {
-      view.onStep("letting " + partition.get().name() + " back");
+      view.onStep("reconnecting " + partition.get().name());
       network.heal(partition.get().side(), partition.get().index());
     }
   }
@@ -108,7 +111,7 @@ final class Outages {
   }
 
   /**
-   * Records which killed nodes have caught up, and moves the end of the fault window to now.
+   * Records which killed nodes have caught up, and sets the end of the period with faults to now.
    * Deliveries that fail later are not tolerated.
    */
   void closeFaultWindow() {
@@ -149,7 +152,7 @@ final class Outages {
       view.onStep(
           "chain "
               + chain.chainId()
-              + ": every node holds more than u stake, so all are needed and none is harmed");
+              + ": every node's stake exceeds the fault threshold u, so no fault is injected");
       return Optional.empty();
     }
     String name = chain.nodes().get(index.getAsInt()).name();

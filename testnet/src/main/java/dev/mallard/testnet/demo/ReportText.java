@@ -21,14 +21,15 @@ record ReportText(DemoReport report) {
   static List<String> of(DemoReport report) {
     ReportText text = new ReportText(report);
     List<String> lines = new ArrayList<>();
-    lines.add("Transfers (seconds after sent)");
+    lines.add("Transfers (seconds after sending)");
     lines.addAll(text.transfers());
     lines.add("");
     lines.add("Totals");
     lines.addAll(text.totals());
     lines.add("");
     if (!report.evidence().change().epochs().isEmpty()) {
-      lines.add("Epochs (seconds until every other chain knew, gas of all chains)");
+      lines.add(
+          "Epochs (seconds until all other chains adopted the epoch; gas summed over all chains)");
       lines.addAll(text.epochs());
       lines.add("");
     }
@@ -98,7 +99,9 @@ record ReportText(DemoReport report) {
             Checks.duplicated(evidence).size(),
             bundles.count(),
             bundles.crossings(),
-            bundles.crossings() < bundles.count() ? " (the others fell to a killed node)" : "",
+            bundles.crossings() < bundles.count()
+                ? " (the rest were scheduled for a killed node)"
+                : "",
             bundles.resends(),
             report.deliveries(true),
             report.deliveries(false),
@@ -118,7 +121,7 @@ record ReportText(DemoReport report) {
   }
 
   private List<String> epochs() {
-    TextTable table = new TextTable(List.of("chain", "epoch", "known after", "gas", "who"));
+    TextTable table = new TextTable(List.of("chain", "epoch", "adopted after", "gas", "changes"));
     for (EpochChange epoch : report.evidence().change().epochs()) {
       String who = String.join(", ", epoch.changes());
       table.row(

@@ -43,16 +43,15 @@ public final class Scorecard implements Report {
   public <T> void checkSame(String label, List<T> made, List<T> arrived) {
     int mismatchIndex = Arrays.mismatch(made.toArray(), arrived.toArray());
     check(
-        label + ": nothing lost, nothing twice, order kept",
+        label + ": nothing lost, nothing duplicated, order preserved",
         mismatchIndex < 0 && !made.isEmpty(),
         mismatchIndex < 0
             ? made.size() + " changes"
             : made.size()
                 + " made, "
                 + arrived.size()
-                + " arrived, others from number "
-                + mismatchIndex
-                + " on");
+                + " arrived, first mismatch at index "
+                + mismatchIndex);
   }
 
   @Override

@@ -232,8 +232,8 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
   }
 
   /**
-   * Returns the indexes of the stream's entries whose answer the sender has handled. A transfer
-   * among them that was not executed has been refunded.
+   * Returns the indexes of the stream's entries whose outcome a receipt has reported and the sender
+   * has handled. A transfer among them that was not executed has been refunded.
    */
   Set<Long> refunded(StreamId stream) throws IOException {
     return logs(stream.source()).refunded(stream.destination().value());

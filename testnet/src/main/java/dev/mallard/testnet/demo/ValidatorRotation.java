@@ -94,14 +94,17 @@ final class ValidatorRotation {
       validators.endEpoch();
     } else {
       logStep(newcomer.name() + " joins");
-      skipped.add("nobody can leave chain " + before.chainId() + ": all are needed");
+      skipped.add(
+          "no validator can leave chain "
+              + before.chainId()
+              + ": every stake exceeds the fault threshold u");
     }
     validators.fund(newcomer);
     validators.join(newcomer, averageStake);
     awaitEpoch();
     if (leaver.isPresent()) {
       Node left = before.nodes().get(leaver.getAsInt());
-      await(left.name() + " is free to go", () -> validators.withdrawBond(left));
+      await(left.name() + " has withdrawn its bond", () -> validators.withdrawBond(left));
     }
   }
 
@@ -112,16 +115,18 @@ final class ValidatorRotation {
     StakeHandover handover = StakeHandover.of(stakes);
     Node old = before.nodes().get(handover.rekeyedIndex());
     Node next = start(new BigInteger(old.stake()));
-    logStep(old.name() + " changes its key; that of " + next.name() + " follows");
+    logStep(old.name() + " rotates its key to that of " + next.name());
     validators.fund(next);
     validators.replaceKey(old, next);
     validators.endEpoch();
-    await(next.name() + " runs", () -> network.api(next).isLive());
+    await(next.name() + " is running", () -> network.api(next).isLive());
     if (handover.leaving().isEmpty()) {
       skipped.add(
-          "half of chain " + before.chainId() + "'s stake cannot leave: fewer than two would stay");
+          "half of chain "
+              + before.chainId()
+              + "'s stake cannot leave: fewer than two validators would remain");
     } else {
-      logStep("half of the stake changes hands");
+      logStep("half of the stake moves to other validators");
       for (int leaving : handover.leaving()) {
         validators.leave(before.nodes().get(leaving));
       }
@@ -143,8 +148,8 @@ final class ValidatorRotation {
   }
 
   /**
-   * Waits until an epoch has begun that reflects all changes. Ends the current epoch once all
-   * changes count.
+   * Waits until an epoch has begun that reflects all changes. Ends the current epoch as soon as the
+   * next one would include them all.
    */
   private void awaitEpoch() throws IOException {
     await(
@@ -167,7 +172,7 @@ final class ValidatorRotation {
 
   /**
    * Returns whether the next epoch would reflect the member's change: it is leaving, or it has a
-   * recent heartbeat and all its stake counts.
+   * recent heartbeat and the delay before its newly bonded stake counts has passed.
    */
   private static boolean isReadyForNextEpoch(EpochOutlook.Member member, EpochOutlook outlook) {
     return !member.isListed()
@@ -175,7 +180,7 @@ final class ValidatorRotation {
   }
 
   private void await(String description, Await.Condition condition) throws IOException {
-    network.await("this: " + description, TIMEOUT, POLL, condition);
+    network.await("this step: " + description, TIMEOUT, POLL, condition);
     logStep(description);
   }
 
@@ -187,7 +192,9 @@ final class ValidatorRotation {
     List<EpochChange> epochs = new ArrayList<>();
     try (EpochRecords records = new EpochRecords(side(), network.state().others(side()))) {
       long newest = records.newest();
-      await("all other chains know who validates", () -> records.chainsBehind(newest).isEmpty());
+      await(
+          "all other chains have adopted the new validator set",
+          () -> records.chainsBehind(newest).isEmpty());
       for (long epoch = 2; epoch <= newest; epoch++) {
         epochs.add(records.read(epoch));
       }

@@ -37,7 +37,7 @@ public record EpochChange(
   /** Returns a one-line description of the change and its adoptions. */
   String line() {
     StringBuilder line = new StringBuilder("chain " + chain + ", epoch " + epoch + ": ");
-    line.append(String.join(", ", changes) + "; ended with " + gas + " gas");
+    line.append(String.join(", ", changes) + "; the epoch change used " + gas + " gas");
     for (Adoption other : takenUp) {
       line.append("; chain " + other.chain() + " adopted it after " + other.seconds() + " s");
       line.append(" with " + other.gas() + " gas");

@@ -129,17 +129,17 @@ public final class EpochRecords implements AutoCloseable {
         Optional<BridgeAddress> before = Optional.ofNullable(replaced.get(key));
         changes.add(
             name(key)
-                + before.map(former -> " took the place of " + name(former)).orElse(" came")
-                + " with "
+                + before.map(former -> " replaced " + name(former)).orElse(" joined")
+                + " with stake "
                 + stake);
       } else if (!oldStake.get().equals(stake)) {
-        changes.add(name(key) + " went from " + oldStake.get() + " to " + stake);
+        changes.add(name(key) + " changed its stake from " + oldStake.get() + " to " + stake);
       }
     });
     old.keySet().stream()
         .filter(key -> !now.containsKey(key) && !replaced.containsValue(key))
         .forEach(key -> changes.add(name(key) + " left"));
-    return changes.isEmpty() ? List.of("nobody came or went") : changes;
+    return changes.isEmpty() ? List.of("no change") : changes;
   }
 
   /** Returns the key that replaced the given key and took over its bond, if any. */
@@ -179,7 +179,11 @@ public final class EpochRecords implements AutoCloseable {
         .since(1)
         .newest(predicate)
         .orElseThrow(() ->
-            new IOException("chain " + chain.chainId() + " has lost a log " + event.getName()));
+            new IOException(
+                "chain "
+                    + chain.chainId()
+                    + " lacks the expected log of event "
+                    + event.getName()));
   }
 
   private static long seconds(ChainClient chain, Log log) throws IOException {

@@ -64,7 +64,7 @@ public final class ValidatorClient implements AutoCloseable {
     return homes.isPresent() ? wei.divide(StakingModule.VOTE) : wei;
   }
 
-  /** Returns the current validator set and the prospects for the next epoch. */
+  /** Returns the current validator set, and the pending changes that the next epoch would apply. */
   public EpochOutlook outlook() throws IOException {
     return EpochOutlook.read(address, chain, Optional.empty());
   }
@@ -93,7 +93,7 @@ public final class ValidatorClient implements AutoCloseable {
     if (leaves && !Await.until(TIMEOUT, POLL, () -> endEpochAndWithdraw(node))) {
       throw new IOException(
           node.name()
-              + " has left, and its bond is not free after "
+              + " has left, but its unbonding period has not ended after "
               + TIMEOUT.toMinutes()
               + " minutes; "
               + outlook().obstacle().orElse("another chain has not adopted the new epoch"));
@@ -126,7 +126,7 @@ public final class ValidatorClient implements AutoCloseable {
       fund(operator.address(), wei.add(GAS_FUNDS));
       operator.setBonded(wei);
       if (!Await.until(TIMEOUT, POLL, () -> isStakeRecorded(node, wei))) {
-        throw new IOException("the StakeRegistry does not note that " + wei + " wei are bonded");
+        throw new IOException("the StakeRegistry has not recorded that " + wei + " wei are bonded");
       }
       return;
     }
@@ -221,7 +221,7 @@ public final class ValidatorClient implements AutoCloseable {
         return operator;
       }
     }
-    throw new IOException("nobody here has registered the key of " + node.name());
+    throw new IOException("no operator of this network has registered the key of " + node.name());
   }
 
   private static void execute(TransactionPlan plan) throws IOException {

@@ -129,7 +129,9 @@ public final class ContractDemo {
                     == Outcome.EXECUTED.code())
             .count();
     report.check(
-        "the contract hears of each write", written == sentBack.size(), written + " receipts");
+        "the contract gets a receipt for each write",
+        written == sentBack.size(),
+        written + " receipts");
     long failed =
         user.inboxLogs(Inbox.ANSWERRECEIVED_EVENT).stream()
             .filter(log ->
@@ -142,7 +144,7 @@ public final class ContractDemo {
         failed + " message failed");
     long epoch = user.trustedEpoch();
     report.check(
-        "a change of members is an epoch",
+        "a membership change starts a new epoch",
         epoch > 1 && epoch == cluster.ledgerClient().table().table().epoch().number(),
         "the Inbox trusts epoch " + epoch);
   }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * A scenario's handle on an etcd cluster of a local network. A "machine" is an etcd member together
  * with its bridge node. Scenarios send their requests to the first machine and keep it running. The
- * machine of the initial sync leader is listed last.
+ * machine whose bridge node initially holds the leader lease is listed last.
  */
 final class EtcdCluster implements AutoCloseable {
   private final LocalNetwork network;
@@ -52,8 +52,8 @@ final class EtcdCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the machine to kill: that of the current sync leader, or another if the leader is on
-   * the first machine.
+   * Returns the machine to kill: the one whose bridge node holds the leader lease, or another if
+   * the leader is on the first machine.
    */
   int victim() throws IOException {
     return leaderLast(machines.stream().skip(1), client()).getLast();
@@ -71,7 +71,10 @@ final class EtcdCluster implements AutoCloseable {
     return state().chainId();
   }
 
-  /** Returns the indexes of the machines, with that of the initial sync leader last. */
+  /**
+   * Returns the indexes of the machines, ending with the one whose bridge node initially held the
+   * leader lease.
+   */
   List<Integer> machines() {
     return machines;
   }
@@ -125,7 +128,7 @@ final class EtcdCluster implements AutoCloseable {
 
   /** Describes the cluster's size for a report heading. */
   String sizeLabel() {
-    return machines.size() + (machines.size() == 1 ? " member" : " members") + " a side";
+    return machines.size() + (machines.size() == 1 ? " member" : " members") + " per cluster";
   }
 
   /**

@@ -79,8 +79,8 @@ final class EtcdTraffic implements AutoCloseable {
   }
 
   /**
-   * Replaces the current writers with new writers that commit as fast as records arrive, with at
-   * most {@code inFlightMax} records in flight.
+   * Replaces the current writers with new writers that commit as fast as the target cluster
+   * receives the records, with at most {@code inFlightMax} records in flight.
    */
   void writeAtMaxRate(int clients, int records, int valueBytes, int inFlightMax) {
     start(clients, records, valueBytes, 0, inFlightMax);

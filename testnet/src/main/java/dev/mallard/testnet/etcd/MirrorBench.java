@@ -32,7 +32,8 @@ public final class MirrorBench extends TwoClusterScenario {
   private static final int WARM_UP_ROUNDS = 4;
 
   /**
-   * The maximum number of records in flight, which is enough to fill the pipeline of either mirror.
+   * The maximum number of single-record writes in flight, which is enough to fill the pipeline of
+   * either mirror.
    */
   private static final int SINGLE_WINDOW = 6_000;
 
@@ -159,28 +160,29 @@ public final class MirrorBench extends TwoClusterScenario {
     long copyFrom = copy.revision();
     int members = primary.machines().size();
     try (EtcdTraffic traffic = new EtcdTraffic(primary, "ours/more/", copy, "ours/more/")) {
-      view.onStep("at half of that");
+      view.onStep("measuring at half of Mallard's maximum rate");
       double before = nodeCpuSeconds();
       traffic.write(1, RECORDS_PER_TRANSACTION, VALUE_BYTES, Math.max(1, (int) fullRate / 2));
-      report.lag("at half of Mallard's transactions", traffic.measure(measurementTime).lag());
+      report.lag("at half of Mallard's maximum rate", traffic.measure(measurementTime).lag());
       report.figure(
-          "processor time of " + NODES.get(members) + " nodes then",
+          "CPU time of " + NODES.get(members) + " nodes at that rate",
           (nodeCpuSeconds() - before) * 1e6 / traffic.arrived(),
           "us/record");
       if (members > 1) {
         view.onStep("kill -9: a member and its node on each side");
         primary.kill(primary.victim());
         copy.kill(copy.victim());
-        network.await("records without them", traffic.caughtUp(RECORDS_PER_TRANSACTION));
+        network.await(
+            "records to arrive after the kills", traffic.caughtUp(RECORDS_PER_TRANSACTION));
         report.figure(
-            "with a member and a node dead on each side / with all",
+            "one member and node down per cluster / all up",
             measureMaxRate(traffic, RECORDS_PER_TRANSACTION, measurementTime).rate() / fullRate,
             "");
       }
     }
     primary.flush("ours/", copy, "ours/");
     report.checkSame(
-        members > 1 ? "while they died" : "at half load",
+        members > 1 ? "during the failures" : "at half load",
         History.of(primary, "ours/", primaryFrom).writes(),
         History.of(copy, "ours/", copyFrom).writes());
   }

@@ -62,30 +62,32 @@ public final class MirrorDemo extends TwoClusterScenario {
         .orThrow();
     primary.awaitReady();
     copy.awaitReady();
-    network.await("a whole snapshot", () -> copy.isCopyOf(primary));
+    network.await("a complete snapshot", () -> copy.isCopyOf(primary));
     primary.flush(PRIMARY_PREFIX, copy, COPY_PREFIX);
-    checkSameKeys("what was there before is copied");
-    report.check("the copy refuses writes", !mayWrite(copy, COPY_PREFIX), "of user app");
+    checkSameKeys("existing keys are copied");
+    report.check("the copy refuses writes", !mayWrite(copy, COPY_PREFIX), "tested as user app");
     long primaryFrom = primary.revision();
     long copyFrom = copy.revision();
     long lease;
     try (EtcdTraffic traffic =
         new EtcdTraffic(primary, PRIMARY_PREFIX + "records/", copy, COPY_PREFIX + "records/")) {
-      view.onStep("writing " + RECORDS_PER_SECOND + " records of 1 KB a second");
+      view.onStep("writing " + RECORDS_PER_SECOND + " records of 1 KB per second");
       traffic.write(1, 10, 1_000, RECORDS_PER_SECOND);
       network.await("the first records", traffic.caughtUp(2 * RECORDS_PER_SECOND));
       EtcdTraffic.Measurement faultFree = traffic.measure(Duration.ofSeconds(3));
       report.figure(
-          "mirrored, of " + RECORDS_PER_SECOND + " offered",
+          "mirrored rate, with " + RECORDS_PER_SECOND + " records/s written",
           faultFree.recordsPerSecond(),
           "records/s");
-      report.lag("in calm", faultFree.lag());
+      report.lag("without faults", faultFree.lag());
       lease = writeEdgeCases();
       killMachines(traffic);
       report.figure(
-          "longest lag while machines died", (double) traffic.takeMeasurement().lag().max(), "ms");
+          "longest lag during machine failures",
+          (double) traffic.takeMeasurement().lag().max(),
+          "ms");
       status();
-      view.onStep("kill -9: all that is left of the primary, while it is written to");
+      view.onStep("kill -9: the rest of the primary, during writes");
       for (int machine : primary.machines()) {
         primary.kill(machine);
       }
@@ -124,7 +126,9 @@ public final class MirrorDemo extends TwoClusterScenario {
    */
   private long writeEdgeCases() throws IOException {
     view.onStep(
-        "also: a value of 1.5 MB, " + MANY_KEYS + " keys in one transaction, deletions, leases");
+        "also writing: a value of 1.5 MB, "
+            + MANY_KEYS
+            + " keys in one transaction, deletions, leases");
     EtcdClient client = primary.client();
     primary.put(PRIMARY_PREFIX + "large", "x".repeat(1_500_000));
     client.commit(largeTransaction("many/"));
@@ -151,14 +155,12 @@ public final class MirrorDemo extends TwoClusterScenario {
     view.onStep("kill -9: members " + primary.name(lost) + " and " + copy.name(down));
     network.killChainNode(primary.side(), lost);
     network.killChainNode(copy.side(), down);
-    network.await("records without them", traffic.caughtUp(2 * RECORDS_PER_SECOND));
+    network.await("records to arrive after the kills", traffic.caughtUp(2 * RECORDS_PER_SECOND));
     view.onStep("kill -9: their nodes too");
     primary.kill(lost);
     copy.kill(down);
     view.onStep(
-        copy.name(down)
-            + " comes back; a new member with a new key replaces "
-            + primary.name(lost));
+        copy.name(down) + " restarts; a new member with a new key replaces " + primary.name(lost));
     network.restartChainNode(copy.side(), down);
     network.restartNode(copy.side(), down);
     network.replaceMember(
@@ -167,21 +169,22 @@ public final class MirrorDemo extends TwoClusterScenario {
     Epoch epoch = primary.ledgerClient().table().table().epoch();
     network.await("records of the new epoch", traffic.caughtUp(RECORDS_PER_SECOND));
     report.check(
-        "a change of members is an epoch",
+        "a membership change starts a new epoch",
         epoch.number() > 1
             && copy.ledgerClient().link(primary.state().id()).believed().epoch().equals(epoch),
         "the copy trusts epoch " + epoch);
     view.onStep("kill -9: member and node " + primary.name(primary.machines().get(1)));
     primary.kill(primary.machines().get(1));
-    network.await("records by way of the newcomer", traffic.caughtUp(RECORDS_PER_SECOND));
-    network.await("a lease to end", () -> primary.get(PRIMARY_PREFIX + "brief").isEmpty());
+    network.await("records to arrive through the new member", traffic.caughtUp(RECORDS_PER_SECOND));
+    network.await("a lease to expire", () -> primary.get(PRIMARY_PREFIX + "brief").isEmpty());
     network.await("the mirror to catch up", traffic.caughtUp(RECORDS_PER_SECOND));
   }
 
   private void promote(long lease) throws IOException {
     long begin = System.nanoTime();
     mallard("mirror", "promote", copy).orThrow();
-    report.check("the promoted copy takes writes", mayWrite(copy, COPY_PREFIX), "of user app");
+    report.check(
+        "the promoted copy accepts writes", mayWrite(copy, COPY_PREFIX), "tested as user app");
     report.figure(
         "recovery time: from the command to the first write",
         (System.nanoTime() - begin) / 1e9,
@@ -196,15 +199,15 @@ public final class MirrorDemo extends TwoClusterScenario {
             .max()
             .orElse(0);
     report.check(
-        "all that had reached the copy's nodes is applied",
+        "every bundle that reached the copy's nodes is applied",
         held == applied,
         applied + " of " + held + " bundles");
     long leaseOnCopy =
         copy.client().get(Key.of(COPY_PREFIX + "lock")).map(KeyValue::lease).orElse(0L);
     report.check(
-        "leases go on",
+        "leases are preserved",
         leaseOnCopy == lease && copy.client().leaseSeconds(lease) == LEASE_SECONDS,
-        "with their ids and times");
+        "with their ids and TTLs");
   }
 
   /**
@@ -212,7 +215,7 @@ public final class MirrorDemo extends TwoClusterScenario {
    * are excluded because they are its own: one for the lease, and a client's first write.
    */
   private void checkHistories(long primaryFrom, long copyFrom) throws IOException {
-    view.onStep("the primary's disks are found: comparing both histories");
+    view.onStep("restarting the primary's members from their disks, and comparing both histories");
     network.resumeChain(primary.side());
     History made = History.of(primary, PRIMARY_PREFIX, primaryFrom);
     History arrived = History.of(copy, COPY_PREFIX, copyFrom);
@@ -223,12 +226,12 @@ public final class MirrorDemo extends TwoClusterScenario {
         made.writes().subList(0, Math.min(copied, made.writes().size())),
         arrived.writes().subList(0, copied));
     report.check(
-        "no transaction was torn",
+        "no transaction was partially applied",
         arrived.revisionEnds().stream()
             .allMatch(end -> end > copied || made.revisionEnds().contains(end)),
         "in " + arrived.revisionEnds().size() + " revisions of the copy");
     report.check(
-        "status counts what was lost",
+        "status reports the number of lost changes",
         Pattern.compile("never copied +" + lost + " changes").matcher(status()).find(),
         lost + " changes");
     report.figure("recovery point: lost with the primary", lost, "records");
@@ -240,10 +243,11 @@ public final class MirrorDemo extends TwoClusterScenario {
     }
     mallard("mirror", "start", "--primary", copy, "--copy", primary, "--overwrite").orThrow();
     primary.awaitReady();
-    network.await("a whole snapshot", () -> primary.isCopyOf(copy));
+    network.await("a complete snapshot", () -> primary.isCopyOf(copy));
     copy.flush(COPY_PREFIX, primary, PRIMARY_PREFIX);
-    checkSameKeys("the old primary is back as the copy");
-    report.check("it refuses writes", !mayWrite(primary, PRIMARY_PREFIX), "of user app");
+    checkSameKeys("the old primary has become the copy");
+    report.check(
+        "the old primary refuses writes", !mayWrite(primary, PRIMARY_PREFIX), "tested as user app");
   }
 
   private String status() {

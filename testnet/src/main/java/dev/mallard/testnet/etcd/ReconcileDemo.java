@@ -36,7 +36,7 @@ public final class ReconcileDemo extends TwoClusterScenario {
 
   @Override
   void run() throws IOException {
-    view.onStep("both have key both/price already, with different values");
+    view.onStep("both clusters already have the key both/price, with different values");
     one.put("both/price", "10");
     two.put("both/price", "12");
     startReconciliation(one, two);
@@ -44,7 +44,7 @@ public final class ReconcileDemo extends TwoClusterScenario {
     flush();
     String status = status(one) + status(two);
     report.check(
-        "a conflict is decided and reported",
+        "a conflict is resolved and reported",
         two.get("both/price").equals("10") && status.contains("of chain 2 has lost: \"12\""),
         "both/price");
     one.put("private/secret", "ours");
@@ -56,12 +56,13 @@ public final class ReconcileDemo extends TwoClusterScenario {
         "1 to 2", History.of(one, "1/", oneFrom).writes(), History.of(two, "1/", twoFrom).writes());
     report.checkSame(
         "2 to 1", History.of(two, "2/", twoFrom).writes(), History.of(one, "2/", oneFrom).writes());
-    report.check("other keys stay at home", two.get("private/secret").isEmpty(), "private/secret");
-    view.onStep("2 writes a key that belongs to 1");
+    report.check(
+        "unshared keys are not replicated", two.get("private/secret").isEmpty(), "private/secret");
+    view.onStep("cluster 2 writes a key that belongs to cluster 1");
     two.put("1/forged", "theirs");
     flush();
     report.check(
-        "a write against the rules is reported, and not sent",
+        "a write to the other cluster's key is reported and not sent",
         status(two).contains("1/forged") && one.get("1/forged").isEmpty(),
         "1/forged");
   }
@@ -77,7 +78,7 @@ public final class ReconcileDemo extends TwoClusterScenario {
         EtcdTraffic back = new EtcdTraffic(two, "2/records/", one, "2/records/")) {
       List<EtcdTraffic> both = List.of(out, back);
       for (int bytes : RECORD_BYTES) {
-        view.onStep("records of " + bytes + " bytes, both ways, as many as arrive");
+        view.onStep("records of " + bytes + " bytes, both ways, at the maximum rate");
         int inFlightMax = Math.min(IN_FLIGHT_MAX, IN_FLIGHT_BYTES_MAX / bytes);
         both.forEach(EtcdTraffic::takeMeasurement);
         both.forEach(traffic ->
@@ -98,7 +99,7 @@ public final class ReconcileDemo extends TwoClusterScenario {
       }
       await(both, 200);
       report.figure(
-          "longest lag while machines died", (double) out.takeMeasurement().lag().max(), "ms");
+          "longest lag during machine failures", (double) out.takeMeasurement().lag().max(), "ms");
     }
   }
 
@@ -109,7 +110,7 @@ public final class ReconcileDemo extends TwoClusterScenario {
   }
 
   private void contend() throws IOException {
-    view.onStep("both write and delete the same keys at the same time");
+    view.onStep("both clusters write and delete the same keys at the same time");
     SplittableRandom random = new SplittableRandom(1);
     for (int i = 0; i < 200; i++) {
       Key key = Key.of("both/stock-" + random.nextInt(3));
@@ -123,7 +124,7 @@ public final class ReconcileDemo extends TwoClusterScenario {
     flush();
     List<History.Write> keys = History.keys(one, "both/");
     report.check(
-        "what both write ends the same",
+        "keys that both clusters write converge",
         keys.equals(History.keys(two, "both/")),
         keys.size() + " keys");
   }

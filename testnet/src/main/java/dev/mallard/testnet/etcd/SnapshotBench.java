@@ -71,7 +71,7 @@ public final class SnapshotBench extends TwoClusterScenario {
       String keys = keys(sizes.get(round));
       view.onStep("a snapshot of " + keys);
       Snapshot taken = snapshot(round, sizes.get(round));
-      report.figure(keys + ": until the copy is whole", taken.seconds(), "s");
+      report.figure(keys + ": time until the copy is complete", taken.seconds(), "s");
       report.figure(keys + ": peak memory of a primary's node", (double) taken.primaryMiB(), "MiB");
       report.figure(keys + ": peak memory of a copy's node", (double) taken.copyMiB(), "MiB");
       if (first == null) {

@@ -93,7 +93,7 @@ final class AvalancheChain extends ContractChain {
    */
   @Override
   void awaitUp() throws IOException {
-    await("does not answer", node -> node.blockNumber().isPresent());
+    await("does not respond", node -> node.blockNumber().isPresent());
   }
 
   /**

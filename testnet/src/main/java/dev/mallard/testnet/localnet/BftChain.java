@@ -57,19 +57,19 @@ final class BftChain extends ContractChain {
       throw new IllegalArgumentException(
           "--stakes: "
               + stakes.size()
-              + " validators of a BFT chain are too many for one machine, each is a chain node and a"
-              + " bridge node; write "
+              + " validators of a BFT chain are too many for one machine, as each runs a chain node"
+              + " and a bridge node; give at most "
               + VALIDATORS_MAX
-              + " at most, or use --chains evm");
+              + ", or use --chains evm");
     }
     BigInteger total = stakes.stream().reduce(BigInteger.ZERO, BigInteger::add);
     if (total.compareTo(POWER_MAX) > 0) {
       throw new IllegalArgumentException(
           "--stakes: "
               + total
-              + " in sum is more than the validators of a BFT chain can have; write smaller ones, "
+              + " in total exceeds the voting power limit of a BFT chain; give smaller stakes, "
               + POWER_MAX
-              + " in sum at most, or use --chains evm");
+              + " in total at most, or use --chains evm");
     }
   }
 
@@ -111,6 +111,6 @@ final class BftChain extends ContractChain {
 
   @Override
   void awaitUp() throws IOException {
-    await("makes no blocks", node -> node.blockNumber().orElse(0) > 0);
+    await("produces no blocks", node -> node.blockNumber().orElse(0) > 0);
   }
 }

@@ -62,7 +62,7 @@ final class BftNodeJoiner {
     ChainNode node = singleValidatorChain.startNode(index, port);
     if (!Await.until(
         TIMEOUT, () -> node.blockNumber().orElse(-1) >= first.blockNumber().orElse(0))) {
-      throw StartFailedException.of(node.process(), "does not get the chain's blocks");
+      throw StartFailedException.of(node.process(), "did not sync the chain's blocks");
     }
     return node;
   }
@@ -75,7 +75,7 @@ final class BftNodeJoiner {
       JsonNode id =
           JsonMapper.shared().readTree(response.readAllBytes()).at("/result/node_info/id");
       if (!id.isString()) {
-        throw new IOException(status + " does not tell the node's id");
+        throw new IOException(status + " does not report the node's id");
       }
       return id.stringValue() + "@127.0.0.1:" + (rpc.getPort() + P2P_PORT_OFFSET);
     }

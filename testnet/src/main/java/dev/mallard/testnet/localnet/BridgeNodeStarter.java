@@ -81,7 +81,7 @@ final class BridgeNodeStarter {
       throw new StartFailedException("stopped");
     }
     if (exitedProcess().isPresent()) {
-      throw StartFailedException.of(exitedProcess().get(), "ended while starting");
+      throw StartFailedException.of(exitedProcess().get(), "exited during start-up");
     }
     if (!held) {
       throw timeoutError(lacking(state));
@@ -107,7 +107,7 @@ final class BridgeNodeStarter {
           network.api(node).notReadyReason() + "; its log is " + node.process().log() + "\n");
     }
     if (!nodes.isEmpty()) {
-      message.append("the first of these logs ends:\n" + nodes.getFirst().process().logTail());
+      message.append("the first of these logs ends with:\n" + nodes.getFirst().process().logTail());
     }
     return new StartFailedException(message.toString());
   }

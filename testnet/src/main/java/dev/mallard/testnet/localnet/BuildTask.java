@@ -22,7 +22,7 @@ record BuildTask(String description, Progress progress, LocalChain.OnStarted onS
     try (FileChannel file =
         FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       if (file.tryLock() == null) {
-        progress.onStep("another program is " + description + ", waiting for it");
+        progress.onStep("another process is " + description + ", waiting for it");
         file.lock();
       }
       action.run();

@@ -51,12 +51,20 @@ record CachedFolder(
       Files.copy(source, folder.resolve(source.getFileName()));
     }
     Path log = folder.resolve("build.log");
-    build.progress().onStep(description + ": a few minutes, only this once (log: " + log + ")");
+    build
+        .progress()
+        .onStep(description + ": takes a few minutes, on first use only (log: " + log + ")");
 
     for (List<String> command : commands) {
       if (!build.run(command, folder, log, _ -> "")) {
         throw new StartFailedException(
-            description + " failed: " + remedy + "; " + log + " ends:\n" + ChildProcess.tail(log));
+            description
+                + " failed: "
+                + remedy
+                + "; "
+                + log
+                + " ends with:\n"
+                + ChildProcess.tail(log));
       }
     }
   }

@@ -101,7 +101,7 @@ public enum ChainFamily {
                           + text
                           + "': '"
                           + word
-                          + "' is no kind of chain; "
+                          + "' is not a kind of chain; "
                           + usageHint())));
     }
     if (families.size() == 1) {
@@ -119,7 +119,8 @@ public enum ChainFamily {
   }
 
   private static String usageHint() {
-    return "write avalanche, etcd, eth, evm or bft for two of a kind, or a word for each of 2 to "
+    return "write avalanche, etcd, eth, evm or bft for two chains of that kind, or list the kinds"
+               + " of 2 to "
         + NetworkPlan.CHAINS_MAX
         + " chains, as in bft,bft,evm; or cometbft,evm";
   }

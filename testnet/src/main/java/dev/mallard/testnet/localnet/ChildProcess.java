@@ -130,7 +130,7 @@ public final class ChildProcess implements AutoCloseable {
   private void signal(String signal) throws IOException {
     CommandResult kill = CommandResult.run(List.of("sh", "-c", "kill -" + signal + " " + pid()));
     if (!kill.isSuccess()) {
-      throw new StartFailedException(name + " does not take a signal: " + kill.output());
+      throw new StartFailedException(name + " could not be signalled: " + kill.output());
     }
   }
 

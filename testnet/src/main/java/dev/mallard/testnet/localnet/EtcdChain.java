@@ -150,14 +150,14 @@ public final class EtcdChain extends LocalChain {
    */
   @Override
   void awaitUp() throws IOException {
-    await("elects no leader", node -> node.ledgerHeight().isPresent());
+    await("has not elected a leader", node -> node.ledgerHeight().isPresent());
     ChainNode first = nodes.getFirst();
     for (String arguments :
         login.map(root -> List.of("user add " + root, "auth enable")).orElse(List.of())) {
       CommandResult result = CommandResult.run(ctl(first, arguments));
       if (!result.isSuccess()) {
         throw StartFailedException.of(
-            first.process(), "enables no authentication: " + result.output());
+            first.process(), "could not enable authentication: " + result.output());
       }
     }
   }

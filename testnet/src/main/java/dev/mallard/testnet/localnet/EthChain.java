@@ -81,7 +81,7 @@ final class EthChain extends ContractChain {
             enginePort);
     Running geth = start(name("geth"), command(List.of(program), arguments), home);
     nodes.add(new ChainNode(HTTP + rpcPort, "ws://" + LOOPBACK + rpcPort, List.of(), geth));
-    await("does not answer", _ -> blockNumber("latest") >= 0);
+    await("does not respond", _ -> blockNumber("latest") >= 0);
   }
 
   private void startLodestar(int enginePort, int restPort, int peerPort) throws IOException {
@@ -133,7 +133,7 @@ final class EthChain extends ContractChain {
 
   @Override
   void awaitUp() throws IOException {
-    await("makes no blocks", _ -> blockNumber("latest") > 0);
+    await("produces no blocks", _ -> blockNumber("latest") > 0);
   }
 
   @Override
@@ -141,7 +141,7 @@ final class EthChain extends ContractChain {
     long newest = blockNumber("latest");
     if (newest < 0) {
       throw new StartFailedException(
-          "chain " + id() + " does not answer; its logs are in " + folder.logs());
+          "chain " + id() + " does not respond; its logs are in " + folder.logs());
     }
     await(
         "does not finalize, perhaps the machine is too busy",

@@ -92,7 +92,7 @@ public final class FreePorts {
       }
     }
     throw new IOException(
-        "no " + count + " ports in a row are free between " + FIRST + " and " + END);
+        "no " + count + " consecutive ports are free between " + FIRST + " and " + END);
   }
 
   private static int randomPort() {

@@ -105,9 +105,9 @@ public final class GoProgram {
     if (!missing.isEmpty()) {
       throw new StartFailedException(
           recipe.title()
-              + " is built from Go sources on first use, which needs what is not here:\n  - "
+              + " is built from Go sources on first use, but these tools are missing:\n  - "
               + String.join("\n  - ", missing)
-              + "\nWithout it there is --chains evm.");
+              + "\nAlternatively, use --chains evm, which needs no Go.");
     }
     Files.createDirectories(program.resolveSibling(""));
     BuildTask build = new BuildTask("building " + recipe.title(), progress, onStarted);
@@ -126,7 +126,7 @@ public final class GoProgram {
     Path log = program.resolveSibling("build.log");
     Files.deleteIfExists(draft);
     Files.deleteIfExists(log);
-    String duration = recipe.buildTime() + ", only this once (log: " + log + ")";
+    String duration = recipe.buildTime() + ", on first use only (log: " + log + ")";
     build.progress().onStep(build.description() + " from its Go sources: " + duration);
     List<String> command =
         List.of(
@@ -143,7 +143,11 @@ public final class GoProgram {
             recipe.main());
     if (!build.run(command, sources, log, written -> ", " + lines(written) + " packages")) {
       throw new StartFailedException(
-          recipe.title() + " could not be built; " + log + " ends:\n" + ChildProcess.tail(log));
+          recipe.title()
+              + " could not be built; "
+              + log
+              + " ends with:\n"
+              + ChildProcess.tail(log));
     }
     Files.move(draft, program, StandardCopyOption.ATOMIC_MOVE);
     removeOld();

@@ -76,8 +76,8 @@ public abstract class LocalChain {
   /**
    * Waits until all chain nodes have reached a startup step. Fails immediately if a node exits.
    *
-   * @param failureText the text that follows the chain's id in the timeout message, such as "makes
-   *     no blocks"
+   * @param failureText the text that follows the chain's id in the timeout message, such as
+   *     "produces no blocks"
    */
   void await(String failureText, Predicate<ChainNode> hasReachedStep) throws StartFailedException {
     boolean held =
@@ -86,7 +86,7 @@ public abstract class LocalChain {
             POLL,
             () -> exitedProcess().isPresent() || nodes.stream().allMatch(hasReachedStep));
     if (exitedProcess().isPresent()) {
-      throw StartFailedException.of(exitedProcess().get(), "ended while starting");
+      throw StartFailedException.of(exitedProcess().get(), "exited during start-up");
     }
     if (!held) {
       Running late =
@@ -95,7 +95,8 @@ public abstract class LocalChain {
               .findFirst()
               .orElse(nodes.getFirst())
               .process();
-      String logs = "its logs are in " + folder.logs() + "; that of " + late.name() + " ends:\n";
+      String logs =
+          "its logs are in " + folder.logs() + "; the log of " + late.name() + " ends with:\n";
       throw new StartFailedException(
           "chain " + id + " " + failureText + "; " + logs + late.logTail());
     }

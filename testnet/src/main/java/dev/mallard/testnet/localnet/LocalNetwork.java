@@ -68,7 +68,7 @@ public final class LocalNetwork implements AutoCloseable {
       if (process.attach().isEmpty()) {
         String remedy = "start it with `mallard testnet restart " + process.name() + "`";
         throw new IOException(
-            process.name() + " has ended, its log is " + process.log() + "; " + remedy);
+            process.name() + " has exited; its log is " + process.log() + "; " + remedy);
       }
     }
     return network;
@@ -302,7 +302,7 @@ public final class LocalNetwork implements AutoCloseable {
       throw new StartFailedException(
           "chain "
               + side(side).chainId()
-              + " does not answer "
+              + " does not respond "
               + RESUME_TIMEOUT.toSeconds()
               + " s after it was resumed; its logs are in "
               + folder.logs());

@@ -4,7 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Looks up the processes of a running network by the names that {@code mallard status} shows. */
+/**
+ * Looks up the processes of a running network by the names that {@code mallard testnet status}
+ * shows.
+ */
 public final class NetworkProcesses {
   private final Map<String, Controls> controlsByName = new LinkedHashMap<>();
 

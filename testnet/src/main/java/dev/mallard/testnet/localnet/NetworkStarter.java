@@ -98,7 +98,7 @@ public final class NetworkStarter {
     }
     if (old.get().processes().stream().anyMatch(process -> process.attach().isPresent())) {
       throw new StartFailedException(
-          "a network runs in "
+          "a network is already running in "
               + plan.folder().root()
               + "; stop it with `mallard testnet down`, or start another with --dir FOLDER");
     }

@@ -54,7 +54,8 @@ public final class NodePartitioner {
       partition.end();
       throw new IOException(
           name
-              + " still talks to its peers; was its network started by an older mallard? Start it again");
+              + " is still connected to its peers; if an older version of mallard started the"
+              + " network, restart the network");
     }
   }
 

@@ -47,7 +47,7 @@ record Partition(Path file) {
     } catch (NoSuchFileException ended) {
       return false;
     } catch (NumberFormatException malformed) {
-      throw new IOException(file + " holds no time; remove it", malformed);
+      throw new IOException(file + " does not contain an expiry time; remove it", malformed);
     }
   }
 }

@@ -53,7 +53,8 @@ final class PeerSwitch {
         poll();
       }
     } catch (IOException e) {
-      LOG.error("this node can't be cut off from its peers, or healed, any more", e);
+      LOG.error(
+          "cannot read the partition file; this node can no longer be partitioned or healed", e);
     }
   }
 
@@ -64,10 +65,10 @@ final class PeerSwitch {
     }
     isPartitioned = isPartitionActive;
     if (isPartitioned) {
-      LOG.info("cut off from all peers, as `mallard testnet partition` asked");
+      LOG.info("partitioned from all peers by `mallard testnet partition`");
       var _ = sockets.close();
     } else {
-      LOG.info("no longer cut off from its peers");
+      LOG.info("partition healed; peer connections are allowed again");
     }
   }
 }

@@ -51,7 +51,7 @@ public record StakeSpec(List<List<BigInteger>> chains) {
               + "' has the stakes of "
               + parts.length
               + (parts.length == 1 ? " chain" : " chains")
-              + ", and there are "
+              + ", but the network has "
               + chains
               + "; write "
               + defaults(chains));
@@ -65,7 +65,10 @@ public record StakeSpec(List<List<BigInteger>> chains) {
       String trimmed = item.trim();
       if (!trimmed.matches("[0-9]{1,30}")) {
         throw new IllegalArgumentException(
-            "--stakes: '" + item + "' is no stake; write whole numbers, as in " + defaults(2));
+            "--stakes: '"
+                + item
+                + "' is not a valid stake; write whole numbers, as in "
+                + defaults(2));
       }
       BigInteger stake = new BigInteger(trimmed);
       if (stake.signum() == 0 || stake.bitLength() > STAKE_BITS_MAX) {
@@ -78,7 +81,8 @@ public record StakeSpec(List<List<BigInteger>> chains) {
       throw new IllegalArgumentException(
           "--stakes: "
               + stakes.size()
-              + " validators of one chain; this machine runs a process for each, at most "
+              + " validators are too many for one chain, as each runs as a local process; give at"
+              + " most "
               + VALIDATORS_MAX);
     }
     return stakes;

@@ -23,7 +23,7 @@ public final class StartFailedException extends IOException {
    * @param problem the failure, phrased to follow the process's name, as in "chain-7 …"
    */
   static StartFailedException of(NetworkState.Running process, String problem) {
-    String log = "its log is " + process.log() + ", which ends:\n" + process.logTail();
+    String log = "its log is " + process.log() + ", which ends with:\n" + process.logTail();
     return new StartFailedException(process.name() + " " + problem + "; " + log);
   }
 }

@@ -37,12 +37,12 @@ final class AttackResultTest {
         result(new Impact("n", false, 300, 20, 2 << 20, 300 << 20, 100), 8_001, -1);
     assertEquals(
         List.of(
-            "n ended",
-            "n took 300 MiB",
+            "n exited",
+            "n used 300 MiB",
             "n logged 2048 KiB",
             "n wrote 300 MiB",
-            "afterwards not all was as before",
-            "transfers took 8001 ms, usual are 4000 ms"),
+            "the network did not recover after the attack",
+            "transfers took 8001 ms; the baseline is 4000 ms"),
         harmed.findings());
     assertEquals(5, harmed.nodeFailures().size());
   }

@@ -44,13 +44,13 @@ final class ChecksTest {
         EvidenceFixtures.withTransfers(
             List.of(EvidenceFixtures.settled(1, Purpose.SUCCEED, TransferState.REFUNDED)));
     assertEquals(
-        List.of("the reverting transfer and what was late came back, all others were executed"),
+        List.of("reverted and expired transfers were refunded, all others were executed"),
         failedChecks(run));
   }
 
   @Test
   void aDeadlineIsCheckedAgainstTheDestinationBlockTime() {
-    String name = "the reverting transfer and what was late came back, all others were executed";
+    String name = "reverted and expired transfers were refunded, all others were executed";
     TransferResult executed = EvidenceFixtures.settled(1, Purpose.EXPIRE, TransferState.EXECUTED);
     assertEquals(List.of(), failedChecks(EvidenceFixtures.withTransfers(List.of(executed))));
     List<DeliveryTransaction> late =
@@ -91,7 +91,7 @@ final class ChecksTest {
     List<Execution> swapped = List.of(executed(1), executed(3), executed(2));
     DemoEvidence run =
         EvidenceFixtures.withStream(stream(List.of(1L, 2L, 3L), deliveries(), swapped));
-    assertEquals(List.of("order kept per stream"), failedChecks(run));
+    assertEquals(List.of("order preserved per stream"), failedChecks(run));
   }
 
   @Test
@@ -182,7 +182,7 @@ final class ChecksTest {
 
   @Test
   void aBundleThatCrossedTwiceIsDetected() {
-    String name = "in the fault-free part each bundle crossed exactly once";
+    String name = "in the fault-free phase each bundle crossed exactly once";
     assertEquals(
         List.of(name), failedChecks(EvidenceFixtures.withFaultFree(new BundleCounts(3, 4, 0))));
     assertEquals(

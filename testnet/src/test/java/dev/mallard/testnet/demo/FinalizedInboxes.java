@@ -49,7 +49,7 @@ final class FinalizedInboxes implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       throw e;
     } catch (Exception e) {
-      throw new IOException("the Inbox does not answer", e);
+      throw new IOException("the Inbox does not respond", e);
     }
   }
 

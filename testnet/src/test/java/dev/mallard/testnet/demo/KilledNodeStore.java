@@ -82,8 +82,8 @@ record KilledNodeStore(
   }
 
   /**
-   * Describes each of a node's statements that this store does not back. The list is empty if no
-   * statement left the node before it was durable.
+   * Describes each statement (attestation, ack or bundle) that a node sent and that this store has
+   * no record of. The list is empty if no statement left the node before it was durable.
    *
    * @param executedFinal the number of incoming bundles that the node's chain had executed in a
    *     finalized block; the node may acknowledge these without holding them ([ACK-1])
@@ -99,20 +99,21 @@ record KilledNodeStore(
     for (long sequence : statements.held().tailSet(done, false)) {
       BundleHeader broadcast = statements.broadcast().get(sequence);
       if (!held.containsKey(sequence)) {
-        missing.add("said it held bundle " + sequence + ", which is not held");
+        missing.add("claimed to hold bundle " + sequence + ", which is not held");
       } else if (broadcast != null && !broadcast.equals(held.get(sequence))) {
-        missing.add("passed on " + broadcast + ", and holds " + held.get(sequence));
+        missing.add("broadcast " + broadcast + ", but holds " + held.get(sequence));
       }
     }
     statements
         .attested()
         .forEach((sequence, statement) -> {
           if (!Optional.of(statement).equals(Optional.ofNullable(attested.get(sequence)))) {
-            missing.add("attested " + statement + ", and remembers " + attested.get(sequence));
+            missing.add("attested " + statement + ", but has stored " + attested.get(sequence));
           }
         });
     if (statements.sent() > highWater) {
-      missing.add("sent bundle " + statements.sent() + " across, which it has not built");
+      missing.add(
+          "sent bundle " + statements.sent() + " to the other chain, which it has not built");
     }
     missing.addAll(statements.contradictions());
     return missing;

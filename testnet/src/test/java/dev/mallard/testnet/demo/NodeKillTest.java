@@ -33,9 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
  * backs every message that it had sent.
  *
  * <p>Nodes are killed at random instants, and at the instant when a peer receives a new statement
- * from them. Some kills hit a node with a slow disk, so that a message sent before its write
- * completes is always caught. Finally one node is partitioned from its peers, and all nodes are
- * shut down gracefully.
+ * (an attestation, ack or broadcast) from them. Some kills hit a node with a slow disk, so that a
+ * message sent before its write completes is always caught. Finally one node is partitioned from
+ * its peers, and all nodes are shut down gracefully.
  */
 @Tag("system")
 final class NodeKillTest {
@@ -46,8 +46,8 @@ final class NodeKillTest {
   private static final int ROUNDS = 2;
 
   /**
-   * With these stakes the first chain can certify without its observer and any one node, while the
-   * second chain has to wait for a killed node.
+   * With these stakes the first chain can certify without its last validator (replaced by a passive
+   * observer) and any one other node, while the second chain has to wait for a killed node.
    */
   private static final String STAKES = "9,9,9,9,1/9,1";
 
@@ -121,7 +121,7 @@ final class NodeKillTest {
             outgoing,
             this::trace)
         .run();
-    log("cut off and healed " + victim.name());
+    log("partitioned and healed " + victim.name());
   }
 
   /** Chooses a random victim on each chain. */
@@ -139,8 +139,8 @@ final class NodeKillTest {
   }
 
   /**
-   * Kills both victims three times: at a random instant, on a new statement, and on a new statement
-   * while they run on a slow disk.
+   * Kills both victims three times: at a random instant, right after they send a new attestation,
+   * ack or broadcast, and the same again while they run on a slow disk.
    */
   private void killThrice(Fixture fixture, List<Victim> pair, int round)
       throws IOException, InterruptedException {
@@ -187,7 +187,7 @@ final class NodeKillTest {
               ? ObservedMessages.StatementKind.ATTESTED
               : ObservedMessages.StatementKind.HELD;
       awaitNewStatement(fixture, victim, kind);
-      kill(fixture, victim, "on news, " + kind + how);
+      kill(fixture, victim, "on a new statement, " + kind + how);
     }
   }
 
@@ -207,7 +207,7 @@ final class NodeKillTest {
     }
     assertTrue(
         fixture.observers().observed().awaitNewStatement(victim.id(), kind, beyond, TIMEOUT),
-        () -> trace() + "\n" + victim.name() + " says nothing new");
+        () -> trace() + "\n" + victim.name() + " sent no new statement");
   }
 
   private void kill(Fixture fixture, Victim victim, String when) throws IOException {
@@ -221,7 +221,8 @@ final class NodeKillTest {
     log(
         String.format(
             Locale.ROOT,
-            "killed %s %s: it had acknowledged up to %d, said it held up to %d, attested up to %d; its chain executed up to %d; its disk has %s",
+            "killed %s %s: it had acknowledged up to %d, claimed to hold up to %d, attested up to"
+                + " %d; its chain executed up to %d; its disk has %s",
             victim.name(),
             when,
             statements.acknowledged(),

@@ -34,7 +34,7 @@ final class NodeLogs {
       }
     }
     if (stops == 0) {
-      throw new IOException("no node in " + folder.root() + " was stopped in order");
+      throw new IOException("no node in " + folder.root() + " was shut down gracefully");
     }
     return warnings;
   }

@@ -57,9 +57,9 @@ final class NodePartitionScenario {
     ObservedMessages.Statements statements = observers.observed().statementsOf(id);
     long others = figures(other()).quacked();
     await(
-        "it reads its chain, and nobody attests for it",
+        "it reads its chain, but gets no certificates",
         () -> figures(index).built() >= figures(index).certified() + BUNDLES);
-    await("traffic goes on", () -> figures(other()).quacked() >= others + BUNDLES);
+    await("traffic continues", () -> figures(other()).quacked() >= others + BUNDLES);
     assertEquals(Optional.of(0), network.api(node(index)).peersConnected(), trace);
     assertEquals(statements, observers.observed().statementsOf(id), trace);
     long missed = figures(index).built();
@@ -68,8 +68,7 @@ final class NodePartitionScenario {
   }
 
   private void await(String description, Await.Condition condition) {
-    assertTrue(
-        Await.until(TIMEOUT, condition), () -> trace.get() + "\nnot in time: " + description);
+    assertTrue(Await.until(TIMEOUT, condition), () -> trace.get() + "\ntimed out: " + description);
   }
 
   private int other() {
@@ -88,7 +87,7 @@ final class NodePartitionScenario {
   private NodeFigures.Source figures(int number) {
     List<NodeFigures.Source> response = new ArrayList<>();
     await(
-        node(number).process().name() + " answers",
+        node(number).process().name() + " responds",
         () -> {
           network
               .api(node(number))

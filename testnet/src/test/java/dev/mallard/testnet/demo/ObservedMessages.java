@@ -20,8 +20,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Records the statements that nodes have sent to the observing peers, across node restarts. This
- * class is thread-safe.
+ * Records the statements (attestations, acks and bundles) that nodes have sent to the {@link
+ * ObserverPeers}, across node restarts. This class is thread-safe.
  */
 final class ObservedMessages {
   private final ReentrantLock lock = new ReentrantLock();

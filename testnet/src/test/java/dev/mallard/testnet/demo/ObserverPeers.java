@@ -119,7 +119,7 @@ final class ObserverPeers implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("a witness is not up: " + e.getMessage(), e);
+      throw new IOException("an observer did not start or stop: " + e.getMessage(), e);
     }
   }
 

@@ -72,7 +72,7 @@ final class ReportTest {
             Map.of());
     assertFalse(bad.isHeld());
     assertTrue(
-        ReportText.of(bad).stream().anyMatch(line -> line.contains("NOT HELD  total supply")));
+        ReportText.of(bad).stream().anyMatch(line -> line.contains("FAILED    total supply")));
   }
 
   @Test

@@ -59,7 +59,7 @@ final class SteadyTraffic {
     try {
       end.join();
     } catch (CompletionException e) {
-      throw new IOException("traffic broke down", e);
+      throw new IOException("sending a transfer failed", e);
     }
   }
 }

@@ -36,7 +36,8 @@ final class ChainChurnTest {
         network.adoptValidatorSet(0);
         churn.poll();
         String left = reported.getLast();
-        assertTrue(left.startsWith("chain 81, epoch 2: node-81-1 left; ended with "), left);
+        assertTrue(
+            left.startsWith("chain 81, epoch 2: node-81-1 left; the epoch change used "), left);
         assertTrue(left.contains("; chain 82 adopted it after "), left);
         network.advanceTime(0, EPOCH);
         churn.change();
@@ -45,7 +46,7 @@ final class ChainChurnTest {
         network.adoptValidatorSet(0);
         churn.poll();
         String back = reported.getLast();
-        assertTrue(back.startsWith("chain 81, epoch 3: node-81-1 came with 40; "), back);
+        assertTrue(back.startsWith("chain 81, epoch 3: node-81-1 joined with stake 40; "), back);
         assertEquals(3, reported.size());
       }
     }

@@ -64,7 +64,9 @@ final class AvalancheNetworkTest {
   private static void assertDefaultBlocks(NetworkState.Side side) throws IOException {
     try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
       assertEquals(
-          1, chain.block(1).getTransactions().size(), "else validators build rival blocks");
+          1,
+          chain.block(1).getTransactions().size(),
+          "otherwise validators build conflicting blocks");
       for (long number = chain.latestBlock(); number > 0; number--) {
         var block = chain.block(number);
         assertEquals(8_000_000, block.getGasLimit().longValueExact());

@@ -45,7 +45,7 @@ final class BftNetworkTest {
       send(client, 1, BURST);
       awaitArrival(client);
 
-      BftChainTest.printProgress("one of four chain nodes is killed: blocks go on");
+      BftChainTest.printProgress("one of four chain nodes is killed: block production continues");
       network.killChainNode(0, 3);
       send(client, 0, 1);
       send(client, 1, 1);

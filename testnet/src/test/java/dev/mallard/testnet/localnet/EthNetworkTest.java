@@ -49,17 +49,17 @@ final class EthNetworkTest {
       BftNetworkTest.send(client, 0, 1);
       long sentBlock = geth.blockNumber();
       await(
-          "the node says that finality has stopped",
+          "the node reports that finality has stopped",
           () -> node.notReadyReason().contains("no block became final"));
       assertTrue(node.statusText().orElseThrow().contains("ask its other validators"), "a remedy");
-      assertTrue(geth.blockNumber() > sentBlock, "blocks go on");
+      assertTrue(geth.blockNumber() > sentBlock, "block production continues");
       assertTrue(lagSeconds(geth) > 48);
       assertEquals(3, client.sent(OUT).size());
-      assertEquals(2, executed(client), "what is not final waits");
+      assertEquals(2, executed(client), "the unfinalized transfer is not executed");
 
       half.restart().run();
-      await("finality is back", () -> isNormalLag(lagSeconds(geth)));
-      await("what waited has arrived", () -> executed(client) == 3);
+      await("finality has resumed", () -> isNormalLag(lagSeconds(geth)));
+      await("the delayed transfer has arrived", () -> executed(client) == 3);
       await("the node is ready", node::isReady);
       BftNetworkTest.awaitArrival(client);
     }

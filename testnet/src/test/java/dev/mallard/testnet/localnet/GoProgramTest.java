@@ -46,9 +46,9 @@ final class GoProgramTest {
     assertEquals(1, progress.size(), progress::toString);
     assertNotEquals(built, ready(program(HELLO.replace("hello", "world"))));
     ready(program(HELLO.replace("hello", "you")));
-    assertTrue(Files.exists(built), "a network of it may run");
+    assertTrue(Files.exists(built), "a running network may still use the old build");
     ready(program(HELLO.replace("hello", "all")));
-    assertFalse(Files.exists(built), "old ones are removed");
+    assertFalse(Files.exists(built), "old builds are removed");
   }
 
   @Test

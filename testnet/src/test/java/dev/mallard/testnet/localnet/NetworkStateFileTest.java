@@ -122,7 +122,7 @@ final class NetworkStateFileTest {
     sleeper.requestStop();
     assertTrue(
         Await.until(Duration.ofSeconds(5), () -> !sleeper.isAlive()),
-        "one that is halted never hears that it is to end");
+        "a suspended process cannot handle SIGTERM, so it must be killed");
     NetworkShutdown.down(folder);
   }
 

@@ -90,7 +90,9 @@ final class RollingUpgradeTest {
         }
       }
       for (StreamId stream : client.streams()) {
-        await("all arrives", () -> client.executions(stream).size() == client.sent(stream).size());
+        await(
+            "all entries are executed",
+            () -> client.executions(stream).size() == client.sent(stream).size());
         assertDeliveredWithoutGaps(
             new StreamEvidence(
                 stream, client.sent(stream), client.deliveries(stream), client.executions(stream)));
@@ -137,7 +139,8 @@ final class RollingUpgradeTest {
     long now = System.currentTimeMillis();
     await("transfers cross", () -> traffic.hasCrossedSince(now));
     for (Node node : nodes(network)) {
-      assertEquals(2 * VALIDATORS - 1, countPeers(node, "faultsTotal", "0"), "no peer is blamed");
+      assertEquals(
+          2 * VALIDATORS - 1, countPeers(node, "faultsTotal", "0"), "no peer has a recorded fault");
     }
   }
 

@@ -86,7 +86,7 @@ final class Host {
   }
 
   private static void fail(Throwable failure) {
-    LoggerFactory.getLogger(Host.class).error("this process stops: {}", failure.toString());
+    LoggerFactory.getLogger(Host.class).error("fatal error, exiting: {}", failure.toString());
     Runtime.getRuntime().halt(1);
   }
 

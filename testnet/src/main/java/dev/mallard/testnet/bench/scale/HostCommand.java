@@ -6,7 +6,8 @@ import java.util.List;
  * A command from the benchmark to a host process, sent as one line of JSON. Streams are numbered as
  * in {@link Layout#streams}, and lists with a value for each stream follow that order.
  *
- * @param isSilence whether the silent nodes are muted from now on
+ * @param isSilence whether the nodes chosen to fail ({@link Layout#isSilent}) stop sending from now
+ *     on
  * @param executed for each stream, the number of bundles that its Inbox has executed
  * @param blocks the new blocks, which all chains share
  * @param reply the reply that the host must send

@@ -27,8 +27,8 @@ final class HostGroup implements AutoCloseable {
   }
 
   /**
-   * Starts one process for the isolated node, with the shipped JVM options, and shared processes
-   * for all other nodes.
+   * Starts one process for the single node whose memory is measured, with the shipped JVM options,
+   * and shared processes for all other nodes.
    */
   synchronized void start(ScaleSettings settings) throws IOException {
     List<List<Integer>> hosts = MachineLimits.of(folder).spread(settings);
@@ -73,8 +73,8 @@ final class HostGroup implements AutoCloseable {
   }
 
   /**
-   * Sends a command to all processes, and returns their replies if it requests any. The isolated
-   * node's reply comes first.
+   * Sends a command to all processes, and returns their replies if it requests any. The reply of
+   * the single-node process comes first.
    */
   List<HostStatus> broadcast(HostCommand command) throws IOException, InterruptedException {
     for (HostProcess process : processes) {

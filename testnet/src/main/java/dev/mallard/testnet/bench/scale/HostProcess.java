@@ -101,7 +101,7 @@ final class HostProcess implements AutoCloseable {
     List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
     List<String> last = lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size());
     String output = String.join("\n", last) + "\n" + jvmOutput;
-    return ("process " + name + " ended; its last output:\n" + output).strip();
+    return ("process " + name + " exited; its last output:\n" + output).strip();
   }
 
   ProcessUsage usage() {

@@ -88,7 +88,9 @@ final class Layout {
     return Registry.of(chainOf(first), Epoch.FIRST, entries, FaultModel.bft(Stake.of(validators)));
   }
 
-  /** Returns the streams in both directions between the hub and each remote chain. */
+  /**
+   * Returns the streams in both directions between the first chain (the hub) and each other chain.
+   */
   static List<StreamId> streams(ScaleSettings settings) {
     return IntStream.rangeClosed(1, settings.remotes())
         .mapToObj(remote -> new StreamId(HUB, new RsmId(HUB.value() + remote)))

@@ -85,7 +85,8 @@ record MachineLimits(
   }
 
   /**
-   * Distributes all nodes except the isolated one over processes, and returns each process's nodes.
+   * Distributes the nodes over shared processes, except the one that runs alone ({@link
+   * ScaleSettings#isolatedNode}), and returns each process's nodes.
    *
    * @throws IOException if the machine is too small; the message gives the remedy
    */

@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Starts a large network and produces its blocks in four phases: idle, paced, paced with silent
- * validators, and a backlog. A bundle counts as executed only once all correct destination nodes
- * hold it, so execution cannot hide a loss.
+ * Starts a large network and produces its blocks in four measured phases: idle, one bundle per
+ * block, the same with 1/3 of the validators silent, and a backlog. A bundle counts as executed
+ * only once all correct destination nodes hold it, so execution cannot hide a loss.
  */
 public final class ScaleBench {
   private static final int IDLE_BLOCKS = 10;
@@ -134,7 +134,7 @@ public final class ScaleBench {
       onState(
           String.format(
               Locale.ROOT,
-              "start-up: %d nodes run, %d are ready, %,d connections",
+              "start-up: %d nodes running, %d ready, %,d connections",
               sum(HostStatus::started),
               sum(HostStatus::ready),
               sum(HostStatus::connected) / 2));

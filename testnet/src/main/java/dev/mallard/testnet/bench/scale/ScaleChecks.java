@@ -15,12 +15,12 @@ final class ScaleChecks {
   static List<ScaleReport.Check> of(ScaleReport.IsolatedNode alone, PeerTraffic all) {
     List<ScaleReport.Check> checks = new ArrayList<>();
     if (alone.peakMiB() >= 0) {
-      checks.add(atMost("idle memory of the lone node, MiB", alone.idleMiB(), IDLE_MIB_MAX));
-      checks.add(atMost("peak memory of the lone node, MiB", alone.peakMiB(), PEAK_MIB_MAX));
+      checks.add(atMost("idle memory of the isolated node, MiB", alone.idleMiB(), IDLE_MIB_MAX));
+      checks.add(atMost("peak memory of the isolated node, MiB", alone.peakMiB(), PEAK_MIB_MAX));
     }
     checks.add(atMost("reads paused by a rate limit, all nodes", all.throttled(), 0));
     checks.add(atMost("peers banned, all nodes", all.bans(), 0));
-    checks.add(atMost("handshakes refused by the lone node", alone.traffic().refused(), 0));
+    checks.add(atMost("handshakes refused by the isolated node", alone.traffic().refused(), 0));
     return checks;
   }
 

@@ -47,7 +47,7 @@ public record ScaleReport(
    *     bundle on disk
    * @param messages the number of peer messages that all nodes received, by kind
    * @param cpuSecondsPerNode the mean CPU time over all nodes, including silent ones
-   * @param cpuSecondsAlone the CPU time of the isolated node
+   * @param cpuSecondsAlone the CPU time of the node that has a process to itself
    */
   public record Phase(
       String name,
@@ -73,7 +73,8 @@ public record ScaleReport(
   }
 
   /**
-   * The measurements of the isolated node. Memory is −1 if the operating system does not report it.
+   * The measurements of the node that has a process to itself. Memory is −1 if the operating system
+   * does not report it.
    *
    * @param idleMiB the resident memory with all peers connected, before the first bundle
    * @param peakMiB the peak resident memory over the whole run

@@ -7,8 +7,9 @@ import java.util.stream.IntStream;
  *
  * @param validators the number of validators on each chain, all with equal stake
  * @param remotes the number of chains connected to the first chain, the hub
- * @param bundles the number of bundles in each paced phase, over all streams
- * @param blockMillis the block interval; each block of a paced phase has one bundle
+ * @param bundles the number of bundles in the fault-free phase, and again in the phase with silent
+ *     validators, over all streams
+ * @param blockMillis the block interval; each block of those two phases has one bundle
  * @param backlogMiB the amount of data that each stream gets at once in the backlog phase
  */
 public record ScaleSettings(

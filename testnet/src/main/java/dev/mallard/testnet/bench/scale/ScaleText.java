@@ -17,8 +17,8 @@ public final class ScaleText {
     StringBuilder text = new StringBuilder();
     text.append(
         format(
-            "%nStart-up on %d cores: running after %.1f s, ready after %.1f s, fully connected after %.1f s%n"
-                + "  %,d handshakes, %,d refused, %.2f s of CPU per node%n%n",
+            "%nStart-up on %d cores: running after %.1f s, ready after %.1f s, fully connected"
+                + " after %.1f s%n  %,d handshakes, %,d refused, %.2f s of CPU per node%n%n",
             report.cores(),
             startup.startedSeconds(),
             startup.readySeconds(),
@@ -29,9 +29,10 @@ public final class ScaleText {
     text.append(table(report.phases()));
     text.append(
         format(
-            "%nThe lone node has %d peers and the shipped JVM options.%s%n",
+            "%nThe isolated node runs in its own process, with %d peers and the shipped JVM"
+                + " options.%s%n",
             report.alone().peers(),
-            report.alone().peakMiB() < 0 ? " This system does not tell its memory." : ""));
+            report.alone().peakMiB() < 0 ? " This system does not report its memory usage." : ""));
     for (ScaleReport.Check check : report.checks()) {
       text.append(format("%-6s  %s%n", check.ok() ? "ok" : "FAILED", check.claim()));
     }
@@ -67,7 +68,7 @@ public final class ScaleText {
         "CPU per node, of a core",
         phase -> format("%.2f %%", 100 * phase.cpuSecondsPerNode() / phase.seconds()));
     rows.add(
-        "CPU of the lone node",
+        "CPU of the isolated node",
         phase -> format("%.2f %%", 100 * phase.cpuSecondsAlone() / phase.seconds()));
     return rows.table;
   }
