@@ -31,7 +31,10 @@ public final class CampaignRun {
   /** The time after the last fault within which any backlog must drain. */
   private static final long DRAIN_MILLIS = 400_000;
 
-  /** How long a run goes on after the faults if a real reorg has broken the bridge. */
+  /**
+   * How long a run goes on after the faults if the schedule has a reorg of finalized blocks, after
+   * which traffic may never drain.
+   */
   private static final long AFTER_REORG_MILLIS = 120_000;
 
   private final CampaignWorld world;
@@ -103,7 +106,8 @@ public final class CampaignRun {
       verdict.require(
           hasReorg || busyAt < faultsEnd + DRAIN_MILLIS,
           Verdict.Property.RECOVERY,
-          () -> "messages still wait " + DRAIN_MILLIS / 1000 + " s after the last fault");
+          () ->
+              "messages are still undelivered " + DRAIN_MILLIS / 1000 + " s after the last fault");
     }
   }
 

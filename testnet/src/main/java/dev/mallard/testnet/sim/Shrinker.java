@@ -120,8 +120,8 @@ public final class Shrinker {
     progress.accept(
         String.format(
             Locale.ROOT,
-            "run %d: %s[%s] with %d + %d replicas, %d faults, %d Byzantine, %d transfers a side, healed"
-                + " at %d ms",
+            "run %d: %s[%s] with %d + %d replicas, %d faults, %d Byzantine, %d transfers per side,"
+                + " healed at %d ms",
             current.runs(),
             prefix,
             current.violation().clause(),

@@ -63,7 +63,7 @@ final class CertifyingNode implements NodeView, AutoCloseable {
   /** Applied to each bundle before it is served, so that a test can drop or alter bundles. */
   volatile Function<CertifiedBundle, Optional<CertifiedBundle>> bundleFilter = Optional::of;
 
-  /** The quack frontier that the node reports. */
+  /** The highest quacked bundle that the node reports. */
   volatile long quacked;
 
   CertifyingNode(Side a, Side b) throws IOException {

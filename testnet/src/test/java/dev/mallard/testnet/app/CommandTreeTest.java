@@ -64,7 +64,7 @@ final class CommandTreeTest {
             .map(CommandTreeTest::name)
             .filter(name -> !WITHOUT_REPORT.contains(name) && !RENDERING.contains(name))
             .toList();
-    assertEquals(List.of(), lacking, "mix in JsonOption, or list it here as one that acts");
+    assertEquals(List.of(), lacking, "mix in JsonOption, or add the command to WITHOUT_REPORT");
   }
 
   @Test

@@ -83,7 +83,7 @@ final class DemoTest {
     assertEquals(2, report.at("/transfers/refunded").asInt());
     assertEquals(2, report.at("/killed").size());
     assertEquals(report.at("/killed"), report.at("/caughtUp"));
-    assertEquals(10, report.at("/nodes").size(), "two came");
+    assertEquals(10, report.at("/nodes").size(), "two nodes joined");
     for (JsonNode check : report.at("/checks")) {
       assertTrue(check.path("held").asBoolean(), check::toString);
     }
@@ -123,7 +123,7 @@ final class DemoTest {
           "/transfer/amount='7000000000000000000'");
       assertTrue(
           run(1, "testnet", "up", "--dir", dir).contains("testnet down"),
-          "a second one is refused");
+          "a second network in the same folder is refused");
     }
     assertTransferExpires(dirs.getLast());
 

@@ -288,8 +288,8 @@ final class PriceCommandTest {
       Instant afterExpiry = now.plus(Duration.ofHours(2));
       assertEquals(last, notices.read(source, remote, afterExpiry));
       assertEquals(last, notices.read(source, remote, afterExpiry.plus(DAY)));
-      // A reader without an earlier result cannot distinguish the first price from a move of the
-      // range.
+      // A reader without an earlier result cannot distinguish the first price from a change
+      // of the range within which the administrator may set the price.
       assertContains(
           new PriceNotices().read(source, remote, afterExpiry).toString(), "the RPC lacks the log");
     }

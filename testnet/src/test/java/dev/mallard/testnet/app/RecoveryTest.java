@@ -69,7 +69,9 @@ final class RecoveryTest {
     int limit = propose(limit(5));
     run("transfer --amount 10 --wait --from " + origin.id);
     executeProposal(limit);
-    await("the receipt is home", () -> accepted().signum() > 0 && accepted().equals(sent()));
+    await(
+        "the receipt reaches the origin chain",
+        () -> accepted().signum() > 0 && accepted().equals(sent()));
 
     network.killNode(SOURCE, 0);
     var genuine = origin.inbox.stream(source.id).send();
@@ -96,7 +98,8 @@ final class RecoveryTest {
     run("transfer --amount 1 --wait --from " + origin.id);
     String holder = Wallet.testCredentials(NetworkPlan.USER).getAddress();
     assertEquals(coins(1), source.wrapped(origin).balanceOf(holder).send());
-    assertTrue(originNode.isAlive(), "the node at home ran throughout, on its data directory");
+    assertTrue(
+        originNode.isAlive(), "the origin chain's node ran throughout, on the same data directory");
     run("recover status");
     NetworkFolder folder = network.folder();
     TestCli.run(
@@ -211,7 +214,7 @@ final class RecoveryTest {
   private void await(String description, Callable<Boolean> condition) {
     assertTrue(
         Await.until(TIMEOUT, Duration.ofMillis(500), () -> holds(condition)),
-        () -> "waited in vain: " + description + "\n" + status() + logs());
+        () -> "timed out waiting for: " + description + "\n" + status() + logs());
   }
 
   private static boolean holds(Callable<Boolean> condition) {

@@ -102,9 +102,9 @@ final class ReleasedNodesTest {
   }
 
   /**
-   * Sends one free message that fills a whole segment of the backlog. A test network's price cannot
-   * be lowered to zero, so this writes a zero price and a large {@code messageGas} directly into
-   * the Outbox's storage.
+   * Sends one free message that adds {@code CALM_GAS} to the Outbox's backlog of undelivered gas,
+   * so that the Outbox requests a receipt. A test network's price cannot be lowered to zero, so
+   * this writes a zero price and a large {@code messageGas} directly into the Outbox's storage.
    */
   private static void fillASegmentForFree(
       EvmNode anvil, ChainClient chain, Outbox outbox, BigInteger to) throws IOException {

@@ -61,7 +61,7 @@ class SimCommandTest {
   void aScaleRunTakesItsSizesAndLength() {
     assertEquals(0, run("sim", "--scale", "--replicas", "2", "--transfers", "3"));
     assertTrue(out.toString().contains("held p99"), out::toString);
-    assertEquals(3, out.toString().lines().count(), "a head, and equal and Zipf stake");
+    assertEquals(3, out.toString().lines().count(), "a header, and rows for equal and Zipf stake");
     assertEquals(2, run("sim", "--scale", "--transfers", "0"));
     assertTrue(err.toString().contains("0 transfers, must be 3 to 10000"), err::toString);
   }

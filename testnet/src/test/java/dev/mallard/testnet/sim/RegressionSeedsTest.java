@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("compute")
 class RegressionSeedsTest {
   /**
-   * Two validators paid for one bundle, because the takeover timeout of T blocks expired before the
-   * submitter in turn held the bundle.
+   * Two validators paid for one bundle, because the takeover timeout expired before the bundle
+   * reached the validator whose turn it was to deliver.
    */
   @Test
   @Tag("DLV-2")
@@ -36,8 +36,8 @@ class RegressionSeedsTest {
   }
 
   /**
-   * The Inbox had closed a gap and the bundles beyond the gap were submitted, but the replica's
-   * disk recorded only the gap.
+   * A replica lacked a bundle that the Inbox had already executed, and submitted the bundles after
+   * it. Its disk still showed the gap, so it submitted them again after a restart.
    */
   @Test
   @Tag("DLV-2")

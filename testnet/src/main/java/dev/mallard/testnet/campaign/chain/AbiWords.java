@@ -36,7 +36,7 @@ public final class AbiWords {
               encode(bytes.size()),
               bytes,
               Bytes.wrap(new byte[Math.floorMod(-bytes.size(), BYTES)]));
-      default -> throw new IllegalArgumentException("no word for " + value);
+      default -> throw new IllegalArgumentException("cannot ABI-encode " + value);
     };
   }
 

@@ -190,7 +190,7 @@ public final class ModelChain {
   }
 
   /**
-   * Offers a transaction to the pool, and returns the rejection message, or empty if it was
+   * Submits a transaction to the pool, and returns the rejection message, or empty if it was
    * accepted.
    */
   public Optional<String> offer(ModelTransaction transaction) {

@@ -43,8 +43,8 @@ public final class CostCheck implements CampaignWorld.Observer {
   private record Slot(NodeProcess process, long nonce, long first, long last) {}
 
   /**
-   * The highest fee offered for a delivery so far, and the endpoints that were offered that
-   * transaction.
+   * The highest fee per gas with which a delivery has been sent so far, and the RPC endpoints to
+   * which that transaction was sent.
    */
   private record Offer(long fee, Set<Integer> endpoints) {}
 
@@ -65,7 +65,12 @@ public final class CostCheck implements CampaignWorld.Observer {
     verdict.require(
         transaction.fee() <= bound,
         Property.COST,
-        () -> node.name() + " offers " + transaction.fee() + " wei per gas, above " + bound);
+        () ->
+            node.name()
+                + " offers "
+                + transaction.fee()
+                + " wei per gas, above the limit of "
+                + bound);
     requireTightGas(node, transaction, delivery);
 
     Slot slot =
@@ -94,15 +99,15 @@ public final class CostCheck implements CampaignWorld.Observer {
           Property.COST,
           () ->
               node.name()
-                  + " raises a fee before its endpoint "
-                  + position
-                  + " had the transaction");
+                  + " raised a transaction's fee before sending it to endpoint "
+                  + position);
     }
   }
 
   /**
-   * Requires a gas limit of at most 1.5 times the need, because some chains charge for unused gas.
-   * A node may use a generous limit after a revert, or after a fault that can make simulation fail.
+   * Requires a gas limit of at most 1.5 times the gas that the delivery needs, because some chains
+   * charge for unused gas. A node may use a generous limit after a revert, or after a fault that
+   * can make simulation fail.
    */
   private void requireTightGas(
       CampaignNode node, ModelTransaction transaction, ModelDelivery delivery) {
@@ -115,7 +120,11 @@ public final class CostCheck implements CampaignWorld.Observer {
         isExcused || transaction.gas() <= needed + needed / 2,
         Property.COST,
         () ->
-            node.name() + " allows " + transaction.gas() + " gas where " + needed + " are needed");
+            node.name()
+                + " sets a gas limit of "
+                + transaction.gas()
+                + " for a delivery that needs "
+                + needed);
   }
 
   @Override

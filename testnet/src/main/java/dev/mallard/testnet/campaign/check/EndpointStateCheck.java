@@ -58,7 +58,7 @@ public final class EndpointStateCheck implements CampaignWorld.Observer {
       verdict.require(
           isPossible(status.state(), node, endpoint),
           Property.TRUTH,
-          () -> name + " is called " + status.state() + " without cause: " + status.detail());
+          () -> name + " is reported as " + status.state() + " without cause: " + status.detail());
       long since = faults.now() - DELAY_MILLIS;
       boolean isObvious =
           endpoint.faults().stream()
@@ -67,7 +67,7 @@ public final class EndpointStateCheck implements CampaignWorld.Observer {
       verdict.require(
           !isObvious || !status.state().isSound() || process.startedMillis() > since,
           Property.TRUTH,
-          () -> name + " has a lasting fault, and is called " + status.state());
+          () -> name + " has a persistent fault, but is reported as " + status.state());
     }
     if (statuses.getFirst().isInUse() || faults.any(RETURN_MILLIS, node::isAffectedBy)) {
       preferredAt.put(node, faults.now());

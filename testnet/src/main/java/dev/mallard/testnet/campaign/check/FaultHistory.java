@@ -48,7 +48,7 @@ record FaultHistory(CampaignWorld world) {
 
   /**
    * Returns whether the node was up throughout the period, with a correct clock and a quorum of
-   * endpoints that stayed sound.
+   * endpoints that had no fault other than random request failures.
    */
   boolean wasSound(CampaignNode node, long millis) {
     return !had(node, millis, Part.RESTART, Part.CLOCK)

@@ -12,8 +12,8 @@ import dev.mallard.testnet.campaign.schedule.Fault.Part;
 import java.util.Optional;
 
 /**
- * Checks that the bridge recovers after the last fault, and makes progress while a quorum of
- * endpoints is sound.
+ * Checks that the bridge recovers after the last fault, and makes progress while enough nodes have
+ * a quorum of working RPC endpoints.
  */
 public final class LivenessCheck implements CampaignWorld.Observer {
 
@@ -24,8 +24,8 @@ public final class LivenessCheck implements CampaignWorld.Observer {
   private static final long RECOVERY_MILLIS = 60_000;
 
   /**
-   * How far a sound node may lag behind its chain. It leaves a stalled endpoint only after the head
-   * age limit, and must then catch up.
+   * How far a node with a quorum of working endpoints may lag behind its chain. It leaves a stalled
+   * endpoint only after {@code chain.head-age-seconds-max}, and must then catch up.
    */
   static final long KEEP_UP_MILLIS = 150_000;
 
@@ -65,8 +65,9 @@ public final class LivenessCheck implements CampaignWorld.Observer {
   }
 
   /**
-   * Returns whether, throughout the delivery period, the chain produced blocks and enough of its
-   * nodes for a certificate were sound.
+   * Returns whether, throughout the last {@link #DELIVERY_MILLIS}, the chain was not halted and
+   * enough of its nodes for a certificate were up, with a correct clock and a quorum of working
+   * endpoints.
    */
   private boolean isSound(int side) {
     int size = world.chain(side).validators().size();
@@ -95,7 +96,7 @@ public final class LivenessCheck implements CampaignWorld.Observer {
                 + (before + 1)
                 + " of chain "
                 + (char) ('a' + source)
-                + " has waited for "
+                + " is still undelivered after "
                 + millis / 1000
                 + " s");
   }
@@ -103,7 +104,8 @@ public final class LivenessCheck implements CampaignWorld.Observer {
   private void requireCurrent(CampaignNode node) {
     ModelState then = node.chain().finalizedAt(faults.now() - KEEP_UP_MILLIS).state();
     Optional<BridgeReplica> replica = node.process().flatMap(NodeProcess::replica);
-    verdict.require(replica.isPresent(), Property.PROGRESS, () -> node.name() + " does not start");
+    verdict.require(
+        replica.isPresent(), Property.PROGRESS, () -> node.name() + " has not completed start-up");
     if (replica.isPresent()) {
       SourceStream source = replica.get().source();
       long read = source.status().count();

@@ -36,7 +36,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
 
   /**
    * The time within which a node must detect a reorg of finalized blocks, counted from the end of
-   * the faults or, for a sound node, from the reorg.
+   * the faults or, for a node with a quorum of working endpoints, from the reorg.
    */
   private static final long DETECTION_MILLIS = 90_000;
 
@@ -77,7 +77,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
     verdict.require(
         isGenuine || hadReorg[1 - side],
         Property.SAFETY,
-        () -> "an Inbox has executed what its source did not finalize: " + inbox);
+        () -> "an Inbox executed entries that its source did not finalize: " + inbox);
   }
 
   @Override
@@ -89,14 +89,22 @@ public final class SafetyCheck implements CampaignWorld.Observer {
           wasInFlight
               || (bundles.get(node.side()).isGenuine(header) && !reorgedNodes.contains(node)),
           Property.SAFETY,
-          () -> node.name() + " attests a bundle that is false, or follows a reorg: " + header);
+          () ->
+              node.name()
+                  + " attests a forged bundle, or keeps attesting after a reorg: "
+                  + header);
       attestedBlock.put(node, header.blockNumber());
     } else if (write instanceof StoreWrite.InboundExecuted executed) {
       long finalized = node.chain().finalized().state().inbox().sequence();
       verdict.require(
           executed.sequence() <= finalized || hadReorg[node.side()],
           Property.SAFETY,
-          () -> node.name() + " forgets bundle " + executed.sequence() + "; final is " + finalized);
+          () ->
+              node.name()
+                  + " records the execution of bundle "
+                  + executed.sequence()
+                  + ", but the finalized Inbox is at bundle "
+                  + finalized);
     }
   }
 

@@ -115,7 +115,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
     verdict.require(
         !mustBeUnready(node, process) || checks.stream().anyMatch(row -> !row.ok()),
         Property.TRUTH,
-        () -> node.name() + " is ready during a lasting fault");
+        () -> node.name() + " reports ready during a persistent fault");
   }
 
   /**
@@ -134,7 +134,10 @@ public final class TruthCheck implements CampaignWorld.Observer {
     verdict.require(
         !isRefusedThroughout || !failing.isEmpty(),
         Property.TRUTH,
-        () -> node.name() + " is ready again, although its pools still refuse every transaction");
+        () ->
+            node.name()
+                + " reports ready again, although all its endpoints still reject every"
+                + " transaction");
   }
 
   private boolean refusesSince(ModelEndpoint endpoint, long sinceMillis) {
@@ -248,7 +251,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
         Property.TRUTH,
         () ->
             node.name()
-                + " does not warn of a message in "
+                + " gives no warning of an overdue message in stream "
                 + stream
                 + " after "
                 + waited / 1000
@@ -324,12 +327,15 @@ public final class TruthCheck implements CampaignWorld.Observer {
           default -> false;
         };
     verdict.require(
-        isJustified, Property.TRUTH, () -> node.name() + " is unready without cause: " + health);
+        isJustified,
+        Property.TRUTH,
+        () -> node.name() + " reports not ready without cause: " + health);
   }
 
   /**
-   * Returns whether the node recently had a wrong clock, or lacked a quorum of endpoints that were
-   * sound or lagged only intermittently.
+   * Returns whether the node recently had a wrong clock, or lacked a quorum of usable endpoints.
+   * Random request failures or an intermittently lagging head leave an endpoint usable, but not
+   * both together.
    */
   private boolean isHindered(CampaignNode node) {
     Predicate<Fault> isSerious =

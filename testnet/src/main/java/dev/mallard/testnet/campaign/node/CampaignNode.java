@@ -42,7 +42,8 @@ public final class CampaignNode {
               world.schedule(), side, position, i, chain(), world.time(), world.fibers());
       int number = i;
       endpoint.onOffer(transaction -> world.observer().onOffer(this, number, transaction));
-      endpoint.onTrace(line -> world.trace(name() + "/" + number + " is offered " + line));
+      endpoint.onTrace(
+          line -> world.trace(name() + "/" + number + " receives a transaction: " + line));
       endpoints.add(endpoint);
     }
   }

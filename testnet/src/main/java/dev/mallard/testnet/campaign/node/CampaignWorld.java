@@ -236,7 +236,10 @@ public final class CampaignWorld {
     trace.accept(time.now() / 1000.0 + " s: " + line);
   }
 
-  /** Returns an observer that forwards writes, offers, crashes and ticks to all observers. */
+  /**
+   * Returns an observer that forwards store writes, sent transactions, crashes and ticks to all
+   * observers.
+   */
   public Observer observer() {
     return all;
   }

@@ -178,7 +178,7 @@ public final class NodeProcess {
       environment.execute(this::follow);
     }
     if (!chain.mistakes(outgoing).isEmpty()) {
-      throw new IOException("the contracts seem to be others");
+      throw new IOException("the contracts do not match the configuration");
     }
     InboxState inbox = chain.inbox(outgoing.reverse(), chain.heads().finalized().ref());
     BelievedTable trusted = chain.believed(outgoing.destination(), inbox);

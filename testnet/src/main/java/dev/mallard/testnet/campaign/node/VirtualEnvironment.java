@@ -62,7 +62,7 @@ final class VirtualEnvironment implements RpcEnvironment, RpcEnvironment.Timer, 
 
   @Override
   public void watchHeads(URI url, Consumer<Optional<Hash32>> listener) {
-    throw new IllegalStateException("the campaign's nodes poll");
+    throw new IllegalStateException("campaign nodes do not subscribe to new heads");
   }
 
   @Override

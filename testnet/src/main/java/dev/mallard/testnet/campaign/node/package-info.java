@@ -1,4 +1,10 @@
-/** Bridge nodes and their chains in virtual time. */
+/**
+ * The bridge nodes of a campaign run, and the world that connects them to their chains.
+ *
+ * <p>Each node is wired from production classes. Only its threads, clocks, disk, signatures and
+ * connections are simulated, so that its blocking RPC code runs unchanged and deterministically in
+ * virtual time.
+ */
 @NullMarked
 package dev.mallard.testnet.campaign.node;
 

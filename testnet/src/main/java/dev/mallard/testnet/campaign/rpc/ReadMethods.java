@@ -42,7 +42,7 @@ final class ReadMethods {
       case "eth_maxPriorityFeePerGas" -> quantity(view.chain().rules().tipMin());
       case "eth_gasPrice" ->
           quantity(view.chain().rules().baseFee() + view.chain().rules().tipMin());
-      default -> throw new IllegalArgumentException("the model lacks " + method);
+      default -> throw new IllegalArgumentException("the model chain does not implement " + method);
     };
   }
 

@@ -30,7 +30,7 @@ public record ChainProfile(
   public ChainProfile {
     if (blockMillis < 1 || finalityBlocks < 0 || reorgDepthMax < 0 || delayBlocksMax < 0) {
       throw new IllegalArgumentException(
-          "a chain has positive block times and no negative number of blocks");
+          "a chain needs positive block times and non-negative block counts");
     }
     if (production != BlockProduction.REGULAR && finalityBlocks != 0) {
       throw new IllegalArgumentException("a chain with blocks on demand needs finalityBlocks 0");

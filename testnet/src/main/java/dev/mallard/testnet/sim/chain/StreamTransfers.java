@@ -50,8 +50,8 @@ final class StreamTransfers {
   }
 
   /**
-   * Applies a posting of the source chain. Its mints are ignored because they belong to the reverse
-   * stream.
+   * Applies a balance change of the source chain. Its mints are ignored because they belong to the
+   * reverse stream.
    */
   private void onSource(TokenLedger.Posting posting, boolean isUndone) {
     if (posting.kind() != TokenLedger.Kind.MINTED) {

@@ -40,9 +40,9 @@ public final class SupplyInvariant {
           "accounts hold " + left.ledger().accounts() + " and " + right.ledger().accounts();
       return Optional.of(
           held
-              + ", in flight are "
+              + ", in flight "
               + inFlight()
-              + ", together not "
+              + "; the total should be "
               + 2 * TokenLedger.INITIAL_BALANCE);
     }
     return found;

@@ -65,7 +65,7 @@ public final class VirtualChain {
   public VirtualContracts connect(StakeTable remote, ContractLogic logic, ChainObserver observer) {
     Block genesis = blocks.getFirst();
     if (blocks.size() > 1) {
-      throw new IllegalStateException("chain " + id + " makes blocks already");
+      throw new IllegalStateException("chain " + id + " has already produced blocks");
     }
     VirtualContracts deployed =
         new VirtualContracts(this, remote, contracts.size(), logic, observer, genesis.head().ref());
@@ -162,7 +162,7 @@ public final class VirtualChain {
   public void reorg(int depth) {
     if (depth < 1 || depth > unfinalizedCount()) {
       throw new IllegalArgumentException(
-          depth + " blocks cannot be replaced where " + unfinalizedCount() + " are not final");
+          depth + " blocks cannot be reorged: only " + unfinalizedCount() + " are not final");
     }
     contracts.forEach(each -> each.onReorg(depth));
     int keep = blocks.size() - depth;

@@ -226,7 +226,10 @@ public final class VirtualContracts {
     };
   }
 
-  /** Ends the execution of a block, and returns the resulting mark. */
+  /**
+   * Ends the execution of a block, and returns the position of the contracts' state, to which a
+   * reorg can roll back.
+   */
   Mark endBlock(long hashSeed) {
     mixIntoDigest(hashSeed);
     mixIntoDigest(outbox.accAt(outbox.count()).hashCode());

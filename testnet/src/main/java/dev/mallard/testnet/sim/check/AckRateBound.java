@@ -5,8 +5,8 @@ import dev.mallard.testnet.sim.world.FinalizedBundles;
 
 /**
  * An upper bound on the acks that one destination replica may send to each source replica
- * ([ACK-2]), derived from the run's history. Acks rotate over the source replicas in sweeps, so
- * each of them gets:
+ * ([ACK-2]), derived from the run's history. Acks rotate over the source replicas in sweeps, each
+ * of which reaches every source replica once. So each of them gets:
  *
  * <ul>
  *   <li>one at the start, and one each time the cumulative ack p grows;

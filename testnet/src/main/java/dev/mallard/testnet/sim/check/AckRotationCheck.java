@@ -8,8 +8,8 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 
 /**
- * Checks that acks rotate over all source replicas ([ACK-2]), and that replicas too small for a
- * slot also acknowledge ([SCHED-4]).
+ * Checks that acks rotate over all source replicas ([ACK-2]), and that replicas with too little
+ * stake for a slot in the send schedule also acknowledge ([SCHED-4]).
  */
 final class AckRotationCheck extends PairCheck {
   private final int[][] slots = new int[2][];
@@ -46,7 +46,7 @@ final class AckRotationCheck extends PairCheck {
         check(
             Clause.ACK_2,
             hasAcked[from][to] || pair.bundles(source).count() == 0,
-            () -> name + " never acknowledges to " + plan.nameOf(to));
+            () -> name + " never sent an ack to " + plan.nameOf(to));
       }
     }
   }

@@ -42,7 +42,7 @@ final class AckRouteCheck extends PairCheck {
       check(
           Clause.QUACK_3,
           quack.proof().isValid(signers, pair.ackDigest(from.side()), pair.world().scheme),
-          () -> from.name() + " shares a quack for " + quacked + " that does not hold");
+          () -> from.name() + " shares a quack for " + quacked + " with an invalid proof");
       check(
           Clause.QUACK_3,
           quacked > shared[link] || !plan.isFaultless(),
@@ -111,7 +111,7 @@ final class AckRouteCheck extends PairCheck {
               sent <= limit,
               () ->
                   text(
-                      "%s sends %s %s acks, %s are enough",
+                      "%s sent too many acks to %s: %s, limit %s",
                       plan.nameOf(from), plan.nameOf(to), sent, limit));
         });
   }

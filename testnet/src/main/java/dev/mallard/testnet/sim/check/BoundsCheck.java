@@ -14,9 +14,9 @@ import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 
 /**
- * Checks that windows stay within their limits ([G-4], [SEND-2]), and that frontiers never decrease
- * and keep their order ([G-7]). Also checks that an honest replica halts a stream only after a disk
- * failure or a reorg of a finalized block.
+ * Checks that windows stay within their limits ([G-4], [SEND-2]), that the quacked, held and
+ * executed bundle numbers never decrease, and that executed never exceeds held ([G-7]). Also checks
+ * that an honest replica halts a stream only after a disk failure or a reorg of a finalized block.
  */
 final class BoundsCheck extends PairCheck {
   private final long[] quacked;
@@ -51,7 +51,7 @@ final class BoundsCheck extends PairCheck {
             && receiver.held() <= receiver.executed() + plan.c3b().heldAheadBundles() + window,
         () ->
             text(
-                "%s has %s in flight and holds %s with %s executed",
+                "%s exceeds a window: %s bundles in flight, held up to %s, executed up to %s",
                 replica.name(), sender.inFlight(), receiver.held(), receiver.executed()));
     check(
         Clause.G_7,
@@ -59,7 +59,9 @@ final class BoundsCheck extends PairCheck {
             && receiver.held() >= held[node]
             && receiver.executed() >= executed[node]
             && receiver.executed() <= receiver.held(),
-        () -> replica.name() + ": a frontier went back, or executed is beyond held");
+        () ->
+            replica.name()
+                + ": the quacked, held or executed number decreased, or executed exceeds held");
     quacked[node] = sender.quacked();
     held[node] = receiver.held();
     executed[node] = receiver.executed();

@@ -52,7 +52,10 @@ final class CollectorCheck extends PairCheck {
   /** The attestations that were first sent during the current step. */
   private final Set<Key> fresh = new HashSet<>();
 
-  /** The nodes that have had a timeout, and so may suspect collectors. */
+  /**
+   * The nodes that have waited for a certificate until a timeout, and so may send attestations to
+   * further collectors.
+   */
   private final BitSet widened = new BitSet();
 
   CollectorCheck(ChainPair pair) {
@@ -108,7 +111,7 @@ final class CollectorCheck extends PairCheck {
           collectors <= Collectors.FIRST_STAGE_SIZE,
           () ->
               text(
-                  "%s attests bundle %s to %s collectors before any timeout",
+                  "%s sends its attestation of bundle %s to %s collectors before any timeout",
                   from.name(), key.sequence(), collectors));
     }
   }
@@ -134,7 +137,7 @@ final class CollectorCheck extends PairCheck {
             reached.get(peer),
             () ->
                 from.name()
-                    + " does not attest bundle "
+                    + " did not send its attestation of bundle "
                     + key.sequence()
                     + " to "
                     + plan.nameOf(peer));

@@ -90,7 +90,7 @@ final class ControlTrafficCheck extends PairCheck {
     check(
         Clause.G_5,
         bytes <= bytesMax,
-        () -> from.name() + " needs " + bytes + " bytes, " + bytesMax + " do: " + message);
+        () -> from.name() + " sends " + bytes + " bytes, limit " + bytesMax + ": " + message);
     return bytes;
   }
 
@@ -181,7 +181,7 @@ final class ControlTrafficCheck extends PairCheck {
         sent <= limit,
         () ->
             text(
-                "%s tells %s %s bytes of %s, %s are enough",
+                "%s sent too much to %s: %s bytes of %s, limit %s",
                 plan.nameOf(from), plan.nameOf(to), sent, messageType, limit));
   }
 }

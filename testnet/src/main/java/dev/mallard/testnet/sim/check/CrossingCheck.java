@@ -86,13 +86,13 @@ final class CrossingCheck extends PairCheck {
     check(
         Clause.CERT_2,
         pair.verifier(1 - from.side()).isValid(message.bundle().proof()),
-        () -> from.name() + " sends " + sequence + " with a certificate that does not hold");
+        () -> from.name() + " sends bundle " + sequence + " with an invalid certificate");
     if (message.quacked() == 0
         && sourceFetches.contains(new SourceFetch(to, from.node(), sequence))) {
       check(
           Clause.G_5,
           !plan.isFaultless(),
-          () -> from.name() + " gives " + sequence + " again, though nobody there lacks it");
+          () -> from.name() + " serves bundle " + sequence + " again in a fault-free run");
       return;
     }
     SendPair ends = new SendPair(from.index(), plan.indexOf(to));
@@ -104,12 +104,17 @@ final class CrossingCheck extends PairCheck {
         pairs.contains(ends) || isSubstitute || !plan.isSteady(),
         () ->
             text(
-                "%s sends %s to %s, whose turn it never is",
+                "%s sends bundle %s to %s, but this pair is not in the bundle's schedule",
                 from.name(), sequence, plan.nameOf(to)));
     check(
         Clause.SEND_2,
         sequence <= message.quacked() + plan.c3b().windowBundles(),
-        () -> from.name() + " sends " + sequence + " with " + message.quacked() + " quacked");
+        () ->
+            from.name()
+                + " sends bundle "
+                + sequence
+                + " beyond the window; quacked: "
+                + message.quacked());
     Sends counts = sendsOf(from.side(), sequence);
     counts.crossings++;
     if (plan.isSteady()) {
@@ -154,12 +159,12 @@ final class CrossingCheck extends PairCheck {
             || reportedMissing[from.node()].get(Math.toIntExact(sequence)),
         () ->
             text(
-                "%s resends %s, which only Byzantine replicas told it was missing",
+                "%s resends bundle %s, which no honest replica reported as missing",
                 from.name(), sequence));
     check(
         Clause.LOSS_1,
         !pair.isLossless(),
-        () -> from.name() + " resends " + sequence + " though nothing was lost");
+        () -> from.name() + " resends bundle " + sequence + " although nothing was lost");
   }
 
   private Sends sendsOf(int side, long sequence) {
@@ -180,7 +185,7 @@ final class CrossingCheck extends PairCheck {
                 && counts.localCopies <= peers + counts.fetches,
             () ->
                 text(
-                    "%s crossed %s times, with %s local copies for %s peers",
+                    "bundle %s crossed %s times, with %s local copies for %s peers",
                     sequence, counts.crossings, counts.localCopies, peers));
       }
     }

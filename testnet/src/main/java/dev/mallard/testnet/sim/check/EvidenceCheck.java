@@ -63,7 +63,7 @@ final class EvidenceCheck extends PairCheck {
 
   /**
    * Returns whether the replica's certifier tracks the bundle. It keeps statements only for bundles
-   * near its frontier.
+   * near its highest certified bundle.
    */
   private boolean isInMemory(SimReplica replica, long sequence) {
     BridgeReplica running = replica.replica();
@@ -85,9 +85,9 @@ final class EvidenceCheck extends PairCheck {
           Clause.CERT_3,
           evidenceStored.containsAll(equivocationsSeen),
           () ->
-              "shown by Byzantine replicas "
+              "equivocations seen (observer/signer): "
                   + equivocationsSeen
-                  + ", evidence is kept of "
+                  + ", but evidence stored only for "
                   + evidenceStored);
     }
   }

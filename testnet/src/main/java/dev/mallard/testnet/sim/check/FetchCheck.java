@@ -79,7 +79,12 @@ final class FetchCheck extends PairCheck {
     check(
         Clause.GC_2,
         fetch.count() <= batch && fetch.from() + fetch.count() - 1 <= announced,
-        () -> from.name() + " asks " + fetch + ", honest senders said " + announced);
+        () ->
+            from.name()
+                + " requests "
+                + fetch
+                + "; highest quack announced by honest senders: "
+                + announced);
     List<Request> open = requesters[from.node()].open;
     open.removeIf(request -> isFinished(from, request));
     check(
@@ -88,7 +93,7 @@ final class FetchCheck extends PairCheck {
             && open.stream().noneMatch(other -> other.peer() == to || other.overlaps(fetch)),
         () ->
             text(
-                "%s asks %s for %s bundles from %s on, and waits for %s",
+                "%s asks %s for %s bundles starting at %s, with these requests outstanding: %s",
                 from.name(), plan.nameOf(to), fetch.count(), fetch.from(), open));
     open.add(new Request(to, fetch.from(), fetch.from() + fetch.count() - 1L, now()));
   }

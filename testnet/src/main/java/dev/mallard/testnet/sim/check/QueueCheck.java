@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that every queue and table behind the ports stays within its limit ([G-4],
- * docs/LIMITS.md), even when Byzantine replicas flood a node. It covers the tasks queued for the
- * event loops, the workers and the disk, the unverified bundles, and the certifier's state.
+ * Checks that every queue and table of a replica stays within its limit ([G-4], docs/LIMITS.md),
+ * even when Byzantine replicas flood a node. It covers the tasks queued for the event loops, the
+ * workers and the disk, the unverified bundles, and the certifier's state.
  */
 final class QueueCheck extends PairCheck {
   /**
@@ -86,8 +86,8 @@ final class QueueCheck extends PairCheck {
     SourceStream source = running.source();
     StreamReceiver receiver = running.destination().core();
     return text(
-        "%s has more than its limits allow: on its loops %s and %s, bundles waiting %s, attested %s, pending %s,"
-            + " unverified %s with %s bytes, broadcasts remembered %s",
+        "%s exceeds its limits: event loop queues %s and %s, bundles waiting %s, attested %s,"
+            + " pending %s, unverified %s with %s bytes, tracked relays %s",
         name,
         source.waiting(),
         running.destination().waiting(),

@@ -119,16 +119,26 @@ final class ReceiveCheck extends PairCheck {
     check(
         Clause.G_3,
         p <= bundles.upTo(),
-        () -> from.name() + " acknowledges " + p + " and has durably " + bundles.upTo());
+        () ->
+            from.name()
+                + " acknowledges bundle "
+                + p
+                + ", but its disk holds only up to "
+                + bundles.upTo());
     acked[from.node()] = Math.max(acked[from.node()], p);
     check(
         Clause.ACK_1,
         ack.phi().length() <= plan.c3b().phiBits() && isPhiListAccurate(bundles, ack),
-        () -> from.name() + " claims what it does not hold: " + p + " " + ack.phi());
+        () ->
+            from.name()
+                + " sends a phi-list that is too long or claims missing bundles: "
+                + p
+                + " "
+                + ack.phi());
     check(
         Clause.G_6,
         pair.isSigned(from, ack.ack()),
-        () -> from.name() + " sends an ack that nobody can check");
+        () -> from.name() + " sends an ack with an invalid signature");
   }
 
   private static boolean isPhiListAccurate(HeldBundles bundles, PeerMessage.AckMessage ack) {
@@ -155,7 +165,7 @@ final class ReceiveCheck extends PairCheck {
         acked[replica.node()] <= recovered.upTo(),
         () ->
             text(
-                "%s had acknowledged %s and finds on its disk %s",
+                "%s had acknowledged bundle %s, but recovered only up to %s",
                 replica.name(), acked[replica.node()], recovered.upTo()));
     long dropped = destination.executedSequence() - retained();
     check(
@@ -163,7 +173,8 @@ final class ReceiveCheck extends PairCheck {
         destination.held().stream().allMatch(header -> header.sequence() > dropped),
         () ->
             text(
-                "%s reads bundles up to %s at its start, which it is done with: %s in all",
+                "%s loads bundles at start-up that it should have pruned (up to %s); %s loaded in"
+                    + " total",
                 replica.name(), dropped, destination.held().size()));
   }
 

@@ -19,8 +19,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks that a statement which contradicts the chain is relayed, and that evidence reaches every
- * correct local peer ([CERT-5]). Applies only to runs in which no relayed message can be lost.
+ * Checks that an attestation which contradicts the chain is relayed, and that evidence reaches
+ * every correct local peer ([CERT-5]). Applies only to runs in which no relayed message can be
+ * lost.
  */
 final class RelayCheck extends PairCheck {
   /**
@@ -144,7 +145,7 @@ final class RelayCheck extends PairCheck {
             since > now() - GRACE_MILLIS,
             () ->
                 text(
-                    "%s does not relay what %s says of bundle %s",
+                    "%s did not relay the false attestation by %s of bundle %s",
                     plan.nameOf(statement.node()),
                     plan.nameOf(statement.byzantine()),
                     statement.sequence())));

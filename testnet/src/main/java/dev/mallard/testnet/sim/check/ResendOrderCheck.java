@@ -21,8 +21,9 @@ import java.util.Set;
  * Checks how often a bundle is resent ([SCHED-3], [LOSS-2]). A sender's transmissions of one bundle
  * must follow the bundle's resend order, each in a later round than the last. Every earlier round
  * must have lasted at least the minimum loss timeout plus the time between two acks. In addition, a
- * substitute may send once to each receiver ([DLV-5]). So no sender sends more often than the
- * elapsed time allows, repeats a pair, or skips ahead to a later pair.
+ * replica that stands in for a disconnected one may send once to each receiver ([DLV-5]). So no
+ * sender sends more often than the elapsed time allows, repeats a pair, or skips ahead to a later
+ * pair.
  */
 final class ResendOrderCheck extends PairCheck {
   /** The progress of one bundle through its resend order, at one sender since its last start. */
@@ -76,7 +77,8 @@ final class ResendOrderCheck extends PairCheck {
   public void onSend(SimReplica from, int to, PeerMessage message) {
     if (message instanceof PeerMessage.BundleMessage bundle
         && plan.sideOf(to) != from.side()
-        && bundle.top() > 0 // A bundle served on request has a top of 0.
+        && bundle.top()
+            > 0 // top(), the sender's highest certified bundle, is 0 if served on request.
         && plan.isSteady()) {
       onCrossing(from, to, bundle.bundle().header().sequence());
     }
@@ -105,7 +107,8 @@ final class ResendOrderCheck extends PairCheck {
           turnMillisMin(round, pairs.size()) <= elapsedMillis,
           () ->
               text(
-                  "%s sends %s at place %s of %s pairs, only %s ms after it came into flight",
+                  "%s sends bundle %s at position %s of %s pairs, only %s ms after it entered the"
+                      + " send window",
                   from.name(), sequence, round, pairs.size(), elapsedMillis));
       return;
     }
@@ -114,7 +117,8 @@ final class ResendOrderCheck extends PairCheck {
         progress.round * roundMillisMin <= elapsedMillis,
         () ->
             text(
-                "%s sends %s in round %s of %s pairs, %s ms after it came into flight; a round takes at least %s ms",
+                "%s sends bundle %s in round %s of %s pairs, %s ms after it entered the send"
+                    + " window; a round takes at least %s ms",
                 from.name(),
                 sequence,
                 progress.round,

@@ -96,7 +96,7 @@ final class ServingCheck extends PairCheck {
         allowance.requested[to] > 0,
         () ->
             text(
-                "%s shows %s bundle %s, which did not cross to it and was not asked for",
+                "%s sends %s a copy of bundle %s that is neither a broadcast nor requested",
                 from.name(), plan.nameOf(to), sequence));
     allowance.requested[to]--;
     onServed(from, to);
@@ -112,7 +112,7 @@ final class ServingCheck extends PairCheck {
         budget[link] >= 0,
         () ->
             text(
-                "%s serves %s more than %s bundles each %s ms",
+                "%s serves %s more than %s bundles per %s ms",
                 from.name(), plan.nameOf(to), batch, refillMillis));
   }
 

@@ -87,7 +87,7 @@ final class SourceCheck extends PairCheck {
       check(
           Clause.CERT_2,
           pair.verifier(1 - from.side()).isValid(certified.certificate()),
-          () -> from.name() + " tells of a certificate that does not hold");
+          () -> from.name() + " shares an invalid certificate");
     }
   }
 
@@ -103,7 +103,7 @@ final class SourceCheck extends PairCheck {
     check(
         Clause.EPOCH_8,
         renewed.epoch().compareTo(first.epoch()) > 0,
-        () -> from.name() + " signs " + renewed + " in an epoch that was over");
+        () -> from.name() + " signs " + renewed + " for an epoch before the bundle's own");
     count(Clause.EPOCH_8);
     return renewed.withEpoch(first.epoch());
   }
@@ -120,12 +120,12 @@ final class SourceCheck extends PairCheck {
         sequence <= highWater[from.node()],
         () ->
             text(
-                "%s signs bundle %s with %s on disk",
+                "%s signs bundle %s, but its durable high-water mark is %s",
                 from.name(), sequence, highWater[from.node()]));
     check(
         Clause.G_1,
         attestation.equals(pair.bundles(from.side()).attestation(sequence)),
-        () -> from.name() + " attests what the chain does not hold: " + attestation);
+        () -> from.name() + " attests a bundle that is not on the finalized chain: " + attestation);
     attested[from.node()] = Math.max(attested[from.node()], sequence);
   }
 
@@ -139,12 +139,12 @@ final class SourceCheck extends PairCheck {
         attested[replica.node()] <= recovered,
         () ->
             text(
-                "%s attested %s and remembers %s",
+                "%s had attested bundle %s, but recovered a high-water mark of %s",
                 replica.name(), attested[replica.node()], recovered));
     int pendingMax = 2 * plan.c3b().windowBundles() + World.READING_BUNDLES_MAX;
     check(
         Clause.CATCH_1,
         source.outbound().size() <= pendingMax,
-        () -> replica.name() + " reads " + source.outbound().size() + " bundles at its start");
+        () -> replica.name() + " loads too many bundles at start-up: " + source.outbound().size());
   }
 }

@@ -60,8 +60,8 @@ final class SourceRateBound {
   }
 
   /**
-   * Updates the bound when a built bundle, a certificate or a quack frontier becomes durable. A
-   * frontier counts as the certification of all bundles up to it.
+   * Updates the bound when a built bundle, a certificate or a quack becomes durable. A quack counts
+   * as the certification of all bundles up to its number.
    */
   void onDurable(StoreWrite write, long now) {
     switch (write) {

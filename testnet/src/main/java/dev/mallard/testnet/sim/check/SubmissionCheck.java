@@ -15,9 +15,9 @@ import java.util.Arrays;
 /**
  * Checks that a crash between sending a transaction and learning its result does not make a replica
  * pay twice ([DLV-2]). A restarted replica does not know which transactions it sent, so it must
- * wait T blocks before it resubmits a delivery that was due before the crash; a pending transaction
- * executes in that time. The check ends once the Inbox has advanced. It skips replicas with RPC
- * faults and chains with reorgs, which may show an older Inbox state.
+ * wait for the takeover timeout, in blocks, before it resubmits a delivery that was due before the
+ * crash; a pending transaction executes in that time. The check ends once the Inbox has advanced.
+ * It skips replicas with RPC faults and chains with reorgs, which may show an older Inbox state.
  */
 final class SubmissionCheck extends PairCheck {
   /** The last entries that one replica submitted, and the state of its chain at its last start. */
@@ -62,7 +62,8 @@ final class SubmissionCheck extends PairCheck {
           isWaitOver(replica, waited, now() - account.startMillis),
           () ->
               text(
-                  "%s had sent entries up to %s before it was killed, and sends them again %s blocks after its start",
+                  "%s had sent entries up to %s before it was killed, and sends them again %s"
+                      + " blocks after its start",
                   replica.name(), account.sentEarlier, waited));
     }
   }

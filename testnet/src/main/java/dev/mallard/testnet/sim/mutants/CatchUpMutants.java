@@ -26,7 +26,8 @@ final class CatchUpMutants {
   }
 
   /**
-   * Returns a mutant that answers a fetch with all held bundles from the first requested bundle on.
+   * Returns a mutant that responds to a fetch with all held bundles from the first requested bundle
+   * on.
    */
   static Mutant servingEverything() {
     return serving(requested -> ALL_BUNDLES);

@@ -25,17 +25,17 @@ final class CollectorMutants {
     return List.of(
         new NamedMutant(
             "attests-to-all",
-            "attestations go to every peer in a large set too",
+            "attestations go to every peer even in a large validator set",
             routing(original -> Routing.ALL_TO_ALL)),
         new NamedMutant(
             "released-left-out",
-            "released nodes are taken for collectors, and miss attestations",
+            "nodes of older releases are treated as supporting collectors, and miss attestations",
             routing(sound ->
                 new Routing(
                     sound.allToAllMax(), sound.quantum(), peer -> Routing.Link.COLLECTING))),
         new NamedMutant(
             "sender-skipped",
-            "the scheduled sender gets no attestations, as if suspicion removed it",
+            "the scheduled sender gets no attestations, as if it were suspected to be down",
             attestingTo(rank -> rank != 0)),
         new NamedMutant(
             "never-widens",
@@ -43,11 +43,11 @@ final class CollectorMutants {
             attestingTo(rank -> rank >= 0 && rank < Collectors.FIRST_STAGE_SIZE)),
         new NamedMutant(
             "never-shares",
-            "collectors keep certificates to themselves",
+            "collectors do not share certificates",
             MessageMutants.without(PeerMessage.CertificateMessage.class)),
         new NamedMutant(
             "shares-each-tick",
-            "the last certificate is shared again with every tick",
+            "the last certificate is shared again on every tick",
             ControlTrafficMutants.eachTick(PeerMessage.CertificateMessage.class::isInstance)),
         new NamedMutant(
             "collectors-believed",
@@ -55,11 +55,11 @@ final class CollectorMutants {
             acceptingHalfTheStake()),
         new NamedMutant(
             "conflicts-unrelayed",
-            "a statement that differs from the own bundle is not relayed",
+            "an attestation that conflicts with the replica's own bundle is not relayed",
             withoutConflictsOf(1)),
         new NamedMutant(
             "evidence-unshared",
-            "evidence stays with the replica that found it",
+            "evidence of equivocation is not shared with peers",
             withoutConflictsOf(2)));
   }
 

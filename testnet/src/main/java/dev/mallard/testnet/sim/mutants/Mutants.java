@@ -36,35 +36,35 @@ public final class Mutants {
     return List.of(
         new NamedMutant(
             "quack-at-u",
-            "a quack takes u stake instead of more than u",
+            "a quack needs only u stake instead of u + 1",
             MachineMutants.sender(MutatedTables::oneLess)),
         new NamedMutant(
             "quack-at-one",
-            "the ack of one replica lets the source forget",
+            "a single replica's ack lets the source discard a bundle",
             MachineMutants.sender(MutatedTables::faultFree)),
         new NamedMutant(
             "quack-by-heads",
-            "acks are counted by heads and not by stake",
+            "acks are counted per replica instead of by stake",
             MachineMutants.sender(MutatedTables::equalStakes)),
         new NamedMutant(
             "complaint-at-r",
-            "complaints of r stake open a resend round",
+            "loss reports by r stake, instead of r + 1, start a resend round",
             MachineMutants.sender(MutatedTables::oneByzantineLess)),
         new NamedMutant(
             "announcements-believed",
-            "what one sender says was quacked is fetched",
+            "a single sender's announcement of a quack triggers a fetch",
             MachineMutants.receiver(MutatedTables::faultFree)),
         new NamedMutant(
             "certificate-of-half",
-            "attestations of just over half the stake are taken for a certificate",
+            "attestations by just over half of the stake form a certificate",
             MachineMutants.certifier(MutatedTables::crashOnly)),
         new NamedMutant(
             "certificate-by-heads",
-            "the certifier counts heads and not stake",
+            "the certifier counts signers instead of stake",
             MachineMutants.certifier(MutatedTables::equalStakes)),
         new NamedMutant(
             "verify-by-heads",
-            "the receiver counts signers and not their stake",
+            "the receiver counts signers instead of stake",
             MachineMutants.verifier(MutatedTables::equalStakes)));
   }
 
@@ -72,23 +72,23 @@ public final class Mutants {
     return List.of(
         new NamedMutant(
             "rotation-skips",
-            "the last receiver is left out of the rotation",
+            "the rotation skips the last receiver",
             MachineMutants.schedule(MachineMutants::skippingLastReceiver)),
         new NamedMutant(
             "pair-lost",
-            "the walk over resend pairs ends one pair early",
+            "the resend order omits its last pair",
             MachineMutants.schedule(MachineMutants::withoutLastPair)),
         new NamedMutant(
             "equal-stakes-lost",
-            "a resend pair with equal stake is lost in scaling",
+            "the resend order drops a pair after a sender and receiver with equal stake",
             MachineMutants.schedule(MachineMutants::equalStakesLost)),
         new NamedMutant(
             "same-pair-for-ever",
-            "every resend round belongs to the first pair",
+            "the first pair makes every resend",
             MachineMutants.schedule(MachineMutants::firstPairOnly)),
         new NamedMutant(
             "other-quantum",
-            "replicas apportion another number of slots than was agreed",
+            "replicas apportion one more schedule slot than agreed",
             ValueMutants.parameters(ValueMutants::otherQuantum)));
   }
 
@@ -96,19 +96,19 @@ public final class Mutants {
     return List.of(
         new NamedMutant(
             "window-unchecked",
-            "four windows are in flight",
+            "the send window is four times its limit",
             ValueMutants.parameters(ValueMutants::wideWindow)),
         new NamedMutant(
             "impatient",
-            "bundles count as lost before an ack can be there",
+            "bundles count as lost before an ack can arrive",
             ValueMutants.parameters(ValueMutants::shortLossTimeout)),
         new NamedMutant(
             "fetches-too-much",
-            "who catches up asks for more than a batch",
+            "a replica that is catching up requests more than one batch",
             ValueMutants.parameters(ValueMutants::oversizedFetches)),
         new NamedMutant(
             "retention-short",
-            "inbound bundles are dropped one too early",
+            "inbound bundles are pruned one bundle too early",
             ValueMutants.retention(-1)));
   }
 
@@ -120,7 +120,7 @@ public final class Mutants {
             JournalMutants.completingEarly(StoreWrite.Inbound.class)),
         new NamedMutant(
             "sign-before-fsync",
-            "attestations leave before the high-water mark is durable",
+            "attestations are sent before the high-water mark is durable",
             JournalMutants.completingEarly(StoreWrite.HighWater.class)),
         new NamedMutant(
             "no-high-water",
@@ -128,11 +128,11 @@ public final class Mutants {
             JournalMutants.without(StoreWrite.HighWater.class)),
         new NamedMutant(
             "never-forgets",
-            "what was executed long ago is never dropped from the disk",
+            "executed bundles are never pruned from disk",
             JournalMutants.without(StoreWrite.InboundDropped.class)),
         new NamedMutant(
             "evidence-lost",
-            "proofs of equivocation are not kept",
+            "evidence of equivocation is not stored",
             JournalMutants.without(StoreWrite.Evidence.class)),
         new NamedMutant(
             "accumulator-forgotten",
@@ -141,12 +141,12 @@ public final class Mutants {
                 j -> JournalMutants.withAlteredRecovery(j, Mutants::withoutAccumulator))),
         new NamedMutant(
             "sequence-skipped",
-            "after a restart a bundle number is left out",
+            "after a restart a bundle number is skipped",
             JournalMutants.wrapping(
                 j -> JournalMutants.withAlteredRecovery(j, Mutants::aheadByOne))),
         new NamedMutant(
             "outbound-forgotten",
-            "what was built and not quacked is forgotten at a restart",
+            "a restart loses the bundles that are built but not yet quacked",
             JournalMutants.wrapping(
                 j -> JournalMutants.withAlteredRecovery(j, Mutants::withoutOutbound))));
   }
@@ -159,11 +159,11 @@ public final class Mutants {
             MessageMutants.sending(MessageMutants::phiOffByOne)),
         new NamedMutant(
             "ack-one-ahead",
-            "acks name the bundle that is expected, not the last one held",
+            "acks name the next expected bundle, not the last one held",
             MessageMutants.sending(MessageMutants::oneAhead)),
         new NamedMutant(
             "no-broadcast",
-            "what crossed is not shown to local peers",
+            "bundles from the source are not broadcast to local peers",
             MessageMutants.sending(MessageMutants::noBroadcast)),
         new NamedMutant(
             "broadcast-passed-on",
@@ -171,23 +171,23 @@ public final class Mutants {
             MessageMutants.rebroadcasting()),
         new NamedMutant(
             "acks-to-one",
-            "acks do not rotate over the source",
+            "acks go only to the first source replica",
             MessageMutants.sending(MessageMutants::acksToOne)),
         new NamedMutant(
             "no-announcements",
-            "senders never say how far they are",
+            "senders never announce their progress",
             MessageMutants.without(PeerMessage.AnnounceMessage.class)),
         new NamedMutant(
             "sends-twice",
-            "whatever crosses is sent twice",
+            "every bundle is sent to the remote chain twice",
             MessageMutants.repeating(2, PeerMessage.BundleMessage.class)),
         new NamedMutant(
             "other-epoch-taken",
-            "replicas take certificates of another epoch's validators",
+            "replicas accept certificates of another epoch's validators",
             EpochMutants.acceptingOtherEpoch()),
         new NamedMutant(
             "signatures-unbound",
-            "signatures are not compared with what was signed",
+            "signatures are not verified against the signed digest",
             MessageMutants.unboundSignatures()));
   }
 
@@ -195,11 +195,11 @@ public final class Mutants {
     return List.of(
         new NamedMutant(
             "acks-repeated",
-            "every ack is told five times",
+            "every ack is sent five times",
             MessageMutants.repeating(5, PeerMessage.AckMessage.class)),
         new NamedMutant(
             "acks-each-tick",
-            "an ack leaves with every tick, news or not",
+            "an ack is sent on every tick, even if nothing has changed",
             ValueMutants.parameters(ValueMutants::ackingEachTick)),
         new NamedMutant(
             "down-unseen",
@@ -211,11 +211,11 @@ public final class Mutants {
             MessageMutants.sending(ControlTrafficMutants::phiFromFirstBundle)),
         new NamedMutant(
             "attests-each-tick",
-            "the last attestation is told to all again with every tick",
+            "the last attestation is resent on every tick",
             ControlTrafficMutants.eachTick(PeerMessage.AttestationMessage.class::isInstance)),
         new NamedMutant(
             "announces-each-tick",
-            "the last announcement is told again with every tick",
+            "the last announcement is resent on every tick",
             ControlTrafficMutants.eachTick(PeerMessage.AnnounceMessage.class::isInstance)));
   }
 
@@ -223,11 +223,11 @@ public final class Mutants {
     return List.of(
         new NamedMutant(
             "inbox-unbounded",
-            "a loop takes whatever peers send, however much waits",
+            "an event loop queues peer messages without a limit",
             QueueMutants.unboundedLoopQueue()),
         new NamedMutant(
             "copies-unbounded",
-            "unverified copies are kept, however many bytes they have",
+            "unverified bundle copies are kept without a byte limit",
             QueueMutants.unboundedCopies()),
         new NamedMutant(
             "attested-unbounded",
@@ -239,19 +239,19 @@ public final class Mutants {
     return List.of(
         new NamedMutant(
             "serves-unlimited",
-            "a peer is served as often as it asks",
+            "fetches are served without a rate limit",
             CatchUpMutants.servingUnlimited()),
         new NamedMutant(
             "serves-everything",
-            "a peer that asks for some bundles is shown all that follow too",
+            "a fetch is served with all later bundles too",
             CatchUpMutants.servingEverything()),
         new NamedMutant(
             "fetches-unquacked",
-            "what was only announced is fetched from local peers",
+            "bundles that are announced but not quacked are fetched from local peers",
             CatchUpMutants.announcedIsQuacked()),
         new NamedMutant(
             "asks-everybody",
-            "who catches up asks all its peers at once for the same",
+            "a replica that is catching up sends each fetch to all its peers",
             CatchUpMutants.fetchingFromAllPeers()));
   }
 
@@ -259,13 +259,13 @@ public final class Mutants {
     return List.of(
         new NamedMutant(
             "hasty-reader",
-            "the newest block is taken for final",
+            "the latest block is treated as finalized",
             ChainMutants.latestAsFinalized()),
         new NamedMutant(
-            "logs-believed", "what an RPC left out is not noticed", ChainMutants.trustingReader()),
+            "logs-believed", "logs that an RPC omits go undetected", ChainMutants.trustingReader()),
         new NamedMutant(
             "never-takes-over",
-            "nobody submits in another's place",
+            "no replica takes over another's delivery turn",
             ValueMutants.takeover(1_000_000)),
         new NamedMutant(
             "deadlines-in-blocks",
@@ -273,23 +273,24 @@ public final class Mutants {
             ValueMutants.blocksOnly()),
         new NamedMutant(
             "everybody-submits",
-            "every replica submits everything",
+            "every replica submits every delivery",
             MachineMutants.allReplicasSubmit()),
         new NamedMutant(
             "sent-forgotten",
-            "after a crash between sending and recording, what was sent is sent again at once",
+            "after a crash between sending and recording, pending deliveries are resubmitted at"
+                + " once",
             MachineMutants.sentForgotten()),
         new NamedMutant(
             "inbox-recounts",
-            "the Inbox executes again what it has executed",
+            "the Inbox executes entries again",
             ChainMutants.contracts(ChainMutants::reexecuting)),
         new NamedMutant(
             "inbox-trusts",
-            "the Inbox takes any certificate",
+            "the Inbox accepts any certificate",
             ChainMutants.contracts(ChainMutants::acceptingAnyCertificate)),
         new NamedMutant(
             "refunds-always",
-            "a receipt refunds whatever it says",
+            "every receipt causes a refund, whatever the outcome",
             ChainMutants.contracts(ChainMutants::refundingAlways)));
   }
 
@@ -301,15 +302,16 @@ public final class Mutants {
             TableMutants.endlessEpochs()),
         new NamedMutant(
             "inbox-timeless",
-            "the Inbox takes certificates of former validators",
+            "the Inbox accepts certificates of former validators",
             ChainMutants.contracts(ChainMutants::acceptingAnyEpoch)),
         new NamedMutant(
             "formers-untold",
-            "who validates no more hears no acks for what it still sends",
+            "former validators get no acks for the bundles that they still send",
             MessageMutants.notSendingToFormer(PeerMessage.AckMessage.class)),
         new NamedMutant(
             "only-neighbours-asked",
-            "what no present neighbour has is fetched from nobody: neither from those who left nor from the source",
+            "bundles are fetched only from current local validators, never from former ones or from"
+                + " the source",
             MessageMutants.fetchingFromCurrentLocalsOnly()),
         new NamedMutant(
             "renewals-unasked",
@@ -317,31 +319,31 @@ public final class Mutants {
             MessageMutants.without(PeerMessage.RenewMessage.class)),
         new NamedMutant(
             "epochs-forgotten",
-            "after a restart it is not known who certifies",
+            "learned validator sets are lost on restart",
             JournalMutants.without(StoreWrite.Stakes.class)),
         new NamedMutant(
             "certifiers-of-today",
-            "what was built in a former epoch is certified by those who validate now",
+            "bundles of an earlier epoch are certified by the current validator set",
             TableMutants.certifierOfNewestEpoch()),
         new NamedMutant(
             "schedule-of-today",
-            "what was built in a former epoch crosses by today's schedule",
+            "bundles of an earlier epoch are sent by the current epoch's schedule",
             TableMutants.scheduleOfNewestEpoch()),
         new NamedMutant(
             "acks-of-formers",
-            "acks weigh as in the first epoch, whoever validates now",
+            "acks are always weighted by the first epoch's validator set",
             TableMutants.acksOfFirstEpoch()),
         new NamedMutant(
             "announcements-of-formers",
-            "announcements weigh as in the first epoch, whoever validates now",
+            "announcements are always weighted by the first epoch's validator set",
             TableMutants.announcementsOfFirstEpoch()),
         new NamedMutant(
             "turns-of-formers",
-            "turns to submit stay with those of the first epoch",
+            "delivery turns are always assigned by the first epoch's validator set",
             TableMutants.turnsOfFirstEpoch()),
         new NamedMutant(
             "schedule-of-formers",
-            "whatever is built crosses, and is resent, by the first epoch's schedule",
+            "all bundles are sent and resent by the first epoch's schedule",
             TableMutants.scheduleOfFirstEpoch()),
         new NamedMutant(
             "inbox-unheard",
@@ -349,19 +351,19 @@ public final class Mutants {
             EpochMutants.ignoringInboxEpoch()),
         new NamedMutant(
             "leavers-stop-at-once",
-            "who validates no more says nothing from that moment on",
+            "a validator stops sending as soon as it leaves the set",
             MessageMutants.silentAfterExit(PeerMessage.class)),
         new NamedMutant(
             "leavers-sign-nothing",
-            "who validates no more does not attest what was built in its epoch",
+            "a former validator does not attest the bundles of its epoch",
             MessageMutants.silentAfterExit(PeerMessage.AttestationMessage.class)),
         new NamedMutant(
             "leavers-send-nothing",
-            "who validates no more neither sends nor serves bundles",
+            "a former validator neither sends nor serves bundles",
             MessageMutants.silentAfterExit(PeerMessage.BundleMessage.class)),
         new NamedMutant(
             "leavers-unheard",
-            "what those say who validate no more is passed over",
+            "messages from former validators are ignored",
             MessageMutants.ignoringFormer()));
   }
 
@@ -369,19 +371,19 @@ public final class Mutants {
     return List.of(
         new NamedMutant(
             "outbox-of-another",
-            "a node reads the Outbox towards another chain",
+            "a node reads the Outbox stream to the wrong remote chain",
             RemoteChainMutants.wrongOutbox()),
         new NamedMutant(
             "inbox-of-another",
-            "a node takes deliveries of another chain for those of this one",
+            "a node reads the Inbox state of the wrong remote chain",
             RemoteChainMutants.wrongInbox()),
         new NamedMutant(
             "records-of-another",
-            "a node goes on with what it remembers of another chain",
+            "after a restart a node loads the stored state of the wrong remote chain",
             RemoteChainMutants.wrongRecords()),
         new NamedMutant(
             "speaks-for-another",
-            "a chain's replicas are trusted about the traffic with another one",
+            "one remote chain's replicas are trusted about another chain's streams",
             RemoteChainMutants.wrongSender()));
   }
 

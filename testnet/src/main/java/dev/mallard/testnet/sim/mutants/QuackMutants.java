@@ -35,19 +35,19 @@ final class QuackMutants {
             MessageMutants.sending(QuackMutants::withoutAnAck)),
         new NamedMutant(
             "shared-quack-repeated",
-            "a collector shares its last quack again with every tick",
+            "a collector shares its last quack again on every tick",
             ControlTrafficMutants.eachTick(PeerMessage.QuackMessage.class::isInstance)),
         new NamedMutant(
             "acks-beside-collectors",
-            "what a collector is told goes to every source replica too",
+            "acks for a collector also go to every other source replica",
             MessageMutants.sending(QuackMutants::toAllSources)),
         new NamedMutant(
             "never-polls",
-            "in a set with collectors no sender asks for acks",
+            "with collectors, senders never request acks",
             MessageMutants.sending(QuackMutants::withoutPolls)),
         new NamedMutant(
             "last-turn-first",
-            "in a set with collectors the last resend pair comes due first",
+            "with collectors, resend pairs are tried in reverse order",
             reversedResendOrder()));
   }
 

@@ -1,6 +1,10 @@
 /**
  * Mutants: deliberate bugs that the simulator must detect, which shows that its checks are
  * effective.
+ *
+ * <p>A mutant replaces a value, port or state machine of the honest nodes, or a rule of the
+ * simulated contracts, from outside. Production code therefore has no switch that could enable a
+ * bug.
  */
 @NullMarked
 package dev.mallard.testnet.sim.mutants;

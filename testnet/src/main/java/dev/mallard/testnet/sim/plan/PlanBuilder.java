@@ -86,8 +86,8 @@ public final class PlanBuilder {
   }
 
   /**
-   * Moves the healing time forward to {@code millis}. Faults that would begin later are removed,
-   * and the other temporary faults end by then.
+   * Sets an earlier time, {@code millis}, at which all temporary faults end. Faults that would
+   * begin at or after that time are removed.
    */
   void healAt(long millis) {
     healAtMillis = millis;

@@ -51,7 +51,10 @@ public final class PlanGenerator {
   /** One run in this many may have chains that produce blocks on demand. */
   private static final int ON_DEMAND_ONE_IN = 11;
 
-  /** Two runs in this many include nodes with the older, released wire version. */
+  /**
+   * Two runs in this many include nodes with the wire version of older releases, which has no
+   * collectors.
+   */
   private static final int MIXED_ONE_IN = 13;
 
   /** One run in this many uses collectors even in small validator sets. */

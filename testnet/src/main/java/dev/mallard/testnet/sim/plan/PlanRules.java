@@ -54,7 +54,7 @@ public final class PlanRules {
     }
     BigInteger failing =
         stake(plan, table, plan.nodesOf(side).filter(isByzantine.or(plan::isLostForEver)));
-    subject += " and replicas that never come back";
+    subject += " and permanently crashed replicas";
     return failing.compareTo(model.u().units()) <= 0
         ? ""
         : subject + " have stake " + failing + ", at most u = " + model.u();
@@ -80,7 +80,10 @@ public final class PlanRules {
       return "there must be 2 to " + SideSpec.SIDES_MAX + " chains, not " + plan.sides().size();
     }
     if (counts.stream().anyMatch(count -> count < 0 || count > COUNT_MAX)) {
-      return "numbers must be 0 to " + COUNT_MAX + ", as those in " + plan.describe() + " are not";
+      return "numbers must be 0 to "
+          + COUNT_MAX
+          + ", but some in this plan are not: "
+          + plan.describe();
     }
     if (plan.healAtMillis() < 0 || plan.healAtMillis() > MILLIS_MAX) {
       return "healAtMillis must be 0 to " + MILLIS_MAX + ", not " + plan.healAtMillis();

@@ -65,7 +65,10 @@ public enum Reduction {
       smaller.add(cut);
     }
   },
-  /** Reduces the number of transfers or probes. */
+  /**
+   * Reduces the number of transfers sent during the faults, or of those sent after healing (the
+   * probes).
+   */
   TRANSFERS {
     @Override
     public List<SimPlan> candidates(SimPlan plan) {
@@ -129,7 +132,7 @@ public enum Reduction {
           plan.with(d -> d.traffic = Altered.of(d.traffic, "deadlinePermille", 0)));
     }
   },
-  /** Heals earlier, or halves the duration of a fault. */
+  /** Ends all temporary faults earlier, or halves the duration of a fault. */
   TIME {
     @Override
     public List<SimPlan> candidates(SimPlan plan) {

@@ -60,7 +60,7 @@ public final class SideSpec {
     }
     if (parsed.size() > REPLICAS_MAX) {
       throw invalid(
-          "--stakes: %d replicas on one side; at most %d are simulated whole; --scale goes further",
+          "--stakes: %d replicas on one side; the maximum is %d; use --scale for larger sets",
           parsed.size(), REPLICAS_MAX);
     }
     BigInteger sum = parsed.stream().map(Stake::units).reduce(BigInteger.ZERO, BigInteger::add);
@@ -93,7 +93,8 @@ public final class SideSpec {
     }
     String[] parts = text.split(":", -1);
     if (parts.length != 2) {
-      throw new IllegalArgumentException("--models: '" + text + "' is none" + MODELS_REMEDY);
+      throw new IllegalArgumentException(
+          "--models: '" + text + "' is not a fault model" + MODELS_REMEDY);
     }
     return new FaultModel(
         new Stake(number("--models", parts[0], MODELS_REMEDY)),
@@ -105,7 +106,7 @@ public final class SideSpec {
       throw new IllegalArgumentException(option + ": '" + text + "' has more than 76 digits");
     }
     if (!text.trim().matches("[0-9]{1,76}")) {
-      throw new IllegalArgumentException(option + ": '" + text + "' is no number" + remedy);
+      throw new IllegalArgumentException(option + ": '" + text + "' is not a number" + remedy);
     }
     return new BigInteger(text.trim());
   }

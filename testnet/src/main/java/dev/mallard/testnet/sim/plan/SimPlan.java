@@ -126,7 +126,7 @@ public record SimPlan(
   }
 
   /**
-   * Returns an epoch's validator set without the nodes in {@code away}, or with all nodes if no
+   * Returns an epoch's validator set without the nodes in {@code excluded}, or with all nodes if no
    * stake would remain.
    */
   private StakeTable without(Set<Integer> excluded, int side, List<Stake> stakes, Epoch epoch) {
@@ -248,9 +248,9 @@ public record SimPlan(
   }
 
   /**
-   * Returns whether the takeover timeout of T blocks outlasts a bundle's broadcast to the
-   * submitter, its submission, its inclusion in a block and the notification of that block.
-   * Otherwise two replicas may pay for the same delivery in a fault-free run ([DLV-2]).
+   * Returns whether the takeover timeout of {@code takeoverBlocks} blocks outlasts a bundle's
+   * broadcast to the submitter, its submission, its inclusion in a block and the notification of
+   * that block. Otherwise two replicas may pay for the same delivery in a fault-free run ([DLV-2]).
    */
   public boolean isTakeoverTimeoutSafe(int side) {
     long broadcast = (long) net.delayMillis() + net.jitterMillis() + machine.workMillis();

@@ -63,7 +63,8 @@ public final class SimSignatures implements SignatureScheme {
   @Override
   public BridgeAddress addressOf(byte[] privateKey) {
     if (privateKey.length != KEY_BYTES) {
-      throw new IllegalArgumentException("a private key of " + privateKey.length + " bytes");
+      throw new IllegalArgumentException(
+          "a private key must have 32 bytes, got " + privateKey.length);
     }
     return BridgeAddress.of(Arrays.copyOfRange(privateKey, ADDRESS_AT, KEY_BYTES));
   }

@@ -6,9 +6,9 @@ import dev.mallard.wire.WireFormat;
 /**
  * The wire versions of a run's replicas, and the threshold for using collectors.
  *
- * @param releasedEvery every replica whose index is a multiple of this value acts as a released
- *     node, which neither sends nor understands the messages of {@link WireFormat#VERSION_LINEAR};
- *     0 selects no replica and 1 selects all
+ * @param releasedEvery every replica whose index is a multiple of this value acts as a node of an
+ *     older release, which neither sends nor understands the messages of {@link
+ *     WireFormat#VERSION_LINEAR}; 0 selects no replica and 1 selects all
  * @param allToAllMax the size of the largest validator set in which attestations go to every local
  *     peer
  */

@@ -123,7 +123,7 @@ public final class SeedRuns {
     log.progress(
         String.format(
             Locale.ROOT,
-            "  %,d of %,d seeds, %.0f a second, %,.0f events a second, %d failed",
+            "  %,d of %,d seeds, %.0f seeds/s, %,.0f events/s, %d failed",
             runs,
             count,
             runs / seconds,

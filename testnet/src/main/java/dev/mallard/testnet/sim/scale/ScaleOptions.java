@@ -28,8 +28,8 @@ import java.util.stream.IntStream;
  * @param silentPercents the percentages of each side's stake held by replicas that stay connected
  *     and receive messages, but send none
  * @param transfersMax the maximum number of transfers on each chain, sent at one per second
- * @param messagesMax the budget of signature verifications, which reduces the number of transfers
- *     for large sets
+ * @param messagesMax the approximate budget of messages in one run, which reduces the number of
+ *     transfers for large sets
  */
 public record ScaleOptions(
     List<Integer> sizes,
@@ -55,7 +55,7 @@ public record ScaleOptions(
     sizes = List.copyOf(sizes);
     stakes = List.copyOf(stakes);
     silentPercents = List.copyOf(silentPercents);
-    sizes.forEach(size -> check("replicas a side", size, 1, StakeTable.VALIDATORS_MAX));
+    sizes.forEach(size -> check("replicas per side", size, 1, StakeTable.VALIDATORS_MAX));
     silentPercents.forEach(
         percent -> check("percent of the stake silent", percent, 0, SILENT_PERCENT_MAX));
   }

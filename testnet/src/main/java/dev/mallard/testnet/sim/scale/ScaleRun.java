@@ -35,7 +35,7 @@ public final class ScaleRun {
             progress.println(
                 String.format(
                     Locale.ROOT,
-                    "%4d replicas a side, %s stake, %2d %% silent: %3d bundles in %.1f s",
+                    "%4d replicas per side, %s stake, %2d %% silent: %3d bundles in %.1f s",
                     size,
                     stakes.name().toLowerCase(Locale.ROOT),
                     percent,

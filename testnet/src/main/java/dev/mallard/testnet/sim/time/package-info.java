@@ -1,4 +1,9 @@
-/** Virtual time, and the workers and timers that run on it. */
+/**
+ * Virtual time, and the workers and timers that run on it.
+ *
+ * <p>One event queue orders all work, and the clock jumps from each event to the next. Runs are
+ * therefore deterministic, and long timeouts cost no real time.
+ */
 @NullMarked
 package dev.mallard.testnet.sim.time;
 

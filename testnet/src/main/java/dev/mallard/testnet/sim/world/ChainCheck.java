@@ -73,7 +73,7 @@ final class ChainCheck implements ChainObserver {
         Clause.DLV_3,
         pair.bundles(1 - side).entriesUpTo(delivery.sequence()) == delivery.lastIndex()
             && delivery.entries().stream().allMatch(this::isSent),
-        () -> "a false delivery was accepted: bundle " + delivery.sequence());
+        () -> "a forged delivery was accepted: bundle " + delivery.sequence());
   }
 
   private boolean isSent(OutboxEntry entry) {

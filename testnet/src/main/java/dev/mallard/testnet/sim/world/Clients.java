@@ -7,8 +7,8 @@ import dev.mallard.testnet.sim.plan.TrafficPlan;
 import java.util.Random;
 
 /**
- * Simulates the dapps on two chains. They send transfers during the faults, and probe transfers
- * after healing.
+ * Simulates the dapps on two chains. They send transfers during the faults, and a few more after
+ * the faults have ended, to test liveness.
  */
 final class Clients {
   private static final long PROBE_GAP_MILLIS = 300;

@@ -187,7 +187,8 @@ final class Forgery {
   /**
    * Returns a forged first-epoch bundle with a consistent accumulator, certified by all Byzantine
    * replicas of this side. Their stake is at most {@code r}, which is too little for a certificate.
-   * The result is empty if the randomly chosen genuine bundle belongs to the first epoch.
+   * The result is empty if there is no bundle yet, or the randomly chosen genuine bundle belongs to
+   * the first epoch.
    */
   Optional<PeerMessage> shortCertificate() {
     return forgedBundle(Epoch.FIRST, this::certifyByColluders);

@@ -63,8 +63,8 @@ public final class SimReplica {
   private final int node;
 
   /**
-   * The values of the current process. They are recreated at each start, because learned validator
-   * sets survive a restart only on disk.
+   * The replica's parameters and validator sets in the current process. They are recreated at each
+   * start, because learned validator sets survive a restart only on disk.
    */
   private ReplicaValues values;
 

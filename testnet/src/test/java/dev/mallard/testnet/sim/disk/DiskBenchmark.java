@@ -48,7 +48,7 @@ final class DiskBenchmark {
     Arrays.sort(nanos);
     out.printf(
         Locale.ROOT,
-        "%s: %.2f microseconds a commit (median of rounds), each with a group of its own%n",
+        "%s: %.2f microseconds per commit (median of rounds), one fsync each%n",
         label,
         nanos[ROUNDS / 2] / 1_000.0 / BUNDLES);
   }

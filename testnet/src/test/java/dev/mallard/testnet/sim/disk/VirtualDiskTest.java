@@ -168,7 +168,7 @@ final class VirtualDiskTest {
     write(1, 11, false);
     dropAll(false);
     write(3, 30, false);
-    assertEquals(List.of(3), keys(), "unsynced writes are read at once");
+    assertEquals(List.of(3), keys(), "unsynced writes are visible at once");
     assertEquals(3, disk.unsynced());
     disk.crash(0);
     assertEquals(List.of(1, 2), keys());
@@ -184,7 +184,7 @@ final class VirtualDiskTest {
     write(3, 30, false);
     disk.crash(CrashOutcome.tornAfter(1).kept(disk.unsynced()));
     assertEquals(List.of(1, 2), keys());
-    assertEquals(0, disk.unsynced(), "what survived is durable");
+    assertEquals(0, disk.unsynced(), "the surviving batches are durable");
   }
 
   @Test
@@ -207,7 +207,7 @@ final class VirtualDiskTest {
     StoreException later = assertThrows(StoreException.class, () -> write(3, 30, true));
     assertEquals(Optional.of(first), disk.failure());
     assertTrue(later.getMessage().contains("takes no writes"), later.getMessage());
-    assertEquals(List.of(1), keys(), "reads go on");
+    assertEquals(List.of(1), keys(), "reads still work");
     disk.crash(0);
     assertEquals(List.of(1), keys());
     write(4, 40, true);
@@ -232,7 +232,7 @@ final class VirtualDiskTest {
     assertThrows(StoreException.class, () -> get(1));
     assertThrows(StoreException.class, this::keys);
     assertEquals(List.of(1), keys());
-    assertTrue(disk.failure().isEmpty(), "reading does not make it sick");
+    assertTrue(disk.failure().isEmpty(), "a read error does not mark the disk as failed");
   }
 
   private void write(int key, int value, boolean sync) throws StoreException {

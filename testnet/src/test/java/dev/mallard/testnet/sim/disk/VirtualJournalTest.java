@@ -130,7 +130,7 @@ final class VirtualJournalTest {
       commit("d", Records.inbound(4));
       journal.crash(fate);
       runUntil(start + 100);
-      assertEquals(1, completions.size(), "a life that is over told " + completions);
+      assertEquals(1, completions.size(), "commits completed after the crash: " + completions);
       journal = open(fresh);
       List<Long> held = fate.kept(1) == 1 ? List.of(1L, 2L, 3L) : List.of(1L);
       assertEquals(held, held(journal));
@@ -199,7 +199,7 @@ final class VirtualJournalTest {
     assertTrue(
         full.failure.orElseThrow().getMessage().contains("no space"), completions.toString());
     assertInstanceOf(StoreException.class, later.failure.orElseThrow());
-    assertEquals(List.of(1L), held(journal), "reads go on");
+    assertEquals(List.of(1L), held(journal), "reads still work");
     journal.crash(CrashOutcome.LOST);
     journal = open();
     commit("d", Records.inbound(2));
@@ -269,7 +269,7 @@ final class VirtualJournalTest {
         running.crash(inFlight -> random.nextInt(inFlight + 1));
         VirtualJournal next = open(fresh);
         long found = next.loadSource(OUT).lastSequence();
-        String where = "seed " + seed + ", life " + restart;
+        String where = "seed " + seed + ", restart " + restart;
         assertTrue(acknowledged[0] <= found && found <= committed, where);
         checkStep(next, found, where);
         lost += found < committed ? 1 : 0;
@@ -278,7 +278,9 @@ final class VirtualJournalTest {
         next.crash(CrashOutcome.LOST);
       }
     }
-    assertTrue(lost > 0 && kept > 0, lost + " lives lost commits, " + kept + " kept some");
+    assertTrue(
+        lost > 0 && kept > 0,
+        lost + " crashes lost commits, " + kept + " kept unacknowledged ones");
   }
 
   private static List<StoreWrite> step(long number) {

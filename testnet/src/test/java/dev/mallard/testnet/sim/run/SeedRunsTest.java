@@ -26,7 +26,7 @@ class SeedRunsTest {
   private static final int JOBS = 2;
 
   /**
-   * Enough seeds for the hardest mutant: complaints by exactly r stake matter in only one run of
+   * Enough seeds for the hardest mutant: loss reports by exactly r stake matter in only one run of
    * several thousand.
    */
   private static final int MUTANT_SEEDS_MAX = 8_000;
@@ -75,7 +75,7 @@ class SeedRunsTest {
     List<MutantRuns.SearchResult> caught =
         new MutantRuns(SeedRunsTest::plan, log).run(Mutants.all(), MUTANT_SEEDS_MAX, JOBS);
     caught.forEach(row -> assertTrue(row.violation().isPresent(), row.describe()));
-    assertTrue(caught.size() >= 25, "planted faults: " + caught.size());
+    assertTrue(caught.size() >= 25, "mutants: " + caught.size());
     assertTrue(MutantRuns.median(caught) <= 200, "median " + MutantRuns.median(caught));
     JsonNode json = JsonMapper.shared().readTree(RunJson.of(caught));
     assertEquals(json.get("mutants").asInt(), json.get("caught").asInt());

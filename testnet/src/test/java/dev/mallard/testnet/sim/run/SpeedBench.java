@@ -54,7 +54,7 @@ public final class SpeedBench {
         String.format(
             Locale.ROOT,
             "%d runs of 4 and 4 replicas with %d bundles or more: median %.1f ms of CPU, mean %.1f,"
-                + " worst %.1f, worst for 200 bundles %.1f; %,.0f events a CPU second",
+                + " worst %.1f, worst for 200 bundles %.1f; %,.0f events per CPU second",
             RUNS,
             BUNDLES_MIN,
             counted.get(RUNS / 2),

@@ -89,7 +89,7 @@ final class ScaleRunTest {
   @Test
   void invalidOptionsAreReportedWithTheAllowedRange() {
     Exception tooMany = assertThrows(IllegalArgumentException.class, () -> run(List.of(5_000), 0));
-    assertEquals("5000 replicas a side, must be 1 to 4096", tooMany.getMessage());
+    assertEquals("5000 replicas per side, must be 1 to 4096", tooMany.getMessage());
     Exception tooMuch = assertThrows(IllegalArgumentException.class, () -> run(List.of(4), 50));
     assertEquals("50 percent of the stake silent, must be 0 to 33", tooMuch.getMessage());
   }

@@ -69,7 +69,7 @@ final class FaultLayer extends Layer {
       case STALE -> "stale";
       case DROPS_LOGS -> "drops logs";
       case BREAKS_FINALITY -> "on a wrong fork";
-      case ERRORS -> "errs";
+      case ERRORS -> "errors";
     };
   }
 

@@ -15,7 +15,7 @@ public final class TraceText {
   private static final String LEGEND =
       """
       Times are seconds since the run began. a0, a1 … and b0, b1 … are replicas, ! marks Byzantine ones; a-b 3 is bundle 3 from a to b.
-      Lines "in n s" count what is frequent in the n seconds before them.
+      Lines "in n s" count the frequent messages of the preceding n seconds.
       """;
 
   private static final int ACTOR_WIDTH = 20;
@@ -93,16 +93,19 @@ public final class TraceText {
                 + describeViolation(found)
                 + "\n")
         .orElse(
-            "ALL HELD: every guarantee was checked at each step, and all that is owed arrived.\n");
+            "ALL HELD: every guarantee was checked at each step, and all messages were"
+                + " delivered.\n");
   }
 
   private static String describeViolation(Violation found) {
     String meaning =
         Arrays.stream(Clause.values())
             .filter(clause -> clause.tag().equals(found.clause()))
-            .map(clause -> "  [" + clause.tag() + "] says: " + clause.meaning())
+            .map(clause -> "  [" + clause.tag() + "] requires: " + clause.meaning())
             .findAny()
-            .orElse("  No clause: the code failed in a way that it should not.");
+            .orElse(
+                "  No clause applies: the code threw an exception or halted a stream"
+                    + " unexpectedly.");
     return "  " + found.getMessage() + "\n" + meaning;
   }
 }

@@ -14,7 +14,7 @@ public record Window(long fromMillis, long toMillis) {
   public Window {
     if (fromMillis < 0 || toMillis <= fromMillis) {
       throw new IllegalArgumentException(
-          "a window of time ends after it begins, got " + fromMillis + " to " + toMillis + " ms");
+          "a time window must end after it begins, got " + fromMillis + " to " + toMillis + " ms");
     }
   }
 

@@ -1,4 +1,10 @@
-/** Renders a trace as text or as an SVG sequence diagram. */
+/**
+ * Renders a trace as text or as an SVG sequence diagram.
+ *
+ * <p>A run has too many events to read one by one, so the views follow each bundle through its
+ * stages, and by default only count or omit control messages. They read a finished run and cannot
+ * affect it.
+ */
 @NullMarked
 package dev.mallard.testnet.sim.trace.view;
 

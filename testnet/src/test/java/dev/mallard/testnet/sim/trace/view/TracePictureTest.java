@@ -68,7 +68,7 @@ class TracePictureTest {
     String inDocs = Files.readString(Path.of("..", "docs", "simulation.svg"));
     assertTrue(
         inDocs.equals(TracePicture.of(RUN, Window.ALL)),
-        "draw it anew: ./mallard sim --plan testnet/src/test/resources/sim/picture.json --svg"
+        "regenerate it: ./mallard sim --plan testnet/src/test/resources/sim/picture.json --svg"
             + " docs/simulation.svg");
   }
 

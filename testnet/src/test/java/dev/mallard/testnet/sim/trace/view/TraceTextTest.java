@@ -68,7 +68,7 @@ class TraceTextTest {
   @Test
   void theTextEndsWithThePlanAndTheVerdict() {
     assertTrue(FOLDED.contains(RUN.plan().describe().indent(2)));
-    assertTrue(FOLDED.endsWith("all that is owed arrived.\n"), FOLDED);
+    assertTrue(FOLDED.endsWith("all messages were delivered.\n"), FOLDED);
   }
 
   @Test
@@ -80,7 +80,7 @@ class TraceTextTest {
             """
             VIOLATED at 8.591 s
               [G-3] b0 acknowledges 3 and has durably 2
-              [G-3] says: an ack is never ahead of the disk.
+              [G-3] requires: an ack is never ahead of the disk.
             """),
         text);
     String bug = TraceText.of(with(new Violation("BUG", "oops")), TraceText.Detail.FOLDED);
@@ -106,9 +106,9 @@ class TraceTextTest {
         all.lines()
             .filter(line -> line.contains(" ack ") || line.contains(" attestation "))
             .count();
-    assertTrue(counts > 200, "acks and attestations are there one by one");
+    assertTrue(counts > 200, "each ack and attestation has its own line");
     assertTrue(all.lines().count() > RUN.trace().events().size());
-    assertTrue(all.contains("instead of"), "a changed ack says what was meant");
+    assertTrue(all.contains("instead of"), "a changed ack shows its original number");
   }
 
   @Test
