@@ -77,8 +77,8 @@ final class ResendOrderCheck extends PairCheck {
   public void onSend(SimReplica from, int to, PeerMessage message) {
     if (message instanceof PeerMessage.BundleMessage bundle
         && plan.sideOf(to) != from.side()
-        && bundle.top()
-            > 0 // top(), the sender's highest certified bundle, is 0 if served on request.
+        // top(), the sender's highest certified bundle, is 0 in a bundle served on request.
+        && bundle.top() > 0
         && plan.isSteady()) {
       onCrossing(from, to, bundle.bundle().header().sequence());
     }
