@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the enum constants whose names the code converts to a string, such as by lowering them. */
+/** Finds the enum constants whose names the code converts to a string, for example to lower case. */
 final class EnumWords {
   private final Program program;
   private final Set<Value> visited = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -17,7 +17,7 @@ final class EnumWords {
     this.program = program;
   }
 
-  /** The names that a string value can take, as they are written. */
+  /** Returns the enum constant names that a string value can hold, in the spelling that the code gives them. */
   static Set<String> of(Program program, Value value) {
     EnumWords search = new EnumWords(program);
     search.follow(value);
@@ -55,7 +55,7 @@ final class EnumWords {
     }
   }
 
-  /** The enum, if the call returns a string that depends only on one of its constants. */
+  /** Returns the enum type if the call converts a constant of that type to a string, and otherwise empty. */
   private static Optional<Class<?>> sourceOf(Value.Call call) {
     List<Value> arguments = call.arguments();
     boolean isCaseChange =

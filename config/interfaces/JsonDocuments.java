@@ -15,7 +15,7 @@ import tools.jackson.databind.ObjectWriter;
 
 /**
  * Lists the fields of every JSON document. It finds the documents by following each value that
- * Jackson is asked to write back to its type, and names them by their fields, from a table. No step
+ * Jackson is asked to write back to its type, and names each one by matching its fields against {@code json-documents.txt}. No step
  * depends on the name of one of the project's classes or methods.
  */
 final class JsonDocuments {
@@ -25,14 +25,14 @@ final class JsonDocuments {
 
   private final Program program;
 
-  /** The paths of each document, and its Java type for error messages. */
+  /** Maps each document's set of JSON paths to its Java type, which error messages show. */
   private final Map<Set<String>, String> documents = new LinkedHashMap<>();
 
   private JsonDocuments(Program program) {
     this.program = program;
   }
 
-  /** Takes the facts about the command line, to require a document for each {@code --json}. */
+  /** Returns one line for each field of each JSON document. Fails unless every command in {@code commandFacts} (the lines of {@code cli.txt}) that has {@code --json} has a document. */
   static Set<String> facts(Program program, List<String> commandFacts) throws IOException {
     JsonDocuments found = new JsonDocuments(program);
     for (Value.Member member : program.usedMembers()) {
@@ -89,7 +89,7 @@ final class JsonDocuments {
     if (value instanceof Value.Call map && map.isCallOf(Map.class, "of")) {
       for (int i = 0; i < map.arguments().size(); i += 2) {
         if (!(map.arguments().get(i) instanceof Value.Constant(String key))) {
-          throw new IllegalStateException(map.caller() + " writes a JSON key that is no constant.");
+          throw new IllegalStateException(map.caller() + " writes a JSON key that is not a constant.");
         }
         fields.addField("." + key, Program.typeOf(map.arguments().get(i + 1)));
       }
@@ -109,7 +109,7 @@ final class JsonDocuments {
     }
   }
 
-  /** Each such method counts as one document, so a line of the table excuses only one. */
+  /** Records a method that writes a value of unknown type. Each such method counts as a separate document, so that a line of {@code json-documents.txt} exempts only one. */
   private void addUntyped(Value.Call write) {
     String writer = write.caller().toString();
     documents.put(Set.of(UNTYPED, writer), "a value of unknown type in " + writer);

@@ -70,7 +70,7 @@ final class JsonFields {
               + path
               + "': "
               + raw
-              + " is no record or sealed type.");
+              + " is not a record or sealed type.");
     } else if (context.findValueSerializer(type) instanceof BeanSerializerBase bean) {
       bean.properties().forEachRemaining(property -> addProperty(path, property));
     }
@@ -84,7 +84,7 @@ final class JsonFields {
     }
   }
 
-  /** The fields of a tagged case follow its tag, as in {@code .faults[](Crash).node}. */
+  /** Adds the fields of each subtype of a sealed interface. If Jackson writes a type tag, the paths include it, as in {@code .faults[](Crash).node}. */
   private void addCases(String path, JavaType type) {
     TypeSerializer tags = context.findTypeSerializer(type);
     for (Class<?> each : type.getRawClass().getPermittedSubclasses()) {
@@ -140,7 +140,7 @@ final class JsonFields {
     }
   }
 
-  /** The result of the property's accessor, or its field. */
+  /** Returns the symbolic value of a property: a call of its accessor, or a read of its field. */
   private static Value valueOf(PropertyWriter property) {
     AnnotatedMember member = property.getMember();
     ClassDesc owner = member.getDeclaringClass().describeConstable().orElseThrow();

@@ -51,7 +51,7 @@ import java.util.TreeMap;
 final class MethodFlow {
   record Write(Value.Member field, Value value) {}
 
-  /** The operand stack has one entry a slot: two for a long or a double. */
+  /** The JVM's operand stack and local variables at one instruction. The stack has one entry per slot, so a long or a double takes two. */
   private record Frame(List<Value> stack, Map<Integer, Value> locals) {
     Frame copy() {
       return new Frame(new ArrayList<>(stack), new HashMap<>(locals));
@@ -123,7 +123,7 @@ final class MethodFlow {
     if (fallsThrough) {
       frame.merge(jumped);
     } else {
-      frame.locals.forEach(jumped.locals::putIfAbsent); // An exception handler has none yet.
+      frame.locals.forEach(jumped.locals::putIfAbsent); // An exception handler's frame has no locals yet.
       frame = jumped;
     }
     fallsThrough = true;
@@ -287,7 +287,7 @@ final class MethodFlow {
     }
   }
 
-  /** Returns the deepest of the removed slots. */
+  /** Pops the given number of stack slots, and returns the value in the deepest one. */
   private Value pop(int slots) {
     Value value = Value.UNKNOWN;
     for (int i = 0; i < slots; i++) {

@@ -32,7 +32,7 @@ final class MetricLabels {
     return labels.facts;
   }
 
-  /** Reads string constants, because no single node publishes every metric. */
+  /** Returns the metric names among a class's string constants. Scraping a running node would miss some, because no single node publishes every metric. */
   static List<String> namesIn(ClassModel model) {
     List<String> names = new ArrayList<>();
     for (var entry : model.constantPool()) {

@@ -17,7 +17,7 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.type.TypeBindings;
 import tools.jackson.databind.type.TypeFactory;
 
-/** Compiled classes, searched by how values flow between them and not by their names. */
+/** A data-flow index of compiled classes. It traces values through calls and fields, so that the interface snapshots do not depend on class or method names. */
 final class Program {
   static final TypeFactory TYPES = TypeFactory.createDefaultInstance();
 
@@ -53,7 +53,7 @@ final class Program {
         .stream();
   }
 
-  /** Empty for an abstract method, and for a library's. */
+  /** Returns the analysed body of a method; empty for an abstract method or one outside the indexed classes. */
   Stream<MethodFlow> bodyOf(Value.Member method) {
     return Stream.ofNullable(classes.get(method.owner()))
         .flatMap(this::methodsOf)
@@ -71,7 +71,7 @@ final class Program {
     return users.getOrDefault(member, List.of()).stream().flatMap(this::methodsOf);
   }
 
-  /** Follows a value one step back. The list is empty if its origin is not known. */
+  /** Returns the values from which a value directly comes, such as the arguments passed for a parameter or the values written to a field; empty if they are unknown. */
   List<Value> originsOf(Value value) {
     return switch (value) {
       case Value.Either(Value first, Value second) -> List.of(first, second);

@@ -26,7 +26,7 @@ sealed interface Value {
   /** A value of which only the class is known. */
   record Instance(ClassDesc type) implements Value {}
 
-  /** The index counts the receiver, as {@link Call#arguments} does. */
+  /** A method's parameter. In an instance method, index 0 is the receiver, as in {@link Call#arguments}. */
   record Parameter(Member method, int index, ClassDesc type) implements Value {}
 
   /** The value of a local variable that was declared with a generic type. */

@@ -37,9 +37,9 @@ public interface ChainConnector extends AutoCloseable {
   default void expectFinalized(BlockRef stored) {}
 
   /**
-   * Returns how the last result of {@link #heads} relates to the finalized blocks that this node
-   * knows. A stream that was halted for a reorg resumes once continuity is confirmed, and {@link
-   * #readOutbox} confirms the stream's cursor too. Never blocks.
+   * Returns whether the last result of {@link #heads} extends the finalized blocks that this node
+   * knows. A stream that was halted for a reorg resumes once this is confirmed and {@link
+   * #readOutbox} accepts the stream's cursor again. Never blocks.
    */
   default Continuity continuity() {
     return new Continuity.Untracked();
@@ -171,9 +171,9 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
-   * Returns the Outboxes that the attestations of a stream and its reverse name ([CERT-1]), read
-   * from finalized state; empty for the version 1 domain. The result never changes; a connector
-   * that cannot establish it throws.
+   * Returns the Outbox addresses to which the attestations of a stream and of its reverse are bound
+   * ([CERT-1]), read from finalized state; empty for the version 1 signing domain, which binds
+   * none. The result never changes; a connector that cannot establish it throws.
    */
   default Optional<NamedOutboxes> namedOutboxes(StreamId outgoing)
       throws ChainUnavailableException {
@@ -215,8 +215,8 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
-   * Returns whether, at the latest block, receipts show that all messages of an outgoing stream
-   * were executed.
+   * Returns whether, at the latest block, receipts have reported the outcome of all messages of an
+   * outgoing stream.
    */
   default boolean isAllReported(StreamId outgoing) throws ChainUnavailableException {
     return true;

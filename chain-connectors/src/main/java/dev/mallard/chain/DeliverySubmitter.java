@@ -28,9 +28,9 @@ public interface DeliverySubmitter {
   SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException;
 
   /**
-   * Signals that a delivery is due, although it may be another replica's turn. Turns are counted in
-   * blocks, so a chain that produces blocks only on demand must produce them now. Called often, and
-   * must not block.
+   * Signals that a delivery is due, although another replica may be the one to submit it. Replicas
+   * take turns to submit, and a turn lasts a number of blocks, so a chain that produces blocks only
+   * on demand must produce them now. Called often, and must not block.
    */
   default void onWaiting() {}
 

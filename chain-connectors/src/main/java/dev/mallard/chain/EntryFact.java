@@ -25,7 +25,7 @@ public record EntryFact(
 
   public EntryFact {
     if (reason.size() > REASON_BYTES_MAX) {
-      throw new IllegalArgumentException("a reason of " + reason.size() + " bytes");
+      throw new IllegalArgumentException("revert data is too long: " + reason.size() + " bytes");
     }
   }
 }

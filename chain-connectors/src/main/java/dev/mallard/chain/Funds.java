@@ -63,7 +63,7 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
             cost(DELIVERIES_ENOUGH).subtract(balance).max(BigInteger.ONE), RoundingMode.UP)
         + " native tokens or more to "
         + account
-        + " on this chain: without them others must deliver in this node's place";
+        + " on this chain: otherwise other validators must submit this node's deliveries";
   }
 
   private static String formatNativeTokens(BigInteger wei, RoundingMode rounding) {

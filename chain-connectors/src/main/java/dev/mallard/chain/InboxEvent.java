@@ -62,8 +62,9 @@ public sealed interface InboxEvent {
    *
    * @param answer the recipient's return data, or the revert data of a failed entry, possibly
    *     truncated
-   * @param handled false if the sender failed to handle the response; any account may then retry it
-   * @param entry the index of the incoming entry that carried the response
+   * @param handled false if the sender's callback for the outcome failed; any account may then
+   *     retry it
+   * @param entry the index of the incoming entry that carried the outcome
    */
   record AnswerReceived(
       BlockHead block,

@@ -80,7 +80,7 @@ public final class KeccakAccumulator implements Accumulator {
 
   private static void putUnsigned(byte[] words, int word, BigInteger value) {
     if (value.signum() < 0 || value.bitLength() > 8 * WORD_BYTES) {
-      throw new IllegalArgumentException(value + " is no 256-bit number");
+      throw new IllegalArgumentException(value + " is not an unsigned 256-bit number");
     }
     BigIntegers.asUnsignedByteArray(value, words, word * WORD_BYTES, WORD_BYTES);
   }

@@ -9,21 +9,23 @@ public interface LieReport {
   /** The progress or final result of a report. */
   enum Stage {
     /** The report has further steps to take or to wait for. */
-    OPEN("is being looked at"),
+    OPEN("is being checked for misbehaviour"),
     /** The validator was slashed, whether through this report or another. */
-    BOND_LOST("has lost its bond"),
+    BOND_LOST("was slashed"),
     /** The validator has no bond to slash: its unbonding period has ended, or it never had one. */
-    NO_BOND("has no bond any more that could be taken"),
+    NO_BOND("has no bond left to slash"),
     /**
      * The evidence shows no misbehaviour, because the chain sent all that was signed. Renumbering
      * bundles is not slashable.
      */
-    NO_LIE("keeps its bond: the chain has sent what it signed"),
+    NO_LIE("is not slashed: the chain sent the entries that it attested to"),
     /**
      * So many entries were sent since the statement that the proof would take too many
      * transactions.
      */
-    TOO_LATE("keeps its bond: too much was sent since to prove the misbehaviour on chain");
+    TOO_LATE(
+        "is not slashed: too many entries have been sent since its attestation to prove the"
+            + " misbehaviour on chain");
 
     private final String text;
 
@@ -41,8 +43,8 @@ public interface LieReport {
    * Takes the report's next step, which sends at most one transaction, and returns the resulting
    * stage. Blocks. Call it every few seconds until the stage is no longer {@code OPEN}.
    *
-   * @param before the number of other nodes whose turn to report comes first; each has a few
-   *     minutes
+   * @param before the number of nodes ahead of this one in the order of reporters; this node waits
+   *     a few minutes for each, so that only one pays for the report
    * @throws ChainUnavailableException if no RPC endpoint responded, or the chain rejects a step
    *     that should be valid
    */

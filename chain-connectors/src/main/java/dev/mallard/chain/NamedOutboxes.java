@@ -3,7 +3,8 @@ package dev.mallard.chain;
 import dev.mallard.stake.BridgeAddress;
 
 /**
- * The Outboxes of a connection whose attestations name their source's Outbox ([CERT-1]).
+ * The two Outbox addresses of a connection whose EIP-712 signing domains include the source's
+ * Outbox ([CERT-1]).
  *
  * @param local the Outbox that attestations of the outgoing stream name
  * @param remote the Outbox that attestations of the incoming stream name

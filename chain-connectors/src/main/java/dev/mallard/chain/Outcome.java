@@ -32,7 +32,7 @@ public enum Outcome {
       case 1 -> EXECUTED;
       case 2 -> FAILED;
       case 3 -> EXPIRED;
-      default -> throw new IllegalArgumentException("no outcome has the code " + code);
+      default -> throw new IllegalArgumentException("unknown outcome code " + code);
     };
   }
 }

@@ -18,9 +18,15 @@ import org.apache.tuweni.bytes.Bytes;
 public enum PayloadHash {
   /** Keccak-256, as the EVM computes it. */
   KECCAK(0),
-  /** SHA-256, for ledgers whose nodes sign. It is several times faster than keccak. */
+  /**
+   * SHA-256, for streams between ledgers that use signatures. It is several times faster than
+   * keccak.
+   */
   SHA_256(0x20),
-  /** The payload's length, CRC-32C and CRC-32, for ledgers whose nodes sign nothing. */
+  /**
+   * The payload's length, CRC-32C and CRC-32, for streams between ledgers that run without
+   * signatures.
+   */
   CHECKSUM(0x40);
 
   private static final Bytes REFERENCE_PREFIX = Bytes.fromHexString("0x004d4c5244524546");
@@ -89,7 +95,7 @@ public enum PayloadHash {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("this Java runtime lacks SHA-256", e);
     }
   }
 }

@@ -88,7 +88,7 @@ public final class TableUpdate {
     BigInteger units = stake.units();
     if (units.bitLength() > STAKE_BITS_MAX) {
       throw new IllegalArgumentException(
-          "a stake on chain has " + STAKE_BITS_MAX + " bits at most, got " + units);
+          "a stake must fit into " + STAKE_BITS_MAX + " bits, got " + units);
     }
     out.put(BigIntegers.asUnsignedByteArray(STAKE_BYTES, units));
   }

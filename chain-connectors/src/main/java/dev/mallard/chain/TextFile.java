@@ -40,7 +40,7 @@ public final class TextFile {
   /** Reads a text file of at most {@link #BYTES_MAX} bytes, and strips any byte order mark. */
   public static String read(Path file) throws IOException {
     return decode(bytes(file, BYTES_MAX))
-        .orElseThrow(() -> new UnusableException(file, "is no text in UTF-8; save it as UTF-8"));
+        .orElseThrow(() -> new UnusableException(file, "is not UTF-8 text; save it as UTF-8"));
   }
 
   /** Reads all bytes of a file or pipe. Fails if there are more than {@code bytesMax}. */

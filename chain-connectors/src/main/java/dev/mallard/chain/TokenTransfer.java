@@ -20,7 +20,7 @@ public record TokenTransfer(Bytes head) {
 
   public TokenTransfer {
     if (head.size() != HEAD_BYTES && head.size() != CALL_HEAD_BYTES) {
-      throw new IllegalArgumentException("a transfer of " + head.size() + " bytes");
+      throw new IllegalArgumentException("invalid transfer length: " + head.size() + " bytes");
     }
   }
 

@@ -42,7 +42,7 @@ public record TransferDelay(long id, State state, long untilMillis) {
         case 2 -> PAUSE;
         case 3 -> RELEASED;
         case 4 -> CANCELLED;
-        default -> throw new IllegalArgumentException("no transfer is in state " + code);
+        default -> throw new IllegalArgumentException("unknown payout state " + code);
       };
     }
   }

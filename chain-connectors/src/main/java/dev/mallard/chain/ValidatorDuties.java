@@ -10,8 +10,8 @@ public interface ValidatorDuties {
    * Sends a heartbeat if one is due, and ends the epoch if it may end. This method blocks, and
    * should be called every few seconds. A later call retries any step that fails.
    *
-   * @param before the number of validators whose turn to end the epoch precedes this node's; each
-   *     turn lasts several seconds
+   * @param before the number of validators ahead of this node in the order in which they try to end
+   *     the epoch; this node waits several seconds for each, so that only one pays for the call
    * @throws ChainUnavailableException if no RPC endpoint responded
    */
   void perform(int before) throws ChainUnavailableException;

@@ -61,7 +61,7 @@ final class AbiReader {
     int length = lengthAt(position);
     int from = position + WORD_BYTES;
     if (length > bytes.length - from) {
-      throw malformed("bytes beyond the end");
+      throw malformed("a byte array that exceeds the data");
     }
     return Arrays.copyOfRange(bytes, from, from + length);
   }
@@ -103,7 +103,7 @@ final class AbiReader {
   private int elementCountAt(int position) throws EndpointFaultException {
     int length = lengthAt(position);
     if (length > (bytes.length - position) / WORD_BYTES - 1) {
-      throw malformed("a list beyond the end");
+      throw malformed("an array that exceeds the data");
     }
     return length;
   }
@@ -111,7 +111,7 @@ final class AbiReader {
   private int lengthAt(int position) throws EndpointFaultException {
     BigInteger value = unsignedAt(position, Integer.SIZE - 1);
     if (value.intValue() > bytes.length) {
-      throw malformed("a length beyond the end");
+      throw malformed("a length or offset that exceeds the data");
     }
     return value.intValue();
   }
@@ -127,12 +127,12 @@ final class AbiReader {
 
   private void requireWord(int position) throws EndpointFaultException {
     if (position < 0 || position > bytes.length - WORD_BYTES) {
-      throw malformed("no word where one must be");
+      throw malformed("a missing word");
     }
   }
 
   private EndpointFaultException malformed(String problem) {
     return new EndpointFaultException(
-        "malformed answer: ABI data of " + bytes.length + " bytes has " + problem);
+        "malformed response: ABI data of " + bytes.length + " bytes has " + problem);
   }
 }

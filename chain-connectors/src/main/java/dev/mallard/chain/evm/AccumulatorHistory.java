@@ -33,7 +33,7 @@ record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId stream) {
    */
   Optional<Hash32> accumulatorAt(long count, long block) throws ChainUnavailableException {
     return pool.read(
-        "what stream " + stream + " was at entry " + count,
+        "the accumulator of stream " + stream + " at entry " + count,
         endpoint ->
             logs(endpoint).sentBefore(block, new OutboxLogs.IndexRange(count, count)).stream()
                 .map(SentLog::acc)
@@ -85,7 +85,7 @@ record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId stream) {
     }
     if (!acc.equals(end.acc())) {
       throw new EndpointFaultException.Suspect(
-          "the entries up to " + end.count() + " do not give the accumulator that is noted");
+          "the entries up to " + end.count() + " do not match the recorded accumulator");
     }
   }
 

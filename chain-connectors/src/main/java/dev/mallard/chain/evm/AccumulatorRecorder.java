@@ -57,7 +57,7 @@ final class AccumulatorRecorder {
             ? Optional.empty()
             : history
                 .pool()
-                .read("which accumulator is noted", endpoint -> lowestRecorded(endpoint, lastCall));
+                .read("the recorded accumulators", endpoint -> lowestRecorded(endpoint, lastCall));
     if (recorded.isEmpty()) {
       candidateCounts = List.of();
       return Optional.of(REGISTRY.noteAcc(id(destination)).encodeFunctionCall());
@@ -94,7 +94,7 @@ final class AccumulatorRecorder {
                     RpcCall.view(registry, REGISTRY.accAt(id(destination), unsigned(at)), "latest"))
                 .toList());
     for (int i = 0; i < counts.size(); i++) {
-      Hash32 acc = answers.get(i).abi("what is noted").hash(0);
+      Hash32 acc = answers.get(i).abi("the recorded accumulator").hash(0);
       if (!acc.equals(Hash32.ZERO)) {
         return Optional.of(new OutboxLogs.StreamState(counts.get(i), acc));
       }

@@ -40,7 +40,7 @@ final class BatchingWeb3jService extends EndpointWeb3jService {
           0,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(1),
-          Thread.ofVirtual().name("chain-questions").factory(),
+          Thread.ofVirtual().name("rpc-batches").factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
   private record QueuedCall(RpcCall call, CompletableFuture<RpcResponse> response) {}
@@ -54,7 +54,7 @@ final class BatchingWeb3jService extends EndpointWeb3jService {
   RpcResponse dispatch(RpcCall call) throws IOException {
     QueuedCall queued = new QueuedCall(call, new CompletableFuture<>());
     if (!waiting.offer(queued)) {
-      throw new IOException(node.name() + ": too many questions wait for it");
+      throw new IOException(node.name() + ": too many queued requests");
     }
     rounds.execute(this::sendQueued);
     return await(queued);

@@ -31,7 +31,7 @@ final class BlockReader {
   static BlockHead head(RpcResponse response, long number) throws EndpointFaultException {
     BlockHead head = head(response, Long.toString(number));
     if (head.ref().number() != number) {
-      throw new EndpointFaultException.Suspect("asked for block " + number + ", got " + head.ref());
+      throw new EndpointFaultException.Suspect("requested block " + number + ", got " + head.ref());
     }
     return head;
   }
@@ -87,7 +87,7 @@ final class BlockReader {
       BlockHead head = head(responses.get(i), order.get(i).toString());
       if (!head.ref().equals(order.get(i))) {
         throw new EndpointFaultException.Suspect(
-            "asked for block " + order.get(i) + " by hash, got " + head.ref());
+            "requested block " + order.get(i) + " by hash, got " + head.ref());
       }
       heads.put(order.get(i), head);
     }

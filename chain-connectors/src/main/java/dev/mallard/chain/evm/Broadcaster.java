@@ -15,8 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /**
- * Offers signed transactions to all endpoints, because an endpoint can accept a transaction and
- * never relay it. The caller normally waits only for the first endpoint that accepts. Thread-safe.
+ * Sends ("offers") signed transactions to all RPC endpoints, because an endpoint can accept a
+ * transaction and never relay it. The caller normally waits only for the first endpoint that
+ * accepts. Thread-safe.
  */
 final class Broadcaster {
 
@@ -27,8 +28,8 @@ final class Broadcaster {
   private static final int REMEMBERED_MAX = 128;
 
   /**
-   * The maximum number of concurrent background offers to one endpoint. Further offers are dropped
-   * ([G-4]).
+   * The maximum number of concurrent background transmissions to one endpoint. Further ones are
+   * dropped ([G-4]).
    */
   private static final int BACKGROUND_MAX = 8;
 
@@ -52,9 +53,9 @@ final class Broadcaster {
    * Offers a transaction to the endpoints in turn until one accepts it, and to the rest in the
    * background.
    *
-   * @param isStrict whether to wait for all sound endpoints, and to report a refusal that a
-   *     different fee or size would overcome even if another endpoint accepted. A stalled queue
-   *     sets this, because acceptance has not got its transactions mined
+   * @param isStrict whether to wait for all healthy endpoints, and to report a refusal that a
+   *     different fee or size would overcome even if another endpoint accepted. A stalled {@link
+   *     NonceQueue} sets this, because its transactions were accepted before and still not mined
    * @throws ChainUnavailableException if no endpoint responded
    */
   Outcome offer(SenderAccount.Signed signed, boolean isStrict) throws ChainUnavailableException {
@@ -62,7 +63,7 @@ final class Broadcaster {
     List<EndpointState> later = new ArrayList<>(pool.candidates());
     RpcResponse _ =
         pool.collect(
-            "the answer to a transaction",
+            "the response to eth_sendRawTransaction",
             endpoint -> send(endpoint, signed),
             new RpcPool.Collector<RpcResponse, RpcResponse>() {
               @Override
@@ -83,8 +84,9 @@ final class Broadcaster {
   }
 
   /**
-   * Offers a pending transaction to the sound endpoints that have not responded to it yet. Returns
-   * whether any of them accepts it, in which case the caller should wait longer before a fee bump.
+   * Offers a pending transaction to the healthy endpoints that have not responded to it yet.
+   * Returns whether any of them accepts it, in which case the caller should wait longer before a
+   * fee bump.
    */
   boolean offerToRemaining(SenderAccount.Signed signed) {
     boolean isAccepted = false;

@@ -5,11 +5,14 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Estimates a chain's time while it produces no block ([EPOCH-2]): the newest timestamp plus the
- * local time since that block. An offset between the two clocks therefore affects only the first
- * block observed, and cannot keep a deadline due after a new block. Not thread-safe.
+ * local time since that block. An offset between the chain's clock and the local clock therefore
+ * distorts the estimate only until the next block arrives. Not thread-safe.
  */
 final class ChainClock {
-  /** Where empty blocks are expected, the estimate advances only after this long without one. */
+  /**
+   * On a chain that produces empty blocks, the estimated time advances only after this many seconds
+   * without a new block.
+   */
   static final long GRACE_SECONDS = 60;
 
   private final InstantSource clock;

@@ -125,12 +125,14 @@ final class ChainProbe {
       detect(ProfileKey.FINALITY, "instant", bft.get());
     } else {
       problems.add(
-          "the chain node names no finalized block"
+          "the chain node reports no finalized block"
               + (tagged instanceof RpcResponse.Failure failure ? " (" + failure + ")" : "")
-              + bft.map(shown -> ", but " + shown + ": give")
+              + bft.map(shown -> ", but " + shown + ": use")
                   .orElse(
-                      " and shows no BFT consensus. If the chain is new or syncing, wait. Only if it never reorgs, as under QBFT or IBFT, give")
-              + " `deploy --finality instant`, or write finality = \"instant\" in the chain file and below [chain] in node.toml");
+                      " and shows no BFT consensus. If the chain is new or syncing, wait. Only if"
+                          + " it never reorgs, as under QBFT or IBFT, use")
+              + " `deploy --finality instant`, or write finality = \"instant\" in the chain file"
+              + " and below [chain] in node.toml");
     }
   }
 
@@ -172,7 +174,8 @@ final class ChainProbe {
     if (!BlockReader.isAvalanche(header)
         && price.total().multiply(BigInteger.valueOf(gas)).compareTo(USUAL_FEE_CAP_WEI) > 0) {
       warnings.add(
-          "a large transaction costs more than 1 native token, the default fee cap of most chain nodes: raise rpc.txfeecap or rpc-tx-feecap there");
+          "a large transaction costs more than 1 native token, the default fee cap of most chain"
+              + " nodes: raise rpc.txfeecap or rpc-tx-feecap there");
     }
   }
 
@@ -226,10 +229,11 @@ final class ChainProbe {
         && SonicRules.isClient(client)
         && !overrides.has(ProfileKey.TRANSACTION_GAS_MAX)) {
       warnings.add(
-          "Sonic limits a transaction to less gas than a block, and this RPC does not serve eth_getRules: set transaction-gas-max");
+          "Sonic limits a transaction to less gas than a block, and this RPC does not serve"
+              + " eth_getRules: set transaction-gas-max");
     }
     if (ProfileKey.TRANSACTION_GAS_MAX.parse(Long.toString(limit)).isEmpty()) {
-      problems.add("blocks hold only " + limit + " gas: raise the block gas limit");
+      problems.add("a transaction may use only " + limit + " gas: raise the block gas limit");
     } else if (limit <= overrides.transactionGasMax()) {
       set(ProfileKey.TRANSACTION_GAS_MAX, limit, basis);
     }
@@ -266,18 +270,23 @@ final class ChainProbe {
       RpcObject block = send(RpcCall.block(number - back)).object("a recent block");
       isOnDemand = block.has("gasUsed") && block.number("gasUsed") > 0;
     }
-    detect(ProfileKey.EMPTY_BLOCKS, true, isOnDemand ? "assumed" : "no sign of blocks on demand");
+    detect(
+        ProfileKey.EMPTY_BLOCKS,
+        true,
+        isOnDemand ? "assumed" : "no sign of on-demand block production");
     if (isOnDemand && !overrides.has(ProfileKey.EMPTY_BLOCKS)) {
       // A halted chain looks the same, so the probe only warns.
       warnings.add(
-          "the newest block is old and no recent one is empty: unless the chain is halted or its node is syncing, set empty-blocks to false");
+          "the newest block is old and no recent one is empty: unless the chain is halted or its"
+              + " node is syncing, set empty-blocks to false");
     }
   }
 
   private void checkRequirements(BlockHead head) throws EndpointFaultException {
     if (head.timestampSeconds() > TIMESTAMP_SECONDS_MAX) {
       problems.add(
-          "block timestamps are not in seconds, so epochs and deadlines would be wrong: use QBFT or IBFT in place of Raft");
+          "block timestamps are not in seconds, so epochs and deadlines would be wrong: use QBFT or"
+              + " IBFT in place of Raft");
     }
     if (head.ref().number() > 0) {
       require(

@@ -33,9 +33,9 @@ final class ConnectionReader {
   }
 
   /**
-   * Returns the Outboxes that the stream's attestations name, as of a finalized block, or empty for
-   * the version 1 signing domain ([CERT-1]). Connecting the stream fixes the result; until then the
-   * read fails.
+   * Returns the Outbox addresses to which the attestations of the stream and of its reverse are
+   * bound, as of a finalized block, or empty for the version 1 signing domain ([CERT-1]).
+   * Connecting the stream fixes the result; until then the read fails.
    */
   Optional<NamedOutboxes> namedOutboxes(StreamId outgoing, BlockRef finalized)
       throws ChainUnavailableException {

@@ -74,7 +74,7 @@ public final class ContractErrors {
     }
     return KnownErrors.find(selector)
         .map(known -> sentence(known, data))
-        .orElse("the recipient refused it with an error of its own, 0x" + selector);
+        .orElse("the recipient reverted with the unknown custom error 0x" + selector);
   }
 
   private static String sentence(KnownErrors.Known known, byte[] data) {

@@ -21,7 +21,9 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
    * Returns the configuration errors that the contracts reveal, or an empty list if there are none.
    */
   List<Mistake> findErrors(StreamId outgoing) throws ChainUnavailableException {
-    return pool.confirmed("what the contracts say of each other", rpc -> findErrors(rpc, outgoing));
+    return pool.confirmed(
+        "the addresses that the Outbox and the Inbox store for each other",
+        rpc -> findErrors(rpc, outgoing));
   }
 
   private List<Mistake> findErrors(RpcEndpoint endpoint, StreamId outgoing)
@@ -47,11 +49,12 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
     if (outboxOfInbox.isPresent() && !isOutboxNamed && (isInboxNamed || inboxOfOutbox.isEmpty())) {
       return List.of(
           configError(
-              "outbox", outbox, "write " + outboxOfInbox.get() + ", which the Inbox names"));
+              "outbox", outbox, "write " + outboxOfInbox.get() + ", which is stored in the Inbox"));
     }
     if (inboxOfOutbox.isPresent() && !isInboxNamed && (isOutboxNamed || outboxOfInbox.isEmpty())) {
       return List.of(
-          configError("inbox", inbox, "write " + inboxOfOutbox.get() + ", which the Outbox names"));
+          configError(
+              "inbox", inbox, "write " + inboxOfOutbox.get() + ", which is stored in the Outbox"));
     }
     if (inboxOfOutbox.isPresent()) {
       return List.of(
@@ -64,7 +67,7 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
                   + outbox
                   + " to Inbox "
                   + inboxOfOutbox.get()
-                  + ": write both of one deployment"));
+                  + ": write both addresses from the same deployment"));
     }
     String swappedHint = returnedAddress(responses.get(2)).isPresent() ? "this is the Inbox: " : "";
     return List.of(
@@ -100,7 +103,7 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
                 Long.toString(start),
                 "write the block in which the Outbox was deployed, or an earlier one: "
                     + missed
-                    + " messages were sent before this one"));
+                    + " messages were sent before the configured block"));
   }
 
   private static Mistake configError(String key, BridgeAddress value, String remedy) {
@@ -126,6 +129,6 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
    */
   private static byte[] data(RpcResponse response) throws EndpointFaultException {
     boolean isReverted = response instanceof RpcResponse.Failure failure && failure.isRevert();
-    return isReverted ? new byte[0] : response.object("a contract's answer").asData();
+    return isReverted ? new byte[0] : response.object("a contract's return data").asData();
   }
 }

@@ -6,9 +6,9 @@ package dev.mallard.chain.evm;
  */
 public enum ContractsFeature {
   /**
-   * {@code Outbox.open} records the remote contracts, attestations can name their Outbox, and
-   * {@code addSource} works only once. In earlier versions {@code addSource} opens the stream, and
-   * can be repeated until the first delivery.
+   * {@code Outbox.open} records the remote contracts, attestations can be bound to the source's
+   * Outbox, and {@code addSource} works only once. In earlier versions {@code addSource} opens the
+   * stream, and can be repeated until the first delivery.
    */
   OPENING(2),
 
@@ -27,13 +27,13 @@ public enum ContractsFeature {
 
   /**
    * A payout records its entry, cancelling a payout opens a claim, and a failed transfer is
-   * refunded only once. In earlier versions a cancelled payout is lost, and every answer to a
-   * failed transfer triggers a refund.
+   * refunded only once. In earlier versions a cancelled payout is lost, and every failure
+   * notification for a transfer triggers a refund.
    */
   CLAIMS(2),
 
   /**
-   * The StakeRegistry has a cap on new bonds, admission of validators and a floor on total stake,
+   * The StakeRegistry has a cap on new bonds, admission of validators and a minimum total stake,
    * and it exposes the slashed stake.
    */
   STAKE_LIMITS(2),
@@ -58,7 +58,7 @@ public enum ContractsFeature {
 
   /**
    * Only transfers recorded in {@code TokenBridge.isSent} are refunded. In earlier versions the
-   * answer to a forged transfer also triggers a refund.
+   * failure notification for a forged transfer also triggers a refund.
    */
   RECORDED_TRANSFERS(2, 1),
 

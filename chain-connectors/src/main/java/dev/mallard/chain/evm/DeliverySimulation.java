@@ -33,7 +33,9 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
       Set.of(Inbox.INSUFFICIENTGAS_ERROR.getName(), Inbox.TABLENOTSTORED_ERROR.getName());
 
   private static final Submission NO_STATE_OVERRIDES =
-      new Submission.NotYet("this RPC simulates nothing behind a pending delivery");
+      new Submission.NotYet(
+          "this RPC lacks state overrides, so it cannot simulate a delivery that follows a pending"
+              + " one");
 
   private static final Submission NEXT_EPOCH =
       new Submission.NotYet("the validator set that certifies it is in a pending delivery");
@@ -123,7 +125,7 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
   private Verdict verdict(RpcResponse response, long gasMax, boolean hasOverrides)
       throws EndpointFaultException {
     if (!(response instanceof RpcResponse.Failure failure)) {
-      return new Verdict(Optional.empty(), response.object("the gas").asNumber());
+      return new Verdict(Optional.empty(), response.object("the gas estimate").asNumber());
     }
     String text = failure.message().toLowerCase(Locale.ROOT);
     String name = failure.errorName();

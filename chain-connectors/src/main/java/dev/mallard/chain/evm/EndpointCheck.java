@@ -76,7 +76,7 @@ final class EndpointCheck {
             heads.latest().map(BlockRef::number).orElse(0L));
     if (view.latestNumber() < newest) {
       throw new EndpointFaultException.Behind(
-          "stale: its newest block is " + view.latestNumber() + ", and " + newest + " exists");
+          "stale: its newest block is " + view.latestNumber() + ", but " + newest + " exists");
     }
     for (Part part : parts) {
       part.check(endpoint, view.heads().latest().ref());

@@ -118,8 +118,8 @@ final class EndpointState {
 
   /**
    * Records that the given endpoints have finalized a further block on the node's chain, which
-   * overrules a fork that this endpoint reports. Confirming an old block again would not be enough,
-   * because a stalled endpoint does that after a real reorg.
+   * overrules a fork that this endpoint reports, unless it is one of them. Confirming an old block
+   * again would not be enough, because a stalled endpoint does that after a real reorg.
    */
   synchronized void onFinalityAdvanced(Set<RpcEndpoint> confirming) {
     isForkOverruled = !confirming.contains(endpoint) && (isForkOverruled || state == State.FORKED);

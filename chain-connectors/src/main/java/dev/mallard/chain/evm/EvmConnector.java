@@ -282,7 +282,7 @@ public final class EvmConnector implements ChainConnector {
     RpcCall call =
         RpcCall.view(options.outbox(), OUTBOX.firstEpoch(id(outgoing.destination())), "finalized");
     return pool.confirmedView(
-        "in which epoch stream " + outgoing + " began",
+        "the first epoch of stream " + outgoing,
         call,
         words -> new Epoch(Math.max(1, words.number(0))));
   }

@@ -56,7 +56,12 @@ public record EvmOptions(
     boolean known = plain.equals(url.getScheme()) || secure.equals(url.getScheme());
     if (!known || url.getHost() == null) {
       throw new IllegalArgumentException(
-          HttpEndpoint.name(url) + " is no " + plain + ":// or " + secure + ":// URL with a host");
+          HttpEndpoint.name(url)
+              + " is not a valid "
+              + plain
+              + ":// or "
+              + secure
+              + ":// URL with a host");
     }
   }
 }

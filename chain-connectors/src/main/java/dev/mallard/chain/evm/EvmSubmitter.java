@@ -105,7 +105,7 @@ final class EvmSubmitter implements DeliverySubmitter {
       isMarginRefused |= sent.isTooLarge();
       refused = sent.reason();
     }
-    throw new ChainUnavailableException("the chain takes no transaction: " + refused);
+    throw new ChainUnavailableException("the chain rejects the transaction: " + refused);
   }
 
   /**
@@ -144,7 +144,8 @@ final class EvmSubmitter implements DeliverySubmitter {
       RpcPool.Reading<DeliverySimulation.Verdict> reading =
           endpoint -> simulation.simulate(endpoint, delivery, data, guess, gasCap, precedingNonce);
       probe.onSimulating(reading);
-      verdict = pool.tip().readFresh(() -> pool.read("what the Inbox says to a delivery", reading));
+      verdict =
+          pool.tip().readFresh(() -> pool.read("the result of a delivery simulation", reading));
 
     } catch (ChainUnavailableException unavailable) {
       if (worstCaseGas > gasCap || failedSimulationIndex != delivery.firstIndex()) {
@@ -160,8 +161,8 @@ final class EvmSubmitter implements DeliverySubmitter {
     }
     if (verdict.lacksStateOverrides() && !isNoOverridesLogged.getAndSet(true)) {
       LOG.info(
-          "stream {}: the chain's RPC knows no state overrides, so one delivery is in flight at a"
-              + " time; a node that knows them is faster",
+          "stream {}: the chain's RPC does not support state overrides, so only one delivery is in"
+              + " flight at a time; a chain node that supports them gives higher throughput",
           delivery.stream());
     }
     return verdict;

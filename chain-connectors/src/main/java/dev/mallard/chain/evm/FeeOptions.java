@@ -39,17 +39,17 @@ public record FeeOptions(
         || priorityFeeMin.compareTo(priorityFeeMax) > 0
         || priorityFeeMax.compareTo(feePerGasMax) > 0) {
       throw new IllegalArgumentException(
-          "fees must rise from priorityFeeMin ("
+          "fees must satisfy 0 <= priorityFeeMin ("
               + priorityFeeMin
-              + ") over priorityFeeMax ("
+              + ") <= priorityFeeMax ("
               + priorityFeeMax
-              + ") to feePerGasMax ("
+              + ") <= feePerGasMax ("
               + feePerGasMax
               + ")");
     }
     if (bumpAfterBlocks < 1 || gasMax < 100_000) {
       throw new IllegalArgumentException(
-          "bumpAfterBlocks is at least 1 and gasMax at least 100000, got "
+          "bumpAfterBlocks must be at least 1 and gasMax at least 100000, got "
               + bumpAfterBlocks
               + " and "
               + gasMax);

@@ -39,7 +39,7 @@ final class FinalityCheck {
             && byHash.equals(again);
     if (!isConfirmed) {
       return new EndpointFaultException.Suspect(
-          "disagrees with itself about block "
+          "gave inconsistent responses for block "
               + expected.number()
               + ": "
               + found

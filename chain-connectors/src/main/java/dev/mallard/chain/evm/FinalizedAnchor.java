@@ -17,8 +17,8 @@ final class FinalizedAnchor {
   /** The strength of the evidence for a block's hash. */
   enum Proof {
     /**
-     * An endpoint named the block once, so the response may have been garbled. Its parent is
-     * certain.
+     * An endpoint reported the block only once, so its hash may be garbled. Its parent is the
+     * previous anchor, which serves as the fallback.
      */
     NAMED,
     /** An endpoint served the block twice, or a later block links to it. */
@@ -65,7 +65,10 @@ final class FinalizedAnchor {
     onFork(replaced);
   }
 
-  /** Records that a quorum of endpoints has replaced the anchor, and detaches the node. */
+  /**
+   * Records that a quorum of endpoints reports a different block at a finalized height, and
+   * detaches the node.
+   */
   synchronized void onFork(OutboxRead.FinalityBroken replaced) {
     fork = fork == null ? replaced : fork;
     isDetached = true;

@@ -67,7 +67,10 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
             .anyMatch(view -> view.latestNumber() >= number && has(view, ChainHeads::latest, head));
   }
 
-  /** Returns the view with the highest head of one kind that a quorum has reached and shares. */
+  /**
+   * Returns the view with the highest head (latest or finalized, as {@code kind} selects) that a
+   * quorum of endpoints has on its chain, or empty if there is none from {@code numberMin} up.
+   */
   private Optional<HeadView> highest(Function<ChainHeads, BlockHead> kind, long numberMin) {
     ToLongFunction<HeadView> number = view -> kind.apply(view.heads()).ref().number();
     List<HeadView> descending =

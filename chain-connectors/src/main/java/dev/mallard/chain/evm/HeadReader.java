@@ -40,8 +40,9 @@ final class HeadReader {
   }
 
   /**
-   * Polls the endpoints for their heads and advances the anchor. While the node is detached from
-   * the anchor, the endpoints' heads are still returned, so that an operator can see them.
+   * Polls the endpoints for their heads and advances the {@link FinalizedAnchor}. If no endpoint
+   * has the anchor's block, the endpoints' heads are still returned, so that an operator can see
+   * them.
    */
   ChainHeads read() throws ChainUnavailableException {
     HeadView.Known known = known();

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The heads of one endpoint, checked against each other and against the anchor.
+ * The heads of one endpoint, checked against each other and against the anchor, which is the newest
+ * finalized block that this node knows ({@link FinalizedAnchor}).
  *
  * @param anchor the endpoint's finalized head, as a candidate for the next anchor
  * @param extras the responses to the extra calls that were batched with the request
@@ -25,7 +26,7 @@ record HeadView(
     boolean isAvalanche,
     List<RpcResponse> extras) {
 
-  /** An anchor this far behind the finalized head may have been pruned. */
+  /** A block more than this many blocks behind the finalized head may have been pruned. */
   private static final int PRUNABLE_DEPTH = 1_024;
 
   /**
@@ -77,7 +78,7 @@ record HeadView(
       throws EndpointFaultException {
     if (finalized.number() > latest.number()) {
       throw new EndpointFaultException.Suspect(
-          "finalized block " + finalized + " is beyond the newest " + latest);
+          "finalized block " + finalized + " is ahead of the newest block " + latest);
     }
     if (anchor.isPresent() && finalized.number() < anchor.get().ref().number()) {
       throw new EndpointFaultException.Behind(
@@ -151,7 +152,7 @@ record HeadView(
     BlockRef again = BlockReader.head(byNumber, byTag.ref().number()).ref();
     if (!again.equals(byTag.ref())) {
       throw new EndpointFaultException.Suspect(
-          "disagrees with itself about its head: " + byTag.ref() + ", then " + again);
+          "gave inconsistent responses for its head: " + byTag.ref() + ", then " + again);
     }
   }
 

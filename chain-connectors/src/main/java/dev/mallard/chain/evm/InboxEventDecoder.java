@@ -29,9 +29,9 @@ final class InboxEventDecoder {
   private InboxEventDecoder() {}
 
   /**
-   * Decodes one log. The Inbox emits receipts and answers as the remote chain sent them, so a
-   * Byzantine chain can make them malformed. Such an event yields an empty result instead of a
-   * fault, because events are only used for display.
+   * Decodes one log. The Inbox emits receipts and return data ({@code AnswerReceived}) as the
+   * remote chain sent them, so a Byzantine chain can make them malformed. Such an event yields an
+   * empty result instead of a fault, because events are only used for display.
    */
   static Optional<InboxEvent> decode(LogRecord log, BlockHead head) throws EndpointFaultException {
     Hash32 event = log.topics().getFirst();
@@ -76,7 +76,7 @@ final class InboxEventDecoder {
     }
     byte[] outcomes = data.dynamicBytes(1);
     if (outcomes.length > OUTCOMES_MAX) {
-      throw new EndpointFaultException("a receipt of " + outcomes.length + " entries");
+      throw new EndpointFaultException("oversized receipt: " + outcomes.length + " entries");
     }
     return new InboxEvent.ReceiptReceived(
         head, log.transaction(), data.number(0), outcomes(outcomes));

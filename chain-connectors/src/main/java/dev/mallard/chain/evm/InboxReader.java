@@ -71,7 +71,7 @@ final class InboxReader {
       try {
         return state(stream, at, cached.get());
       } catch (EndpointFaultException unusable) {
-        LOG.debug("asking for the Inbox at block {} again: {}", at, unusable.getMessage());
+        LOG.debug("requesting the Inbox's state at block {} again: {}", at, unusable.getMessage());
       }
     }
     Response response =
@@ -127,7 +127,7 @@ final class InboxReader {
       throw new EndpointFaultException(
           "the Inbox "
               + inbox
-              + " knows no validator set of chain "
+              + " has no validator set of chain "
               + stream.source()
               + ": check its address, or set it up");
     }
@@ -167,7 +167,7 @@ final class InboxReader {
           new FaultModel(new Stake(words.unsigned(2, 256)), new Stake(words.unsigned(3, 256)));
       return new StakeTable(source, epoch, validators, faults);
     } catch (IllegalArgumentException e) {
-      throw new EndpointFaultException("unsound validator set: " + e.getMessage(), e);
+      throw new EndpointFaultException("invalid validator set: " + e.getMessage(), e);
     }
   }
 
@@ -224,7 +224,7 @@ final class InboxReader {
     Set<BlockRef> blocks = new LinkedHashSet<>();
     for (LogRecord log : logs) {
       if (log.block().number() < from || log.block().number() > to) {
-        throw new EndpointFaultException.Suspect("told of logs outside the blocks asked for");
+        throw new EndpointFaultException.Suspect("returned logs outside the requested block range");
       }
       blocks.add(log.block());
     }
@@ -244,6 +244,6 @@ final class InboxReader {
 
   private AbiReader words(RpcResponse response) throws EndpointFaultException {
     return response.abi(
-        "the Inbox' state", inbox + ": check the Inbox' address, or wait for its deployment");
+        "the Inbox's state", inbox + ": check the Inbox's address, or wait for its deployment");
   }
 }

@@ -171,7 +171,7 @@ final class InboxStateVerifier {
       throw disagreement(
           state,
           logged.count() == claimed.count()
-              ? "its logs have other ones"
+              ? "its logs show different entries"
               : "its logs end at entry " + logged.count());
     }
     @Nullable Verified before = verified.get(source);

@@ -108,18 +108,18 @@ final class JsonRpcWire {
         }
         throw new EndpointFaultException("refused the batch: " + failure);
       }
-      throw new EndpointFaultException("malformed answer: no JSON-RPC batch");
+      throw new EndpointFaultException("malformed response: not a JSON-RPC batch");
     }
     Map<Integer, RpcResponse> byId = new TreeMap<>();
     for (JsonNode element : root) {
       JsonNode id = element.get("id");
       if (id == null || !id.isInt() || id.intValue() < 0 || id.intValue() >= calls) {
-        throw new EndpointFaultException("malformed answer: an id that was not asked");
+        throw new EndpointFaultException("malformed response: an id that matches no request");
       }
       byId.put(id.intValue(), toResponse(element));
     }
     if (byId.size() < calls) {
-      throw new EndpointFaultException("answered only a part of " + calls + " calls");
+      throw new EndpointFaultException("responded to only some of " + calls + " calls");
     }
     return List.copyOf(byId.values());
   }
@@ -143,9 +143,9 @@ final class JsonRpcWire {
 
   private static EndpointFaultException malformed(byte[] body) {
     return new EndpointFaultException(
-        "malformed answer: "
+        "malformed response: "
             + body.length
-            + " bytes that are no whole JSON, beginning with '"
+            + " bytes that are not valid JSON, beginning with '"
             + new String(body, 0, Math.min(SHOWN_BYTES, body.length), StandardCharsets.US_ASCII)
                 .replaceAll("[^ -~]", "?")
             + "'");
@@ -158,7 +158,7 @@ final class JsonRpcWire {
     }
     JsonNode result = element.get("result");
     if (result == null) {
-      throw new EndpointFaultException("malformed answer: neither result nor error");
+      throw new EndpointFaultException("malformed response: neither result nor error");
     }
     return new RpcResponse.Result(result);
   }

@@ -48,7 +48,7 @@ record LogRecord(
       throw new EndpointFaultException.LimitExceeded(String.valueOf(failure.fault().getMessage()));
     }
     List<LogRecord> logs = new ArrayList<>();
-    for (RpcObject element : response.object("the answer to eth_getLogs").elements()) {
+    for (RpcObject element : response.object("the result of eth_getLogs").elements()) {
       LogRecord log = read(element, contract);
       if (log.topics.size() < 2 || !events.contains(log.topics.getFirst())) {
         throw unrequestedLogs();
@@ -64,7 +64,7 @@ record LogRecord(
    */
   AbiReader topic(int position) throws EndpointFaultException {
     if (position >= topics.size()) {
-      throw new EndpointFaultException("malformed answer: an event without its topics");
+      throw new EndpointFaultException("malformed response: an event without its topics");
     }
     return new AbiReader(topics.get(position).toBytes());
   }
@@ -78,18 +78,19 @@ record LogRecord(
   }
 
   private static EndpointFaultException unrequestedLogs() {
-    return new EndpointFaultException.Suspect("told of logs that were not asked for");
+    return new EndpointFaultException.Suspect("returned logs that do not match the filter");
   }
 
   private static LogRecord read(RpcObject log, BridgeAddress contract)
       throws EndpointFaultException {
     boolean removed = log.has("removed") && log.field("removed").isTrue();
     if (removed || !log.field("address").asAddress().equals(contract)) {
-      throw new EndpointFaultException.Suspect("told of removed logs or of another contract's");
+      throw new EndpointFaultException.Suspect(
+          "returned removed logs, or logs of another contract");
     }
     List<RpcObject> elements = log.field("topics").elements();
     if (elements.size() > TOPICS_MAX) {
-      throw new EndpointFaultException("malformed answer: " + elements.size() + " topics");
+      throw new EndpointFaultException("malformed response: " + elements.size() + " topics");
     }
     List<Hash32> topics = new ArrayList<>(elements.size());
     for (RpcObject topic : elements) {

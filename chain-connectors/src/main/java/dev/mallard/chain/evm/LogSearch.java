@@ -61,7 +61,7 @@ public final class LogSearch {
           ? List.of()
           : List.of(ObjectMapperFactory.getObjectMapper().treeToValue(logs, Log[].class));
     } catch (JacksonException malformed) {
-      throw new EndpointFaultException("malformed answer: no list of logs", malformed);
+      throw new EndpointFaultException("malformed response: not a list of logs", malformed);
     }
   }
 }

@@ -59,7 +59,7 @@ final class NewHeadSubscription implements AutoCloseable {
     this.addresses = new AddressFailover(url, http, limits.requestTimeout());
     this.limits = limits;
     this.onNewHead = onNewHead;
-    this.thread = Thread.ofVirtual().name("head-hints").unstarted(this::run);
+    this.thread = Thread.ofVirtual().name("new-heads").unstarted(this::run);
   }
 
   void start() {
@@ -96,7 +96,7 @@ final class NewHeadSubscription implements AutoCloseable {
       failuresInARow = wasSubscribed ? 0 : failuresInARow + 1;
       Duration pause = limits.backoff(failuresInARow);
       LOG.debug(
-          "head hints from {} ended; connecting again in {} ms, polling goes on",
+          "the new-head subscription at {} ended; reconnecting in {} ms, polling continues",
           HttpEndpoint.name(url),
           pause.toMillis());
       try {
@@ -134,10 +134,10 @@ final class NewHeadSubscription implements AutoCloseable {
       byte[] text = new JsonRpcWire().encode(List.of(subscribe));
       await(socket.sendText(new String(text, StandardCharsets.UTF_8), true));
       while (!closed && session.isAlive(socket)) {
-        LOG.trace("the connection to {} stands", HttpEndpoint.name(url));
+        LOG.trace("the connection to {} is alive", HttpEndpoint.name(url));
       }
     } catch (ExecutionException | TimeoutException e) {
-      LOG.debug("no head hints from {}: {}", HttpEndpoint.name(url), String.valueOf(e));
+      LOG.debug("no new-head notifications from {}: {}", HttpEndpoint.name(url), String.valueOf(e));
     } finally {
       socket.abort();
     }
@@ -234,7 +234,10 @@ final class NewHeadSubscription implements AutoCloseable {
 
     @Override
     public void onError(WebSocket socket, Throwable error) {
-      LOG.debug("head hints from {}: {}", HttpEndpoint.name(url), String.valueOf(error));
+      LOG.debug(
+          "the new-head subscription at {} failed: {}",
+          HttpEndpoint.name(url),
+          String.valueOf(error));
       end(socket);
     }
 

@@ -43,7 +43,7 @@ final class NonceCheck {
    */
   boolean isTakenByAnother(Set<Hash32> own) throws ChainUnavailableException {
     if (finalized.isEmpty()) {
-      finalized = pool.read("who used a nonce", this::search);
+      finalized = pool.read("the transaction that used a nonce", this::search);
     }
     return finalized.filter(hash -> !own.contains(hash)).isPresent();
   }

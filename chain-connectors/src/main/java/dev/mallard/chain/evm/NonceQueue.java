@@ -71,8 +71,8 @@ final class NonceQueue {
   private final List<PendingDelivery> deliveries = new ArrayList<>();
 
   /**
-   * The last offer under each nonce, which pools may still hold. A nonce without a pending delivery
-   * is free for reuse, because its delivery was abandoned.
+   * The transaction last broadcast under each nonce, which transaction pools may still hold. A
+   * nonce without a pending delivery is free for reuse, because its delivery was abandoned.
    */
   private final NavigableMap<Long, Offer> offers = new TreeMap<>();
 
@@ -93,10 +93,10 @@ final class NonceQueue {
   private long loggedStalledNonce = -1;
 
   /**
-   * The transaction that was last offered under a nonce.
+   * A call with its fees, as last broadcast under a nonce.
    *
-   * @param isTooLow whether the next offer must outbid this one, normally because a pool has
-   *     refused it as an underpriced replacement
+   * @param isTooLow whether the next transaction with this nonce must outbid this one, normally
+   *     because a pool has refused it as an underpriced replacement
    */
   private record Offer(DeliveryCall call, Fees fees, boolean isTooLow) {}
 
@@ -144,9 +144,9 @@ final class NonceQueue {
   }
 
   /**
-   * Offers a refused delivery again under the same nonce, so that at most one version is mined. The
-   * queue does not track it, and the next delivery may replace it. Returns empty if the nonce has
-   * been used meanwhile.
+   * Broadcasts a refused delivery again under the same nonce, so that at most one version is mined.
+   * The queue does not track it, and the next delivery may replace it. Returns empty if the nonce
+   * has been used meanwhile.
    */
   synchronized Optional<TransactionSender.Broadcast> offerAgain(DeliveryCall call, long nonce)
       throws ChainUnavailableException {
@@ -306,8 +306,8 @@ final class NonceQueue {
   }
 
   /**
-   * Broadcasts a transaction and records it as the nonce's last offer. The record stays after an
-   * ambiguous error, because a pool may have accepted the transaction before the error.
+   * Broadcasts a transaction and records it in {@link #offers}. The record stays after an ambiguous
+   * error, because a pool may have accepted the transaction before the error.
    */
   private TransactionSender.Broadcast broadcast(
       DeliveryCall call,
@@ -360,8 +360,9 @@ final class NonceQueue {
   }
 
   /**
-   * Returns the offer to make under a nonce, with fees that outbid the nonce's last offer where
-   * possible. A delivery whose last broadcast got no response is repeated unchanged.
+   * Returns the call and fees to broadcast under a nonce. Where possible, the fees outbid {@code
+   * last}, the previous broadcast under that nonce. A delivery whose last broadcast got no response
+   * is repeated unchanged.
    */
   private Offer offer(DeliveryCall call, @Nullable Offer last, GasPrice price) {
     if (last == null) {
@@ -390,8 +391,8 @@ final class NonceQueue {
   }
 
   /**
-   * Returns why the account cannot pay for an offer, from its balance or from the stream's share of
-   * it, or empty if it can.
+   * Returns why the account cannot pay for a transaction, from its balance or from the stream's
+   * share of it, or empty if it can.
    */
   private Optional<Submission> refusal(
       Offer offer, List<PendingDelivery> before, AccountState state) {
@@ -413,9 +414,9 @@ final class NonceQueue {
         ? Optional.empty()
         : Optional.of(
             cannotPay(
-                "what it has left is for other chains than "
+                "its remaining balance is reserved for chains other than "
                     + stream.get().source()
-                    + ", which the Inbox's guardian can pause if nobody wants what it sends",
+                    + ", which the Inbox's guardian can pause if its messages are unwanted",
                 own));
   }
 
@@ -424,7 +425,8 @@ final class NonceQueue {
    * pending, because they cost less than they reserve and so release funds when mined.
    */
   private Submission cannotPay(String cause, List<PendingDelivery> inFlight) {
-    String reason = "fund account " + account.address() + ", it cannot pay a delivery: " + cause;
+    String reason =
+        "fund account " + account.address() + ", it cannot pay for a delivery: " + cause;
     return inFlight.isEmpty() ? new Submission.CannotPay(reason) : new Submission.NotYet(reason);
   }
 
@@ -516,7 +518,8 @@ final class NonceQueue {
     }
     LOG.atLevel(minedCount == loggedStalledNonce ? Level.DEBUG : Level.INFO)
         .log(
-            "account {}: nonce {} is still pending, so {} transactions are sent again with a fee bump",
+            "account {}: nonce {} is still pending, so {} transactions are sent again with a fee"
+                + " bump",
             account.address(),
             minedCount,
             waiting.size());
@@ -532,7 +535,8 @@ final class NonceQueue {
 
   /**
    * Resends a delivery under the given nonce, and returns whether it was accepted. Within the fee
-   * bounds, it outbids both the delivery's and the nonce's earlier offers.
+   * bounds, it outbids both the delivery's previous transaction and the previous one with that
+   * nonce.
    *
    * @param isPassedOver whether blocks were produced without the transaction, as opposed to a mere
    *     timeout

@@ -78,8 +78,8 @@ record OutboxHistory(OutboxLogs logs) {
 
   /**
    * Returns the number of the block that holds an entry's log. The search runs backwards from the
-   * newest block, so the pruning horizon need not be known and may move. The window doubles until
-   * the first refusal, and halves with each refusal.
+   * newest block, so the oldest retained block need not be known and may change. The window doubles
+   * until the first refusal, and halves with each refusal.
    */
   private long blockOf(long index, long from, long to) throws EndpointFaultException {
     OutboxLogs.IndexRange range = new OutboxLogs.IndexRange(index, index);
@@ -104,7 +104,7 @@ record OutboxHistory(OutboxLogs logs) {
       }
     }
     throw new EndpointFaultException(
-        "the log of entry " + index + " is in no block after " + end + refusal);
+        "the log of entry " + index + " was not found in any block after " + end + refusal);
   }
 
   /**

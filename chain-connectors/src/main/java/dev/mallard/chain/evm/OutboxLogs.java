@@ -38,8 +38,8 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
       throws EndpointFaultException {
     AbiReader words =
         response.abi(
-            "the Outbox' state",
-            outbox + ": check the Outbox' address, or wait for its deployment");
+            "the Outbox's state",
+            outbox + ": check the Outbox's address, or wait for its deployment");
     return new StreamState(words.number(0), words.hash(1));
   }
 
@@ -73,7 +73,7 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
       for (LogRecord log : read(responses.get(i))) {
         if (!log.block().equals(blocks.get(i))) {
           throw new EndpointFaultException.Suspect(
-              "asked for logs of block " + blocks.get(i) + ", got some of " + log.block());
+              "requested logs of block " + blocks.get(i) + ", got logs of block " + log.block());
         }
         inBlock.add(SentLog.read(log));
       }
@@ -133,11 +133,11 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
       long block = log.block().number();
       if (block < page.from() || block > page.to()) {
         throw new EndpointFaultException.Suspect(
-            "asked for logs of blocks "
+            "requested logs of blocks "
                 + page.from()
                 + ".."
                 + page.to()
-                + ", got some of "
+                + ", got logs of block "
                 + block);
       }
       if (!found.isEmpty() && found.getLast().block() == block) {
@@ -161,7 +161,11 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
       }
       if (to < 0) {
         throw new EndpointFaultException.Suspect(
-            "logs are missing: entry " + last + " of stream " + stream + " is in no block");
+            "logs are missing: entry "
+                + last
+                + " of stream "
+                + stream
+                + " was not found in any block");
       }
       LogReader.Page<LogRecord> page =
           endpoint.logs().newest(0, to, query(new IndexRange(range.first(), last)));
@@ -173,7 +177,7 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
                   + sentLog.entry().index()
                   + " where "
                   + last
-                  + " must be");
+                  + " was expected");
         }
         sent.addFirst(sentLog);
         last--;

@@ -159,7 +159,7 @@ final class OutboxReader {
             RpcCall.view(
                 outbox, BridgeAbi.OUTBOX.feesHeld(BridgeAbi.id(stream.destination())), "latest"));
     return pool.read(
-        "the fees of messages that wait",
+        "the fees held for pending messages",
         endpoint -> {
           List<RpcResponse> responses = endpoint.send(calls);
           if (OutboxLogs.parseState(responses.getFirst(), outbox).count() < count) {

@@ -301,7 +301,7 @@ final class OutboxScan {
                 + log.entry().index()
                 + " where "
                 + index
-                + " must be");
+                + " was expected");
       }
       accs.add(accumulator.extend(logs.stream(), accs.getLast(), log.entry()));
       requireAcc(accs.getLast(), log.acc(), head.ref());
@@ -367,12 +367,12 @@ final class OutboxScan {
       throws EndpointFaultException {
     if (!computed.equals(reported)) {
       throw new EndpointFaultException.Suspect(
-          "the entries up to block " + at + " do not give the Outbox' accumulator");
+          "the entries up to block " + at + " do not match the Outbox's accumulator");
     }
   }
 
   private static EndpointFaultException missingLogs(long read, long reported) {
     return new EndpointFaultException.Suspect(
-        "logs are missing: entries end at " + read + ", the Outbox tells of " + reported);
+        "logs are missing: entries end at " + read + ", but the Outbox reports " + reported);
   }
 }

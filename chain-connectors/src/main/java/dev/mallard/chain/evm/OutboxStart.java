@@ -62,7 +62,7 @@ record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
               + outbox
               + " in the finalized block "
               + finalized
-              + ": check the Outbox' address, or wait until its deployment is finalized");
+              + ": check the Outbox's address, or wait until its deployment is finalized");
     }
     long without = 0;
     long with = finalized;
@@ -86,6 +86,6 @@ record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
   }
 
   private static boolean hasCode(RpcResponse response) throws EndpointFaultException {
-    return response.object("the Outbox' code").asData().length > 0;
+    return response.object("the Outbox's code").asData().length > 0;
   }
 }

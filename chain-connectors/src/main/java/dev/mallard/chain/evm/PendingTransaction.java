@@ -109,7 +109,7 @@ final class PendingTransaction {
    * Returns the exception for a refused broadcast: an {@link UnconfirmedException} unless the
    * refusal is final. A refusal of the last version says nothing about earlier versions.
    *
-   * @param versions the hashes of all versions that were offered
+   * @param versions the hashes of all versions that were broadcast
    */
   static IOException refusal(TransactionSender.Broadcast sent, Set<Hash32> versions) {
     if (versions.size() == 1 && SendVerdict.isFinalRejection(sent.response())) {

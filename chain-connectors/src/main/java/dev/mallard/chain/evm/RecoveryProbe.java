@@ -63,7 +63,7 @@ final class RecoveryProbe {
     if (simulation.isPresent()) {
       RpcPool.Reading<?> reading = simulation.get();
       Object _ =
-          pool.tip().readFresh(() -> pool.read("what the Inbox says to a delivery", reading));
+          pool.tip().readFresh(() -> pool.read("the result of a delivery simulation", reading));
     }
     if (refused.isEmpty()) {
       AccountState _ = AccountState.read(pool, payer);
@@ -80,7 +80,7 @@ final class RecoveryProbe {
         refused = Optional.of(last.withoutMargin());
       }
       throw new ChainUnavailableException(
-          "the chain takes no transaction: " + refusal.get().refusal());
+          "the chain rejects the transaction: " + refusal.get().refusal());
     }
     refused = Optional.empty();
     queue.health().onAccepted();

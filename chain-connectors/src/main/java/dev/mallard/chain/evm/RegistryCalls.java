@@ -68,12 +68,12 @@ final class RegistryCalls {
   OptionalLong estimateGas(String data) throws ChainUnavailableException {
     RpcCall estimate = new RpcCall("eth_estimateGas", List.of(transaction(data), "latest"));
     return pool.read(
-        "what the StakeRegistry says to a call",
+        "the result of a StakeRegistry call simulation",
         endpoint -> {
           RpcResponse response = endpoint.send(estimate);
           return response instanceof RpcResponse.Failure
               ? OptionalLong.empty()
-              : OptionalLong.of(response.object("the gas").asNumber());
+              : OptionalLong.of(response.object("the gas estimate").asNumber());
         });
   }
 
@@ -86,7 +86,7 @@ final class RegistryCalls {
   Optional<String> revertReason(String data, Object block) throws ChainUnavailableException {
     RpcCall call = new RpcCall("eth_call", List.of(transaction(data), block));
     return pool.read(
-        "what the StakeRegistry says to a call",
+        "the result of a StakeRegistry call simulation",
         endpoint -> {
           if (!(endpoint.send(call) instanceof RpcResponse.Failure failure)) {
             return Optional.empty();
@@ -113,7 +113,7 @@ final class RegistryCalls {
   boolean send(String data, String description) throws ChainUnavailableException {
     OptionalLong needed = estimateGas(data);
     if (needed.isEmpty()) {
-      LOG.debug("the StakeRegistry does not hear {} now", description);
+      LOG.debug("not sending {} to the StakeRegistry: gas estimation failed", description);
       return false;
     }
     // The limit never falls below the estimate: with less gas the call would revert, still cost its
@@ -130,9 +130,9 @@ final class RegistryCalls {
     if (sent.submission().orElse(null) instanceof Submission.Sent transaction) {
       pendingCall = Optional.of(transaction);
       LOG.info(
-          "the StakeRegistry is told {}: transaction {}", description, transaction.transaction());
+          "sent {} to the StakeRegistry: transaction {}", description, transaction.transaction());
     } else {
-      LOG.debug("the StakeRegistry is told {} later: {}", description, sent);
+      LOG.debug("postponed sending {} to the StakeRegistry: {}", description, sent);
     }
     return pendingCall.isPresent();
   }

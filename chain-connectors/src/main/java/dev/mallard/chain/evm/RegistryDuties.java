@@ -29,8 +29,8 @@ final class RegistryDuties implements ValidatorDuties {
   private static final long HEARTBEAT_INTERVAL_SECONDS = TimeUnit.HOURS.toSeconds(6);
 
   /**
-   * The length of each validator's turn to end the epoch. It is long enough for the next validator
-   * to see that its predecessor has done so.
+   * How long a validator waits for each validator ahead of it before it ends the epoch itself. It
+   * is long enough to see that a predecessor has done so.
    */
   static final long TURN_SECONDS = 15;
 
@@ -96,12 +96,13 @@ final class RegistryDuties implements ValidatorDuties {
       return;
     }
     updateBackoff();
-    ValidatorStatus status = pool.read("when this node was last awake", this::readStatus);
+    ValidatorStatus status = pool.read("this node's last heartbeat", this::readStatus);
     if (status.isSlashed()) {
       if (!isSlashingLogged) {
         LOG.error(
-            "the bond of this node's key {} was slashed: it signed what the chain never sent. A third party may have the key;"
-                + " make a new one, on another machine, with `mallard init`, and join with that",
+            "the bond of this node's key {} was slashed: it attested to entries that the chain"
+                + " never sent. The key may be compromised; create a new one on another machine"
+                + " with `mallard init`, and join with the new key",
             calls.key());
       }
       isSlashingLogged = true;
@@ -109,7 +110,7 @@ final class RegistryDuties implements ValidatorDuties {
     }
     long now = clock.seconds(status.seconds());
     if (status.isListed() && now >= status.heartbeatAt() + HEARTBEAT_INTERVAL_SECONDS) {
-      boolean _ = calls.send(HEARTBEAT, "that it is awake");
+      boolean _ = calls.send(HEARTBEAT, "a heartbeat");
       return;
     }
     if (noteLosses(now / SLICE_SECONDS, turnsAhead)) {
@@ -118,20 +119,21 @@ final class RegistryDuties implements ValidatorDuties {
     if (calls.estimateGas(END_EPOCH).isEmpty()) {
       endableSince = 0;
       if (isBlockDue(status, now - turnsAhead * TURN_SECONDS)) {
-        boolean _ = calls.send(HEARTBEAT, "the time, with a heartbeat");
+        boolean _ = calls.send(HEARTBEAT, "a heartbeat (to produce a block)");
       }
       return;
     }
     endableSince = endableSince == 0 ? now : Math.min(endableSince, now);
     if (now >= endableSince + turnsAhead * TURN_SECONDS + backoffSeconds) {
-      boolean _ = calls.send(END_EPOCH, "that the epoch ends");
+      boolean _ = calls.send(END_EPOCH, "a call to end the epoch");
     }
   }
 
   /**
    * Returns whether a deadline falls after the newest block and no later than {@code until}. The
    * deadlines are the epoch's minimum and maximum age, and the time from which this node's new
-   * stake counts. Any new block settles the matter for all nodes.
+   * stake counts. A new block is then needed to advance the chain's time, and one from any node is
+   * enough.
    */
   private boolean isBlockDue(ValidatorStatus status, long until) throws ChainUnavailableException {
     if (until <= status.seconds()) {
@@ -184,8 +186,7 @@ final class RegistryDuties implements ValidatorDuties {
     lastCheckedMinute = minute;
     long offset = (minute + turnsAhead) % SLICE_COUNT * SLICE_SIZE;
     return calls.send(
-        REGISTRY.noteLosses(unsigned(offset)).encodeFunctionCall(),
-        "that some validators have lost stake");
+        REGISTRY.noteLosses(unsigned(offset)).encodeFunctionCall(), "a call to record lost stake");
   }
 
   private ValidatorStatus readStatus(RpcEndpoint endpoint) throws EndpointFaultException {
@@ -206,6 +207,6 @@ final class RegistryDuties implements ValidatorDuties {
   }
 
   private static AbiReader words(RpcResponse response) throws EndpointFaultException {
-    return response.abi("the StakeRegistry's answer");
+    return response.abi("the StakeRegistry's return data");
   }
 }

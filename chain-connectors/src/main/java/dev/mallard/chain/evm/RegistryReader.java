@@ -107,7 +107,8 @@ public final class RegistryReader implements ValidatorList {
                   ? -1
                   : ByteBuffer.wrap(payload).getLong(EXPIRY_OFFSET);
           if (end < 0 || end > Instant.MAX.getEpochSecond()) {
-            throw new EndpointFaultException("malformed answer: a validator set without an expiry");
+            throw new EndpointFaultException(
+                "malformed response: a validator set without an expiry");
           }
           return Optional.of(Instant.ofEpochSecond(end));
         });
@@ -154,7 +155,7 @@ public final class RegistryReader implements ValidatorList {
     try {
       return Registry.of(chain, new Epoch(epoch), answer.entries(), answer.faultModel());
     } catch (IllegalArgumentException unsound) {
-      throw new EndpointFaultException("unsound validator set: " + unsound.getMessage(), unsound);
+      throw new EndpointFaultException("invalid validator set: " + unsound.getMessage(), unsound);
     }
   }
 
@@ -169,6 +170,6 @@ public final class RegistryReader implements ValidatorList {
     String remedy = "check the StakeRegistry's address, or wait until its deployment is finalized";
     return endpoint
         .send(call)
-        .abi("the StakeRegistry's answer", contract + " in " + block + ": " + remedy);
+        .abi("the StakeRegistry's return data", contract + " in " + block + ": " + remedy);
   }
 }

@@ -44,15 +44,15 @@ final class RegistryReport implements LieReport {
   private static final int CALLS_MAX = STEPS_MAX + 8;
 
   /**
-   * The length of each node's turn to report. It is long enough to record an accumulator, prove an
-   * earlier one from it, and send the report.
+   * How long a node waits for each node ahead of it before it sends the report itself. It is long
+   * enough to record an accumulator, prove an earlier one from it, and send the report.
    */
   static final long TURN_SECONDS = 300;
 
   /** The assumed upper bound on the clock skew between chains and nodes. */
   private static final long SKEW_SECONDS = 60;
 
-  private static final String RESPONSE_DESCRIPTION = "the contract's answer";
+  private static final String RESPONSE_DESCRIPTION = "the contract's return data";
 
   private final HeadReader heads;
   private final AccumulatorHistory history;
@@ -149,7 +149,7 @@ final class RegistryReport implements LieReport {
       }
     }
     if (stage == Stage.OPEN && isBlockDue(now.latest(), turnsAhead)) {
-      boolean _ = calls.send(RegistryDuties.HEARTBEAT, "the time, with a heartbeat");
+      boolean _ = calls.send(RegistryDuties.HEARTBEAT, "a heartbeat (to produce a block)");
     }
     return stage;
   }
@@ -218,7 +218,7 @@ final class RegistryReport implements LieReport {
         REGISTRY.report(attestation, evidence.signature().toArrayUnsafe()).encodeFunctionCall();
     Optional<String> refusal = calls.revertReason(report, "latest");
     if (refusal.isEmpty()) {
-      return sendCall(report, "that " + signer + " has signed what was never sent");
+      return sendCall(report, "slashing evidence against " + signer);
     }
     if (refusal.get().equals(StakeRegistry.NOLIE_ERROR.getName())) {
       return prove(evidence, now.latest().ref().number());
@@ -246,9 +246,9 @@ final class RegistryReport implements LieReport {
       throw new ChainUnavailableException(
           "the chain's RPC says that "
               + signer
-              + " misbehaved, and the StakeRegistry that it did not: check the chain's node");
+              + " misbehaved, but the StakeRegistry disagrees: check the chain's node");
     }
-    return sendCall(step.get(), "what was sent to chain " + destination);
+    return sendCall(step.get(), "an accumulator proof for the stream to chain " + destination);
   }
 
   /**

@@ -42,11 +42,12 @@ public record RpcLimits(
               + ")");
     }
     if (backoffMin.isNegative() || backoffMax.compareTo(backoffMin) < 0) {
-      throw new IllegalArgumentException("back-off runs from " + backoffMin + " to " + backoffMax);
+      throw new IllegalArgumentException(
+          "invalid back-off range: " + backoffMin + " to " + backoffMax);
     }
     if (responseBytesMax < 1 << 16 || logRangeBlocksMax < 1) {
       throw new IllegalArgumentException(
-          "answers of at least 64 KiB and ranges of at least one block are needed");
+          "the response size limit must be at least 64 KiB, and the log range at least one block");
     }
   }
 

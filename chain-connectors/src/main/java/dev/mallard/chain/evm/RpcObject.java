@@ -31,7 +31,7 @@ record RpcObject(JsonNode node) {
 
   RpcObject field(String field) throws EndpointFaultException {
     if (!has(field)) {
-      throw new EndpointFaultException("malformed answer: no field " + field);
+      throw new EndpointFaultException("malformed response: no field " + field);
     }
     return new RpcObject(node.get(field));
   }
@@ -106,6 +106,6 @@ record RpcObject(JsonNode node) {
   private EndpointFaultException malformed(String expected) {
     String shown = node.isString() ? node.stringValue() : node.getNodeType().name();
     String cut = Printable.cut(shown, SHOWN_CHARS_MAX);
-    return new EndpointFaultException("malformed answer: wanted " + expected + ", got " + cut);
+    return new EndpointFaultException("malformed response: expected " + expected + ", got " + cut);
   }
 }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The RPC endpoints of one chain, with failover. Each read runs from start to finish against a
- * single endpoint, and starts over at the next endpoint after a fault. The sound endpoints are
+ * single endpoint, and starts over at the next endpoint after a fault. The healthy endpoints are
  * tried first, in their configured order, then the faulty ones. Thread-safe.
  */
 final class RpcPool {
@@ -112,7 +112,10 @@ final class RpcPool {
     /** Adds one endpoint's response. Returns the result if no further endpoint is needed. */
     Optional<R> add(EndpointState endpoint, T response);
 
-    /** Called when each endpoint of a group has been tried; returns the result if there is one. */
+    /**
+     * Called after each pass over a group of endpoints (healthy ones first, then faulty ones) in
+     * which {@link #add} gave no result. Returns the result if the responses so far are enough.
+     */
     default Optional<R> conclude() {
       return Optional.empty();
     }
@@ -143,7 +146,8 @@ final class RpcPool {
   <T> T view(String description, RpcCall call, Decoder<T> decoder)
       throws ChainUnavailableException {
     return read(
-        description, endpoint -> decoder.from(endpoint.send(call).abi("the contract's answer")));
+        description,
+        endpoint -> decoder.from(endpoint.send(call).abi("the contract's return data")));
   }
 
   /**
@@ -159,7 +163,8 @@ final class RpcPool {
   <T> T confirmedView(String description, RpcCall call, Decoder<T> decoder)
       throws ChainUnavailableException {
     return confirmed(
-        description, endpoint -> decoder.from(endpoint.send(call).abi("the contract's answer")));
+        description,
+        endpoint -> decoder.from(endpoint.send(call).abi("the contract's return data")));
   }
 
   /**
@@ -210,7 +215,7 @@ final class RpcPool {
           open = !open.isEmpty() && round < ROUNDS_MAX && pause(ROUND_PAUSE) ? open : List.of();
         }
       }
-      // With no alternative left, a previously sound endpoint that was unreachable is tried once
+      // With no alternative left, a previously healthy endpoint that was unreachable is tried once
       // more.
       List<EndpointState> unreachable =
           groups.getFirst().stream().filter(responses::wasUnreachable).toList();
@@ -244,7 +249,7 @@ final class RpcPool {
   }
 
   /**
-   * Returns the endpoints in groups, in the order to try them: sound, faulty, and faulty with a
+   * Returns the endpoints in groups, in the order to try them: healthy, faulty, and faulty with a
    * failed last read. Endpoints on another chain come last, and only on request or if the others
    * are too few for a quorum.
    */

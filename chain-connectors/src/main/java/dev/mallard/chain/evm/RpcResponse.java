@@ -110,7 +110,7 @@ sealed interface RpcResponse {
   default RpcObject object(String description) throws EndpointFaultException {
     JsonNode value = value();
     if (value.isNull()) {
-      throw new EndpointFaultException.BlockUnknown(description + " is not known there");
+      throw new EndpointFaultException.BlockUnknown(description + " is not known to this endpoint");
     }
     return new RpcObject(value);
   }

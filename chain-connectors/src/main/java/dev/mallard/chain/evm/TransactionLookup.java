@@ -26,7 +26,7 @@ record TransactionLookup(RpcPool pool) {
   Status find(List<Hash32> hashes) throws ChainUnavailableException {
     return pool.tip()
         .readFresh(
-            () -> pool.read("what became of a transaction", endpoint -> find(endpoint, hashes)));
+            () -> pool.read("the status of a transaction", endpoint -> find(endpoint, hashes)));
   }
 
   /**
@@ -80,7 +80,7 @@ record TransactionLookup(RpcPool pool) {
   private static SubmissionStatus.Mined mined(RpcObject receipt, Hash32 hash)
       throws EndpointFaultException {
     if (!receipt.hash("transactionHash").equals(hash)) {
-      throw new EndpointFaultException.Suspect("asked for one receipt, got another");
+      throw new EndpointFaultException.Suspect("returned the receipt of another transaction");
     }
     return new SubmissionStatus.Mined(
         hash,

@@ -70,7 +70,8 @@ final class UnfinalReader {
         return read(latest.ref().number() - before / RANGE_SHRINK_FACTOR, latest);
       }
       throw new ChainUnavailableException(
-          "chain " + chain + ": the newest blocks are not shown: " + fault.getMessage(), fault);
+          "chain " + chain + ": could not read the unfinalized blocks: " + fault.getMessage(),
+          fault);
     }
   }
 
@@ -81,7 +82,7 @@ final class UnfinalReader {
     for (LogRecord log : logs) {
       long destination = log.topic(1).number(0);
       if (destination == 0 || destination == chain.value()) {
-        throw new EndpointFaultException("malformed answer: a message to chain " + destination);
+        throw new EndpointFaultException("malformed response: a message to chain " + destination);
       }
       BlockAndStream key =
           new BlockAndStream(log.block(), new StreamId(chain, new RsmId(destination)));

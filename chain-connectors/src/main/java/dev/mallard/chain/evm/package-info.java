@@ -2,6 +2,16 @@
  * Connects to EVM chains that run the bridge's contracts, over JSON-RPC. Every RPC response is
  * untrusted until the strict parsers in this package have validated it. ABI encoding, transactions
  * and signatures use web3j.
+ *
+ * <p>An endpoint may lag, prune, serve a fork or drop logs, so reads go through {@code RpcPool},
+ * which fails over between endpoints and can require a quorum of them to agree. {@code HeadReader}
+ * keeps the finalized head from moving back, and {@code OutboxScan} checks logs against the
+ * contract's accumulator. Clients word their errors differently, so request limits are learned from
+ * failures at run time.
+ *
+ * <p>One account pays for all of a node's transactions. {@code EvmSubmitter} simulates each
+ * delivery first, so that a rejected one costs nothing, and {@code NonceQueue} orders the
+ * transactions and bumps their fees when they stall.
  */
 @NullMarked
 package dev.mallard.chain.evm;

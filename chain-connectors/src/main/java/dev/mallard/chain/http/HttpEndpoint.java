@@ -201,7 +201,7 @@ public final class HttpEndpoint {
     } catch (TimeoutException e) {
       exchange.cancel(true);
       throw new IOException(
-          "unreachable: no complete answer within " + responseTimeout.toMillis() + " ms", e);
+          "unreachable: no complete response within " + responseTimeout.toMillis() + " ms", e);
     } catch (InterruptedException e) {
       exchange.cancel(true);
       Thread.currentThread().interrupt();
@@ -232,7 +232,7 @@ public final class HttpEndpoint {
     private static final long serialVersionUID = 1L;
 
     private TooLongException(int bytesMax) {
-      super("the answer is longer than " + bytesMax + " bytes");
+      super("the response is longer than " + bytesMax + " bytes");
     }
   }
 

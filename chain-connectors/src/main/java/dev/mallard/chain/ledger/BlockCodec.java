@@ -203,7 +203,7 @@ final class BlockCodec {
       return;
     }
     if (!version.isInt() || version.intValue() < 1) {
-      throw new IllegalArgumentException("its version is not a number from 1");
+      throw new IllegalArgumentException("its version is not a positive integer");
     }
     if (version.intValue() > VERSION) {
       throw new IOException(

@@ -116,7 +116,7 @@ record LedgerBlock(
                     + chain
                     + " is not connected to chain "
                     + other
-                    + ": `mallard mirror start` or `mallard ledger connect` does that"));
+                    + ": `mallard mirror start` or `mallard ledger connect` connects them"));
   }
 
   /** Returns the position of the stream to the given RSM after this block. */

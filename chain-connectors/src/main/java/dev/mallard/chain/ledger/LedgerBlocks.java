@@ -100,7 +100,7 @@ final class LedgerBlocks {
     }
     LedgerBlock found = blocks(number, number).getFirst();
     if (found.number() != number) {
-      throw unavailable("block " + number + " is no longer there");
+      throw unavailable("block " + number + " no longer exists");
     }
     return found;
   }
@@ -207,7 +207,7 @@ final class LedgerBlocks {
     } finally {
       appendLock.unlock();
     }
-    throw unavailable("others were faster " + ATTEMPTS_MAX + " times");
+    throw unavailable("the append lost the race against other writers " + ATTEMPTS_MAX + " times");
   }
 
   private synchronized String nextWriterId() {

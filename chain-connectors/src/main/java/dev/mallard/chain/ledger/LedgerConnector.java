@@ -41,7 +41,7 @@ public final class LedgerConnector implements ChainConnector {
 
   /**
    * The most consecutive empty blocks written at the short heartbeat interval; enough for several
-   * delivery turns to pass.
+   * replicas in a row to have their turn to deliver.
    */
   private static final int FAST_HEARTBEATS_MAX = 64;
 
@@ -66,7 +66,7 @@ public final class LedgerConnector implements ChainConnector {
    *     of the ledger
    * @param key this node's bridge key, which is recorded as the submitter of its deliveries
    * @param heartbeatInterval the time without a new block after which this node appends an empty
-   *     one while deliveries are due, because turns are counted in blocks
+   *     one while deliveries are due, because the replicas' turns to deliver are counted in blocks
    * @param idleHeartbeatInterval the corresponding time while no deliveries are due; those blocks
    *     show that the ledger is live
    */
@@ -204,7 +204,7 @@ public final class LedgerConnector implements ChainConnector {
             + own
             + ": the messages up to block "
             + upTo.number()
-            + " are not those that it counts: the ledger was changed by hand");
+            + " do not match the recorded count and accumulator: the ledger was modified by hand");
   }
 
   @Override
@@ -212,7 +212,7 @@ public final class LedgerConnector implements ChainConnector {
     LedgerBlock block = blocks.block(at.number());
     if (!block.ref().equals(at)) {
       throw new ChainUnavailableException(
-          "chain " + own + ": block " + at + " is not in its ledger; there is " + block.ref());
+          "chain " + own + ": block " + at + " is not in its ledger; found " + block.ref());
     }
     LinkState link = block.requireLink(stream.source());
     return new InboxState(
@@ -283,7 +283,7 @@ public final class LedgerConnector implements ChainConnector {
     LinkState.Belief trusted = desk.link(source).believed();
     if (!trusted.epoch().equals(epoch)) {
       throw new ChainUnavailableException(
-          "chain " + own + " does not know who validates chain " + source + " in epoch " + epoch);
+          "chain " + own + " has no validator set of chain " + source + " for epoch " + epoch);
     }
     return blocks.block(trusted.namedAt()).connected().orElseThrow();
   }

@@ -75,7 +75,8 @@ public final class LedgerDesk implements AutoCloseable {
       long newest = ledger.newest();
       if (newest == 0) {
         throw new IOException(
-            "there is no ledger yet. Is this chain.ledger of its nodes? Beside etcd it begins when the node of every member has run");
+            "there is no ledger yet. Check that this is the nodes' chain.ledger. On etcd, the"
+                + " ledger is created once the bridge node of every member has started");
       }
       Map.Entry<Long, byte[]> block = Objects.requireNonNull(ledger.read(newest, 1).firstEntry());
       return new LedgerDesk(
@@ -213,9 +214,9 @@ public final class LedgerDesk implements AutoCloseable {
   }
 
   /**
-   * Sends messages as {@link #send} does, and moves the link's bookmark from {@code from} to {@code
-   * to} in the same block. A sender that derives its messages from another source uses this to send
-   * each exactly once.
+   * Sends messages as {@link #send} does, and moves the stream's bookmark (an opaque position in
+   * the sender's data source) from {@code from} to {@code to} in the same block. A sender that
+   * derives its messages from another source uses this to send each exactly once.
    *
    * @return false, with nothing sent, if the bookmark is not at {@code from} because another sender
    *     moved it first
@@ -293,7 +294,8 @@ public final class LedgerDesk implements AutoCloseable {
         return true;
       }
     }
-    throw new IOException("other messages were faster " + ATTEMPTS_MAX + " times");
+    throw new IOException(
+        "the message lost the race against other entries " + ATTEMPTS_MAX + " times");
   }
 
   /** Returns the bridge keys of the ledger's validators as of the given block. */

@@ -46,7 +46,8 @@ public record LedgerMessage(
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "a message to that chain has at most %d bytes and %d gas, got %d bytes and %d gas",
+              "a message to that chain may have at most %d bytes and %d gas, got %d bytes and %d"
+                  + " gas",
               bytesMax,
               GAS_MAX,
               payload.size(),

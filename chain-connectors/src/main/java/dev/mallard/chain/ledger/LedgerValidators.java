@@ -25,7 +25,8 @@ final class LedgerValidators implements ValidatorList {
     long at = asOf.localSet().blockNumber();
     if (at == 0) {
       throw new ChainUnavailableException(
-          "its ledger names no validators yet: beside etcd start the node of every member, for a file run `mallard ledger members`");
+          "its ledger has no validator set yet: on etcd, start the bridge node of every member; for"
+              + " a file ledger, run `mallard ledger members`");
     }
     return blocks.block(at).validators().orElseThrow();
   }
@@ -42,7 +43,7 @@ final class LedgerValidators implements ValidatorList {
     }
     StakeTable found = registryAt(block).table();
     if (!found.epoch().equals(epoch)) {
-      throw new ChainUnavailableException("its ledger knows no epoch " + epoch);
+      throw new ChainUnavailableException("its ledger has no epoch " + epoch);
     }
     return found;
   }

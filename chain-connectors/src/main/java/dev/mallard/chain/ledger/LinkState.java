@@ -9,7 +9,7 @@ import org.apache.tuweni.bytes.Bytes;
  * the Inbox keep this state.
  *
  * @param hasContracts whether the other RSM has contracts; if so, messages to it must be short, and
- *     its senders get answers
+ *     its senders are notified of outcomes
  * @param firstEpoch the ledger's own epoch whose validators certify the first entries
  * @param sent the position of the outgoing stream ([OUT-1])
  * @param confirmed the number of sent entries that receipts show as executed

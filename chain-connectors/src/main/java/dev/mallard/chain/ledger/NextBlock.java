@@ -209,11 +209,11 @@ final class NextBlock {
     if (!messages.isEmpty() && link.unconfirmed() + messages.size() > UNCONFIRMED_MAX) {
       throw new IllegalArgumentException(
           link.unconfirmed()
-              + " messages wait for chain "
+              + " messages await receipts from chain "
               + destination
-              + ", and "
+              + ", and the limit is "
               + UNCONFIRMED_MAX
-              + " may: send again when it has caught up");
+              + ": send again when it has caught up");
     }
     append(
         destination,
@@ -224,7 +224,7 @@ final class NextBlock {
     LinkState link = links.get(other);
     if (link == null) {
       throw new IllegalArgumentException(
-          "chain " + other + " is not connected; connected are " + links.keySet());
+          "chain " + other + " is not connected; connected chains: " + links.keySet());
     }
     return link;
   }
@@ -281,14 +281,14 @@ final class NextBlock {
                   + source
                   + " of epoch "
                   + delivery.epoch()
-                  + "; `mallard ledger connect` names the present ones"));
+                  + "; `mallard ledger connect` registers the current set"));
     }
     return Optional.empty();
   }
 
   /**
-   * Accepts a delivery that has passed {@link #rejection}, and sends back the receipts and answers
-   * that its entries request ([DLV-4]).
+   * Accepts a delivery that has passed {@link #rejection}, and sends back the receipts and outcome
+   * notifications that its entries request ([DLV-4]).
    *
    * @param acc the accumulator after the delivery's entries
    */

@@ -47,7 +47,8 @@ record PayloadResolver(LedgerDesk client) {
     payload = store.fetch(id, client.nodes(client.blocks().newest()));
     if (payload.isEmpty() && !isConfirmed(id)) {
       LOG.warn(
-          "the payload of message {} to chain {} is on no node's disk; the destination is told",
+          "the payload of message {} to chain {} is lost: no node returned it; the loss is reported"
+              + " to the destination",
           id.index(),
           id.destination());
     }

@@ -127,9 +127,9 @@ public final class PayloadStore implements AutoCloseable {
       request.onResponse(self, true);
       if (!request.await(() -> request.isMajority(request.stored))) {
         throw new IOException(
-            "changes wait until a majority of this cluster's "
+            "changes are not sent until a majority of this cluster's "
                 + validators.size()
-                + " nodes has stored them: start the others, and check their disks");
+                + " nodes has stored them: start the other nodes, and check their disks");
       }
       return request.id;
     } finally {
@@ -158,7 +158,9 @@ public final class PayloadStore implements AutoCloseable {
       Optional<Bytes> payload = folder.read(id);
       if (payload.isEmpty() && !request.isMajority(request.missing)) {
         throw new IOException(
-            "message " + id.index() + " is not on this node's disk, and too few others respond");
+            "message "
+                + id.index()
+                + " is not on this node's disk, and too few other nodes respond");
       }
       return payload;
     } finally {

@@ -12,8 +12,8 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Encodes and decodes the system entries with which a ledger and another chain report on
- * deliveries: receipts, answers and confirmations ([DLV-4]). The layout follows {@code
- * SystemPayload.sol}.
+ * deliveries: receipts, answers (which tell one message's sender its outcome) and confirmations of
+ * validator sets ([DLV-4]). The layout follows {@code SystemPayload.sol}.
  */
 public final class Receipts {
   private static final byte OUTCOMES = 1;
@@ -84,8 +84,8 @@ public final class Receipts {
   }
 
   /**
-   * Returns the original payload if the entry is an answer that returns a failed or expired message
-   * to this ledger.
+   * Returns the original payload if the entry notifies this ledger that one of its messages failed
+   * or expired, and otherwise empty.
    */
   public static Optional<Bytes> returnedIn(OutboxEntry entry) {
     Bytes payload = entry.payload();

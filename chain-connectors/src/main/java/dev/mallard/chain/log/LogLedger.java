@@ -55,7 +55,7 @@ public final class LogLedger implements Ledger {
     try {
       return FileChannel.open(path, StandardOpenOption.READ);
     } catch (NoSuchFileException e) {
-      throw new IOException("there is no such file; `mallard ledger members` makes it", e);
+      throw new IOException("there is no such file; `mallard ledger members` creates it", e);
     }
   }
 

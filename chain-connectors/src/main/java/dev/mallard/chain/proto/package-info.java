@@ -1,6 +1,6 @@
 /**
  * A minimal protocol buffers reader and writer, deprecated in favour of the classes that protoc
- * generates.
+ * generates. They remain because they are part of the released API.
  */
 @NullMarked
 package dev.mallard.chain.proto;

@@ -80,7 +80,7 @@ final class BatchingWeb3jServiceTest {
       long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
       while (!callers.stream()
           .allMatch(caller -> caller.getState() == Thread.State.TIMED_WAITING)) {
-        assertTrue(System.nanoTime() - deadline < 0, "not all have asked");
+        assertTrue(System.nanoTime() - deadline < 0, "not all callers are waiting");
         Thread.onSpinWait();
       }
       allWaiting.countDown();

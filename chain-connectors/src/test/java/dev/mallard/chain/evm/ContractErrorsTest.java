@@ -106,7 +106,7 @@ final class ContractErrorsTest {
             Inbox.NOREASONGIVEN_ERROR)) {
       String sentence = explain(selector(error));
       assertTrue(sentence.contains(" "), error.getName() + ": " + sentence);
-      assertFalse(sentence.contains("error of its own"), error.getName());
+      assertFalse(sentence.contains("unknown custom error"), error.getName());
     }
   }
 
@@ -120,9 +120,9 @@ final class ContractErrorsTest {
         "the value of 42 wei does not cover the amount of 42 and the fee of ?",
         explain(low, FORTY_TWO, FORTY_TWO, "00"));
     String held = selector(StakeRegistry.BONDNOTFREE_ERROR);
-    assertEquals("the bond is held until 1970-01-01T00:00:42Z", explain(held, FORTY_TWO));
+    assertEquals("the bond is locked until 1970-01-01T00:00:42Z", explain(held, FORTY_TWO));
     assertEquals(
-        "the bond is held until a time that is not known yet", explain(held, "f".repeat(64)));
+        "the bond is locked until a time that is not known yet", explain(held, "f".repeat(64)));
   }
 
   /** A recipient chooses its revert reason freely, and the text ends up in terminals and logs. */
@@ -134,6 +134,6 @@ final class ContractErrorsTest {
     assertEquals("it says: ?", explain(text));
     assertEquals("no reason was given", explain("0102"));
     assertEquals(
-        "the recipient refused it with an error of its own, 0x01020304", explain("01020304"));
+        "the recipient reverted with the unknown custom error 0x01020304", explain("01020304"));
   }
 }

@@ -136,7 +136,7 @@ final class DeliveryFaultsTest {
     for (Driver driver : drivers) {
       long target = accepted(driver.stream) + 20;
       for (int block = 0; accepted(driver.stream) < target; block++) {
-        assertTrue(block < RECOVERY_BLOCKS_MAX, driver.stream + " stands still, seed " + seed);
+        assertTrue(block < RECOVERY_BLOCKS_MAX, driver.stream + " is stalled, seed " + seed);
         anvil.mine(1);
         drivers.forEach(each -> each.drive(random));
       }

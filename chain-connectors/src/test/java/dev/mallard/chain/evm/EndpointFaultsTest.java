@@ -290,12 +290,12 @@ final class EndpointFaultsTest {
     try (ChainConnector chain = TestBridge.connector(wrong)) {
       ChainUnavailableException start =
           assertThrows(ChainUnavailableException.class, () -> chain.start(bridge.outgoing()));
-      assertTrue(start.getMessage().contains("check the Outbox' address"), start.getMessage());
+      assertTrue(start.getMessage().contains("check the Outbox's address"), start.getMessage());
       ChainUnavailableException inbox =
           assertThrows(
               ChainUnavailableException.class,
               () -> chain.inbox(bridge.incoming(), chain.heads().latest().ref()));
-      assertTrue(inbox.getMessage().contains("check the Inbox' address"), inbox.getMessage());
+      assertTrue(inbox.getMessage().contains("check the Inbox's address"), inbox.getMessage());
     }
   }
 }

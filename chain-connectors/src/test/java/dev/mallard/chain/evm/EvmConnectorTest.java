@@ -69,7 +69,7 @@ final class EvmConnectorTest {
     anvil.mine(2);
     OutboxRead.Progress first = read(chain.start(bridge.outgoing()), 2);
     assertEquals(2, first.next().count());
-    assertTrue(first.isLastOpen(), "the next reading makes sure of the last block");
+    assertTrue(first.isLastOpen(), "the next read checks the last block for more entries");
     assertEquals(first.blocks().getLast().block().parentHash(), first.next().block().hash());
     OutboxRead.Progress second = read(first.next(), 2);
     OutboxRead.Progress third = read(second.next(), 2);
@@ -139,7 +139,7 @@ final class EvmConnectorTest {
     anvil.mine(2);
     assertEquals(80, readToTheEnd(near), "four blocks of 330 kB, limit 1 MB");
     anvil.mine(100);
-    assertEquals(80, readToTheEnd(near), "the same after a long absence");
+    assertEquals(80, readToTheEnd(near), "the same when far behind the head");
   }
 
   @Test
@@ -154,7 +154,7 @@ final class EvmConnectorTest {
     anvil.mine(3);
     assertEquals(300, readToTheEnd(start), "4.9 MB in one block, limit 1 MB");
     anvil.mine(100);
-    assertEquals(300, readToTheEnd(start), "the same after a long absence");
+    assertEquals(300, readToTheEnd(start), "the same when far behind the head");
   }
 
   /**
@@ -200,7 +200,10 @@ final class EvmConnectorTest {
     assertEquals(all.subList(1, 2), chain.unfinal(latest.ref().number(), latest));
     BlockHead vanished = new BlockHead(new BlockRef(9, Hash32.ZERO), Hash32.ZERO, 0);
     assertThrows(ChainUnavailableException.class, () -> chain.unfinal(9, vanished));
-    assertEquals("", chain.health().endpoints().getFirst().lastError(), "nobody else suffers");
+    assertEquals(
+        "",
+        chain.health().endpoints().getFirst().lastError(),
+        "the endpoint's health is unaffected");
   }
 
   @Test
@@ -253,6 +256,6 @@ final class EvmConnectorTest {
         assertThrows(
             ChainUnavailableException.class,
             () -> chain.inbox(unknown, chain.heads().latest().ref()));
-    assertTrue(e.getMessage().contains("knows no validator set of chain 5"), e.getMessage());
+    assertTrue(e.getMessage().contains("has no validator set of chain 5"), e.getMessage());
   }
 }

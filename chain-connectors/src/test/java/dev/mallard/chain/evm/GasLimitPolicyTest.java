@@ -14,7 +14,7 @@ final class GasLimitPolicyTest {
 
   /**
    * Sends deliveries until one gets a gas limit based on its simulation. Returns how many got the
-   * full allowance before that.
+   * worst-case gas before that.
    */
   private int countFullGasDeliveries() {
     int count = 0;
@@ -50,7 +50,7 @@ final class GasLimitPolicyTest {
       choice.onSent(next);
     }
     failDelivery();
-    assertEquals(16, countFullGasDeliveries(), "that was long ago");
+    assertEquals(16, countFullGasDeliveries(), "the count resets after many successful deliveries");
   }
 
   /**

@@ -50,7 +50,7 @@ final class HeadStateCacheTest {
     cursor = chain.start(bridge.outgoing());
     chain.onHeadHint(notifications::release);
     Eventually.is(
-        "hints",
+        "new-head notifications",
         Duration.ofSeconds(10),
         () -> {
           anvil.mine(1);
@@ -76,7 +76,7 @@ final class HeadStateCacheTest {
   }
 
   private void awaitNotification() throws Exception {
-    assertTrue(notifications.tryAcquire(10, TimeUnit.SECONDS), "a hint");
+    assertTrue(notifications.tryAcquire(10, TimeUnit.SECONDS), "a new-head notification");
     notifications.drainPermits();
   }
 
@@ -144,7 +144,7 @@ final class HeadStateCacheTest {
     proxy.clearFaults();
     mineAndPoll();
     mineAndPoll();
-    assertEquals(0, cursor.count(), "the stale answer was believed");
+    assertEquals(0, cursor.count(), "the stale response was accepted");
     mineAndPoll();
     assertEquals(2, cursor.count());
   }
@@ -171,7 +171,7 @@ final class HeadStateCacheTest {
     assertTrue(states.outbox(TestBridge.OTHER, heads.finalized().ref()).isPresent());
     assertTrue(
         states.outbox(bridge.outgoing().source(), heads.finalized().ref()).isEmpty(),
-        "asked about another stream");
+        "another stream is not cached");
   }
 
   @Test

@@ -136,7 +136,7 @@ final class MisbehavingRpc implements AutoCloseable {
     http.shutdownNow();
     RuntimeException bug = rewriterFailure.get();
     if (bug != null) {
-      throw new AssertionError("a lie failed", bug);
+      throw new AssertionError("a response rewriter threw an exception", bug);
     }
   }
 

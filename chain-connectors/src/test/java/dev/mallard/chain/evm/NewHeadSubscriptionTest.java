@@ -50,7 +50,7 @@ final class NewHeadSubscriptionTest {
   private static void awaitNotification(Anvil anvil, Semaphore notifications) throws Exception {
     notifications.drainPermits();
     Eventually.is(
-        "a hint",
+        "a new-head notification",
         Duration.ofSeconds(10),
         () -> {
           anvil.mine(1);

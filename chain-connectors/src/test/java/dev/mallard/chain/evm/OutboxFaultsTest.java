@@ -373,7 +373,7 @@ final class OutboxFaultsTest {
       assertInstanceOf(
           OutboxRead.FinalityBroken.class,
           read(restarted, cursor),
-          "the durable cursor tells after a restart");
+          "the stored cursor reveals the reorg after a restart");
     }
   }
 

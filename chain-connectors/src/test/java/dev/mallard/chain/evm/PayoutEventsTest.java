@@ -69,8 +69,12 @@ final class PayoutEventsTest {
     LogRecord delayed = log(4, DELAYED, 2, 7, 3, 0);
     Hash32 notified = BridgeAbi.ANSWER_RECEIVED;
     assertEquals(true, isRefund(delayed, log(5, notified, 2, 7, 2, 1)));
-    assertEquals(false, isRefund(delayed, log(5, notified, 2, 8, 2, 1)), "another message's");
-    assertEquals(false, isRefund(delayed, log(6, notified, 2, 7, 2, 1)), "others came between");
+    assertEquals(
+        false,
+        isRefund(delayed, log(5, notified, 2, 8, 2, 1)),
+        "the event is about another message");
+    assertEquals(
+        false, isRefund(delayed, log(6, notified, 2, 7, 2, 1)), "other logs are in between");
     assertEquals(false, isRefund(delayed, log(5, DELAYED, 2, 7, 4, 0)));
   }
 

@@ -121,7 +121,8 @@ final class PendingDeliveriesTest {
         response.putNull("result");
       }
       if (method.equals("eth_getTransactionReceipt") && response.get("result").isNull()) {
-        throw new IllegalStateException("this question takes such a chain up to a minute");
+        throw new IllegalStateException(
+            "such a chain takes up to a minute to respond to this request");
       }
     };
   }
@@ -135,7 +136,8 @@ final class PendingDeliveriesTest {
     anvil.mine(1);
     assertEquals(8, accepted());
     requireSuccess(List.of(sent.getFirst(), replacement));
-    assertEquals(List.of(4L), nonces(submit(9, 10)), "behind those that are left");
+    assertEquals(
+        List.of(4L), nonces(submit(9, 10)), "the nonce follows the remaining transactions");
   }
 
   @Test
@@ -149,7 +151,9 @@ final class PendingDeliveriesTest {
     assertEquals(List.of(0L, 1L, 2L, 3L), nonces(List.of(ours.get(0), ours.get(1), first, last)));
     anvil.rpc("anvil_dropTransaction", ours.getFirst().transaction().toHex());
     assertInstanceOf(
-        Submission.TooLarge.class, submitter.submit(bridge.delivery(1, 1500)), "all given up");
+        Submission.TooLarge.class,
+        submitter.submit(bridge.delivery(1, 1500)),
+        "all pending deliveries are abandoned");
     anvil.mine(2);
     assertInstanceOf(SubmissionStatus.Pending.class, second.check(first));
     anvil.mine(1);
@@ -214,7 +218,7 @@ final class PendingDeliveriesTest {
     assertInstanceOf(Submission.NotYet.class, submitter.submit(bridge.delivery(9, 10)));
     int blocks = 0;
     while (!(submitter.submit(bridge.delivery(9, 10)) instanceof Submission.Sent sent)) {
-      assertTrue(blocks++ < 20, "it waits for ever");
+      assertTrue(blocks++ < 20, "the funds are never released");
       anvil.mine(1);
     }
     requireSuccess(mined(List.of(sent)));

@@ -259,7 +259,8 @@ final class RealContractsTest {
     BridgeAddress noContract = TestBridge.OTHER_ADDRESS;
     RealContracts older = new RealContracts(anvilA, B);
     requireConfigurationError(noContract, inbox, 0, "outbox", "write " + outbox);
-    requireConfigurationError(older.outbox(), inbox, 0, "inbox", "write both of one deployment");
+    requireConfigurationError(
+        older.outbox(), inbox, 0, "inbox", "write both addresses from the same deployment");
     requireConfigurationError(outbox, noContract, 0, "inbox", "write " + inbox);
     requireConfigurationError(outbox, outbox, 0, "inbox", "write " + inbox);
     requireConfigurationError(inbox, outbox, 0, "outbox", "this is the Inbox");

@@ -102,7 +102,7 @@ final class RegistryReaderTest {
     rpc.result("eth_chainId", "\"0x1\"");
     assertTrue(failure().contains("serves chain 1, not 31337"));
     rpc.result("eth_chainId", "<html>");
-    assertTrue(failure().contains("malformed answer"));
+    assertTrue(failure().contains("malformed response"));
   }
 
   /**
@@ -137,7 +137,7 @@ final class RegistryReaderTest {
     String count = word(4);
     for (String claimed : List.of(word(Integer.MAX_VALUE), "f".repeat(64), word(5))) {
       rpc.result(TABLE, quoted(table.replaceFirst(count, claimed)));
-      assertTrue(failure().contains("malformed answer"));
+      assertTrue(failure().contains("malformed response"));
     }
   }
 

@@ -194,14 +194,14 @@ final class RegistryReportTest {
     await(report, LieReport.Stage.BOND_LOST);
     assertFalse(registry.isBonded(SIGNER_KEY));
     assertTrue(registry.isBonded(KEY));
-    assertEquals(calls + 3, calls(), "noted, gone back, reported");
+    assertEquals(calls + 3, calls(), "noteAcc, noteFormerAcc and report");
     requireNoCalls(report(signed(1, 3, NEVER_SENT)), 0, LieReport.Stage.BOND_LOST);
 
     anvil.rpc("evm_increaseTime", 86_400);
     anvil.mine(1);
     long before = calls(SIGNER_KEY);
     signersChain.duties().perform(0);
-    assertEquals(before, calls(SIGNER_KEY), "it has no duties any more");
+    assertEquals(before, calls(SIGNER_KEY), "a slashed validator sends no transactions");
   }
 
   /**

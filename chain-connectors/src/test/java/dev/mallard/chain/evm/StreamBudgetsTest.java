@@ -116,7 +116,7 @@ final class StreamBudgetsTest {
     assertTrue(sendAll(BYZANTINE, GAS_MAX) > 15);
     Submission.CannotPay refusal =
         assertInstanceOf(Submission.CannotPay.class, send(BYZANTINE, GAS_MAX));
-    assertTrue(refusal.reason().contains("for other chains than 1"), refusal.reason());
+    assertTrue(refusal.reason().contains("for chains other than 1"), refusal.reason());
     assertTrue(refusal.reason().contains("fund account"), refusal.reason());
     assertShareIsAvailable(BUSY);
     assertShareIsAvailable(QUIET);

@@ -228,7 +228,7 @@ final class SubmitterTest {
     Submission.Sent two = submissions.sent(bridge.delivery(2, 2));
     sendWithSameKey(one.nonce(), 50_000_000_000L);
     anvil.mine(1);
-    assertEquals(one, pending(one), "one node may not know yet what another has");
+    assertEquals(one, pending(one), "the receipt may only be late");
     anvil.mine(2);
     assertInstanceOf(SubmissionStatus.Dropped.class, submitter.check(one));
     assertEquals(false, submissions.mined(two).success());

@@ -85,7 +85,7 @@ public abstract class LedgerKit extends ConnectorKit {
       ledger.release(2, 3);
       assertEquals(4, ledger.newest(), "the newest block, which was not released");
       assertFalse(ledger.append(2, new byte[1]), "a number that was released");
-      assertFalse(ledger.read(2, 1).isEmpty(), "the next block that there is");
+      assertFalse(ledger.read(2, 1).isEmpty(), "the next existing block");
       assertArrayEquals(new byte[] {1}, ledger.read(1, 1).get(1L));
       assertArrayEquals(new byte[] {4}, ledger.read(4, 1).get(4L));
     }

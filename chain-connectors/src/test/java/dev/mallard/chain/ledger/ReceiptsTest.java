@@ -97,7 +97,8 @@ final class ReceiptsTest {
         client.blocks().newest().sentTo(CHAIN).entries().stream()
             .map(entry -> entry.payload().toHexString())
             .toList());
-    assertFalse(client.connect(table(1), true), "an old file brings no former validators back");
+    assertFalse(
+        client.connect(table(1), true), "an older validator set does not replace a newer one");
   }
 
   @Test

@@ -81,7 +81,7 @@ class ReleasedLedgerTest {
       byte[] block = ("{\"version\":" + version + "}\t").getBytes(StandardCharsets.UTF_8);
       String message =
           assertThrows(IOException.class, () -> new BlockCodec().decode(1, block)).getMessage();
-      assertTrue(message.contains("not a number from 1"), message);
+      assertTrue(message.contains("not a positive integer"), message);
     }
   }
 
