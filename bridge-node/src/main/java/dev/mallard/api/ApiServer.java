@@ -43,7 +43,8 @@ public final class ApiServer implements AutoCloseable {
    * Creates the server without binding a port.
    *
    * @param metrics supplies the text of one Prometheus scrape; must not block
-   * @param guide the source of chain data, which {@link #close} also closes
+   * @param guide reads quotes, tokens and message details from the chains; {@link #close} also
+   *     closes it
    */
   public ApiServer(
       NodeConfig.Api config, NodeView view, Supplier<String> metrics, BridgeGuide guide) {

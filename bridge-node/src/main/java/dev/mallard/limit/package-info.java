@@ -1,6 +1,7 @@
 /**
  * Limits on rates, log output and cache sizes ([G-4]). These classes have no clock: the caller
- * supplies the time.
+ * supplies the time, which keeps them deterministic in tests. They bound the work and memory that
+ * peers and clients can cause.
  */
 @NullMarked
 package dev.mallard.limit;

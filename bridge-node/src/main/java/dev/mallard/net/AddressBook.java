@@ -131,7 +131,7 @@ final class AddressBook {
     Optional<Contact> known = find(replica);
     return known.isPresent()
         ? contact.writtenMillis() > known.get().writtenMillis()
-        : isPeer.test(replica); // A node without an endpoint has no contact of its own.
+        : isPeer.test(replica); // False for this node, which has no contact without an endpoint.
   }
 
   private void store(SignedContact signed) {

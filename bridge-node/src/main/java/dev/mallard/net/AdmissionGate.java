@@ -20,10 +20,13 @@ import java.util.concurrent.TimeUnit;
  * known peer count as one address. Thread-safe.
  */
 final class AdmissionGate {
-  /** The maximum number of unknown addresses that have their own rate limiter. */
+  /** The maximum number of IP addresses without a known peer that have their own rate limiter. */
   private static final int UNKNOWN_ADDRESSES_MAX = 4096;
 
-  /** One unknown address may use the rate of all unknown addresses divided by this number. */
+  /**
+   * Addresses without a known peer share one connection rate. Each of them may use at most that
+   * rate divided by this number.
+   */
   private static final int UNKNOWN_RATE_SHARES = 10;
 
   /**

@@ -35,7 +35,8 @@ final class ConnectionRegistry {
   /**
    * Starts an outbound connection and sends the Hello. Must be called on the socket's event loop.
    *
-   * @param expectedPeer the expected peer, or empty for a discovery visit to any validator
+   * @param expectedPeer the expected peer, or empty for a short connection that only exchanges
+   *     addresses with any validator
    */
   PeerConnection dialed(
       NetSocket socket, Hash32 tlsKey, Optional<KnownPeer> expectedPeer, PeerMessage.Hello hello) {
@@ -62,6 +63,6 @@ final class ConnectionRegistry {
   }
 
   void closeAll() {
-    open.forEach(connection -> connection.closeSoon("this node stops"));
+    open.forEach(connection -> connection.closeSoon("this node is shutting down"));
   }
 }

@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Saves the peers' last known contacts for the next start, in a text file with one contact per
- * line. The file is only a cache: missing or malformed contacts are learned again from peers.
+ * Saves the peers' last known contacts (signed network addresses) for the next start, in a text
+ * file with one contact per line. The file is only a cache: missing or malformed contacts are
+ * learned again from peers.
  */
 final class ContactFile {
   private static final int FIELDS = 5;

@@ -13,10 +13,10 @@ import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides which peers receive which contacts ([EPOCH-6]). Sending every contact to every peer would
- * cost a starting network n³ contacts. Updates therefore go to a few random peers, and the whole
- * address book goes to a limited number of new connections. The remaining peers receive the address
- * book later, one at a time. Thread-safe.
+ * Decides which peers receive which contacts, the validators' signed network addresses ([EPOCH-6]).
+ * Sending every contact to every peer would cost a starting network n³ contacts. Updates therefore
+ * go to a few random peers, and the whole address book goes to a limited number of new connections.
+ * The remaining peers receive the address book later, one at a time. Thread-safe.
  */
 final class ContactGossip {
   /**
@@ -69,7 +69,8 @@ final class ContactGossip {
 
   /**
    * Gossips the contacts of validators whose address changed; this node's own contact goes to all
-   * peers. At intervals, also sends the whole address book to one peer that is behind.
+   * peers. At intervals, also sends the whole address book to one peer that has not been sent every
+   * contact.
    */
   synchronized void onSweep(List<ReplicaId> moved, List<ReplicaId> connected, long nowNanos) {
     if (!moved.isEmpty()) {

@@ -19,8 +19,8 @@ final class DialPacer {
   private static final long IDLE_DELAY_MILLIS = 2;
 
   /**
-   * The number of peers at which the pause between dials equals the timer's excess delay. The pause
-   * is proportional to the number of peers.
+   * Scales the pause between dials: it is the time by which the last timer fired late, less {@link
+   * #IDLE_DELAY_MILLIS}, multiplied by the number of peers and divided by this constant.
    */
   private static final int PEERS_PER_DELAY = 10;
 

@@ -71,7 +71,7 @@ final class EndpointDialer {
 
     if (!VertxInternals.netty(socket).channel().isActive()) {
       // The socket is already closed, so a close handler would never run.
-      listener.onEnded("closed by the peer at once", 0, false);
+      listener.onEnded("closed by the peer immediately", 0, false);
       return;
     }
     Attempt attempt = new Attempt(socket, request, listener);

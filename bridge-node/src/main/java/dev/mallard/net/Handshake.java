@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  * and covers the sender's TLS key, which binds the connection to a validator.
  *
  * @param tlsKey the hash of this node's TLS public key
- * @param signsFor the signing domains of this node; see {@link Introduction}
+ * @param signsFor the chains and Inbox addresses for which this node signs; see {@link
+ *     Introduction}
  */
 record Handshake(
     ReplicaId self,
@@ -66,20 +67,21 @@ record Handshake(
   Optional<String> incompatibility(Introduction introduction, ReplicaId peer) {
     if (!introduction.called().equals(self)) {
       return Optional.of(
-          "it looks for validator "
+          "the peer expects validator "
               + introduction.called().key()
               + " of chain "
               + introduction.called().rsm()
-              + " here, who seems to have named this node's endpoint");
+              + " at this address; that validator seems to advertise this node's endpoint");
     }
     Set<RsmId> agreed = agreedChains(introduction);
     if (!agreed.contains(self.rsm()) || !agreed.contains(peer.rsm())) {
       return Optional.of(
-          "it signs for "
+          "the peer signs for "
               + introduction.signsFor()
               + ", this node for "
               + signsFor
-              + ": one of them has a wrong chain.inbox or remote.inbox, or another net.protection");
+              + ": one of them has a wrong chain.inbox or remote.inbox, or a different"
+              + " net.protection");
     }
     return Optional.empty();
   }

@@ -61,7 +61,8 @@ final class KnownPeer {
   private String lastError = "its address is not known yet";
 
   /**
-   * Creates a peer that has not connected yet. Signs the Hello for that peer, which may be slow.
+   * Creates a peer that has not connected yet. Signs the Hello (handshake message) for that peer,
+   * which may be slow.
    */
   KnownPeer(ReplicaId id, ConnectionContext context) {
     NetLimits limits = context.limits();
@@ -178,7 +179,7 @@ final class KnownPeer {
     agreedChains = chains;
     wireVersion = WireFormat.VERSION_MIN;
     release = "";
-    queue.open(() -> up.closeSoon("it does not read, and other peers needed the memory"));
+    queue.open(() -> up.closeSoon("the peer stopped reading, and the send buffers are full"));
     connection = up;
     lastError = "";
     log.onUp(nowMillis());
@@ -199,13 +200,13 @@ final class KnownPeer {
     return common.isPresent()
         ? Optional.empty()
         : Optional.of(
-            "it runs "
+            "the peer runs "
                 + offer.release()
                 + " with wire versions "
                 + (offer.lowest() + " to " + offer.highest())
                 + ", this node "
                 + (own.lowest() + " to " + own.highest())
-                + ": upgrade the older one");
+                + ": upgrade the older node");
   }
 
   /**
@@ -265,7 +266,7 @@ final class KnownPeer {
     }
     log.onFault(fault, reason, nowMillis());
     if (toClose != null) {
-      toClose.closeSoon("it kept breaking the rules, last by " + fault);
+      toClose.closeSoon("banned for repeated protocol violations, most recently " + fault);
     }
   }
 
@@ -294,16 +295,19 @@ final class KnownPeer {
   void close() {
     PeerConnection current = connection;
     if (current != null) {
-      current.closeSoon("it validated too long ago");
+      current.closeSoon("the peer is not in any recent validator set");
     }
   }
 
-  /** Starts timing the peer's absence, once this node listens and the peer can connect. */
+  /** Starts measuring how long the peer is disconnected. Called once this node is listening. */
   synchronized void onStart() {
     log.onDown(nowMillis());
   }
 
-  /** Logs the peer's absence if it has lasted long enough. Called periodically. */
+  /**
+   * Logs that the peer is unreachable, if it has been disconnected for long enough. Called
+   * periodically.
+   */
   synchronized void onSweep() {
     if (connection == null) {
       log.onStillDisconnected(lastError, nowMillis());

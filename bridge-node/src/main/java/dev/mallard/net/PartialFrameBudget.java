@@ -25,7 +25,8 @@ final class PartialFrameBudget {
     bytes += sizeBytes - (before == null ? 0 : before);
     if (bytes > bytesMax) {
       PeerConnection oldest = sizes.keySet().iterator().next();
-      oldest.closeSoon("its frame took long, and others needed the memory");
+      oldest.closeSoon(
+          "the peer had the oldest incomplete frame when the receive buffers were full");
       onSize(oldest, 0);
     }
   }

@@ -45,7 +45,7 @@ final class PeerAcceptor {
     InboundSocket inbound = new InboundSocket(socket);
     if (!gate.tryEnter(inbound.source, inbound, System.nanoTime())) {
       overLimit.incrementAndGet();
-      refuse(socket, "too many connections from there");
+      refuse(socket, "connection rate limit exceeded");
       return;
     }
     socket.exceptionHandler(inbound::onError);
@@ -98,7 +98,7 @@ final class PeerAcceptor {
     @Override
     public void run() {
       overLimit.incrementAndGet();
-      refuse("it has not said who it is, and others wait");
+      refuse("evicted before authenticating, because all handshake slots are taken");
     }
 
     void onSecured(Hash32 tlsKey) {

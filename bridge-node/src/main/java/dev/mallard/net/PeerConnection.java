@@ -194,7 +194,7 @@ final class PeerConnection implements FrameReader.Sink {
     close(
         state == State.UP || state == State.VISIT
             ? "the peer closed the connection"
-            : "the peer ended the connection before its Hello; its log may say why");
+            : "the peer ended the connection before its Hello; its log may show why");
   }
 
   private void checkDeadlines(long nowNanos) {
@@ -205,7 +205,7 @@ final class PeerConnection implements FrameReader.Sink {
     if (state != State.UP && isLonger(nowNanos - startNanos, deadlines.helloMillis())) {
       close(
           state == State.VISIT
-              ? "its visit took too long"
+              ? "the peer discovery exchange timed out"
               : "no Hello within " + deadlines.helloMillis() + " ms");
     } else if (isLonger(reader.partialNanos(nowNanos), deadlines.partialFrameMillis())) {
       close("a frame took longer than " + deadlines.partialFrameMillis() + " ms");
@@ -305,19 +305,20 @@ final class PeerConnection implements FrameReader.Sink {
           writer.sendDirectly(List.of(new PeerMessage.ForeignHello(WireFormat.VERSION_MIN)));
         }
         close(
-            "it speaks protocol "
+            "the peer uses protocol version "
                 + protocol
                 + ", this node "
                 + WireFormat.VERSION_MIN
-                + ": upgrade the older one");
+                + ": upgrade the older node");
       }
-      default -> fault(PeerFault.BAD_FRAME, "it did not begin with a Hello");
+      default -> fault(PeerFault.BAD_FRAME, "the first message was not a Hello");
     }
   }
 
   /**
-   * Authenticates the peer, then starts either a discovery visit or regular traffic. An existing
-   * connection with the peer is not affected until the Hello has passed all checks.
+   * Authenticates the peer, then starts either a short exchange of peer addresses or regular
+   * traffic. An existing connection with the peer is not affected until the Hello has passed all
+   * checks.
    */
   private void onHello(PeerMessage.Hello hello) {
     Handshake handshake = context.handshake();
@@ -327,10 +328,10 @@ final class PeerConnection implements FrameReader.Sink {
     if (sender.isEmpty() || (peer != null && peer != sender.get())) {
       isWrongPeer = true;
       close(
-          "another node is there: "
+          "unexpected node at this address: "
               + sender
                   .map(KnownPeer::name)
-                  .orElse("no validator of chain " + introduction.rsm() + " that this node knows"));
+                  .orElse("not a known validator of chain " + introduction.rsm()));
       return;
     }
     peer = sender.get();
@@ -342,7 +343,7 @@ final class PeerConnection implements FrameReader.Sink {
       // Only connections meant for this node count against the peer's limit. The peer may have
       // dialed here because another validator advertised this address.
       if (problem.isEmpty() && !knownPeer().mayConnect()) {
-        close("it connects too often, or broke the rules a moment ago");
+        close("the peer reconnects too often, or is temporarily banned");
         return;
       }
       // Also answer an incompatible Hello, so that both sides log the reason.
@@ -361,9 +362,9 @@ final class PeerConnection implements FrameReader.Sink {
   }
 
   /**
-   * Returns whether this connection only exchanges contacts. That is so if either side asked for a
-   * visit, or if the node with the larger id dialed: only the node with the smaller id opens the
-   * lasting connection. Both sides reach the same result.
+   * Returns whether this connection only exchanges contacts. That is so if either side requested
+   * peer discovery, or if the node with the larger id dialed: only the node with the smaller id
+   * opens the lasting connection. Both sides reach the same result.
    */
   private boolean isVisit(Introduction introduction) {
     boolean isDialer = hasSentHello;
@@ -377,7 +378,7 @@ final class PeerConnection implements FrameReader.Sink {
     List<SignedContact> contacts = new ArrayList<>();
     for (PeerMessage message : messages) {
       if (!(message instanceof PeerMessage.ContactsMessage(var received))) {
-        fault(PeerFault.BAD_FRAME, "a visitor spoke of something else than where others are");
+        fault(PeerFault.BAD_FRAME, "a message other than peer addresses on a discovery connection");
         return;
       }
       contacts.addAll(received);
@@ -409,7 +410,7 @@ final class PeerConnection implements FrameReader.Sink {
         .accept(() -> {
           if (!context.contacts().verifyAndAdd(contacts)) {
             from.onFault(
-                PeerFault.BAD_SIGNATURE, "it told where others are, and they did not sign it");
+                PeerFault.BAD_SIGNATURE, "a gossiped peer address with an invalid signature");
           }
           processed.run();
         });
@@ -470,7 +471,8 @@ final class PeerConnection implements FrameReader.Sink {
       knownPeer().onMessages(messages, processed);
     } catch (RuntimeException e) {
       LOG.error(
-          "messages of peer {} were lost to a bug; the protocol asks for them again. Report this with the log",
+          "messages of peer {} were dropped because of a bug; the protocol will recover them."
+              + " Report this with the log",
           knownPeer().name(),
           e);
       processed.run();

@@ -14,18 +14,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Discovers peers through visits: short connections on which two nodes exchange their contacts
- * ([EPOCH-6]). It visits a chain's bootstrap addresses until that chain's validators are found. It
- * also visits peers that should dial this node and do not, because they may not know its current
- * address. Confined to one event loop.
+ * Discovers peers through visits: short connections on which two nodes exchange the signed
+ * validator addresses that they know ([EPOCH-6]). It visits a chain's bootstrap addresses until
+ * that chain's validators are found. It also visits peers that should dial this node and do not,
+ * because they may not know its current address. Confined to one event loop.
  */
 final class PeerDiscovery {
   private static final int PAUSE_MILLIS_MIN = 500;
   private static final int PAUSE_MILLIS_MAX = 60_000;
 
   /**
-   * How long a peer must be disconnected before it is visited. A peer that merely restarted dials
-   * by itself within this time.
+   * How long a peer must be disconnected before this node connects to it to exchange addresses. A
+   * peer that merely restarted dials by itself within this time.
    */
   private static final long RECONNECT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -44,7 +44,7 @@ final class PeerDiscovery {
 
   private record Bootstrap(List<Endpoint> endpoints, PeerMessage.Hello hello) {}
 
-  /** The back-off between visits to one address. */
+  /** The back-off between discovery connections to one address. */
   private static final class VisitBackoff {
     private final Backoff backoff =
         new Backoff(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX, new SplittableRandom());
@@ -64,7 +64,7 @@ final class PeerDiscovery {
     bootstraps.put(rsm, new Bootstrap(List.copyOf(endpoints), hello));
   }
 
-  /** Starts the visits that are due. May be called on any thread. */
+  /** Opens the discovery connections that are due. May be called on any thread. */
   void onSweep() {
     context.runOnContext(ignored -> startDueVisits());
   }

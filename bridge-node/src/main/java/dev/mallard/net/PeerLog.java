@@ -90,7 +90,8 @@ final class PeerLog {
     long times = faults.recordEvent(fault, nowMillis);
     if (times > 0) {
       LOG.warn(
-          "peer {} broke the rules, {}: {}. Times: {}. If it keeps at it, it is left alone for a while",
+          "peer {} violated the protocol ({}): {}; count={}. Repeated violations cause a temporary"
+              + " ban",
           name.get(),
           fault,
           reason,

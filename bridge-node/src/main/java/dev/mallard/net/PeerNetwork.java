@@ -215,8 +215,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   }
 
   /**
-   * Adopts the endpoints listed in a stake registry. A validator's own signed contact takes
-   * precedence.
+   * Adopts the endpoints listed in a stake registry. An address that a validator has signed and
+   * gossiped takes precedence.
    */
   public void addRegistryEndpoints(Registry registry) {
     for (RegistryEntry entry : registry.entries()) {
@@ -325,7 +325,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     try {
       contactFile.write(contacts.snapshot());
     } catch (IOException unwritable) {
-      LOG.debug("where peers are is not written down: {}", unwritable.getMessage());
+      LOG.debug("cannot save the peer addresses: {}", unwritable.getMessage());
     }
   }
 
@@ -343,7 +343,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     String address = options.listenHost() + ":" + options.port();
     String remedy =
         error instanceof BindException
-            ? "is in use or not one of this machine; stop what uses it, or listen elsewhere"
+            ? "is in use or does not belong to this machine; stop the process that uses it, or"
+                  + " listen on another address"
             : "cannot be used: " + TlsFailure.reason(error);
     return new IOException("cannot listen for peers: address " + address + " " + remedy, error);
   }
@@ -383,7 +384,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
   @Override
   public void onFault(ReplicaId peer, PeerFault fault) {
-    peers.find(peer).ifPresent(knownPeer -> knownPeer.onFault(fault, "what it said was refused"));
+    peers.find(peer).ifPresent(knownPeer -> knownPeer.onFault(fault, "its message was rejected"));
   }
 
   @Override

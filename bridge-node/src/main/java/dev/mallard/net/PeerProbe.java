@@ -26,8 +26,9 @@ import javax.net.ssl.SSLSocket;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A blocking client that identifies the bridge node at an address, for diagnostics. It connects as
- * a discovery visit, so it does not disturb the connections of a running node with the same key.
+ * A blocking client that identifies the bridge node at an address, for diagnostics. It opens a
+ * discovery connection, which only exchanges peer addresses, so it does not disturb the connections
+ * of a running node with the same key.
  */
 public final class PeerProbe {
   private static final int TIMEOUT_MILLIS = 4_000;
@@ -53,7 +54,7 @@ public final class PeerProbe {
   }
 
   /**
-   * The identity of the node that answered a probe.
+   * The identity of the node that responded to {@link PeerProbe#probe}.
    *
    * @param isCompatible whether that node signs for the same Inboxes as this node, on both its own
    *     chain and this node's chain
@@ -87,7 +88,8 @@ public final class PeerProbe {
       throw new IOException("its host name does not resolve", unknown);
     } catch (EOFException ended) {
       throw new IOException(
-          "it listens, and does not answer this node: does it know its bridge key as a validator's?",
+          "it accepted the connection but sent no Hello; it may not know this node's bridge key as"
+              + " a validator's",
           ended);
     }
   }
@@ -96,20 +98,20 @@ public final class PeerProbe {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     int length = in.readInt();
     if (length < 0 || length > codec.limits().helloFrameBytesMax()) {
-      throw new IOException("what answers there is no bridge node");
+      throw new IOException("the service at that address is not a bridge node");
     }
     byte[] frame = in.readNBytes(length);
     Certificate certificate = socket.getSession().getPeerCertificates()[0];
     if (!(codec.decode(Bytes.wrap(frame)) instanceof DecodedFrame.Decoded(var messages))
         || !(certificate instanceof X509Certificate x509)) {
-      throw new IOException("what answers there is no bridge node");
+      throw new IOException("the service at that address is not a bridge node");
     }
     return switch (messages.getFirst()) {
       case PeerMessage.Hello hello -> {
         ReplicaId replica =
             handshake
                 .recoverSender(hello, TlsIdentity.publicKeyHash(x509))
-                .orElseThrow(() -> new IOException("its Hello has no genuine signature"));
+                .orElseThrow(() -> new IOException("its Hello has an invalid signature"));
         boolean isCompatible =
             handshake
                 .agreedChains(hello.said())
@@ -118,12 +120,12 @@ public final class PeerProbe {
       }
       case PeerMessage.ForeignHello(int protocol) ->
           throw new IOException(
-              "it speaks protocol "
+              "it uses protocol version "
                   + protocol
                   + ", this node "
                   + WireFormat.VERSION_MIN
-                  + ": upgrade the older one");
-      default -> throw new IOException("what answers there does not begin with a Hello");
+                  + ": upgrade the older node");
+      default -> throw new IOException("the first message from that address is not a Hello");
     };
   }
 }

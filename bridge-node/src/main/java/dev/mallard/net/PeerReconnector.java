@@ -8,19 +8,20 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps one peer connected by redialing it whenever the connection is down. Attempts use back-off,
- * but a dial starts immediately when the peer changes its address or pays a discovery visit.
- * Confined to one event loop.
+ * but a dial starts immediately when the peer changes its address or connects to this node for peer
+ * discovery. Confined to one event loop.
  */
 final class PeerReconnector {
   /**
-   * The delay after the wrong node answered. The peer's advertised address is then wrong, and
-   * rarely changes.
+   * The delay before redialing after a node other than the expected peer answered. The peer's
+   * advertised address is then wrong, and rarely changes.
    */
   private static final long WRONG_PEER_RETRY_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
   /**
    * The delay between dials of an unreachable former validator, whose node may have been stopped
-   * permanently. A validator that returns visits this node, and is then dialed immediately.
+   * permanently. A validator that returns opens a discovery connection to this node, and is then
+   * dialed immediately.
    */
   private static final long FORMER_VALIDATOR_RETRY_MILLIS = TimeUnit.MINUTES.toMillis(2);
 

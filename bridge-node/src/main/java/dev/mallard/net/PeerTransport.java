@@ -62,7 +62,8 @@ public interface PeerTransport {
 
   /**
    * Returns the wire version agreed with a peer ([WIRE-1]). It is the lowest version while the peer
-   * is disconnected and until its offer arrives, so it may fall as well as rise.
+   * is disconnected and until it has announced its supported versions, so it may fall as well as
+   * rise.
    */
   default int wireVersion(ReplicaId peer) {
     return WireFormat.VERSION_MIN;

@@ -11,14 +11,15 @@ import java.util.concurrent.TimeUnit;
  * cause some. Not thread-safe.
  */
 final class Penalty {
-  /** The number of ordinary faults that are tolerated in one burst. */
+  /** The number of harmless faults, such as late messages, that are tolerated in one burst. */
   static final int FAULTS_MAX = 3_000;
 
   static final int FAULTS_PER_SECOND = 100;
 
   /**
-   * The number of ordinary faults that one Byzantine fault counts as. A peer may thus commit 30 in
-   * a burst, and one per second.
+   * The weight of a fault that proves misbehaviour, such as an invalid signature; other faults
+   * weigh 1, except malformed frames. A peer may thus commit 30 such faults in a burst, and one per
+   * second.
    */
   static final int MISBEHAVIOUR_PENALTY = 100;
 

@@ -41,7 +41,7 @@ final class TlsContext {
                   engine)
               .build();
     } catch (SSLException e) {
-      throw new IllegalStateException(engine + " cannot do TLS 1.3 with this key", e);
+      throw new IllegalStateException(engine + " does not support TLS 1.3 with this key", e);
     }
   }
 

@@ -23,7 +23,7 @@ final class TlsFailure {
       cause = cause.getCause();
     }
     if (error instanceof SSLException) {
-      return "TLS failed, so perhaps that is no bridge node: " + text(error);
+      return "TLS failed; the remote side may not be a bridge node: " + text(error);
     }
     return text(error);
   }
@@ -31,9 +31,10 @@ final class TlsFailure {
   private static String text(Throwable error) {
     String text =
         switch (error) {
-          case ClosedChannelException closed -> "the connection was cut";
-          case ConnectTimeoutException silent -> "no node answers there";
-          case ConnectException refused -> "connection refused: nothing listens there";
+          case ClosedChannelException closed -> "the connection was closed";
+          case ConnectTimeoutException silent -> "connection timed out";
+          case ConnectException refused ->
+              "connection refused: nothing is listening at that address";
           default ->
               Objects.requireNonNullElse(error.getMessage(), error.getClass().getSimpleName());
         };

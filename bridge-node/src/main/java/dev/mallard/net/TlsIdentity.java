@@ -62,7 +62,7 @@ public final class TlsIdentity {
       KeyPair keys = generator.generateKeyPair();
       return new TlsIdentity(selfSign(keys, random, from, until), keys.getPrivate());
     } catch (GeneralSecurityException | OperatorCreationException e) {
-      throw new IllegalStateException("this Java cannot make P-256 keys", e);
+      throw new IllegalStateException("this Java runtime cannot generate P-256 keys", e);
     }
   }
 
@@ -91,7 +91,7 @@ public final class TlsIdentity {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       return Hash32.of(digest.digest(certificate.getPublicKey().getEncoded()));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("this Java runtime lacks SHA-256", e);
     }
   }
 
@@ -118,7 +118,7 @@ public final class TlsIdentity {
           keys.getKeyManagers(), InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
       return context;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("this Java cannot do TLS 1.3", e);
+      throw new IllegalStateException("this Java runtime does not support TLS 1.3", e);
     }
   }
 

@@ -132,9 +132,9 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
    * {@link ConflictingWriteException} or {@link IllegalArgumentException} for writes that must not
    * be stored (a {@link StoreWrite.HighWater} that violates [CERT-1], a stream that is not the
    * store's, more than {@link StoreLimits#commitBytesMax}), and with {@code IllegalStateException}
-   * for a commit beyond {@link CommitQueue#COMMITS_MAX}. Frontiers behind the durable ones, and
-   * bundles behind a frontier, are accepted and change nothing. Stages that depend on the future
-   * run on the journal's thread and must be short.
+   * for a commit beyond {@link CommitQueue#COMMITS_MAX}. Writes of a quack, execution or pruning
+   * position below the stored one, and of bundles that are already pruned, are accepted and change
+   * nothing. Stages that depend on the future run on the journal's thread and must be short.
    */
   @Override
   public CompletableFuture<Void> commit(List<StoreWrite> writes) {
@@ -168,7 +168,8 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
     Path original = database.folder().resolve(StoreMigration.ORIGINAL);
     if (Files.exists(original)) {
       LOG.warn(
-          "{} holds payloads from before a migration: delete it once you need no rollback",
+          "{} holds payloads from before a migration: delete it once you no longer need to roll"
+              + " back",
           original);
     }
   }

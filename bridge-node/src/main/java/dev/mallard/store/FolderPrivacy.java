@@ -43,8 +43,8 @@ public final class FolderPrivacy {
     tryRestrict(folder)
         .ifPresent(reason ->
             LOG.warn(
-                "data folder {} stays open to other users: {}. Give it to the user who runs the"
-                    + " node, or set data-folder to a new folder inside it",
+                "data folder {} stays open to other users: {}. Change its owner to the user who"
+                    + " runs the node, or set data-folder to a new folder inside it",
                 folder,
                 reason));
   }

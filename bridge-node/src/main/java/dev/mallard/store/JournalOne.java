@@ -35,9 +35,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Converts the records of journal 1 to journal 2. Journal 1 names the signers of acks and evidence
- * by their position in a validator set that nodes did not store, so their keys are recovered from
- * the signatures.
+ * Converts a store's records from journal format version 1 to version 2. Version 1 names the
+ * signers of acks and evidence by their position in a validator set that nodes did not store, so
+ * their keys are recovered from the signatures.
  */
 final class JournalOne {
   static final int VERSION = 1;
@@ -88,8 +88,8 @@ final class JournalOne {
   }
 
   /**
-   * Returns a record with its version raised, for records whose layout is the same in both
-   * journals.
+   * Returns a record with its version raised, for records whose layout is the same in both journal
+   * versions.
    */
   private static byte[] renumbered(byte[] record, RecordReader in) throws StoreException {
     byte[] next = in.decodePrefix(VERSION, r -> record.clone());
@@ -147,8 +147,8 @@ final class JournalOne {
   }
 
   /**
-   * Converts a validator set. In journal 1 a chain had a single epoch, which certified its streams
-   * from the first bundle.
+   * Converts a validator set. In journal version 1 a chain had a single epoch, which certified its
+   * streams from the first bundle.
    */
   private void convertStakes(ByteBuffer key, RecordReader in, RecordBatch batch)
       throws StoreException {

@@ -44,9 +44,9 @@ import org.rocksdb.RocksDBException;
 final class StoreFolder {
   /**
    * The combined format version of keys, column families and records. Raise it with any change that
-   * an older program cannot read; it is checked before the store is opened for writing. Journals 1
-   * and 2 both have format 1, and differ in their families and in the version of the identity
-   * record.
+   * an older program cannot read; it is checked before the store is opened for writing. Journal
+   * versions 1 and 2 both have format 1, and differ in their families and in the version of the
+   * identity record.
    */
   static final int FORMAT = 1;
 
@@ -131,15 +131,18 @@ final class StoreFolder {
               .toList();
       if (!unknownFiles.isEmpty()) {
         throw refused(
-            "holds files that are not a store's (" + String.join(", ", unknownFiles) + ")",
-            "Choose an absent or empty folder, or move them away");
+            "contains files that do not belong to a store ("
+                + String.join(", ", unknownFiles)
+                + ")",
+            "Choose a new or empty folder, or move these files elsewhere");
       }
     }
     if (!Files.isWritable(folder)) {
       throw new StoreException(
           "store "
               + folder
-              + " cannot be written to. Give the user who runs the node write access to the folder");
+              + " cannot be written to. Give the user who runs the node write access to the"
+              + " folder");
     }
   }
 
@@ -209,7 +212,7 @@ final class StoreFolder {
     }
     if (!found.contains(JournalColumns.META.title())) {
       throw refused(
-          "is a RocksDB database of something else (column families " + found + ")",
+          "is another program's RocksDB database (column families " + found + ")",
           "Point the node to its own folder");
     }
     return found;
@@ -287,7 +290,8 @@ final class StoreFolder {
       throw wrongOwner("RSM " + owner.rsm(), "RSM " + identity.rsm());
     }
     if (!owner.key().equals(identity.key())) {
-      throw wrongOwner("the replica with key " + owner.key(), "the one with key " + identity.key());
+      throw wrongOwner(
+          "the replica with key " + owner.key(), "the replica with key " + identity.key());
     }
     return owner;
   }
@@ -305,7 +309,7 @@ final class StoreFolder {
 
   private StoreException missing(String what) {
     return new StoreException(
-        "store " + folder + " has lost its " + what + ". " + StoreFailures.REMEDY_DAMAGED);
+        "store " + folder + " is missing its " + what + ". " + StoreFailures.REMEDY_DAMAGED);
   }
 
   private static byte[] encode(StoreIdentity identity) {

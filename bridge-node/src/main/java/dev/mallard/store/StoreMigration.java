@@ -19,7 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a database of journal 1 with a converted copy. The original is only read, and is kept.
+ * Replaces a database of journal version 1 with a converted copy. The original is only read, and is
+ * kept.
  *
  * <ol>
  *   <li>Convert {@code db} into {@code db.migrating}. After a crash this step restarts.
@@ -41,7 +42,10 @@ final class StoreMigration {
   private final StoreLimits limits;
   private final Consumer<String> onStep;
 
-  /** Checks the locked original and returns its converter. */
+  /**
+   * Checks the owner and version of the database to be migrated, and returns the converter for its
+   * records.
+   */
   interface Source {
     JournalOne check(StoreDatabase original) throws StoreException;
   }

@@ -67,7 +67,7 @@ final class MessageDecoder {
           new PeerMessage.FetchMessage(
               in.stream(),
               in.atLeast("first bundle", 1),
-              in.size("bundles asked for", 1, limits.fetchBundlesMax()));
+              in.size("number of requested bundles", 1, limits.fetchBundlesMax()));
       case WireFormat.RENEW ->
           new PeerMessage.RenewMessage(in.stream(), in.epoch(), in.atLeast("bundle", 1));
       case WireFormat.ASK -> new PeerMessage.AskMessage(in.stream(), in.atLeast("entry", 1));
@@ -95,7 +95,8 @@ final class MessageDecoder {
           new SignedAttestation(AttestationLayout.read(in), AttestationLayout.readSignature(in)));
     }
     if (!PeerMessage.ConflictMessage.isValid(statements)) {
-      throw new MalformedException("a conflict that is not one or two statements of one stream");
+      throw new MalformedException(
+          "a conflict message that does not hold one or two attestations of one stream");
     }
     return new PeerMessage.ConflictMessage(signer, statements);
   }

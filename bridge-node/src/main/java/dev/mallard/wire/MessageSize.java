@@ -24,7 +24,7 @@ public final class MessageSize {
   static final int HELLO_BYTES_MAX =
       HELLO_FIXED_BYTES + Introduction.DOMAINS_MAX * CHAIN_ADDRESS_BYTES;
 
-  /** The size of a contact without its endpoint. */
+  /** The size of a signed validator address (contact) without its endpoint text. */
   private static final int CONTACT_FIXED_BYTES =
       CHAIN_ADDRESS_BYTES + 2 + Long.BYTES + Signature.BYTES;
 
@@ -40,7 +40,7 @@ public final class MessageSize {
           + BridgeAddress.ADDRESS_BYTES
           + Long.BYTES;
 
-  /** The size of a fact without its revert data and delay fields. */
+  /** The size of an encoded {@link EntryFact} without its revert data and delay fields. */
   private static final int FACT_FIXED_BYTES = Hash32.HASH_BYTES + Long.BYTES + 1 + 2 + 1;
 
   private MessageSize() {}

@@ -65,11 +65,11 @@ public sealed interface PeerMessage {
   record VersionOffer(int lowest, int highest, String release) implements PeerMessage {
     public VersionOffer {
       if (!isValid(lowest, highest, release)) {
-        throw new IllegalArgumentException("not a valid offer: " + lowest + " to " + highest);
+        throw new IllegalArgumentException("invalid version offer: " + lowest + " to " + highest);
       }
     }
 
-    /** Returns the offer that this node sends. */
+    /** Returns this node's supported wire versions and software version. */
     public static VersionOffer own() {
       return new VersionOffer(WireFormat.VERSION_MIN, WireFormat.VERSION_MAX, Release.version());
     }
@@ -81,7 +81,7 @@ public sealed interface PeerMessage {
           && Release.VERSION.matcher(release).matches();
     }
 
-    /** Returns the highest version that both offers contain, if any. */
+    /** Returns the highest version that both nodes support, if any. */
     public OptionalInt highestInCommon(VersionOffer other) {
       int common = Math.min(highest, other.highest);
       return common >= Math.max(lowest, other.lowest)
@@ -112,7 +112,7 @@ public sealed interface PeerMessage {
     public ConflictMessage {
       statements = List.copyOf(statements);
       if (!isValid(statements)) {
-        throw new IllegalArgumentException("not one or two statements of one stream");
+        throw new IllegalArgumentException("expected one or two attestations of one stream");
       }
     }
 
@@ -169,7 +169,7 @@ public sealed interface PeerMessage {
    * Carries an ack from the destination to the source ([ACK-1]).
    *
    * @param crossing the last bundle received directly from the source, and its sender. It is
-   *     unsigned, and serves to detect slow pairs ([LOSS-1])
+   *     unsigned, and serves to detect slow links between a sender and a receiver ([LOSS-1])
    */
   record AckMessage(SignedAck ack, PhiList phi, LastCrossing crossing) implements PeerMessage {
     @Override
@@ -189,7 +189,7 @@ public sealed interface PeerMessage {
         if (!ack.epoch().equals(epoch)
             || !ack.stream().equals(proof.stream())
             || !signed.getKey().rsm().equals(proof.stream().destination())) {
-          throw new IllegalArgumentException(ack + " is of another stream or epoch");
+          throw new IllegalArgumentException(ack + " belongs to another stream or epoch");
         }
       }
     }
@@ -215,10 +215,10 @@ public sealed interface PeerMessage {
   record RenewMessage(StreamId stream, Epoch epoch, long sequence) implements StreamMessage {}
 
   /**
-   * Requests the facts about an entry from a node of the remote chain, on behalf of a client. The
-   * response is a {@link FactMessage}, which is sent only once the facts are finalized. Index 2^62
-   * + k instead requests bundle k as a checkpoint, and the response is a {@link BundleMessage}
-   * ([CATCH-2]).
+   * Requests an entry's transactions, times and outcome from a node of the remote chain, on behalf
+   * of a client. The response is a {@link FactMessage}, which is sent only once they are finalized.
+   * Index 2^62 + k instead requests bundle k as a checkpoint, and the response is a {@link
+   * BundleMessage} ([CATCH-2]).
    */
   record AskMessage(StreamId stream, long index) implements StreamMessage {
     /** The offset that marks an index as a checkpoint request. No entry has a higher index. */
@@ -231,7 +231,7 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * Reports the finalized facts about an entry on the sender's chain.
+   * Reports an entry's finalized transactions, times and outcome on the sender's chain.
    *
    * @param facts from the destination, the entry's execution; from the source, its sending and then
    *     the arrival of its receipt

@@ -27,7 +27,7 @@ final class PhiLayout {
     }
     int count = words(bits);
     if (in.remaining() < count * Long.BYTES) {
-      throw new MalformedException("a phi-list cut short");
+      throw new MalformedException("a truncated phi-list");
     }
     long[] words = new long[count];
     for (int i = 0; i < count; i++) {

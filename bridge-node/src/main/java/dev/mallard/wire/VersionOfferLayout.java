@@ -16,10 +16,11 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The wire layout of a version offer, which is encoded as a contact of the zero key ([WIRE-1]). A
- * node of version 9 bans a peer for any unknown message, but ignores a contact whose key belongs to
- * no validator. The contact's time field holds {@code u8 lowest, u8 highest}, and its signature
- * field holds the zero-padded release string.
+ * The wire layout of the message that announces a node's supported wire versions. It is encoded as
+ * a contact (a signed validator address) of the zero key ([WIRE-1]). A node of version 9 bans a
+ * peer for any unknown message, but ignores a contact whose key belongs to no validator. The
+ * contact's time field holds {@code u8 lowest, u8 highest}, and its signature field holds the
+ * zero-padded release string.
  */
 final class VersionOfferLayout {
   private static final ReplicaId NO_VALIDATOR = new ReplicaId(new RsmId(1), BridgeAddress.ZERO);
@@ -37,7 +38,9 @@ final class VersionOfferLayout {
                 new Signature(Bytes.wrap(Arrays.copyOf(release, Signature.BYTES))))));
   }
 
-  /** Returns the offer that a contacts message encodes, or empty if it encodes none. */
+  /**
+   * Returns the version announcement that a contacts message encodes, or empty if it encodes none.
+   */
   static Optional<VersionOffer> read(ContactsMessage message) {
     if (message.contacts().size() != 1
         || !message.contacts().getFirst().contact().replica().equals(NO_VALIDATOR)) {

@@ -2,26 +2,28 @@ openapi: 3.1.0
 info:
   title: Mallard bridge node
   version: "1"
-  summary: What one validator's bridge node knows and does.
+  summary: The read-only REST API of one validator's bridge node.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
   description: |
-    Read-only. Every answer is this node's own view: another node of the same chain may be a moment ahead or behind.
+    The API is read-only. Every response is this node's own view: another node of the same chain may be slightly ahead or
+    behind.
 
-    * Times are given twice: `…At` in ISO 8601 UTC and `…Millis` in milliseconds since 1970, both by this node's clock,
-      except where a sentence says that a chain's clock is meant.
+    * Times are given twice: `…At` in ISO 8601 UTC and `…Millis` in milliseconds since 1970. Both use this node's clock,
+      unless the field's description names a chain's clock.
     * Stakes and other numbers that may exceed 2^53 are decimal strings.
     * A field that has no value is absent, never null.
-    * Errors are problem details (RFC 9457). Every one carries a `remedy`.
-    * A node on a loopback address answers only requests whose Host is a loopback name. On any other address, and
-      wherever a token is configured, every path but those below `/health` needs `Authorization: Bearer TOKEN`. With `api.public`
-      what has the tags `messages` and `bridge` needs none, nor do `/openapi.yaml` and the web page at `/`.
-    * Web pages of other origins are refused (`403`) unless `api.allowed-origins` names them.
-    * Limits: no request bodies; request line 2048 bytes, headers 8192 bytes; 200 requests a second for each client address
-      (`429` with `Retry-After` beyond). A connection answers one request and ends; it may take 30 seconds to ask and 30 to
-      take the answer. When there are too many connections, the oldest of those who have many is closed. Event streams end
-      after 5 minutes; browsers come back by themselves. `/v1/quote` takes 5 requests a second from an address, 50 in all.
+    * Errors are problem details (RFC 9457), and each has a `remedy`.
+    * A node on a loopback address serves only requests whose Host is a loopback name. On any other address, and whenever a
+      token is configured, every path except those below `/health` requires `Authorization: Bearer TOKEN`. With
+      `api.public`, the operations tagged `messages` or `bridge`, `/openapi.yaml` and the web UI at `/` require no token.
+    * Cross-origin requests are refused (`403`) unless `api.allowed-origins` lists their origin.
+    * Limits: no request bodies; 2048 bytes for the request line and 8192 for the headers; 200 requests per second per
+      client address (`429` with `Retry-After` above that). Each connection serves one request, with timeouts of 30 seconds
+      for sending the request and 30 for reading the response. When there are too many connections, the oldest connection of
+      a client that has many is closed. Event streams end after 5 minutes; browsers reconnect automatically. `/v1/quote`
+      allows 5 requests per second per address, and 50 in total.
 security:
   - {}
   - token: []
@@ -35,11 +37,11 @@ paths:
     get:
       operationId: status
       tags: [node]
-      summary: Who this node is, its chain, its streams and its health.
-      description: With an Accept header of text/plain a table that a person reads at a glance.
+      summary: The node's identity, chain, streams and health.
+      description: Returns a human-readable table if the Accept header is text/plain.
       responses:
         "200":
-          description: The node at this moment.
+          description: The node's current status.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Status" }
@@ -50,7 +52,7 @@ paths:
     get:
       operationId: streams
       tags: [node]
-      summary: Every stream of this node.
+      summary: All streams of this node.
       responses:
         "200":
           description: All streams.
@@ -87,7 +89,7 @@ paths:
     get:
       operationId: message
       tags: [messages]
-      summary: The life of one message.
+      summary: The state and lifecycle of one message.
       parameters:
         - name: id
           in: path
@@ -97,12 +99,12 @@ paths:
         - name: while
           in: query
           description: |
-            Answers as soon as the message is final or in another state than this one, at the latest after 25 seconds. With `unknown`
-            it waits for a message that the node doesn't know yet.
+            Long poll: responds as soon as the message is final or leaves the given state, or after 25 seconds. With
+            `unknown`, it waits for a message that the node does not know yet.
           schema: { type: string, pattern: "^[a-z]{1,20}$", examples: [sent] }
       responses:
         "200":
-          description: What this node knows of the message.
+          description: The message as this node sees it.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Message" }
@@ -113,8 +115,9 @@ paths:
       tags: [messages]
       summary: A message's payload, result, gas, fee and retry deadline.
       description: |
-        Read from the receipts of its transactions, through the RPCs of `api.chain-files`; the node trusts them. Shares the rate
-        limit of `/v1/quote`. A node of the destination responds with 404 until the source's nodes have named the transaction.
+        Read from the receipts of the message's transactions, through the RPC endpoints in `api.chain-files`, which the node
+        trusts. Shares the rate limit of `/v1/quote`. A destination node responds with 404 until the source's nodes have
+        reported the source transaction.
       parameters:
         - name: id
           in: path
@@ -123,7 +126,7 @@ paths:
           schema: { $ref: "#/components/schemas/MessageId" }
       responses:
         "200":
-          description: What the chains say now.
+          description: The details that the chains currently report.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/MessageDetails" }
@@ -132,11 +135,11 @@ paths:
     get:
       operationId: messageEvents
       tags: [messages]
-      summary: The life of one message as it happens.
+      summary: An event stream of one message's changes.
       description: |
-        Server-sent events. `message` carries the Message as JSON, at once and at each change; after one with `isFinal` the
-        stream ends. `unknown` means that the node doesn't know the message yet: the stream goes on. Comments show that it is
-        alive.
+        Server-sent events. A `message` event carries the Message as JSON, immediately and after each change; the stream
+        ends after an event with `isFinal`. An `unknown` event means that the node does not know the message yet; the stream
+        stays open. Comment lines are keep-alives.
       parameters:
         - name: id
           in: path
@@ -150,20 +153,20 @@ paths:
             text/event-stream:
               schema: { type: string }
         "204":
-          description: The header Last-Event-ID says that all was told already.
+          description: The Last-Event-ID header shows that the client has already received the final event.
         default: { $ref: "#/components/responses/Problem" }
   /v1/events:
     get:
       operationId: events
       tags: [messages]
-      summary: Every change of messages from now on.
+      summary: An event stream of all message changes from now on.
       description: |
-        Server-sent events as for one message. Parameters restrict together. `skipped` says in `messages` how many changed
-        messages were left out because too many changed at once: read the listing then.
+        Server-sent events, as for one message. A message must match all given parameters. If too many messages change at
+        once, a `skipped` event reports the number of omitted changes in `messages`; query `/v1/messages` to catch up.
       parameters:
         - name: account
           in: query
-          description: Sends the message, or sends or gets the tokens in it.
+          description: The sender of the message, or the sender, recipient or refund account of its token transfer.
           schema: { type: string, pattern: "^0x[0-9a-fA-F]{40}$" }
         - name: stream
           in: query
@@ -179,8 +182,8 @@ paths:
     get:
       operationId: deployment
       tags: [bridge]
-      summary: Where the bridge's contracts and tokens are, and how they are called.
-      description: From `api.chain-files`, and names from the chains. While a chain is unreachable, tokens may be missing.
+      summary: The addresses and ABIs of the bridge's contracts, and its tokens.
+      description: Read from `api.chain-files`; names are read from the chains. While a chain is unreachable, tokens may be missing.
       responses:
         "200":
           description: Chains, tokens and contracts.
@@ -192,7 +195,7 @@ paths:
     get:
       operationId: escrow
       tags: [bridge]
-      summary: Each chain's escrow, beside the stake that can be slashed for it.
+      summary: Each chain's escrow, compared with the slashable stake that secures it.
       description: For each chain of `api.chain-files` and each chain that it is connected to. Cached for 15 s; the node trusts the RPCs.
       responses:
         "200":
@@ -207,12 +210,13 @@ paths:
       tags: [bridge]
       summary: Announced replacements of validator sets, council proposals, pauses, and weaknesses of the contracts.
       description: |
-        Of the node's own chain, and of each remote chain whose RPC it knows; chains without contracts are absent. The node polls
-        once a minute and trusts the RPC. A `replacement` is the holders' warning to leave, and so is a `price_range`, which reports
-        a move of the price range for 30 days. A `message_gas` is over twice, or under half, of what the validator sets need.
+        Covers the local chain and each remote chain whose RPC endpoint the node knows; chains without contracts are absent.
+        The node polls once a minute and trusts the endpoint. A `replacement` notice warns token holders to exit. So does a
+        `price_range` notice, which is shown for 30 days after a change of the range of message prices. A `message_gas`
+        notice means that the configured message gas is more than twice, or less than half, what the validator sets need.
       responses:
         "200":
-          description: What the last poll found.
+          description: The result of the last poll.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Governance" }
@@ -221,16 +225,17 @@ paths:
     get:
       operationId: quote
       tags: [bridge]
-      summary: What a transfer or a message would cost now, and what it would meet.
+      summary: The current cost of a transfer or a message, with warnings about expected problems.
       description: |
-        For coins and tokens give `token` and `amount`; `account` and `recipient` too if they are known, and `callGas` with
-        `dataBytes` if the recipient is to be called. For a message of your own contract give `gas` and `payloadBytes`.
+        For a transfer of the native token or an ERC-20 token, pass `token` and `amount`. Add `account` and `recipient` if
+        they are known, and `callGas` with `dataBytes` if the recipient is to be called. For a message from your own
+        contract, pass `gas` and `payloadBytes`.
       parameters:
-        - { name: from, in: query, required: true, description: The chain that it leaves., schema: { type: integer, minimum: 1 } }
-        - { name: to, in: query, required: true, description: The chain that it goes to., schema: { type: integer, minimum: 1 } }
+        - { name: from, in: query, required: true, description: The id of the source chain., schema: { type: integer, minimum: 1 } }
+        - { name: to, in: query, required: true, description: The id of the destination chain., schema: { type: integer, minimum: 1 } }
         - name: token
           in: query
-          description: The token's address on the chain that it leaves; zero for the coin.
+          description: The token's address on the source chain; the zero address for the native token.
           schema: { $ref: "#/components/schemas/Address" }
         - name: amount
           in: query
@@ -238,27 +243,27 @@ paths:
           schema: { $ref: "#/components/schemas/Amount" }
         - name: account
           in: query
-          description: Who sends. Without it nothing is said of balances.
+          description: The sending account. Without it, the quote omits the sender's balance.
           schema: { $ref: "#/components/schemas/Address" }
         - name: recipient
           in: query
-          description: Who gets it. The sending account if left out; a message's recipient is the contract that it calls.
+          description: The recipient; defaults to the sending account. A message's recipient is the contract that it calls.
           schema: { $ref: "#/components/schemas/Address" }
         - name: callGas
           in: query
-          description: Gas for the recipient's code; 0 for no call.
+          description: The gas limit for the call to a transfer's recipient; 0 for no call.
           schema: { type: integer, minimum: 0, maximum: 1850000, default: 0 }
         - name: dataBytes
           in: query
-          description: Length of the data that the recipient is called with.
+          description: The length of the data that is passed to a transfer's recipient.
           schema: { type: integer, minimum: 0, maximum: 8192, default: 0 }
         - name: gas
           in: query
-          description: Gas that a message's recipient gets.
+          description: The gas limit for the call to a message's recipient.
           schema: { type: integer, minimum: 10000, maximum: 2000000 }
         - name: flags
           in: query
-          description: Those that a message is sent with. An answer costs something.
+          description: The message's flags. Requesting a response raises the fee.
           schema: { type: integer, minimum: 0, maximum: 16, default: 0 }
         - name: payloadBytes
           in: query
@@ -277,8 +282,8 @@ paths:
       tags: [messages]
       summary: Messages, newest first, a page at a time.
       description: |
-        Parameters restrict together. A page may hold fewer rows than `limit`, even none, and still name a next one: a search
-        looks at a bounded number of messages. Only the newest messages are kept.
+        A message must match all given parameters. A search scans a bounded number of messages, so a page may have fewer
+        rows than `limit`, or none, and still have a `next` cursor. Only the newest messages are kept.
       parameters:
         - name: tx
           in: query
@@ -290,7 +295,7 @@ paths:
           schema: { type: string, pattern: "^0x([0-9a-fA-F]{2}){1,32}$" }
         - name: state
           in: query
-          description: "`failed` and `expired` also find what has come back: its state is `receipt`."
+          description: "`failed` and `expired` also match messages with that outcome whose state is already `receipt`."
           schema: { $ref: "#/components/schemas/MessageState" }
         - name: stream
           in: query
@@ -300,7 +305,7 @@ paths:
           schema: { type: integer, minimum: 1, maximum: 200, default: 50 }
         - name: before
           in: query
-          description: "`next` of the page before, with the same other parameters."
+          description: The `next` cursor of the previous page. The other parameters must be unchanged.
           schema: { type: string, pattern: "^[A-Za-z0-9._~-]{1,100}$" }
       responses:
         "200":
@@ -315,8 +320,8 @@ paths:
       tags: [messages]
       summary: An account's messages and token transfers by its role, newest first, a page at a time.
       description: |
-        Matches `sender` and `recipient` of a message, and of the `transfer` in it. A page may be short or empty and still name a
-        next one: it reads at most 1000 messages, and skips those that earlier searches have ruled out.
+        Matches `sender` and `recipient` of a message, and of its `transfer`. A page may be short or empty and still have a
+        `next` cursor: each request reads at most 1000 messages, and skips those that earlier searches have ruled out.
       parameters:
         - name: account
           in: query
@@ -330,7 +335,7 @@ paths:
           schema: { type: integer, minimum: 1, maximum: 200, default: 50 }
         - name: before
           in: query
-          description: "`next` of the page before, with the same other parameters."
+          description: The `next` cursor of the previous page. The other parameters must be unchanged.
           schema: { type: string, pattern: "^[A-Za-z0-9._~-]{1,100}$" }
       responses:
         "200":
@@ -343,22 +348,22 @@ paths:
     get:
       operationId: transfers
       tags: [messages]
-      summary: An account's transfers of tokens, sent and received, newest first, a page at a time.
+      summary: An account's sent and received token transfers, newest first, a page at a time.
       description: |
-        Needs `chain.bridge` and `remote.bridge` in the node's configuration, which `mallard init` writes: without them no
-        message is known to be a transfer. A page may be short, and still name a next one.
+        Requires `chain.bridge` and `remote.bridge` in the node's configuration, which `mallard init` writes; without them,
+        the node cannot recognize transfers. A page may be short and still have a `next` cursor.
       parameters:
         - name: account
           in: query
           required: true
-          description: Who sends, receives, or would get a refund.
+          description: The sender, recipient or refund account of the transfers.
           schema: { type: string, pattern: "^0x[0-9a-fA-F]{40}$" }
         - name: limit
           in: query
           schema: { type: integer, minimum: 1, maximum: 200, default: 50 }
         - name: before
           in: query
-          description: "`next` of the page before, with the same account."
+          description: The `next` cursor of the previous page. The account must be unchanged.
           schema: { type: string, pattern: "^[A-Za-z0-9._~-]{1,100}$" }
       responses:
         "200":
@@ -373,8 +378,8 @@ paths:
       tags: [messages]
       summary: Consecutive certified bundles of a stream, with which any account can call `Inbox.deliver`.
       description: |
-        Nodes of both chains serve them from their stores; `mallard deliver` is the client. A page ends at 64 bundles, or with
-        the bundle that takes its entries and signatures to 64 KiB. A node beside etcd responds with 403.
+        Nodes of both chains serve bundles from their stores; `mallard deliver` is the client. A page ends after 64 bundles,
+        or with the bundle that brings its entries and signatures to 64 KiB. A node of an etcd cluster responds with 403.
       parameters:
         - name: stream
           in: query
@@ -383,7 +388,7 @@ paths:
         - name: from
           in: query
           required: true
-          description: The first bundle's sequence number; for a delivery, that of `Inbox.stream` plus one.
+          description: The first bundle's sequence number. For a delivery, use the sequence number from `Inbox.stream` plus one.
           schema: { type: integer, format: int64, minimum: 1 }
       responses:
         "200":
@@ -396,10 +401,10 @@ paths:
     get:
       operationId: peers
       tags: [node]
-      summary: The other bridge nodes of both chains, with the stake that is connected.
+      summary: The other bridge nodes of both chains, and the connected stake.
       responses:
         "200":
-          description: Both sides.
+          description: The peers of both chains.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Peers" }
@@ -409,10 +414,10 @@ paths:
       operationId: live
       tags: [operations]
       security: [{}]
-      summary: Whether the process answers at all. Needs no token.
+      summary: Liveness probe. Requires no token.
       responses:
         "200":
-          description: It answers.
+          description: The process is running.
           content:
             application/json:
               schema:
@@ -427,7 +432,7 @@ paths:
       operationId: ready
       tags: [operations]
       security: [{}, { token: [] }]
-      summary: Whether the node does its work. The status code needs no token; the reasons do.
+      summary: Readiness probe. The status code requires no token; the reasons do.
       responses:
         "200":
           description: Ready.
@@ -464,7 +469,7 @@ paths:
       summary: This document.
       responses:
         "200":
-          description: OpenAPI.
+          description: The OpenAPI document.
           content:
             application/yaml:
               schema: { type: string }
@@ -477,10 +482,10 @@ components:
   responses:
     Problem:
       description: |
-        What was wrong with the request, or why it cannot be answered now: 400 a parameter, 401 the token, 403 a foreign web
-        page, 404 no such thing,
-        405 only GET and HEAD, 406 no such media type, 413 a body, 414 or 431 too long, 421 a foreign Host, 429 too fast,
-        500 a fault of the node, 503 too busy.
+        An invalid request, or one that cannot be served now: 400 invalid parameter, 401 missing or wrong token, 403 origin
+        not allowed or private payloads, 404 not found, 405 method other than GET or HEAD, 406 unsupported Accept header,
+        413 request body, 414 URI too long, 431 headers too long, 421 Host not allowed, 429 rate limited, 500 internal
+        error, 503 busy or chain unreachable.
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
@@ -489,14 +494,14 @@ components:
       type: object
       required: [type, title, status, detail, remedy]
       properties:
-        type: { type: string, description: "Which kind, as a URN that never changes." }
+        type: { type: string, description: "The kind of problem, as a stable URN." }
         title: { type: string }
         status: { type: integer }
         detail: { type: string }
-        remedy: { type: string, description: What to do about it. }
+        remedy: { type: string, description: How to fix the problem. }
         errors:
           type: array
-          description: For 400, every parameter that is wrong.
+          description: For status 400, all invalid parameters.
           items:
             title: WrongParameter
             type: object
@@ -506,7 +511,7 @@ components:
               remedy: { type: string }
         reasons:
           type: array
-          description: For a node that is not ready, everything that stands in the way.
+          description: For a node that is not ready, all failed health checks.
           items: { $ref: "#/components/schemas/Health" }
     Address:
       type: string
@@ -514,7 +519,7 @@ components:
     Amount:
       type: string
       pattern: "^[0-9]{1,78}$"
-      description: A whole number that may exceed 2^53.
+      description: A non-negative decimal integer that may exceed 2^53.
     Deployment:
       type: object
       required: [chains, tokens, abi]
@@ -527,7 +532,7 @@ components:
           items: { $ref: "#/components/schemas/Token" }
         abi:
           type: object
-          description: How the contracts are called, as the Solidity compiler says it. `bridge` is the TokenBridge.
+          description: The contracts' ABIs, as the Solidity compiler emits them. `bridge` is the TokenBridge.
           required: [outbox, inbox, bridge]
           properties:
             outbox: { type: array, items: { type: object } }
@@ -546,8 +551,8 @@ components:
       type: object
       required: [chain, remote, escrow, basis]
       properties:
-        chain: { type: integer, description: Holds the escrow. }
-        remote: { type: integer, description: A quorum of this chain's validators could take it with a forgery. }
+        chain: { type: integer, description: The chain that holds the escrow. }
+        remote: { type: integer, description: "The connected chain, a quorum of whose validators could take the escrow with a forgery." }
         escrow:
           type: array
           items:
@@ -555,31 +560,32 @@ components:
             required: [address, symbol, decimals, amount]
             properties:
               address: { $ref: "#/components/schemas/Address" }
-              symbol: { type: string, description: The token's issuer chose it. Show it as text. }
+              symbol: { type: string, description: Chosen by the token's issuer and untrusted. Display it as plain text. }
               decimals: { type: integer }
               amount: { $ref: "#/components/schemas/Amount" }
         basis:
           type: string
           enum: [bonds, staking_module, ledger, not_reportable, foreign_set, no_trusted_set, unknown]
           description: |
-            Why the slashable stake is what it is. Only with `bonds` can it be above zero. It is absent with `no_trusted_set`,
-            where no quorum exists, and with `unknown`, where the node lacks the remote chain's file.
+            The basis of `slashableStake`, which can be above zero only with `bonds`. That field is absent with
+            `no_trusted_set`, where no quorum exists, and with `unknown`, where the node lacks the remote chain's chain
+            file.
         slashableStake:
           type: string
           pattern: "^[0-9]{1,78}$"
-          description: The least that a quorum of the trusted validator set would lose, in wei of the remote chain.
+          description: The minimum stake that a quorum of the trusted validator set would lose to slashing, in wei of the remote chain.
         comparison:
           type: object
-          description: Of the native token's escrow alone. Absent unless the basis is `bonds` and a rate is known.
+          description: Compares only the native token's escrow with the slashable stake. Absent unless the basis is `bonds` and an exchange rate is known.
           required: [rate, rateSource, escrowValue, isCovered]
           properties:
-            rate: { type: number, description: Native tokens of the remote chain that one of this chain is worth. }
+            rate: { type: number, description: "The value of one native token of this chain, in native tokens of the remote chain." }
             rateSource:
               type: string
               enum: [message_prices]
-              description: The ratio of the centres of both Outboxes' price ranges. Administrators set them; this is no market rate.
-            escrowValue: { type: string, pattern: "^[0-9]+$", description: In wei of the remote chain. }
-            isCovered: { type: boolean, description: Whether that is at most the slashable stake. }
+              description: The ratio of the midpoints of the two Outboxes' message price ranges. Administrators set those ranges, so this is not a market rate.
+            escrowValue: { type: string, pattern: "^[0-9]+$", description: The escrow's value in wei of the remote chain. }
+            isCovered: { type: boolean, description: Whether `escrowValue` is at most the slashable stake. }
     Governance:
       type: object
       required: [chains]
@@ -591,7 +597,7 @@ components:
             required: [chain, isCurrent, notices]
             properties:
               chain: { type: integer }
-              isCurrent: { type: boolean, description: "Whether the last poll succeeded. If not, the notices are those of `readAt`." }
+              isCurrent: { type: boolean, description: "Whether the last poll succeeded. If not, the notices date from `readAt`." }
               contractsVersion: { type: string, examples: ["2.0"] }
               readAt: { type: string }
               readMillis: { type: integer }
@@ -605,21 +611,21 @@ components:
       properties:
         kind:
           type: string
-          description: "`remote_replacement`: the other chain has reported its announcement. `lapsed`: an announcement was not used in time, and any account may withdraw it. Both close deposits."
+          description: "`remote_replacement`: the other chain has reported its announcement of a validator set replacement. `lapsed`: an announcement was not used in time, and any account may withdraw it. Both block deposits."
           enum: [replacement, remote_replacement, lapsed, rewind, expiry, price_range, message_gas, pause, proposal, weakness]
         remote: { type: integer, description: "The other chain, if the notice concerns one connection." }
         dueAt:
           type: string
-          description: By the chain's clock, when a replacement or an approved proposal becomes possible, a set expires, a pause ends, or an announcement lapsed.
+          description: When a replacement or an approved proposal becomes executable, a validator set expires, a pause ends, or an announcement lapsed, by the chain's clock.
         dueMillis: { type: integer }
-        text: { type: string, description: A proposer may have chosen a part of it. Show it as text. }
+        text: { type: string, description: May contain untrusted text from a proposer. Display it as plain text. }
     DeployedChain:
       type: object
       required: [id, name, rpc, outbox, inbox, registry, bridge]
       properties:
         id: { type: integer }
         name: { type: string }
-        rpc: { type: string, description: A node of the chain that wallets may use. }
+        rpc: { type: string, description: An RPC endpoint of the chain that wallets may use. }
         outbox: { $ref: "#/components/schemas/Address" }
         inbox: { $ref: "#/components/schemas/Address" }
         registry: { $ref: "#/components/schemas/Address" }
@@ -637,7 +643,7 @@ components:
         decimals: { type: integer }
     Token:
       type: object
-      description: A token, or a chain's coin, wherever it is.
+      description: A token or a chain's native token, with its address on each chain.
       required: [symbol, name, decimals, home, at]
       properties:
         symbol: { type: string }
@@ -646,38 +652,38 @@ components:
         home: { $ref: "#/components/schemas/TokenPlace" }
         at:
           type: array
-          description: On every chain where it is, home first.
+          description: The token's address on every chain where it exists, the origin chain first.
           items: { $ref: "#/components/schemas/TokenPlace" }
     TokenPlace:
       type: object
       required: [chain, address]
       properties:
         chain: { type: integer }
-        address: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: Zero for a coin at home. }
+        address: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: The zero address for a native token on its origin chain. }
     Quote:
       type: object
       required: [warnings]
       properties:
-        fee: { type: string, description: "Wei of the chain that it leaves; absent if it would be refused, see `warnings`." }
+        fee: { type: string, description: The fee in wei of the source chain. Absent if the transaction would be refused; see `warnings`. }
         value:
           type: string
-          description: Wei to send with the transaction. The fee with a reserve, because the price may rise and what is over comes back; and the coins that are carried.
-        seconds: { type: integer, description: How long messages took lately until they were executed; absent if none crossed or this direction is halted or has an overdue message. }
+          description: The value to send with the transaction, in wei. It covers any native tokens transferred, the fee, and a margin for a rising price; the excess is refunded.
+        seconds: { type: integer, description: "The median latency of recent messages from sending to execution. Absent if there were none, or if this direction is halted or has an overdue message." }
         limitSeconds:
           type: integer
-          description: How long the destination's rate limit would delay the payout, in addition to `seconds`. It includes the payouts that already wait, but no transfers in flight. Absent if there is no delay.
+          description: How long the destination's rate limit would delay the payout, in addition to `seconds`. It accounts for payouts that are already delayed, but not for transfers in flight. Absent if there is no delay.
         arrives:
           type: object
-          description: What the recipient gets.
+          description: The token that the recipient receives.
           required: [chain, token]
           properties:
             chain: { type: integer }
             token: { $ref: "#/components/schemas/Address" }
-        balance: { type: string, description: What `account` has of the token. }
+        balance: { type: string, description: The token balance of `account` on the source chain. }
         allowance:
           type: string
           description: The bridge's ERC-20 allowance. Absent if no approval is needed, as for the native token and tokens returning to their origin chain.
-        balanceThere: { type: string, description: What the recipient has of it on the other chain. }
+        balanceThere: { type: string, description: The recipient's token balance on the destination chain. }
         warnings:
           type: array
           items: { $ref: "#/components/schemas/Warning" }
@@ -702,9 +708,9 @@ components:
             - set-replacement
             - overdue
             - stream-halted
-        text: { type: string, description: A sentence for people. }
-        remedy: { type: string, description: What to do about it. }
-        isFatal: { type: boolean, description: "Whether it must not be sent: it would fail, or with `stream-halted` may never arrive." }
+        text: { type: string, description: A human-readable sentence. }
+        remedy: { type: string, description: How to fix the problem. }
+        isFatal: { type: boolean, description: "Whether the transaction must not be sent: it would fail or, with `stream-halted`, may never arrive." }
     StreamId:
       type: string
       pattern: "^[1-9][0-9]{0,18}-[1-9][0-9]{0,18}$"
@@ -714,33 +720,34 @@ components:
     MessageState:
       type: string
       description: |
-        The furthest that this node knows a message to be. Being held, being quacked and being executed are different
-        things [G-7]: only the last four before `receipt` say anything of execution.
+        The latest state that this node knows of. Held, quacked and executed are distinct states [G-7]: only `executed`,
+        `delayed`, `failed`, `expired` and `receipt` imply that the Inbox has processed the message.
 
-        * `sent`: it stands in a block of the source chain, which may still be reorganised away.
+        * `sent`: the message is in a block of the source chain, which a reorg may still remove.
         * `finalized`: that block is final on the source chain.
-        * `certified`: enough stake of the source signed its bundle; anyone can verify it.
-        * `crossed`: its bundle left for the other chain's nodes, or arrived from there. Nobody has promised to keep it.
+        * `certified`: its bundle has a certificate from the source's validators, which any party can verify.
+        * `crossed`: its bundle was sent to the destination's nodes, or received from the source's. Storage is not guaranteed yet.
         * `held`: this destination node has its bundle on disk. **Not executed.**
         * `quacked`: at least one correct destination node has its bundle on disk. **Not executed.**
         * `executed`: the destination chain's Inbox accepted it and its recipient ran and returned.
-        * `delayed`: the same, but the tokens that it brought wait there for a rate limit or the end of a pause
-          (`transfer.waits`). Anybody can release them then, and it is `executed`, or `receipt` if that has come meanwhile.
+        * `delayed`: like `executed`, but the payout of its tokens is delayed by a rate limit or a pause (`transfer.waits`).
+          Once the delay ends, any account can release the tokens. The state then becomes `executed`, or `receipt` if the
+          receipt has arrived.
         * `failed`: the Inbox accepted it and its recipient reverted, ran out of gas or has no code.
         * `expired`: the Inbox accepted it after its deadline; the recipient was not called.
-        * `receipt`: the outcome is known on the source chain too; `outcome` says which of the three it is. Of a transfer that
-          failed, the tokens have come back, but for those that `transfer.waits` speaks of.
+        * `receipt`: the outcome is also known on the source chain; see `outcome`. The tokens of a failed transfer have been
+          refunded, unless `transfer.waits` reports a delay.
 
-        `held` is seen by the destination's nodes only, `finalized`, `certified` and `quacked` by the source's. What only the
-        other chain knows, a node asks its nodes for when somebody reads the message by its id: the next reading shows it. It is
-        accepted once the nodes that agree hold enough stake to include an honest one.
+        Only destination nodes see `held`, and only source nodes see `finalized`, `certified` and `quacked`. When a client
+        reads a message by its id, the node requests the missing facts from the other chain's nodes, and a later read shows
+        them. A fact is accepted once the nodes that report it hold enough stake to include an honest node.
       enum: [sent, finalized, certified, crossed, held, quacked, executed, delayed, failed, expired, receipt]
     Outcome:
       type: string
       enum: [executed, failed, expired]
     Stage:
       type: object
-      description: A stage reached. `executed` here is the Inbox's acceptance, whatever the outcome.
+      description: A stage that the message has reached. Here `executed` means that the Inbox accepted it, whatever the outcome.
       required: [stage, at, millis]
       properties:
         stage:
@@ -749,8 +756,8 @@ components:
         at:
           type: string
           description: |
-            ISO 8601 UTC, by this node's clock. `sent`, and what the other chain's nodes have told, are times of blocks:
-            `executed` at nodes of the source, `receipt` at those of the destination.
+            ISO 8601 UTC, by this node's clock. `sent` and the stages that the other chain's nodes report have block
+            timestamps instead; those are `executed` on source nodes and `receipt` on destination nodes.
         millis: { type: integer }
     Message:
       type: object
@@ -758,46 +765,47 @@ components:
       properties:
         id: { $ref: "#/components/schemas/MessageId" }
         stream: { $ref: "#/components/schemas/StreamId" }
-        index: { type: integer, minimum: 1, description: Its number in the stream. }
+        index: { type: integer, minimum: 1, description: The message's position in the stream. }
         state: { $ref: "#/components/schemas/MessageState" }
         isFinal:
           type: boolean
           description: |
-            Whether this node expects to learn nothing more of it. What it must hear from the other chain's nodes, it asks for when
-            somebody reads the message by its id; in lists others may be false for ever.
+            Whether this node expects no further updates. The node requests facts from the other chain's nodes only when a
+            client reads the message by its id, so in listings this field may stay false indefinitely.
         outcome: { $ref: "#/components/schemas/Outcome" }
-        reason: { type: string, description: Why it failed. A sentence. }
+        reason: { type: string, description: "Why the message failed, as a sentence." }
         error:
           type: object
-          description: Why it failed.
+          description: Why the message failed.
           required: [name, text]
           properties:
             name:
               type: string
               description: |
-                The contract's error, as in `CallNotTaken`; `Error` for one that is only a text, `0x` and eight digits for one that
-                Mallard's contracts don't have, `NoReasonGiven` without any.
+                The name of the Solidity error, such as `CallNotTaken`. It is `Error` for a revert string, the selector
+                (`0x` and eight hex digits) for an error that Mallard's contracts do not define, and `NoReasonGiven` for
+                empty revert data.
             text: { type: string, description: "A sentence, the same as `reason`." }
             data:
               type: string
               pattern: "^0x([0-9a-f]{2})*$"
-              description: What the recipient reverted with, the first 256 bytes. Decode errors of your own with it.
+              description: The first 256 bytes of the recipient's revert data, from which you can decode your own errors.
         transfer: { $ref: "#/components/schemas/Transfer" }
-        waitsOn: { type: string, description: "For one that is not finished: on whom it waits, and why. A sentence." }
+        waitsOn: { type: string, description: "For a pending message, a sentence that states what it is waiting for and why." }
         stages:
           type: array
-          description: In order.
+          description: The stages that the message has reached, in order.
           items: { $ref: "#/components/schemas/Stage" }
-        bundle: { type: integer, description: Number of the bundle that carries it; 0 while it is in none. }
-        epoch: { type: integer, description: Epoch of the source chain whose validators certify it; 0 likewise. }
+        bundle: { type: integer, description: The sequence number of the message's bundle; 0 until it is in a bundle. }
+        epoch: { type: integer, description: The source chain's epoch whose validators certify the message; 0 until it is in a bundle. }
         sender: { type: string }
         recipient: { type: string }
         wantsReceipt: { type: boolean }
-        isSystem: { type: boolean, description: Written by the bridge contracts themselves. }
-        deadlineAt: { type: string, description: By the destination chain's clock. Absent for none. }
+        isSystem: { type: boolean, description: Whether the bridge contracts themselves created the message. }
+        deadlineAt: { type: string, description: "The execution deadline, by the destination chain's clock. Absent if there is none." }
         isRetryable:
           type: boolean
-          description: Present if it failed and was sent as retryable (flag 16). Its details name the deadline.
+          description: Present if the message failed and was sent as retryable (flag 16). Its details include the retry deadline.
         payloadBytes: { type: integer }
         sourceTransaction: { type: string }
         deliveryTransaction: { type: string }
@@ -805,19 +813,19 @@ components:
         untakenAnswer:
           allOf: [{ $ref: "#/components/schemas/MessageId" }]
           description: |
-            There if the contract that sent it did not take its answer: the message that brought the answer. Anybody may bring it
-            again with the Inbox's `retry`. Nodes of the source know it.
+            Present if the sending contract failed to handle the response: the id of the message that carried the response.
+            Any account can retry that message with the Inbox's `retry`. Only source nodes report this field.
     MessageDetails:
       type: object
       description: With a Message's `index`, `sender` and `recipient`, the first five fields are the entry that `Inbox.retry` takes.
       required: [gasLimit, flags, deadline, fee, payload, source]
       properties:
-        gasLimit: { type: integer, description: The gas that its recipient gets. }
+        gasLimit: { type: integer, description: The gas limit for the call to the recipient. }
         flags: { type: integer }
         deadline: { type: integer, description: Seconds since 1970; 0 for none. }
         fee:
           $ref: "#/components/schemas/Amount"
-          description: Without the congestion surcharge, which the sender may also have paid and no event records.
+          description: The fee without the congestion surcharge, which the sender may also have paid and which no event records.
         payload: { type: string, pattern: "^0x([0-9a-f]{2})*$" }
         transferSender:
           type: string
@@ -828,11 +836,11 @@ components:
         result:
           type: string
           pattern: "^0x([0-9a-f]{2})*$"
-          description: The recipient's return data, if it was executed and asked for a response (flag 4 or 8). Revert data is in `error`.
+          description: The recipient's return data, if the message was executed and requested a response (flag 4 or 8). Revert data is in `error`.
         retry:
           title: Retry
           type: object
-          description: Present while the Inbox keeps it for `retry`. A response whose callback reverted has no deadline.
+          description: Present while the Inbox keeps the message for `retry`. A response whose callback reverted has no deadline.
           properties:
             untilAt: { type: string, description: "The last moment for a retry, by the destination's clock. It may have passed." }
             untilMillis: { type: integer }
@@ -841,7 +849,8 @@ components:
           type: object
           description: |
             Present while the destination's ERC-7786 gateway stores the message, because its application reverted. The Message is
-            `executed` all the same. The gateway's `retry` has no deadline. `name`, `text` and `data` are as in a Message's `error`.
+            nevertheless `executed`. The gateway's `retry` has no deadline. `name`, `text` and `data` are as in a Message's
+            `error`.
           required: [entryHash, name, text, data]
           properties:
             entryHash: { type: string, pattern: "^0x[0-9a-f]{64}$" }
@@ -855,38 +864,38 @@ components:
       properties:
         gasUsed: { type: integer }
         gasFee: { type: string, description: "Gas used times the effective gas price, in wei of that chain." }
-        messages: { type: integer, description: How many messages it sent or delivered. }
+        messages: { type: integer, description: The number of messages that the transaction sent or delivered. }
     Transfer:
       type: object
-      description: The tokens that a message of a TokenBridge brings.
+      description: The token transfer in a TokenBridge message.
       required: [token, amount, sender, recipient, refundTo, hasCall]
       properties:
         token:
           type: object
           required: [homeChain, homeToken]
           properties:
-            homeChain: { type: integer, description: The chain that the token comes from. }
-            homeToken: { type: string, description: Its address there; zero for the chain's coin. }
+            homeChain: { type: integer, description: The token's origin chain. }
+            homeToken: { type: string, description: The token's address on its origin chain; the zero address for the native token. }
         amount: { type: string, description: In the token's smallest unit. }
         sender:
           type: string
           description: |
-            Who sends them. Without a call the message only names who would get a refund: then it is that account, which is the
-            sender's unless he has named another.
+            The sender of the tokens. A transfer without a call encodes only the refund account, so this field is then that
+            account, which is the sender's unless the sender specified another.
         recipient: { type: string }
-        refundTo: { type: string, description: Who gets them back if the transfer fails. }
-        hasCall: { type: boolean, description: Whether the recipient's code is called with them. }
+        refundTo: { type: string, description: The account that is refunded if the transfer fails. }
+        hasCall: { type: boolean, description: Whether the recipient contract is called when the tokens arrive. }
         waits:
           type: object
           description: |
-            There while the tokens wait for a rate limit or the end of a pause.
+            Present while the payout or refund is delayed by a rate limit or a pause.
           required: [chain, why, id]
           properties:
-            chain: { type: integer, description: "The chain on which they wait: the destination, or the source for a refund." }
+            chain: { type: integer, description: "The chain on which the tokens are delayed: the destination, or the source for a refund." }
             why: { type: string, enum: [limit, pause] }
             until: { type: string, description: "ISO 8601 UTC, by the chain's clock. Absent if no time is set." }
             untilMillis: { type: integer }
-            id: { type: string, description: "A number: what the TokenBridge's `release` takes." }
+            id: { type: string, description: The decimal number to pass to the TokenBridge's `release`. }
     TransferPage:
       type: object
       required: [transfers]
@@ -894,7 +903,7 @@ components:
         transfers:
           type: array
           items: { $ref: "#/components/schemas/Message" }
-        next: { type: string, description: "Pass it as `before` for the next page; absent on the last." }
+        next: { type: string, description: The cursor to pass as `before` for the next page; absent on the last page. }
     BundlePage:
       type: object
       required: [bundles, next]
@@ -906,14 +915,14 @@ components:
           type: string
           enum: [more, uncertified, pruned]
           description: |
-            Why the page ends. `more`: it is full. `uncertified`: this node has no certificate of the next bundle yet. `pruned`:
-            the stream is past that bundle, and this node does not keep it.
+            Why the page ends. `more`: the page is full. `uncertified`: this node has no certificate for the next bundle
+            yet. `pruned`: the stream has moved past the next bundle, and this node no longer stores it.
     Bundle:
       type: object
       required: [sequence, epoch, blockNumber, blockHash, firstIndex, lastIndex, accBefore, accAfter, entries, certificate]
       properties:
         sequence: { type: integer, format: int64 }
-        epoch: { type: integer, format: int64, description: In which the source sent it. }
+        epoch: { type: integer, format: int64, description: The epoch in which the source sent the bundle. }
         blockNumber: { type: integer, format: int64, description: The source block that holds the entries. }
         blockHash: { type: string }
         firstIndex: { type: integer, format: int64 }
@@ -928,7 +937,7 @@ components:
       type: object
       required: [epoch, header, signers, signatures]
       properties:
-        epoch: { type: integer, format: int64, description: Of the validator set that signed. }
+        epoch: { type: integer, format: int64, description: The epoch of the validator set that signed. }
         header: { type: string, description: The hash of the bundle's header. }
         signers:
           type: array
@@ -945,7 +954,7 @@ components:
         messages:
           type: array
           items: { $ref: "#/components/schemas/Message" }
-        next: { type: string, description: "Pass it as `before` for the next page; absent on the last." }
+        next: { type: string, description: The cursor to pass as `before` for the next page; absent on the last page. }
     Status:
       type: object
       required: [node, version, startedAt, startedMillis, uptimeSeconds, ready, chain, streams, health]
@@ -955,7 +964,7 @@ components:
         startedAt: { type: string }
         startedMillis: { type: integer }
         uptimeSeconds: { type: integer }
-        ready: { type: boolean, description: Whether every row of `health` is ok. }
+        ready: { type: boolean, description: Whether every check in `health` is ok. }
         chain: { $ref: "#/components/schemas/Chain" }
         streams:
           type: array
@@ -976,7 +985,7 @@ components:
         waitedSeconds: { type: integer, description: "How long that message has waited, at least." }
         cause:
           type: string
-          description: What this node can observe. Later versions may add causes.
+          description: The cause, as far as this node can observe it. Later versions may add causes.
           enum: [halted, rpc, no_blocks, finality, clock, transactions, validators, remote_chain]
         chain: { type: integer, description: The chain that the message waits for. }
         summary: { type: string, description: "The cause in words, without URLs or quoted errors." }
@@ -989,9 +998,9 @@ components:
         id: { type: string, description: "RSM/INDEX." }
         rsm: { type: integer }
         index: { type: integer }
-        key: { type: string, description: Address of its bridge key. }
+        key: { type: string, description: The address of the node's bridge key. }
         stake: { type: string }
-        totalStake: { type: string, description: Of its chain's validators. }
+        totalStake: { type: string, description: The total stake of the local chain's validators. }
         epoch: { type: integer }
     Chain:
       type: object
@@ -1010,8 +1019,8 @@ components:
           properties:
             account: { type: string }
             balanceWei: { type: string }
-            deliveryWei: { type: string, description: What the largest delivery may cost at the present price. }
-        suspectReads: { type: integer, description: Readings that did not fit together and were read again. }
+            deliveryWei: { type: string, description: The cost of the largest delivery at the current gas price. }
+        suspectReads: { type: integer, description: The number of chain reads that were inconsistent and were repeated. }
         endpoints:
           type: array
           items:
@@ -1019,26 +1028,26 @@ components:
             type: object
             required: [url, active, failures, lastError]
             properties:
-              url: { type: string, description: Without credentials. }
+              url: { type: string, description: The URL without credentials. }
               active: { type: boolean, description: Whether reads go to this endpoint first. }
               failures: { type: integer }
               lastError: { type: string }
               state:
                 type: string
-                description: Every state but `unchecked` and `healthy` is a fault. Absent if the chain's connector keeps none. Later versions may add states.
+                description: Every state except `unchecked` and `healthy` is a fault. Absent if the chain's connector does not track states. Later versions may add states.
                 enum: [unchecked, healthy, refusing, behind, failing, inconsistent, forked, wrong_chain]
-              detail: { type: string, description: What the node observed of a faulty endpoint. }
+              detail: { type: string, description: Details of the endpoint's fault. }
     Head:
       type: object
       required: [number, hash, at, ageSeconds]
       properties:
         number: { type: integer }
         hash: { type: string }
-        at: { type: string, description: By the chain's clock. }
-        ageSeconds: { type: integer, description: "This node's clock less the chain's, at least 0." }
+        at: { type: string, description: The block's timestamp. }
+        ageSeconds: { type: integer, description: "This node's current time minus the block's timestamp, at least 0." }
     Stream:
       type: object
-      description: Carries `sourceSide` at nodes of the source chain and `destinationSide` at those of the destination.
+      description: Has `sourceSide` on nodes of the source chain, and `destinationSide` on nodes of the destination chain.
       required: [id, source, destination, side, frontier, lagBundles, inFlight, waitsOn, halted]
       properties:
         id: { $ref: "#/components/schemas/StreamId" }
@@ -1050,40 +1059,40 @@ components:
           description: "Source side: the last bundle quacked without a gap. Destination side: the last bundle executed in the newest block."
         lagBundles:
           type: integer
-          description: "Source side: bundles built and not quacked. Destination side: bundles known of and not executed."
+          description: "Source side: bundles built and not quacked. Destination side: bundles announced or held, and not executed."
         inFlight:
           type: integer
           description: "Source side: bundles certified and not quacked. Destination side: bundles held and not executed."
-        waitsOn: { type: string, description: On what the next bundle waits; empty for nothing. }
-        oldestSeconds: { type: integer, description: How long its oldest message has waited for its next stage; 0 if none waits. }
+        waitsOn: { type: string, description: What the next bundle is waiting for; empty if it is not waiting. }
+        oldestSeconds: { type: integer, description: How long the stream's oldest pending message has waited for its next stage; 0 if none is pending. }
         quietSeconds:
           type: integer
-          description: "Destination side: since the Inbox last accepted a message, as far as this node has seen."
+          description: "Destination side: the seconds since this node last saw the Inbox accept a message."
         halted: { type: string, description: Why the stream halted permanently; empty while it runs. }
         sourceSide:
           type: object
           required: [readBlock, entries, built, certified, quacked, intakeOpen, crossings, resends]
           properties:
             readBlock: { type: integer, description: The finalized block up to which the Outbox was read. }
-            entries: { type: integer, description: Messages read. }
-            built: { type: integer, description: Bundles. }
+            entries: { type: integer, description: The number of messages read from the Outbox. }
+            built: { type: integer, description: The number of bundles built. }
             certified: { type: integer }
-            quacked: { type: integer, description: "Held by the destination; says nothing of execution [G-7]." }
-            intakeOpen: { type: boolean, description: False while the window is full and reading pauses. }
+            quacked: { type: integer, description: "The last bundle quacked without a gap. It is stored by the destination, which does not imply execution [G-7]." }
+            intakeOpen: { type: boolean, description: False while the window is full and Outbox reads are paused. }
             crossings: { type: integer, description: Bundles that this node sent as scheduled. }
-            resends: { type: integer, description: Bundles that it sent again after a loss. }
+            resends: { type: integer, description: Bundles that this node resent after a loss. }
         destinationSide:
           type: object
           required: [announced, held, executed, executedFinal, executedEntries, crossed, submitted, submittedFailed]
           properties:
-            announced: { type: integer, description: Highest bundle that source nodes told of. }
-            held: { type: integer, description: "On this node's disk without a gap; says nothing of execution [G-7]." }
-            executed: { type: integer, description: Bundles that the Inbox accepted in the newest block. }
-            executedFinal: { type: integer, description: The same at the finalized block. }
-            executedEntries: { type: integer, description: Messages accepted in the newest block. }
-            crossed: { type: integer, description: Bundles that arrived here from the source's nodes. }
-            submitted: { type: integer, description: Delivery transactions of this node. }
-            submittedFailed: { type: integer, description: Those that were mined and reverted. }
+            announced: { type: integer, description: The highest bundle that source nodes have announced. }
+            held: { type: integer, description: "The last bundle on this node's disk without a gap, which does not imply execution [G-7]." }
+            executed: { type: integer, description: "The number of bundles that the Inbox has accepted, as of the newest block." }
+            executedFinal: { type: integer, description: "The number of bundles that the Inbox has accepted, as of the finalized block." }
+            executedEntries: { type: integer, description: "The number of messages that the Inbox has accepted, as of the newest block." }
+            crossed: { type: integer, description: Bundles that this node received directly from source nodes. }
+            submitted: { type: integer, description: Delivery transactions that this node submitted. }
+            submittedFailed: { type: integer, description: Delivery transactions of this node that were mined and reverted. }
     Health:
       type: object
       required: [component, ok, detail, remedy]
@@ -1097,10 +1106,10 @@ components:
       type: object
       required: [sides, peers]
       properties:
-        version: { type: string, description: The version of this node's program. }
+        version: { type: string, description: This node's software version. }
         sides:
           type: array
-          description: Both chains. The own chain counts this node as connected.
+          description: One entry for each chain. The local chain's entry counts this node's stake as connected.
           items:
             title: Side
             type: object
@@ -1108,12 +1117,12 @@ components:
             properties:
               rsm: { type: integer }
               isLocal: { type: boolean }
-              peers: { type: integer, description: Other nodes of that chain. }
+              peers: { type: integer, description: "The number of that chain's nodes, excluding this node." }
               connected: { type: integer }
               stake: { type: string }
               connectedStake: { type: string }
               connectedShare: { type: number, description: "0 to 1, for display: thresholds use exact stake." }
-              isEnough: { type: boolean, description: Whether they can certify what leaves their chain. Messages wait otherwise. }
+              isEnough: { type: boolean, description: Whether the connected stake suffices to certify that chain's outgoing bundles. Otherwise messages wait. }
         peers:
           type: array
           items: { $ref: "#/components/schemas/Peer" }
@@ -1126,9 +1135,9 @@ components:
         index: { type: integer }
         endpoint: { type: string }
         connected: { type: boolean }
-        version: { type: string, description: "The version of its program, as it claims; absent for 0.1.0 and until it connects." }
-        wireVersion: { type: integer, description: The highest wire version that both nodes speak; absent without a connection. }
-        lastSeenAt: { type: string, description: When its last frame came; absent for never. }
+        version: { type: string, description: The software version that the peer reports; absent for 0.1.0 and until the peer connects. }
+        wireVersion: { type: integer, description: The highest wire version that both nodes support; absent while disconnected. }
+        lastSeenAt: { type: string, description: When the peer's last frame arrived; absent if there was none. }
         lastSeenMillis: { type: integer }
         stake: { type: string }
         share: { type: number }
@@ -1136,7 +1145,7 @@ components:
         dropped: { type: integer, description: Messages that were dropped because the peer was unreachable or its queue full. }
         faults:
           type: object
-          description: What it sent that was turned down, counted by kind.
+          description: The number of the peer's messages that were rejected, by kind of fault.
           additionalProperties: { type: integer }
         faultsTotal: { type: integer }
-        lastError: { type: string, description: Why the last attempt to connect failed; empty if it did not. }
+        lastError: { type: string, description: Why the last connection failed or closed; empty while the peer is connected. }

@@ -114,7 +114,9 @@ final class CrossOriginTest {
       assertEquals(known, sendRequest(rest, "OPTIONS", "/nonsense", preflightHeaders));
       String refused = sendRequest(rest, "GET", "/v1/status", "Origin: " + APP + "\r\n");
       assertTrue(refused.startsWith("HTTP/1.1 401"), refused);
-      assertTrue(refused.contains("Access-Control-Allow-Origin: " + APP), "it may read why");
+      assertTrue(
+          refused.contains("Access-Control-Allow-Origin: " + APP),
+          "an allowed origin can read the error");
       assertTrue(
           sendRequest(rest, "OPTIONS", "/v1/status", EVIL + PREFLIGHT).startsWith("HTTP/1.1 403"));
     }

@@ -120,7 +120,10 @@ final class EventRoutesTest {
       put(7, MessageStage.RECEIPT);
       listener.next("id: " + EventStream.FINAL);
       assertEquals("receipt", new JsonObject(listener.next("data: ")).getString("state"));
-      assertThrows(IOException.class, () -> listener.next("event: "), "nothing more happens");
+      assertThrows(
+          IOException.class,
+          () -> listener.next("event: "),
+          "the stream ends after the final event");
     }
   }
 
@@ -145,7 +148,7 @@ final class EventRoutesTest {
         assertEquals("1-2-1", listener.message().getString("id"));
         assertEquals("1-2-2", listener.message().getString("id"));
       }
-      assertEquals("", other.next(":"), "only that it is alive");
+      assertEquals("", other.next(":"), "only a keep-alive is sent");
       put(2, MessageStage.SENT); // The state is unchanged, so no event is sent.
       put(3, MessageStage.SENT);
       assertEquals("1-2-3", all.message().getString("id"));
@@ -251,7 +254,7 @@ final class EventRoutesTest {
           Thread.onSpinWait();
           continue;
         }
-        // Writing probe bytes too often would also get the client disconnected.
+        // Each check writes a byte, and too many bytes would also get the client disconnected.
         nextAt += 20_000_000;
         // Alternating the stage makes every update an event.
         last = last == MessageStage.SENT ? MessageStage.HELD : MessageStage.SENT;
@@ -260,7 +263,7 @@ final class EventRoutesTest {
         }
         isOpen = isOpen(nonReader);
       }
-      assertFalse(isOpen, "still open after a minute of events that nobody takes");
+      assertFalse(isOpen, "still open after a minute of unread events");
       assertEquals(200, rest.get("/v1/status").statusCode());
     }
   }

@@ -25,8 +25,8 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A fake guide for two chains, each with a native token. It records the requests that it receives,
- * and can simulate slow or unreachable chains.
+ * A fake source of quotes and deployment data for two chains, each with a native token. It records
+ * the requests that it receives, and can simulate slow or unreachable chains.
  */
 public final class FakeGuide implements BridgeGuide {
   static final BridgeAddress CONTRACT =

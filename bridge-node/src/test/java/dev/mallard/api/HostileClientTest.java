@@ -137,7 +137,7 @@ final class HostileClientTest {
     try (RestFixture rest = startWithLowLimits()) {
       String response = rest.raw(bytes);
       assertTrue(response.isEmpty() || status(response) >= 400, response);
-      assertEquals(200, rest.get("/health/live").statusCode(), "the server goes on");
+      assertEquals(200, rest.get("/health/live").statusCode(), "the server keeps running");
     }
   }
 
@@ -187,7 +187,9 @@ final class HostileClientTest {
         assertEquals(200, rest.get("/v1/status").statusCode());
         write(otherClient, "GET /v1/status HTTP/1.1\r\n" + HOST + "\r\n");
         assertEquals(
-            'H', otherClient.getInputStream().read(), "older, but not of the greedy client");
+            'H',
+            otherClient.getInputStream().read(),
+            "another client's older connection is not evicted");
       } finally {
         for (Socket socket : slow) {
           socket.close();
@@ -206,14 +208,17 @@ final class HostileClientTest {
       String request = "GET /health/live HTTP/1.1\r\n" + HOST + "\r\n";
       String responses = rest.raw(request.repeat(100));
       assertEquals(200, status(responses), responses);
-      assertEquals("{\"live\":true}", body(responses), "and no second answer");
+      assertEquals("{\"live\":true}", body(responses), "only one response is sent");
     }
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: eA==\r\n",
+        "Connection: Upgrade\r\n"
+            + "Upgrade: websocket\r\n"
+            + "Sec-WebSocket-Version: 13\r\n"
+            + "Sec-WebSocket-Key: eA==\r\n",
         "Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n",
         "Expect: 100-continue\r\n"
       })
@@ -351,7 +356,7 @@ final class HostileClientTest {
       assertEquals("HTTP/1.1 200 OK", firstLine(otherClient));
       latch.countDown();
       for (Socket socket : greedy) {
-        assertEquals("HTTP/1.1 200 OK", firstLine(socket), "each in its turn");
+        assertEquals("HTTP/1.1 200 OK", firstLine(socket), "queued reads complete");
         socket.close();
       }
     } finally {

@@ -170,7 +170,7 @@ final class MessageRoutesTest {
   @Test
   void aMessageIsFinalOnceNothingMoreIsExpected() throws Exception {
     addExecuted(1, Outcome.EXECUTED);
-    assertFalse(rest.json("/v1/messages/1-2-1").getBoolean("isFinal"), "the receipt is to come");
+    assertFalse(rest.json("/v1/messages/1-2-1").getBoolean("isFinal"), "the receipt is pending");
     add(2, MessageStage.RECEIPT);
     assertTrue(rest.json("/v1/messages/1-2-2").getBoolean("isFinal"));
   }

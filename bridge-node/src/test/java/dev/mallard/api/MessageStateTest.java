@@ -66,7 +66,7 @@ final class MessageStateTest {
     assertTrue(isFinal(LONG_AGO, MessageStage.HELD, MessageStage.EXECUTED));
     assertFalse(
         isFinal(LONG_AGO, MessageStage.FINALIZED, MessageStage.EXECUTED),
-        "the source sees itself whether the receipt comes");
+        "the source keeps waiting, because it observes receipts on its own chain");
   }
 
   @Test

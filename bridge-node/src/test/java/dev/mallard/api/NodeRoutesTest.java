@@ -75,7 +75,7 @@ final class NodeRoutesTest {
     assertEquals(1, reasons.size());
     assertEquals("chain", reasons.getJsonObject(0).getString("component"));
     assertEquals("look at the chain's RPC", reasons.getJsonObject(0).getString("remedy"));
-    assertEquals(200, rest.get("/health/live").statusCode(), "a sick node is still alive");
+    assertEquals(200, rest.get("/health/live").statusCode(), "an unhealthy node is still live");
   }
 
   @Test

@@ -62,7 +62,7 @@ final class ProxyTest {
     assertEquals(
         429,
         rest.get("/v1/messages", FORWARDED, "203.0.113.3, 203.0.113.1").statusCode(),
-        "what the client itself has written does not count");
+        "addresses that the client added to the header are ignored");
   }
 
   /**

@@ -57,7 +57,7 @@ final class QuoteRoutesTest {
     JsonObject quote = rest.json(NATIVE_QUOTE);
     assertEquals("7", quote.getString("fee"));
     assertEquals("1014", quote.getString("value"));
-    assertEquals(6, quote.getLong("seconds"), "from sent to executed, as the last one took");
+    assertEquals(6, quote.getLong("seconds"), "the last message's time from sent to executed");
     assertEquals(2, quote.getJsonObject("arrives").getLong("chain"));
     assertFalse(quote.containsKey("allowance"));
     assertEquals("limit", quote.getJsonArray("warnings").getJsonObject(0).getString("code"));
@@ -65,7 +65,7 @@ final class QuoteRoutesTest {
     rest.view().becomeUnhealthy();
     JsonObject warning = rest.json(NATIVE_QUOTE).getJsonArray("warnings").getJsonObject(1);
     assertEquals("node-unwell", warning.getString("code"));
-    assertFalse(warning.getString("text").contains("90 s old"), "nothing of the node's insides");
+    assertFalse(warning.getString("text").contains("90 s old"), "no health details are revealed");
   }
 
   @Test
@@ -131,7 +131,7 @@ final class QuoteRoutesTest {
       }
       long deadline = System.nanoTime() + 10_000_000_000L;
       while (guide.quoteRequests().size() < 2) {
-        assertTrue(System.nanoTime() - deadline < 0, "nobody has asked");
+        assertTrue(System.nanoTime() - deadline < 0, "the quote requests did not arrive");
         Thread.onSpinWait();
       }
       rest.json("/v1/quote?from=2&to=1&gas=100000");
@@ -162,7 +162,7 @@ final class QuoteRoutesTest {
     JsonObject problem = new JsonObject(response.body());
     assertEquals("urn:mallard:problem:chain-away", problem.getString("type"));
     assertEquals(
-        "A node of one of the two chains doesn't answer, or not in time. A message from chain 1 to"
+        "The RPC endpoint of one of the two chains failed or timed out. A message from chain 1 to"
             + " chain 2 is overdue after 75 seconds: it waits for chain 2.",
         problem.getString("detail"));
     assertFalse(response.body().contains("secret"), response.body());

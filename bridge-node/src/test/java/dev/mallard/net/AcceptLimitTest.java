@@ -37,7 +37,7 @@ class AcceptLimitTest {
     var _ = first.close();
     listening.runPendingTasks();
     assertTrue(listening.config().isAutoRead());
-    assertEquals(3, listening.inboundMessages().size(), "what was accepted is passed on");
+    assertEquals(3, listening.inboundMessages().size(), "accepted sockets are passed on");
   }
 
   /**

@@ -48,7 +48,10 @@ class AddressBookTest {
     }
   }
 
-  /** Returns a contact for replica {@code of}, signed with the key of replica {@code signer}. */
+  /**
+   * Returns a contact (signed address) for {@code replica}, signed with the key of replica {@code
+   * signer}.
+   */
   static SignedContact contact(int signer, int replica, String host, int port, long writtenMillis) {
     Contact contact = new Contact(id(replica), new Endpoint(host, port), writtenMillis);
     return new SignedContact(contact, NetworkFixture.key(signer).sign(ContactDigest.text(contact)));

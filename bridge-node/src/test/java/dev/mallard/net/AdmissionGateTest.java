@@ -34,7 +34,7 @@ class AdmissionGateTest {
   @Test
   void aConnectionThatLeftIsNotEvicted() {
     AdmissionGate gate = new AdmissionGate(new NetLimits.Admission(1, 1000), 0);
-    Runnable never = () -> fail("it is gone");
+    Runnable never = () -> fail("a connection that left was evicted");
     assertTrue(gate.tryEnter("a", never, 0));
     gate.leave(never);
     assertTrue(gate.tryEnter("b", () -> {}, 0));

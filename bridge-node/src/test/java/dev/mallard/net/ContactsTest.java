@@ -156,7 +156,7 @@ class ContactsTest {
       relay.send(List.of(new PeerMessage.ContactsMessage(List.of(claim))));
       int before = fixture.sockets().size();
       Eventually.holds(
-          "1 visits whoever is there, and is gone again",
+          "replica 1 opens and closes a discovery connection to the claimed address",
           () -> {
             List<Channel> since = fixture.sockets().subList(before, fixture.sockets().size());
             return since.size() >= 2 && since.stream().noneMatch(Channel::isOpen);

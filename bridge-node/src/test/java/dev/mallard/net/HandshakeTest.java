@@ -54,7 +54,7 @@ class HandshakeTest {
             networks[0].isConnected(id(1))
                 && networks[0].isConnected(id(2))
                 && networks[1].isConnected(id(2))
-                && error(networks[0], 3).contains("another node is there"));
+                && error(networks[0], 3).contains("unexpected node at this address"));
     assertFalse(networks[0].isConnected(id(3)));
     assertFalse(networks[2].isConnected(id(3)));
     assertEquals(
@@ -90,10 +90,10 @@ class HandshakeTest {
         misled.awaitClosed();
       }
       peer.send(List.of(NetworkFixture.messages(1).bundle(1, 10)));
-      Eventually.holds("still heard", () -> listener.count() == 1);
+      Eventually.holds("the existing connection still delivers", () -> listener.count() == 1);
     }
 
-    assertTrue(error(network, 0).isEmpty() || !error(network, 0).contains("looks for"));
+    assertTrue(error(network, 0).isEmpty() || !error(network, 0).contains("expects validator"));
   }
 
   /**
@@ -122,7 +122,7 @@ class HandshakeTest {
     fixture.setEndpoint(3, fixture.endpoint(1));
     PeerNetwork caller = fixture.start(0, listener);
     PeerNetwork copied = fixture.start(1, new FakeListener());
-    String reason = "another node is there";
+    String reason = "unexpected node at this address";
     Eventually.holds(
         () -> caller.statuses().toString(),
         () -> caller.isConnected(id(1)) && error(caller, 3).contains(reason));
@@ -188,7 +188,7 @@ class HandshakeTest {
     StreamId unsharedStream = new StreamId(NetworkFixture.RSM, new RsmId(9));
     assertFalse(one.send(id(1), new PeerMessage.AnnounceMessage(unsharedStream, 1, 0)));
     assertTrue(one.send(id(1), new PeerMessage.AnnounceMessage(sharedStream, 1, 0)));
-    Eventually.holds("only that arrives", () -> listener.count() == 1);
+    Eventually.holds("only the shared stream's message arrives", () -> listener.count() == 1);
   }
 
   private static String error(PeerNetwork network, int number) {

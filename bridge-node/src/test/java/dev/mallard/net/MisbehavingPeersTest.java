@@ -61,7 +61,7 @@ class MisbehavingPeersTest {
       misbehaving.awaitClosed();
     }
 
-    assertEquals(Map.of(), NetworkFixture.faults(network), "anybody may have said it");
+    assertEquals(Map.of(), NetworkFixture.faults(network), "the sender was not authenticated");
     assertEquals(List.of(), listener.events());
   }
 
@@ -100,7 +100,7 @@ class MisbehavingPeersTest {
         RawPeer newer = authenticatedPeer()) {
       older.awaitClosed();
       newer.send(List.of(NetworkFixture.messages(1).bundle(1, 100)));
-      Eventually.holds("the newer one is heard", () -> listener.count() == 1);
+      Eventually.holds("the newer connection delivers", () -> listener.count() == 1);
       assertTrue(network.isConnected(id(0)));
     }
 
@@ -119,10 +119,10 @@ class MisbehavingPeersTest {
     PeerMessage large = NetworkFixture.messages(1).bundle(1, 1 << 20);
 
     try (RawPeer _ = authenticatedPeer()) {
-      Eventually.holds("it is heard of", () -> network.isConnected(id(0)));
+      Eventually.holds("connected", () -> network.isConnected(id(0)));
       Channel socket = fixture.sockets().getFirst();
       Eventually.holds(
-          "more waits than fits on the way",
+          "the socket's write buffer is full",
           () -> {
             network.send(id(0), large);
             return !socket.isWritable();
@@ -200,7 +200,7 @@ class MisbehavingPeersTest {
         byzantine.sendBytes(almostAll);
       }
 
-      Eventually.holds("one made room", () -> connected(network) == 8);
+      Eventually.holds("one peer was evicted", () -> connected(network) == 8);
       many.start(9, new FakeListener());
       Eventually.holds("an honest one connected", () -> network.isConnected(id(9)));
       assertEquals(9, connected(network));
@@ -356,7 +356,7 @@ class MisbehavingPeersTest {
     }
     assertEquals(List.of("up " + id(0), "down " + id(0)), listener.events());
     try (RawPeer _ = awaitAuthenticated(fixture, 0, 1)) {
-      Eventually.holds("forgiven", () -> network.isConnected(id(0)));
+      Eventually.holds("reconnected after the ban", () -> network.isConnected(id(0)));
     }
   }
 
@@ -371,7 +371,7 @@ class MisbehavingPeersTest {
     long queueMax = NetworkFixture.limits().outboundBytes(2);
 
     try (RawPeer stalled = authenticatedPeer()) {
-      Eventually.holds("deaf one connected", () -> network.isConnected(id(0)));
+      Eventually.holds("non-reading peer connected", () -> network.isConnected(id(0)));
       int accepted = 0;
       for (int i = 0; i < 1000; i++) {
         accepted += network.send(id(0), bundle) ? 1 : 0;
@@ -449,7 +449,7 @@ class MisbehavingPeersTest {
   private static RawPeer awaitAuthenticated(NetworkFixture fixture, int from, int to) {
     RawPeer[] peer = new RawPeer[1];
     Eventually.holds(
-        "let in again",
+        "the ban has ended",
         () -> {
           try {
             peer[0] = fixture.authenticatedPeer(from, to);

@@ -145,14 +145,14 @@ class NetBoundsTest {
         }
       }
       if (now % SECOND == 0) {
-        assertTrue(now >= throttledUntil[200], "an honest one may say ten things a second");
+        assertTrue(now >= throttledUntil[200], "an honest peer may send ten messages per second");
         throttledUntil[200] = now + limiter.reserveNanos(10, now);
       }
     }
     long few =
         GlobalRateLimit.PEERS_AT_ONCE * (limits.burst() + (long) seconds * limits.perSecond());
-    assertTrue(received <= few + 200 * 100, "heard " + received);
-    assertTrue(received > few / 2, "heard " + received);
+    assertTrue(received <= few + 200 * 100, "received " + received);
+    assertTrue(received > few / 2, "received " + received);
   }
 
   @Test
@@ -161,7 +161,7 @@ class NetBoundsTest {
     assertEquals(0, penalty.remainingNanos(0));
     assertTrue(penalty.onFault(PeerFault.BAD_FRAME, 0));
     assertEquals(100 * MILLI, penalty.remainingNanos(0));
-    assertFalse(penalty.onFault(PeerFault.BAD_FRAME, 0), "it already is left alone");
+    assertFalse(penalty.onFault(PeerFault.BAD_FRAME, 0), "the peer is already banned");
     assertEquals(0, penalty.remainingNanos(200 * MILLI));
     assertTrue(penalty.onFault(PeerFault.BAD_FRAME, 200 * MILLI));
     assertEquals(200 * MILLI, penalty.remainingNanos(200 * MILLI));

@@ -207,7 +207,7 @@ class PeerNetworkTest {
 
       int before = left.connections();
       int presentBefore = present.connections();
-      Eventually.holds("called", () -> present.connections() >= presentBefore + 20);
+      Eventually.holds("dialed", () -> present.connections() >= presentBefore + 20);
       assertTrue(
           left.connections() <= before + 2, () -> before + " calls, then " + left.connections());
     }
@@ -295,7 +295,7 @@ class PeerNetworkTest {
               () -> network.start().toCompletionStage().toCompletableFuture().get());
       String message = error.getCause().getMessage();
       assertTrue(message.contains("127.0.0.1:" + taken.getLocalPort()), message);
-      assertTrue(message.contains("stop what uses it"), message);
+      assertTrue(message.contains("stop the process that uses it"), message);
     }
   }
 

@@ -106,11 +106,14 @@ class UnauthenticatedClientsTest {
     for (int i = 0; i < 40; i++) {
       silent.add(RawPeer.from("127.0.0." + (2 + i % 4), fixture.port(1)));
     }
-    Eventually.holds("the older half made room", () -> network.refusedConnections() >= 20);
+    Eventually.holds("the older half was evicted", () -> network.refusedConnections() >= 20);
 
     PeerNetwork honest = fixture.start(0, new FakeListener());
     Eventually.holds(() -> honest.statuses().toString(), () -> honest.isConnected(id(1)));
-    assertEquals(21, network.refusedConnections(), "the oldest stranger made room for the peer");
+    assertEquals(
+        21,
+        network.refusedConnections(),
+        "the oldest unauthenticated client was evicted for the peer");
     for (RawPeer peer : silent) {
       peer.close();
     }

@@ -339,7 +339,7 @@ class BridgeStoreTest {
       await(future);
     }
     assertEquals(accepted.size(), store.loadDestination(IN).held().size());
-    StoreFixtures.eventually("room again", () -> store.hasCapacity(1_000));
+    StoreFixtures.eventually("the queue has capacity again", () -> store.hasCapacity(1_000));
     assertFalse(store.hasCapacity(d.journalQueueBytesMax() + 1));
     assertTrue(store.failure().isEmpty());
   }

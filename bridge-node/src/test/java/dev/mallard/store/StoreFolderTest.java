@@ -132,7 +132,7 @@ class StoreFolderTest {
       foreign.put("a".getBytes(StandardCharsets.UTF_8), new byte[] {1});
     }
     Map<String, Long> before = sizes(database);
-    assertRefused(folder(), StoreFixtures.identity(), "something else");
+    assertRefused(folder(), StoreFixtures.identity(), "another program's");
     assertEquals(before, sizes(database));
   }
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 @Tag("WIRE-1")
 class VersionOfferTest {
   /**
-   * An encoded version offer: type, length, and one contact with chain 1, the zero key, endpoint
-   * "version:1", versions 9 to 10 and release "0.2.0".
+   * An encoded announcement of supported wire versions: type, length, and one contact with chain 1,
+   * the zero key, endpoint "version:1", versions 9 to 10 and release "0.2.0".
    */
   private static final String OFFER =
       "09"

@@ -57,7 +57,7 @@ public final class EventRoutes {
 
   private void message(Exchange exchange) {
     Optional<MessageId> id = exchange.messageId();
-    String remedy = "write the state in which the message was, or unknown";
+    String remedy = "pass the message's last known state, or unknown";
     Optional<String> state = exchange.parameters().optional("while", remedy, LongPoll::state);
     if (!exchange.checkParameters() || id.isEmpty()) {
       return;

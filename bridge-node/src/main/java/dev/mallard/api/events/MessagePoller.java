@@ -39,8 +39,9 @@ final class MessagePoller {
 
   /**
    * The number of polls after which an individually watched message is read again, even without a
-   * reported change. Its {@code waitsOn} text changes independently of the index, and the other
-   * chain's nodes are queried only about messages that are read.
+   * reported change. This is needed because the text that explains what a message waits for changes
+   * independently of the index, and because only a read makes the node query the other chain's
+   * nodes about a message.
    */
   private static final int POLLS_PER_REFRESH = 8;
 
@@ -88,7 +89,8 @@ final class MessagePoller {
 
   /**
    * Queues changed ranges for the next poll; may be called from any thread. Ranges beyond the
-   * queue's capacity are dropped, which happens only in a flood of changes.
+   * queue's capacity are dropped, which happens only in a flood of changes. Does nothing while
+   * there are no watchers.
    */
   synchronized void onChanges(List<MessageIndex.Change> more) {
     if (isWatched) {

@@ -29,13 +29,15 @@ public record EventLimits(
 
   public EventLimits {
     if (streamsMax <= 0 || pollMillis <= 0 || messagesMax <= 0 || pollSecondsMax <= 0) {
-      throw new IllegalArgumentException("a limit of 0 lets nobody wait");
+      throw new IllegalArgumentException(
+          "streamsMax, pollMillis, messagesMax and pollSecondsMax must be positive");
     }
     if (quietSecondsMax >= streamSecondsMax) {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "quietSecondsMax %d >= streamSecondsMax %d: streams would end in silence",
+              "quietSecondsMax %d >= streamSecondsMax %d: streams would end before their first"
+                  + " keep-alive",
               quietSecondsMax,
               streamSecondsMax));
     }

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param pathParameter the decoded value of the path's placeholder, or an empty string if the path
  *     has none
  * @param mediaType the negotiated media type of the response
- * @param isOperator whether the client may see the node's operational state
+ * @param isOperator whether the client may see the node's operational state, because it sent the
+ *     API token or none is configured
  */
 public record Exchange(
     Request request,
@@ -39,7 +40,7 @@ public record Exchange(
    * returns empty.
    */
   public Optional<MessageId> messageId() {
-    String remedy = "write SOURCE-DESTINATION-INDEX, for example 31337-31338-7";
+    String remedy = "use the form SOURCE-DESTINATION-INDEX, for example 31337-31338-7";
     return parameters.path("id", pathParameter, remedy, MessageId::parse);
   }
 

@@ -28,7 +28,7 @@ public final class HttpListener implements AutoCloseable {
           .with(
               new VertxOptions()
                   .setUseDaemonThread(true)
-                  // The checker has no thread to watch here.
+                  // Vert.x's blocked-thread checker has no thread to watch in this server.
                   .setBlockedThreadCheckIntervalUnit(TimeUnit.DAYS)
                   .setFileSystemOptions(
                       new FileSystemOptions().setClassPathResolvingEnabled(false)))
@@ -82,7 +82,8 @@ public final class HttpListener implements AutoCloseable {
       throw new IOException(
           String.format(
               Locale.ROOT,
-              "REST cannot listen on api.host %s, api.port %d (%s): choose a free port or an address of this machine",
+              "REST cannot listen on api.host %s, api.port %d (%s): choose a free port or an"
+                  + " address of this machine",
               config.host(),
               config.port(),
               failed.getCause() == null ? failed : failed.getCause().getMessage()),
@@ -98,7 +99,7 @@ public final class HttpListener implements AutoCloseable {
       throw new IOException(
           "api.host "
               + config.host()
-              + " is no loopback address: set api.token-file, or api.host to 127.0.0.1");
+              + " is not a loopback address: set api.token-file, or api.host to 127.0.0.1");
     }
     return Optional.empty();
   }

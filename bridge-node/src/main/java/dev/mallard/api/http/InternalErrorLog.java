@@ -17,7 +17,7 @@ public final class InternalErrorLog {
   public void log(String message, Throwable fault) {
     long times = throttle.recordEvent(message, System.nanoTime() / 1_000_000);
     if (times > 0) {
-      LOG.error("{} ({} such lines left out before)", message, times - 1, fault);
+      LOG.error("{} ({} similar lines suppressed)", message, times - 1, fault);
     }
   }
 }

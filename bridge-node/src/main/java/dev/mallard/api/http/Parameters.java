@@ -14,8 +14,9 @@ import java.util.function.Function;
  * so that one response can report all errors.
  */
 public final class Parameters {
-  public static final String STREAM_REMEDY = "write SOURCE-DESTINATION, for example 31337-31338";
-  public static final String ACCOUNT_REMEDY = "write an account: 0x and 40 hex digits";
+  public static final String STREAM_REMEDY =
+      "use the form SOURCE-DESTINATION, for example 31337-31338";
+  public static final String ACCOUNT_REMEDY = "pass an address: 0x and 40 hex digits";
 
   private static final int NAME_CHARS_MAX = 30;
 
@@ -35,15 +36,15 @@ public final class Parameters {
       if (!known.contains(name)) {
         addError(printable(name), knownRemedy(known));
       } else if (query.getOrDefault(name, List.of()).size() > 1) {
-        addError(name, "give it once");
+        addError(name, "pass it only once");
       }
     }
   }
 
   private static String knownRemedy(Set<String> known) {
     return known.isEmpty()
-        ? "remove it: there are no parameters here"
-        : "remove it; the parameters here are " + String.join(", ", new TreeSet<>(known));
+        ? "remove it: this operation has no parameters"
+        : "remove it; this operation's parameters are " + String.join(", ", new TreeSet<>(known));
   }
 
   /**

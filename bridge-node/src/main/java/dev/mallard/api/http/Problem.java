@@ -30,7 +30,7 @@ public record Problem(
           400,
           "bad-request",
           "Bad request",
-          "This is no HTTP request that can be read.",
+          "The HTTP request is malformed.",
           "Send a well-formed HTTP/1.1 GET request.");
 
   public static final Problem UNAUTHORIZED =
@@ -39,14 +39,15 @@ public record Problem(
           "unauthorized",
           "Token required",
           "The token is missing or wrong.",
-          "Send the header Authorization: Bearer TOKEN with the token of this node's api.token-file.");
+          "Send the header Authorization: Bearer TOKEN with the token of this node's"
+              + " api.token-file.");
 
   public static final Problem FOREIGN_ORIGIN =
       of(
           403,
           "foreign-origin",
-          "Foreign web page",
-          "A web page of another origin asks, and this node's operator has not allowed it to.",
+          "Origin not allowed",
+          "This node does not allow cross-origin requests from the page's origin.",
           "Add the page's origin to api.allowed-origins, for example \"https://app.example.org\".");
 
   public static final Problem PRIVATE_PAYLOADS =
@@ -54,32 +55,33 @@ public record Problem(
           403,
           "private-payloads",
           "Payloads are private",
-          "This node runs beside etcd and serves no bundles, because they hold keys and values.",
+          "This node bridges an etcd cluster and does not serve bundles, because they contain keys"
+              + " and values.",
           "Read the keys from etcd; /v1/messages shows each message's size and progress.");
 
   public static final Problem NO_WEB_UI =
       of(
           404,
           "no-page",
-          "No web page",
-          "This node was built without its web page.",
-          "See /openapi.yaml for what it answers, or install a release.");
+          "No web UI",
+          "This node was built without the web UI.",
+          "See /openapi.yaml for the REST API, or install a release.");
 
   public static final Problem NO_SUCH_PATH =
       of(
           404,
           "no-such-path",
           "No such path",
-          "Nothing is served here.",
-          "See /openapi.yaml for what is.");
+          "This node does not serve that path.",
+          "See /openapi.yaml for the available paths.");
 
   public static final Problem NO_SUCH_MESSAGE =
       of(
           404,
           "no-such-message",
           "No such message",
-          "This node does not know that message: it was not sent yet, or is so old that it is not kept.",
-          "Check the id; ask again after a few blocks, or ask a node of the other chain.");
+          "This node does not know that message: it has not been sent yet, or has been pruned.",
+          "Check the id; retry after a few blocks, or query a node of the other chain.");
 
   public static final Problem NO_DETAILS_YET =
       of(
@@ -87,83 +89,83 @@ public record Problem(
           "no-details-yet",
           "No details yet",
           "This node has not found the message's transaction on the source chain.",
-          "Ask again in a few seconds, or ask a node of the source chain; its RPC must still have the receipt.");
+          "Retry in a few seconds, or query a node of the source chain; its RPC endpoint must still"
+              + " have the transaction receipt.");
 
   public static final Problem WRONG_METHOD =
-      of(
-          405,
-          "wrong-method",
-          "Method not allowed",
-          "Everything here is read-only.",
-          "Use GET or HEAD.");
+      of(405, "wrong-method", "Method not allowed", "This API is read-only.", "Use GET or HEAD.");
 
   public static final Problem BODY_REFUSED =
       of(
           413,
           "body-refused",
-          "No bodies",
+          "Request body not allowed",
           "The request carries a body.",
-          "Send none: everything here is read-only.");
+          "Send the request without a body: this API is read-only.");
 
   public static final Problem FOREIGN_HOST =
       of(
           421,
           "foreign-host",
-          "Foreign host",
-          "The Host header names another host.",
-          "Use http://localhost:PORT or http://127.0.0.1:PORT; other names are refused so that web pages cannot read this node by DNS rebinding.");
+          "Host not allowed",
+          "The Host header is not a loopback name.",
+          "Use http://localhost:PORT or http://127.0.0.1:PORT; other names are refused so that web"
+              + " pages cannot read this node by DNS rebinding.");
 
   public static final Problem RATE_LIMITED =
       of(
               429,
               "too-fast",
               "Too many requests",
-              "This address asks more often than the limit.",
-              "Wait, then ask less often; see the limits in /openapi.yaml.")
+              "This address has exceeded the rate limit.",
+              "Wait, then lower the request rate; see the limits in /openapi.yaml.")
           .retryAfter(1);
 
   public static final Problem INTERNAL =
       of(
           500,
           "internal",
-          "Fault of the node",
-          "The node could not answer because of a fault of its own.",
-          "Look into the node's log at this time and report it.");
+          "Internal error",
+          "The request failed because of an internal error.",
+          "Find the error in the node's log and report it.");
 
   public static final Problem INDEX_UNREADABLE =
       of(
           500,
           "index-unreadable",
           "Message index unreadable",
-          "The index of messages could not be read from disk.",
-          "Look at the component store in /v1/status and into the node's log; traffic does not depend on the index.");
+          "The message index could not be read from disk.",
+          "See the store health check in /v1/status, and the node's log; message delivery does not"
+              + " depend on the index.");
 
   public static final Problem NO_CHAIN_FILES =
       of(
           404,
           "no-chain-files",
           "No chain files",
-          "This node was not told where the bridge's contracts are.",
-          "Name the files that `mallard deploy` wrote in api.chain-files, and restart the node.");
+          "This node is not configured with the addresses of the bridge's contracts.",
+          "Set api.chain-files to the files that `mallard deploy` wrote, and restart the node.");
 
   public static final Problem CHAIN_UNREACHABLE =
       of(
               503,
               "chain-away",
               "A chain is unreachable",
-              "A node of one of the two chains doesn't answer, or not in time.",
-              "Ask again in a few seconds. An operator looks at `rpc` in the files of api.chain-files.")
+              "The RPC endpoint of one of the two chains failed or timed out.",
+              "Retry in a few seconds. Operators should check `rpc` in the files of"
+                  + " api.chain-files.")
           .retryAfter(5);
 
   public static final Problem BUSY =
-      of(503, "busy", "Too busy", "Too many ask at once.", "Ask again in a second.").retryAfter(1);
+      of(503, "busy", "Too busy", "There are too many concurrent requests.", "Retry in a second.")
+          .retryAfter(1);
 
   public static final Problem NOT_READY =
       of(
               503,
               "not-ready",
               "Not ready",
-              "The reasons need the token.",
+              "The failed health checks are shown only with the token.",
               "send Authorization: Bearer TOKEN, or run `mallard doctor`")
           .retryAfter(5);
 
@@ -186,8 +188,8 @@ public record Problem(
   static Problem badParameters(List<Parameters.ParameterError> errors) {
     String detail =
         errors.size() == 1
-            ? "Parameter " + errors.getFirst().parameter() + " is wrong."
-            : errors.size() + " parameters are wrong.";
+            ? "Parameter " + errors.getFirst().parameter() + " is invalid."
+            : errors.size() + " parameters are invalid.";
     return new Problem(
         URN + "bad-parameter",
         "Bad parameter",
@@ -216,7 +218,7 @@ public record Problem(
         406,
         "not-acceptable",
         "Not acceptable",
-        "The Accept header excludes what is served here.",
+        "The Accept header excludes all media types of this operation.",
         "Accept " + String.join(" or ", offered) + ".");
   }
 
@@ -237,7 +239,7 @@ public record Problem(
         503,
         reasons.size() == 1
             ? reasons.getFirst().component() + ": " + reasons.getFirst().detail()
-            : reasons.size() + " things stand in the way.",
+            : reasons.size() + " health checks are failing.",
         reasons.getFirst().remedy(),
         List.of(),
         reasons,

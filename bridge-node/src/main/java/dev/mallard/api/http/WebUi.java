@@ -40,7 +40,8 @@ public final class WebUi {
   private static final Map<String, String> HEADERS =
       Map.of(
           "Content-Security-Policy",
-              "default-src 'self'; connect-src 'self'; img-src 'self' data:; style-src 'self'; frame-ancestors 'none'",
+              "default-src 'self'; connect-src 'self'; img-src 'self' data:; style-src 'self';"
+                  + " frame-ancestors 'none'",
           "Cross-Origin-Opener-Policy", "same-origin-allow-popups",
           "X-Content-Type-Options", "nosniff",
           "Referrer-Policy", "no-referrer",
@@ -117,7 +118,7 @@ public final class WebUi {
                   ? inJar(jar, folder)
                   : inFolder(Path.of(index.toURI()).resolveSibling(".").normalize()));
     } catch (IOException | URISyntaxException broken) {
-      throw new IllegalStateException("the page in " + index + " cannot be read", broken);
+      throw new IllegalStateException("the web UI in " + index + " cannot be read", broken);
     }
   }
 

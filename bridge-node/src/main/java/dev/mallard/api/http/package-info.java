@@ -1,4 +1,11 @@
-/** The HTTP server: connections, resource limits, access control, routing and error responses. */
+/**
+ * The HTTP server: connections, resource limits, access control, routing and error responses.
+ *
+ * <p>The API may be public, and it shares a process with the bridge, so clients must not be able to
+ * exhaust the node ([G-4]). One thread serves all connections, each connection serves one request,
+ * and all connections share a memory budget. Every request passes the host, origin, rate and token
+ * checks before an operation sees it.
+ */
 @NullMarked
 package dev.mallard.api.http;
 

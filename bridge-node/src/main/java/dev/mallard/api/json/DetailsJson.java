@@ -34,7 +34,7 @@ public record DetailsJson(
 
   record GatewayFailure(String name, String text, Bytes data, Hash32 entryHash) {}
 
-  /** Converts a message's details to their JSON form, using the guide to decode revert data. */
+  /** Converts a message's details to their JSON form, using {@code guide} to decode revert data. */
   public static DetailsJson of(MessageDetails details, BridgeGuide guide) {
     OutboxEntry entry = details.entry();
     return new DetailsJson(

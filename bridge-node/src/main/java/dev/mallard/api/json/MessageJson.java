@@ -50,7 +50,7 @@ public record MessageJson(
   private static final Failure CANCELLED =
       new Failure(
           "Cancelled",
-          "the tokens were held back, found to be forged, and not paid",
+          "the delayed payout was cancelled because the transfer was forged",
           Optional.empty());
 
   record Failure(String name, String text, Optional<Bytes> data) {}

@@ -44,7 +44,7 @@ public final class ChainQueries implements AutoCloseable {
   private final TokenBuckets<Client> clientRates;
   private final TokenBucket totalRate;
 
-  /** Creates the executors. {@link #close} also closes the guide. */
+  /** Creates the executors. {@link #close} also closes {@code guide}. */
   public ChainQueries(
       BridgeGuide guide, Executor eventLoop, ApiLimits limits, InternalErrorLog errorLog) {
     this.guide = guide;
@@ -65,7 +65,10 @@ public final class ChainQueries implements AutoCloseable {
     this.totalRate = new TokenBucket(ALL_PER_SECOND, ALL_BURST, System.nanoTime());
   }
 
-  /** Returns whether the guide can query both chains of the stream. */
+  /**
+   * Returns whether {@code api.chain-files} covers both chains of the stream, so that they can be
+   * queried.
+   */
   public boolean canQuery(StreamId stream) {
     return quotes.containsKey(stream);
   }
@@ -83,14 +86,18 @@ public final class ChainQueries implements AutoCloseable {
    * Runs a client's query and passes its result to {@code onResult} on the event loop. Responds
    * with a problem instead if a limit is exceeded or the query fails.
    *
-   * @param stream a stream between two of the guide's chains
+   * @param stream a stream for which {@link #canQuery} is true
    */
   public <T> void submit(
       Exchange exchange, StreamId stream, Callable<T> query, Consumer<T> onResult) {
     submit(exchange, stream, query, onResult, exchange::sendProblem);
   }
 
-  /** Runs a query in the same way, but {@code onFailure} responds if the query throws. */
+  /**
+   * Runs a client's query and passes its result to {@code onResult} on the event loop. If the query
+   * throws, {@code onFailure} must send the response. If a limit is exceeded, this method responds
+   * with a problem.
+   */
   public <T> void submit(
       Exchange exchange,
       StreamId stream,
@@ -119,11 +126,14 @@ public final class ChainQueries implements AutoCloseable {
     if (cause instanceof IOException) {
       return Problem.CHAIN_UNREACHABLE;
     }
-    errorLog.log("Asking the chains of api.chain-files failed; please report this", cause);
+    errorLog.log("Querying the chains in api.chain-files failed; please report this", cause);
     return Problem.INTERNAL;
   }
 
-  /** Interrupts the running queries, waits until they have ended, and closes the guide. */
+  /**
+   * Interrupts the running queries, waits until they have ended, and closes the {@link
+   * BridgeGuide}.
+   */
   @Override
   public void close() {
     reads.close();

@@ -27,7 +27,8 @@ public final class IndexReads implements AutoCloseable {
   public static final int PAUSE_FACTOR = 3;
 
   public static final String BEFORE_REMEDY =
-      "pass the page's next as it was, with the same other parameters; or leave it out to start at the newest";
+      "pass the previous page's next value unchanged, with the same other parameters; or omit it to"
+          + " start at the newest message";
 
   /**
    * The longest pause after a read. It is capped because a slow disk, rather than the query, may
@@ -133,7 +134,7 @@ public final class IndexReads implements AutoCloseable {
   private void log(Exception cause) {
     errorLog.log(
         cause instanceof StoreException
-            ? "The message index cannot be read; look at the disk"
+            ? "The message index cannot be read; check the disk"
             : "Reading the message index failed; please report this",
         cause);
   }

@@ -26,7 +26,8 @@ import java.util.Optional;
  */
 public record BundleRoutes(NodeView view, IndexReads reads) {
   private static final String FROM_REMEDY =
-      "write a bundle's sequence number, from 1: the Inbox's sequence plus one";
+      "pass a bundle's sequence number, at least 1; for a delivery, the Inbox's sequence number"
+          + " plus one";
 
   public List<Operation> operations() {
     return List.of(Operation.get("/v1/bundles", this::bundles, "stream", "from"));

@@ -35,8 +35,8 @@ public final class ChainRoutes {
   private static final Quote.Warning NODE_UNHEALTHY =
       new Quote.Warning(
           Quote.Warning.NODE_UNHEALTHY,
-          "This node is not well at present, and may know less than others.",
-          "Look again later, or ask another node; what is sent is not lost.",
+          "This node is currently unhealthy, and its data may be out of date.",
+          "Retry later, or query another node; sent messages are not lost.",
           false);
 
   private static final Quote.Warning HALTED =
@@ -74,7 +74,7 @@ public final class ChainRoutes {
   /**
    * Creates the routes.
    *
-   * @param queries runs and limits the guide's chain queries
+   * @param queries runs the blocking calls to {@code guide} and limits their rate
    */
   public ChainRoutes(NodeView view, IndexReads reads, BridgeGuide guide, ChainQueries queries) {
     this.view = view;
@@ -145,8 +145,8 @@ public final class ChainRoutes {
    */
   private QuoteJson json(StreamId stream, Quote quote) {
     List<Quote.Warning> warnings = new ArrayList<>(quote.warnings());
-    // The overdue state is read for each request, so that the guide's cache and the latency cache
-    // cannot hide it.
+    // The overdue state is read for each request, so that cached quotes and cached latency
+    // estimates cannot hide it.
     Optional<Quote.Warning> overdue = overdue(stream);
     overdue.ifPresent(warnings::add);
     boolean isHalted =

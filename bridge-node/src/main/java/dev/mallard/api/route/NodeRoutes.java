@@ -53,7 +53,7 @@ public record NodeRoutes(NodeView view) {
   public static String openApiDocument() {
     try (InputStream in = NodeRoutes.class.getResourceAsStream(OPENAPI)) {
       if (in == null) {
-        throw new IllegalStateException("the build left out " + OPENAPI);
+        throw new IllegalStateException("the build is missing " + OPENAPI);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException broken) {

@@ -72,7 +72,7 @@ final class QuoteParameters {
     Optional<RsmId> from = chain("from");
     Optional<RsmId> to = chain("to");
     if (from.isPresent() && from.equals(to)) {
-      parameters.addError("to", "name another chain than from");
+      parameters.addError("to", "pass a chain that differs from the source chain");
     }
     Optional<BridgeAddress> account = account("account");
     Optional<BridgeAddress> recipient = account("recipient");
@@ -83,11 +83,13 @@ final class QuoteParameters {
     if (!isMessage) {
       token =
           parameters.required(
-              "token", "write its address; zero for the coin", QuoteParameters::token);
+              "token",
+              "pass the token's address, or the zero address for the native token",
+              QuoteParameters::token);
       amount =
           parameters.required(
               "amount",
-              "write a whole number of the token's smallest unit",
+              "pass an integer amount in the token's smallest unit",
               QuoteParameters::amount);
     }
     long gas = isMessage ? number("gas", GAS_MIN, GAS_MAX) : number("callGas", 0, CALL_GAS_MAX);
@@ -117,15 +119,15 @@ final class QuoteParameters {
         .forEach(name ->
             parameters.addError(
                 name,
-                "leave it out: messages have "
+                "omit it: messages take "
                     + String.join(", ", MESSAGE_PARAMETERS)
-                    + "; transfers have "
+                    + "; transfers take "
                     + String.join(", ", TRANSFER_PARAMETERS)));
   }
 
   private Optional<RsmId> chain(String name) {
     String remedy =
-        "write the id of a chain: "
+        "pass a chain id: "
             + chains.stream().map(RsmId::toString).collect(Collectors.joining(" or "));
     return parameters.required(
         name, remedy, text -> chains.stream().filter(id -> id.toString().equals(text)).findAny());
@@ -133,7 +135,7 @@ final class QuoteParameters {
 
   private Optional<BridgeAddress> account(String name) {
     return parameters.optional(
-        name, "write an account: 0x and 40 hex digits, with a correct checksum", Eip55::read);
+        name, "pass an address: 0x and 40 hex digits, with a correct checksum", Eip55::read);
   }
 
   private static Optional<BridgeAddress> token(String text) {
@@ -154,7 +156,7 @@ final class QuoteParameters {
     return parameters
         .optional(
             name,
-            "write a whole number from " + min + " to " + max,
+            "pass an integer from " + min + " to " + max,
             text ->
                 text.matches("[0-9]{1,9}")
                     ? Optional.of(Long.valueOf(text))

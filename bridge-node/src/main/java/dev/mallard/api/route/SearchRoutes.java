@@ -23,11 +23,12 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** The REST operations that search the message index and return pages of results, newest first. */
 public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
-  /** The default page size. */
+
   private static final int DEFAULT_PAGE_SIZE = 50;
 
   private static final String STATES_REMEDY =
-      "write sent, finalized, certified, crossed, held, quacked, executed, delayed, failed, expired or receipt";
+      "pass sent, finalized, certified, crossed, held, quacked, executed, delayed, failed, expired"
+          + " or receipt";
   private static final Pattern ACCOUNT = Pattern.compile("0x([0-9a-fA-F]{2}){1,32}");
   private static final Pattern BEFORE = Pattern.compile("[A-Za-z0-9._~-]{1,100}");
   private static final Pattern LIMIT = Pattern.compile("[0-9]{1,4}");
@@ -55,11 +56,11 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
             parameters.optional("stream", Parameters.STREAM_REMEDY, Parameters::stream),
             parameters.optional(
                 "tx",
-                "write a transaction's hash: 0x and 64 hex digits",
+                "pass a transaction hash: 0x and 64 hex digits",
                 text -> Optional.of(Hash32.fromHex(text))),
             parameters.optional(
                 "sender",
-                "write an account: 0x and its hex digits",
+                "pass an address: 0x and its hex digits",
                 text -> matching(ACCOUNT, text).map(Bytes::fromHexString)),
             parameters
                 .optional("state", STATES_REMEDY, MessageState::parse)
@@ -76,11 +77,11 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
     Optional<Bytes> account =
         parameters.required(
             "account",
-            "write 0x and 40 hex digits; mixed case must be an EIP-55 checksum",
+            "pass 0x and 40 hex digits; mixed case must be an EIP-55 checksum",
             text -> Optional.of(Bytes.wrap(Eip55.parseOrZero(text).toBytes())));
     MessageParty.Role role =
         parameters
-            .optional("role", "write sender, recipient or any", SearchRoutes::role)
+            .optional("role", "pass sender, recipient or any", SearchRoutes::role)
             .orElse(MessageParty.Role.ANY);
     Optional<String> before = before(parameters);
     int limit = limit(parameters);
@@ -132,7 +133,7 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
     return parameters
         .optional(
             "limit",
-            "write a number from 1 to " + max,
+            "pass an integer from 1 to " + max,
             text -> matching(LIMIT, text).map(Integer::valueOf).filter(n -> n >= 1 && n <= max))
         .orElse(DEFAULT_PAGE_SIZE);
   }

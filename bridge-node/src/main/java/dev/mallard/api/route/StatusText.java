@@ -16,9 +16,9 @@ import java.util.Optional;
 final class StatusText {
   private static final String NOT_READY = "NOT READY: see health below";
   private static final List<String> OUTGOING =
-      List.of("STREAM", "SENT", "CERTIFIED", "QUACKED", "IN FLIGHT", "CROSSED HERE", "RESENT", "");
+      List.of("STREAM", "SENT", "CERTIFIED", "QUACKED", "IN FLIGHT", "SENT BY NODE", "RESENT", "");
   private static final List<String> INCOMING =
-      List.of("STREAM", "TOLD OF", "HELD", "EXECUTED", "FINAL", "CROSSED HERE", "SUBMITTED", "");
+      List.of("STREAM", "ANNOUNCED", "HELD", "EXECUTED", "FINAL", "FROM SOURCE", "SUBMITTED", "");
 
   private StatusText() {}
 
@@ -37,7 +37,7 @@ final class StatusText {
     if (node.totalStake().equals("0")) {
       return String.format(
           Locale.ROOT,
-          "node of chain %d  %s  its place is not known yet  version %s%n%s%n",
+          "node of chain %d  %s  validator index not known yet  version %s%n%s%n",
           node.rsm(),
           node.key(),
           status.version(),
@@ -55,7 +55,9 @@ final class StatusText {
         Duration.ofSeconds(status.uptimeSeconds()).toString().substring(2).toLowerCase(Locale.ROOT),
         readiness(status)
             + (node.stake().equals("0")
-                ? "\nIt does not validate now: `mallard validator status` says whether it may be stopped"
+                ? "\n"
+                      + "This node is not an active validator: `mallard validator status` shows"
+                      + " whether it can be stopped"
                 : ""));
   }
 
@@ -123,14 +125,14 @@ final class StatusText {
                   d.submitted(),
                   remark));
     }
-    return out + "\n" + in + "(bundles; held and quacked say nothing of execution)\n";
+    return out + "\n" + in + "(counts are bundles; held and quacked do not imply executed)\n";
   }
 
   private static String sides(PeersJson peers) {
     TextTable table = new TextTable(List.of("PEERS OF", "CONNECTED", "STAKE CONNECTED"));
     for (PeersJson.Side side : peers.sides()) {
       table.row(
-          side.rsm() + (side.isLocal() ? " (own)" : ""),
+          side.rsm() + (side.isLocal() ? " (local)" : ""),
           side.connected() + " of " + side.peers(),
           String.format(Locale.ROOT, "%.1f %%", 100 * side.connectedShare()));
     }

@@ -58,7 +58,10 @@ public final class IndexColumns {
           (out, staged) -> putRange(out, staged.range()),
           IndexColumns::readRange);
 
-  /** Message keys by {@link #arrival} number. Listings and pruning follow this order. */
+  /**
+   * Message keys by arrival number, the position in the order in which messages were indexed.
+   * Listings and pruning follow this order.
+   */
   public static final Family ARRIVAL = new Family("message_arrival", Size.SMALL);
 
   /**

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Caches which of a stream's newest messages already have a record of one kind. Bundles arrive and
- * reach stages out of order and repeatedly, and the cache saves a database read each time. Used
- * only on the index thread.
+ * Caches which of a stream's newest messages already have a record of one kind, such as a given
+ * stage. Bundles arrive and reach stages out of order and repeatedly, and the cache saves a
+ * database read each time. Used only on the index thread.
  */
 final class IndexedRanges {
   /** The maximum number of cached ranges. Beyond it, the lowest range is evicted ([G-4]). */

@@ -35,8 +35,8 @@ final class MessageEviction {
   }
 
   /**
-   * Deletes the messages with arrival numbers from {@code from}, inclusive, to {@code end},
-   * exclusive. All earlier messages must have been deleted already.
+   * Deletes the messages with arrival numbers (positions in indexing order) from {@code from},
+   * inclusive, to {@code end}, exclusive. All earlier messages must have been deleted already.
    *
    * @return the streams of the deleted messages
    */

@@ -94,8 +94,8 @@ public interface MessageIndex {
       long chainMillis) {}
 
   /**
-   * Records a fact from the remote chain about an entry and a stage, once enough remote replicas
-   * have reported it.
+   * Records the transaction, time and outcome with which an entry reached a stage on the remote
+   * chain. Called once enough remote replicas have reported the same data.
    */
   default void onFact(StreamId stream, long index, MessageStage stage, EntryFact fact) {}
 
@@ -138,9 +138,9 @@ public interface MessageIndex {
   default void setReadListener(Consumer<MessageRecord> listener) {}
 
   /**
-   * Returns the facts about an entry from the local chain's finalized blocks, to be served to the
-   * remote chain's nodes. The list is empty if the entry is not in the index, or nothing about it
-   * is finalized.
+   * Returns the transactions, times and outcomes that the local chain's finalized blocks hold for
+   * an entry, to be served to the remote chain's nodes. The list is empty if the entry is not in
+   * the index, or nothing about it is finalized.
    */
   default List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     return List.of();

@@ -181,12 +181,12 @@ final class MessageSearch {
     } catch (NumberFormatException invalid) {
       // The exception below covers every invalid token.
     }
-    throw new IllegalArgumentException("'before' is not what a page of this query returned");
+    throw new IllegalArgumentException("'before' is not a cursor that this query returned");
   }
 
   /**
-   * Scans all messages by descending arrival number, skipping those whose fingerprints rule out the
-   * account.
+   * Scans all messages, newest first, skipping those whose cached sender and recipient hashes rule
+   * out the account.
    */
   private void scanCandidates(Bytes account, long before, PageCollector collector)
       throws StoreException {

@@ -30,8 +30,8 @@ final class MessageTable implements AutoCloseable {
   private static final int PRUNED_MAX = 2_048;
 
   /**
-   * Pruning starts once the limit is exceeded by {@code messagesMax / SLACK_DIVISOR}, because the
-   * cost of a pruning step is mostly fixed.
+   * Pruning starts once the index holds more than {@code messagesMax / SLACK_DIVISOR} messages too
+   * many, because the cost of a pruning step is mostly fixed.
    */
   private static final int SLACK_DIVISOR = 1_024;
 
@@ -199,8 +199,9 @@ final class MessageTable implements AutoCloseable {
   }
 
   /**
-   * Stores a fact from the remote chain, replacing an earlier one for the same stage. A failure
-   * reason that is already stored, such as the local chain's own, is kept.
+   * Stores a stage's transaction, time and outcome as the remote chain's nodes reported them,
+   * replacing an earlier report for the same stage. A failure reason that is already stored, such
+   * as the local chain's own, is kept.
    */
   private void applyFact(MessageUpdate.Fact update) throws StoreException {
     EntryFact fact = update.fact();

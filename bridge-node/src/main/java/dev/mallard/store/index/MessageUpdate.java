@@ -63,7 +63,10 @@ sealed interface MessageUpdate {
    */
   record Note(StreamId stream, int kind, StageRange single) implements MessageUpdate {}
 
-  /** Records a fact about one message and stage that the remote chain's nodes have reported. */
+  /**
+   * Records the transaction, time and outcome of one message's stage, as the remote chain's nodes
+   * reported them.
+   */
   record Fact(StreamId stream, long index, MessageStage stage, EntryFact fact)
       implements MessageUpdate {}
 

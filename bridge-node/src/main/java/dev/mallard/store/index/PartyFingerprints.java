@@ -13,7 +13,7 @@ import org.apache.tuweni.bytes.Bytes;
  */
 final class PartyFingerprints {
   /**
-   * The number of cache slots, which exceeds the default capacity of the index. An arrival whose
+   * The number of cache slots, which exceeds the default capacity of the index. A message whose
    * slot was overwritten is read again.
    */
   private static final int SLOTS = 1 << 17;

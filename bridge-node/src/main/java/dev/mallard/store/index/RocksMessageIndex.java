@@ -296,7 +296,8 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
           new StoreException(
               String.format(
                   Locale.ROOT,
-                  "store %s: the message index stopped: %s. Traffic goes on; report it and restart the node",
+                  "store %s: the message index stopped: %s. Message delivery continues; report this"
+                      + " and restart the node",
                   database.folder(),
                   bug),
               bug));

@@ -53,8 +53,8 @@ record StageRange(
   }
 
   /**
-   * Returns the record for a fact from the remote chain. A fact about a receipt carries no outcome,
-   * because the local chain determines it.
+   * Returns the record for a stage that the remote chain's nodes reported. A report about a receipt
+   * carries no outcome, because the local chain determines it.
    */
   static StageRange of(MessageUpdate.Fact update) {
     EntryFact fact = update.fact();

@@ -21,8 +21,8 @@ import org.apache.tuweni.bytes.Bytes;
  */
 final class StageTable {
   /**
-   * The record kind for a failed message's revert data. The kinds below it are the codes of {@code
-   * MessageStage}.
+   * The record kind for a failed message's revert data. The kinds with lower numbers are the codes
+   * of {@code MessageStage}.
    */
   static final int REASON = 9;
 

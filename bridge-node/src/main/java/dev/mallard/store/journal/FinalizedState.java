@@ -23,9 +23,10 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Caches the finalized contract state that a node reads at start-up, so that it can restart while
- * that state is pruned ([CATCH-3]). The records are additional keys of {@link JournalColumns#META},
- * which older versions never read. All methods block, and may be called from any thread.
+ * Caches the finalized contract state that a node reads at start-up, so that it can restart even if
+ * its chain node has pruned that state ([CATCH-3]). The records are additional keys of {@link
+ * JournalColumns#META}, which older versions never read. All methods block, and may be called from
+ * any thread.
  */
 public final class FinalizedState {
   private static final int VERSION = 1;
@@ -70,7 +71,7 @@ public final class FinalizedState {
         });
   }
 
-  /** Stores the origin of the stream to {@code remote}. */
+  /** Stores the parameters that were fixed when the stream to {@code remote} was connected. */
   public void saveOrigin(RsmId remote, Origin origin) throws StoreException {
     // The Outboxes are written first, so that an origin without them always means the version 1
     // domain.
@@ -87,7 +88,10 @@ public final class FinalizedState {
             .u64(limits.gasMax()));
   }
 
-  /** Returns the origin of the stream to {@code remote}, if it was stored. */
+  /**
+   * Returns the parameters that were fixed when the stream to {@code remote} was connected, if they
+   * were stored.
+   */
   public Optional<Origin> origin(RsmId remote) throws StoreException {
     Optional<NamedOutboxes> outboxes =
         read(outboxesKey(remote), in -> new NamedOutboxes(in.address(), in.address()));
@@ -122,7 +126,10 @@ public final class FinalizedState {
    */
   public record Replaced(InboxRecovery recovery, long eventsFrom) {}
 
-  /** Marks a replacement as applied. */
+  /**
+   * Records that a replacement of the validator set of {@code remote} has been applied to the
+   * store.
+   */
   public void saveReplaced(RsmId remote, Replaced replaced) throws StoreException {
     InboxRecovery recovery = replaced.recovery();
     write(
@@ -135,8 +142,8 @@ public final class FinalizedState {
   }
 
   /**
-   * Returns the last replacement that was marked as applied, or one with {@code InboxRecovery.NONE}
-   * if there was none.
+   * Returns the last replacement of the validator set of {@code remote} that was marked as applied,
+   * or one with {@code InboxRecovery.NONE} if there was none.
    */
   public Replaced replaced(RsmId remote) throws StoreException {
     return read(

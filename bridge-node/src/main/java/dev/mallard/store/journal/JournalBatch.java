@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Combines commits into one write batch. It tracks each stream's watermarks, including the effects
- * of the commits already in the batch, and rejects a whole commit that contradicts them ([CERT-1]).
- * Used only on the journal thread.
+ * Combines commits into one write batch. It tracks each stream's highest signed, quacked, executed
+ * and pruned positions, including the effects of the commits already in the batch, and rejects a
+ * whole commit that contradicts them ([CERT-1]). Used only on the journal thread.
  */
 final class JournalBatch implements AutoCloseable {
   /**
@@ -32,10 +32,10 @@ final class JournalBatch implements AutoCloseable {
   private static final long POINT_DELETES_MAX = 2_048;
 
   /**
-   * The number of outbound bundles that are retained behind the quack frontier, with their
-   * attestations. If a block is read again after a crash, its bundles can thus be attested again
-   * identically, and in no other way. The bundles also serve a destination that has lost them; it
-   * has executed all earlier ones.
+   * The number of outbound bundles that are retained behind the last cumulatively quacked bundle,
+   * with their attestations. If a block is read again after a crash, its bundles can thus be
+   * attested again identically, and in no other way. The bundles also serve a destination that has
+   * lost them; it has executed all earlier ones.
    */
   private static final long RETAINED_BUNDLES_MAX = C3bParameters.HELD_AHEAD_MAX;
 
@@ -220,7 +220,8 @@ final class JournalBatch implements AutoCloseable {
       throw new ConflictingWriteException(
           String.format(
                   Locale.ROOT,
-                  "store %s refuses to let stream %s sign %s: %s, and the high-water mark is %s. Never sign twice; the chain or its RPC",
+                  "store %s refuses to let stream %s sign %s: %s, and the high-water mark is %s."
+                      + " Never sign twice; the chain or its RPC",
                   store.name(),
                   requested.stream(),
                   requested,
@@ -250,8 +251,9 @@ final class JournalBatch implements AutoCloseable {
   }
 
   /**
-   * Lowers the quack frontier and, if the Outbox is to be read again, resets the cursor and the
-   * high-water mark. Recorded attestations are kept, and constrain the bundles that are rebuilt.
+   * Lowers the last cumulatively quacked bundle number and, if the Outbox is to be read again,
+   * resets the cursor and the high-water mark. Recorded attestations are kept, and constrain the
+   * bundles that are rebuilt.
    */
   private void addRewound(StoreWrite.OutboundRewound rewound) throws StoreException {
     StreamId stream = rewound.stream();
@@ -292,7 +294,8 @@ final class JournalBatch implements AutoCloseable {
       throw new ConflictingWriteException(
           String.format(
               Locale.ROOT,
-              "store %s: stream %s executed bundle %d with %d entries, which contradicts bundle %d with %d",
+              "store %s: stream %s executed bundle %d with %d entries, which contradicts bundle %d"
+                  + " with %d",
               store.name(),
               executed.stream(),
               executed.sequence(),
@@ -320,8 +323,8 @@ final class JournalBatch implements AutoCloseable {
 
   /**
    * Returns the number of the last pruned outbound bundle. Retention counts from the last bundle
-   * built if that is below the quack frontier, because after a forgery acks can cover bundles that
-   * do not exist yet ([EPOCH-9]).
+   * built if that is below the last quacked bundle, because after a forgery acks can cover bundles
+   * that do not exist yet ([EPOCH-9]).
    */
   private static long outboundPrunedUpTo(StreamWatermarks marks) {
     long built = marks.highWater().map(Attestation::sequence).orElse(marks.quacked());

@@ -97,7 +97,10 @@ public final class JournalColumns {
   public static final Column<Attestation> HIGH_WATER =
       attestations("highwater", signed -> StoreKeys.stream(signed.stream()));
 
-  /** Each stream's quack frontier, with the acks that prove it ([QUACK-2]). */
+  /**
+   * Each stream's quack frontier (the last bundle quacked without a gap), with the acks that prove
+   * it ([QUACK-2]).
+   */
   public static final Column<StoreWrite.QuackFrontier> FRONTIER =
       new Column<>(
           "frontier",
@@ -171,7 +174,10 @@ public final class JournalColumns {
 
   private JournalColumns() {}
 
-  /** Returns a stream's quack frontier, which is 0 if none is stored. */
+  /**
+   * Returns a stream's last bundle quacked without a gap, with its acks; bundle 0 if none is
+   * stored.
+   */
   static StoreWrite.QuackFrontier frontierOf(RecordStore store, StreamId stream)
       throws StoreException {
     return FRONTIER

@@ -30,8 +30,8 @@ public final class PayloadEraser implements AutoCloseable {
   public static final Duration PURGE_INTERVAL = Duration.ofSeconds(30);
 
   /**
-   * The time between two sweeps. It is short, so that most bodies are deleted before they are
-   * compacted.
+   * The time between two sweeps, which delete the bundle bodies that are no longer needed. It is
+   * short, so that most bodies are deleted before they are compacted.
    */
   private static final long SWEEP_MILLIS = 250;
 
@@ -59,8 +59,8 @@ public final class PayloadEraser implements AutoCloseable {
   private boolean isFailing;
 
   /**
-   * The state after the last sweep of an outgoing stream: the receipted entry count and quack
-   * frontier that it used, and the first bundle that it kept.
+   * The state after the last sweep of an outgoing stream: the number of entries with a receipt, the
+   * last quacked bundle, and the first bundle that it kept.
    */
   private record Sweep(long receipted, long quacked, long next) {}
 
@@ -72,7 +72,7 @@ public final class PayloadEraser implements AutoCloseable {
     compaction.setCanceled(false);
   }
 
-  /** Starts the periodic sweeps. */
+  /** Starts deleting and purging bundle bodies periodically. */
   public void start() {
     Future<?> _ = thread.scheduleWithFixedDelay(this::run, 0, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
   }
@@ -104,7 +104,7 @@ public final class PayloadEraser implements AutoCloseable {
       }
     } catch (StoreException | CompletionException e) {
       if (!isFailing && !thread.isShutdown()) {
-        LOG.error("payloads stay on disk. Check the disk: {}", e.getMessage());
+        LOG.error("cannot erase payloads from disk. Check the disk: {}", e.getMessage());
       }
       isFailing = true;
     }

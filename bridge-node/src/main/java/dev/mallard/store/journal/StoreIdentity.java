@@ -27,7 +27,8 @@ public record StoreIdentity(RsmId rsm, BridgeAddress key, List<StreamId> streams
     }
     for (StreamId stream : streams) {
       if (!stream.source().equals(rsm) && !stream.destination().equals(rsm)) {
-        throw new IllegalArgumentException("stream " + stream + " does not touch RSM " + rsm);
+        throw new IllegalArgumentException(
+            "stream " + stream + " neither starts nor ends at RSM " + rsm);
       }
     }
   }

@@ -56,8 +56,9 @@ public sealed interface StoreWrite {
   }
 
   /**
-   * Stores the cumulative quack frontier and the acks that prove it ([QUACK-2]), and prunes the
-   * outbound bundles that fall out of the retention window behind it ([GC-1]).
+   * Stores the quack frontier (the last bundle quacked without a gap) and the acks that prove it
+   * ([QUACK-2]), and prunes the outbound bundles that fall out of the retention window behind it
+   * ([GC-1]).
    */
   record QuackFrontier(StreamId stream, long quacked, Map<ReplicaId, SignedAck> acks)
       implements StoreWrite {
@@ -93,8 +94,8 @@ public sealed interface StoreWrite {
   record InboundRewound(StreamId stream, long sequence, long count) implements StoreWrite {}
 
   /**
-   * Lowers the quack frontier, because the destination no longer holds bundles that it had quacked
-   * ([EPOCH-9]).
+   * Lowers the last cumulatively quacked bundle number, because the destination no longer holds
+   * bundles that it had quacked ([EPOCH-9]).
    *
    * @param isReadAgain whether the store lacks some later bundles, so that the Outbox must be read
    *     again from its start

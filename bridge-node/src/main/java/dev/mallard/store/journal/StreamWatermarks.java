@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The positions of one stream that never decrease, except in a rewind ([EPOCH-9]).
  *
- * @param quacked the cumulative quack frontier
+ * @param quacked the last bundle quacked without a gap
  * @param highWater the highest attestation signed
  * @param executedSequence the last bundle that the local Inbox executed
  * @param executedCount the number of entries up to and including that bundle

@@ -120,7 +120,7 @@ class MessageDetailsIndexTest {
   }
 
   private void awaitMessage(StreamId stream, long message) throws Exception {
-    eventually("it is told", () -> index.find(stream, message).isPresent());
+    eventually("the update is indexed", () -> index.find(stream, message).isPresent());
   }
 
   private boolean has(StreamId stream, Predicate<MessageRecord> predicate) throws StoreException {
@@ -160,7 +160,7 @@ class MessageDetailsIndexTest {
     awaitMessage(OUT, 3);
     assertEquals(List.of("1-2-2", "2-1-1", "1-2-1"), idsOf(ALICE));
     assertEquals(List.of("2-1-1", "1-2-1"), idsOf(BOB));
-    assertEquals(List.of(), idsOf(CAROL), "what others send to look like a transfer is none");
+    assertEquals(List.of(), idsOf(CAROL), "only a TokenBridge message counts as a transfer");
     assertEquals(Optional.empty(), find(OUT, 3).transfer());
     assertEquals(BigInteger.valueOf(42), find(OUT, 1).transfer().orElseThrow().amount());
 
@@ -194,8 +194,8 @@ class MessageDetailsIndexTest {
     index.onFailure(IN, 1, Bytes.of(1, 2, 3, 4));
     eventually("it is executed", () -> has(IN, message -> message.status().outcome().isPresent()));
     assertEquals(List.of(atSource(hash(1), 7, Optional.empty())), index.facts(OUT, 1));
-    assertEquals(List.of(), index.facts(IN, 1), "its block may still vanish");
-    assertEquals(List.of(), index.facts(IN, 2), "nobody knows it");
+    assertEquals(List.of(), index.facts(IN, 1), "its block is not finalized");
+    assertEquals(List.of(), index.facts(IN, 2), "the message is unknown");
 
     index.onFinal(IN, 1, List.of(Outcome.FAILED), MessageStage.EXECUTED, hash(71), 8_000);
     eventually("it is final", () -> !index.facts(IN, 1).isEmpty());
@@ -203,7 +203,7 @@ class MessageDetailsIndexTest {
     assertEquals(
         Optional.of(hash(71)),
         find(IN, 1).status().deliveryTransaction(),
-        "another block has brought it");
+        "a reorg moved the delivery to another block");
     assertEquals(9_999L, find(IN, 1).status().times().get(MessageStage.EXECUTED));
   }
 
@@ -222,7 +222,7 @@ class MessageDetailsIndexTest {
     MessageRecord incoming = find(IN, 1);
     assertEquals(Optional.of(hash(80)), incoming.sourceTransaction());
     assertEquals(5_000L, incoming.status().times().get(MessageStage.SENT));
-    assertEquals(List.of(), index.facts(IN, 1), "hearsay is no fact");
+    assertEquals(List.of(), index.facts(IN, 1), "remote reports are not served as local facts");
     MessageRecord outgoing = find(OUT, 1);
     assertEquals(Optional.of(hash(81)), outgoing.status().deliveryTransaction());
     assertEquals(6_000L, outgoing.status().times().get(MessageStage.EXECUTED));
@@ -283,10 +283,11 @@ class MessageDetailsIndexTest {
     assertTrue(index.isRetryable(IN, 1));
     index.onRetried(IN, 1, hash(71), 20_000, false);
     eventually(
-        "it ran again",
+        "the retry is indexed",
         () -> has(IN, m -> m.status().outcome().equals(Optional.of(Outcome.EXECUTED))));
     assertEquals(Optional.of(hash(71)), find(IN, 1).status().deliveryTransaction());
-    assertEquals(hash(70), index.facts(IN, 1).getFirst().transaction(), "it may vanish");
+    assertEquals(
+        hash(70), index.facts(IN, 1).getFirst().transaction(), "the retry is not finalized");
     index.onRetried(IN, 1, hash(71), 20_000, true);
     eventually("that is final", () -> index.facts(IN, 1).getFirst().transaction().equals(hash(71)));
   }
@@ -298,7 +299,7 @@ class MessageDetailsIndexTest {
     index.onFact(OUT, 1, MessageStage.EXECUTED, failed(hash(81), 6, Bytes.of(9)));
     index.onFact(OUT, 1, MessageStage.EXECUTED, executed(hash(82), 7, Optional.empty()));
     eventually(
-        "it ran again",
+        "the retry is indexed",
         () -> has(OUT, m -> m.status().outcome().equals(Optional.of(Outcome.EXECUTED))));
   }
 
@@ -311,7 +312,7 @@ class MessageDetailsIndexTest {
         "it failed", () -> has(OUT, m -> m.status().outcome().equals(Optional.of(Outcome.FAILED))));
     index.onFact(OUT, 1, MessageStage.EXECUTED, executed(hash(81), 6, Optional.empty()));
     eventually(
-        "it ran again",
+        "the retry is indexed",
         () -> has(OUT, m -> m.status().outcome().equals(Optional.of(Outcome.EXECUTED))));
   }
 
@@ -329,7 +330,7 @@ class MessageDetailsIndexTest {
     close();
     open();
     assertEquals(Map.of(2L, other), index.delayed(IN, false));
-    assertEquals(Map.of(), index.delayed(IN, true), "no final block says so");
+    assertEquals(Map.of(), index.delayed(IN, true), "no delay is finalized");
     assertFalse(find(IN, 1).status().delay().orElseThrow().isOpen());
     assertEquals(Optional.of(other), find(IN, 2).status().delay());
   }
@@ -347,14 +348,14 @@ class MessageDetailsIndexTest {
     eventually("it is final", () -> !index.facts(IN, 1).isEmpty());
     EntryFact fact = executed(hash(70), 8, Optional.of(delay));
     assertEquals(List.of(fact), index.facts(IN, 1));
-    assertEquals(Optional.empty(), find(IN, 1).delayedOn(), "here they are known to be paid");
+    assertEquals(Optional.empty(), find(IN, 1).delayedOn(), "the destination has seen the release");
 
     addTransfer(OUT, 1, ALICE, BOB);
     index.onOutcomes(OUT, 1, List.of(Outcome.EXECUTED), MessageStage.RECEIPT, hash(71), 9_000);
     index.onFact(OUT, 1, MessageStage.EXECUTED, fact);
-    eventually("it is told", () -> has(OUT, message -> message.delayedOn().isPresent()));
+    eventually("the update is indexed", () -> has(OUT, message -> message.delayedOn().isPresent()));
     assertEquals(Optional.of(OUT.destination()), find(OUT, 1).delayedOn());
-    assertEquals(Map.of(), index.delayed(OUT, false), "nobody can release them here");
+    assertEquals(Map.of(), index.delayed(OUT, false), "the payout is not on the local chain");
     TransferDelay paid = delay.ended(TransferDelay.State.RELEASED);
     index.onFact(OUT, 1, MessageStage.EXECUTED, executed(hash(70), 8, Optional.of(paid)));
     eventually("they are paid", () -> has(OUT, message -> message.delayedOn().isEmpty()));
@@ -376,12 +377,13 @@ class MessageDetailsIndexTest {
     addTransfer(IN, 1, BOB, ALICE);
     index.onOutcomes(IN, 1, List.of(Outcome.FAILED), MessageStage.EXECUTED, hash(70), 9_000);
     index.onFact(IN, 1, MessageStage.RECEIPT, receipt);
-    eventually("it is told", () -> has(IN, message -> message.delayedOn().isPresent()));
+    eventually("the update is indexed", () -> has(IN, message -> message.delayedOn().isPresent()));
     MessageRecord refused = find(IN, 1);
     assertEquals(Optional.of(IN.source()), refused.delayedOn());
     assertEquals(Optional.of(hash(72)), refused.status().receiptTransaction());
     assertEquals(9_000L, refused.status().times().get(MessageStage.RECEIPT));
-    assertEquals(Optional.of(Outcome.FAILED), refused.status().outcome(), "as this chain says");
+    assertEquals(
+        Optional.of(Outcome.FAILED), refused.status().outcome(), "the local outcome is kept");
   }
 
   @Test
@@ -390,13 +392,15 @@ class MessageDetailsIndexTest {
     addTransfer(OUT, 1, ALICE, BOB);
     index.onOutcomes(OUT, 1, List.of(Outcome.FAILED), MessageStage.RECEIPT, hash(72), 9_000);
     index.onAnswer(OUT, 1, 12);
-    eventually("it is told", () -> has(OUT, m -> m.status().untakenAnswer().isPresent()));
+    eventually(
+        "the update is indexed", () -> has(OUT, m -> m.status().untakenAnswer().isPresent()));
     assertEquals(Optional.of(new MessageId(IN, 12)), find(OUT, 1).status().untakenAnswer());
     close();
     open();
     assertEquals(Map.of(1L, 12L), index.untakenAnswers(OUT));
     index.onAnswer(OUT, 1, 0);
-    eventually("it is taken", () -> has(OUT, m -> m.status().untakenAnswer().isEmpty()));
+    eventually(
+        "the response is handled", () -> has(OUT, m -> m.status().untakenAnswer().isEmpty()));
     assertEquals(Map.of(), index.untakenAnswers(OUT));
   }
 
@@ -426,14 +430,14 @@ class MessageDetailsIndexTest {
             unfinalizedBlock(6, 2, hash(2)),
             unfinalizedBlock(7, 3, hash(3))));
     assertEquals(Map.of(MessageStage.SENT, 7_000L), find(OUT, 3).status().times());
-    assertEquals(List.of(3L, 2L, 1L), newest(50), "the one that is kept is there once");
+    assertEquals(List.of(3L, 2L, 1L), newest(50), "the stored message is listed once");
     MessageIndex.Page first = transfersOf(ALICE, Optional.empty(), 2);
     assertEquals(2, first.messages().size());
     assertEquals(1, transfersOf(ALICE, first.next(), 2).messages().getFirst().index());
     assertEquals(List.of(), index.facts(OUT, 3));
 
     index.onUnfinalized(List.of(unfinalizedBlock(6, 2, hash(9))));
-    assertTrue(index.find(OUT, 3).isEmpty(), "its block has vanished");
+    assertTrue(index.find(OUT, 3).isEmpty(), "a reorg removed its block");
     assertEquals(Optional.of(hash(9)), find(OUT, 2).sourceTransaction());
     assertEquals(List.of(2L, 1L), newest(50));
   }

@@ -144,7 +144,7 @@ class MessageIndexTest {
     OutboxEntry entry =
         new OutboxEntry(index, sender(0), recipient, 50_000, 0, 0, BigInteger.ONE, Bytes.EMPTY);
     index().onEntries(stream, 4, 2, List.of(entry), List.of());
-    eventually("it is told", () -> index().find(stream, index).isPresent());
+    eventually("the message is indexed", () -> index().find(stream, index).isPresent());
   }
 
   @Test
@@ -348,7 +348,7 @@ class MessageIndexTest {
             10);
     MessageIndex.Page page = index().search(executed);
     assertEquals(List.of(), page.messages());
-    assertTrue(page.next().isPresent(), "900 records are more than one page may look at");
+    assertTrue(page.next().isPresent(), "900 records are more than one page may scan");
     assertEquals(List.of(3L), indices(executed, 10));
   }
 
@@ -358,7 +358,7 @@ class MessageIndexTest {
     List<Outcome> many = Collections.nCopies(65_530, Outcome.EXECUTED);
     index().onOutcomes(OUT, 1, many, MessageStage.RECEIPT, hash(1), 5);
     addMessages(OUT, 1, 1);
-    eventually("goes on", () -> index().find(OUT, 1).isPresent());
+    eventually("indexing continues", () -> index().find(OUT, 1).isPresent());
     assertEquals(Optional.empty(), store.indexFailure());
   }
 
@@ -368,7 +368,7 @@ class MessageIndexTest {
     addMessages(OUT, 1, 20_001);
     assertEquals(20_001, store.metrics().get(StoreMetrics.Counter.INDEX_LOST_MESSAGES));
     addMessages(OUT, 1, 1);
-    eventually("goes on", () -> index().find(OUT, 1).isPresent());
+    eventually("indexing continues", () -> index().find(OUT, 1).isPresent());
   }
 
   @Test
@@ -398,7 +398,7 @@ class MessageIndexTest {
     addMessages(OUT, 1, 5);
     index().onStage(OUT, 2, 3, MessageStage.QUACKED, 9);
     index().onFailure(OUT, 4, Bytes.EMPTY);
-    eventually("all three are told", () -> readable.size() == 3);
+    eventually("all three changes are reported", () -> readable.size() == 3);
     assertEquals(
         List.of(
             new MessageIndex.Change(OUT, 1, 5),

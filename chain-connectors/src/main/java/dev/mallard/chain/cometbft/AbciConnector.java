@@ -131,7 +131,7 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
     return acc.equals(hash(link, "sentAcc"))
         ? new OutboxRead.Progress(blocks, new OutboxCursor(finalized.ref(), sent, acc))
         : new OutboxRead.Suspect(
-            "the entries up to " + sent + " do not give the chain's accumulator");
+            "the entries up to " + sent + " do not match the chain's accumulator");
   }
 
   @Override
@@ -227,7 +227,9 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
             .toList()
             .equals(announced.validators())) {
       throw new ChainUnavailableException(
-          "chain " + own + " announces other validators than those who sign its blocks");
+          "chain "
+              + own
+              + " announces a validator set that differs from the one that signs its blocks");
     }
     return new Registry(announced, entries);
   }

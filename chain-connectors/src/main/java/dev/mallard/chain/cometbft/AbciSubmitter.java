@@ -71,7 +71,9 @@ final class AbciSubmitter implements DeliverySubmitter {
         .filter(reply -> reply.code() != CODE_DELIVERED)
         .findFirst()
         .<Submission>map(answer -> new Submission.Refused(answer.log()))
-        .orElseGet(() -> new Submission.NotYet("another delivery of it is reported as pending"));
+        .orElseGet(() ->
+            new Submission.NotYet(
+                "the RPC endpoints report another delivery of these entries as pending"));
   }
 
   @Override
@@ -85,7 +87,7 @@ final class AbciSubmitter implements DeliverySubmitter {
     Attempt attempt = attempts.get(sent.nonce());
     if (attempt != null && acceptedCount(tip) >= attempt.lastIndex()) {
       // Another node delivered first. A failed transaction leaves no record in the state, so the
-      // tip is reported as its block.
+      // newest proven block is reported as its block.
       return new SubmissionStatus.Mined(sent.transaction(), tip.head().ref(), false, 0);
     }
     return attempt == null || tip.height() >= attempt.untilBlock()

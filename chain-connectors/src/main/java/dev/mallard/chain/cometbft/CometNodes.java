@@ -80,7 +80,7 @@ final class CometNodes {
     }
     if (responses.isEmpty()) {
       throw new ChainUnavailableException(
-          "no good answer from chain.abci-urls: "
+          "no valid response from chain.abci-urls: "
               + nodes.stream()
                   .map(node -> node.rpc + ": " + node.lastError)
                   .collect(Collectors.joining("; ")));

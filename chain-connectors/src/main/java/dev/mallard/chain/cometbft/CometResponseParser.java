@@ -104,14 +104,14 @@ final class CometResponseParser {
       JsonNode root = json.readTree(response);
       JsonNode error = root.get("error");
       if (error != null) {
-        throw new IOException("answers " + truncate(error.toString()));
+        throw new IOException("error response: " + truncate(error.toString()));
       }
       return parser.parse(root.required("result"));
     } catch (JacksonException
         | IllegalArgumentException
         | ArithmeticException
         | DateTimeException e) {
-      throw new IOException("malformed answer: " + truncate(String.valueOf(e.getMessage())), e);
+      throw new IOException("malformed response: " + truncate(String.valueOf(e.getMessage())), e);
     }
   }
 
@@ -162,7 +162,7 @@ final class CometResponseParser {
       throw new IOException(
           "a validator's key is a "
               + truncate(text(key, "type"))
-              + ", only Ed25519 can be checked: set chain.finality to \"node\"");
+              + ", but only Ed25519 is supported: set chain.finality to \"node\"");
     }
     return new CometValidator(base64(key.required("value")), number(validator, "voting_power"));
   }
@@ -207,7 +207,7 @@ final class CometResponseParser {
 
   private static String text(JsonNode value) {
     if (value.isNull()) {
-      throw new IllegalArgumentException("null instead of a text");
+      throw new IllegalArgumentException("null instead of a string");
     }
     return value.stringValue();
   }

@@ -44,7 +44,10 @@ final class CometRpc implements BlockSource {
         return validators;
       }
       if (next.validators().size() < PAGE_VALIDATORS || next.total() > VALIDATORS_MAX) {
-        throw new IOException("tells of " + next.total() + " validators and doesn't name them");
+        throw new IOException(
+            "reports "
+                + next.total()
+                + " validators, but its list is incomplete or exceeds the limit");
       }
     }
   }

@@ -91,7 +91,8 @@ public final class LightClient implements FinalityProof {
         : Optional.of(
             "block "
                 + head.ref()
-                + ", its parent or its time is not what the validators signed, "
+                + ", its parent hash or its timestamp differs from the block that the validators"
+                + " signed, "
                 + signed.ref());
   }
 
@@ -124,7 +125,8 @@ public final class LightClient implements FinalityProof {
     }
     Map.Entry<Long, VerifiedBlock> nearest = proven.floorEntry(height);
     if (nearest == null) {
-      throw new IOException("it is older than block " + proven.firstKey() + ", where proofs start");
+      throw new IOException(
+          "it is older than block " + proven.firstKey() + ", the oldest verified block");
     }
     VerifiedBlock trusted = nearest.getValue();
     long wanted = height;
@@ -175,12 +177,13 @@ public final class LightClient implements FinalityProof {
         candidate.ref(), fetch(source, height, Optional.empty()))) {
       case Verdict.Verified(VerifiedBlock verified) -> verified;
       case Verdict.Refused(Verdict.Flaw flaw) -> throw invalidProof(height, flaw);
-      case Verdict.TooFar() -> throw new IllegalStateException("a named block is never too far");
+      case Verdict.TooFar() ->
+          throw new IllegalStateException("the initial trusted block never needs bisection");
     };
   }
 
   private static IOException invalidProof(long height, Verdict.Flaw flaw) {
-    return new IOException("its proof of block " + height + " is not good: " + flaw.message());
+    return new IOException("its proof of block " + height + " is invalid: " + flaw.message());
   }
 
   /**
@@ -191,7 +194,7 @@ public final class LightClient implements FinalityProof {
       throws IOException {
     SignedHeader signed = source.signedHeader(height);
     if (signed.header().height() != height) {
-      throw new IOException("asked for block " + height + ", got " + signed.header().height());
+      throw new IOException("requested block " + height + ", got " + signed.header().height());
     }
     Optional<ValidatorSet> same =
         known.filter(set -> set.hash().equals(signed.header().validatorsHash()));
@@ -230,7 +233,8 @@ public final class LightClient implements FinalityProof {
       AtomicFile.write(file, block + "\n");
     } catch (IOException e) {
       LOG.warn(
-          "could not note the proven block {}: {}. After a restart proofs start at {} again",
+          "could not save the verified block {}: {}. After a restart, verification starts from {}"
+              + " again",
           block,
           String.valueOf(e),
           configured);

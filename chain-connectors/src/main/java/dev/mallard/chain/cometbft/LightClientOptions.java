@@ -17,7 +17,8 @@ public record LightClientOptions(
   public LightClientOptions {
     cometUrls = List.copyOf(cometUrls);
     if (cometUrls.isEmpty() || !trustingPeriod.isPositive()) {
-      throw new IllegalArgumentException("proofs need a source, and a time for which they hold");
+      throw new IllegalArgumentException(
+          "the light client needs at least one RPC URL and a positive trusting period");
     }
   }
 }

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the ABCI application's states, proven against headers that the light client has
- * verified. A header holds the app hash after the previous block, so the tip is one block behind
- * the chain. The tip's state records all earlier blocks and app hashes, so the light client never
- * has to verify backwards. Thread-safe.
+ * verified. A header holds the app hash after the previous block, so the newest provable state (the
+ * tip) is one block behind the chain. The tip's state records all earlier blocks and app hashes, so
+ * the light client never has to verify backwards. Thread-safe.
  */
 final class ProvenChain {
   private final RsmId id;
@@ -38,7 +38,10 @@ final class ProvenChain {
     this.lightClient = lightClient;
   }
 
-  /** Polls the RPC endpoints, and returns the newest proven tip. The tip never moves backwards. */
+  /**
+   * Polls the RPC endpoints, and returns the newest block whose state is proven. The result never
+   * moves backwards.
+   */
   synchronized Tip advance() throws ChainUnavailableException {
     Tip known = tip;
     long heightMin = known == null ? 1 : known.height() + 1;
@@ -53,7 +56,7 @@ final class ProvenChain {
     ProvenState state = new ProvenState(nodes, newest.header().appHash());
     if (known == null && state.get("id").longValue() != id.value()) {
       throw new ChainUnavailableException(
-          "chain.trusted-block is of chain " + state.get("id") + ", but chain.id is " + id);
+          "chain.trusted-block belongs to chain " + state.get("id") + ", but chain.id is " + id);
     }
     Tip next = new Tip(AbciJson.head(state.get("block/" + height)), state, newest.validators());
     tip = next;
@@ -96,7 +99,7 @@ final class ProvenChain {
 
   ProvenState stateAfter(BlockRef block) throws ChainUnavailableException {
     if (!block(block.number()).equals(block)) {
-      throw new ChainUnavailableException("block " + block + " is not of chain " + id);
+      throw new ChainUnavailableException("block " + block + " does not belong to chain " + id);
     }
     return stateAfter(block.number());
   }

@@ -22,7 +22,8 @@ record ProvenState(CometNodes nodes, Bytes appHash) {
   }
 
   JsonNode get(String key) throws ChainUnavailableException {
-    return find(key).orElseThrow(() -> new ChainUnavailableException("the chain has no " + key));
+    return find(key)
+        .orElseThrow(() -> new ChainUnavailableException("the chain's state has no key " + key));
   }
 
   /**
@@ -54,6 +55,7 @@ record ProvenState(CometNodes nodes, Bytes appHash) {
   StakeTable table(RsmId chain, Epoch epoch) throws ChainUnavailableException {
     return TableUpdate.read(chain, tableUpdate(chain, epoch))
         .orElseThrow(() ->
-            new ChainUnavailableException("table " + epoch + " of chain " + chain + " is unsound"));
+            new ChainUnavailableException(
+                "validator set " + epoch + " of chain " + chain + " is invalid"));
   }
 }

@@ -25,7 +25,7 @@ record StateProof(List<Bytes> nodes) {
     Bytes expected = appHash;
     for (int depth = 0; !expected.isZero(); depth++) {
       if (depth == nodes.size() || !MerkleRoot.sha256(nodes.get(depth)).equals(expected)) {
-        throw new IOException("its proof of " + key + " does not fit the app hash");
+        throw new IOException("its proof of " + key + " does not match the app hash");
       }
       Bytes node = nodes.get(depth);
       if (node.get(0) == LEAF) {

@@ -16,21 +16,22 @@ sealed interface Verdict {
 
   /**
    * The reason why a proof is invalid. Each message completes the sentence "its proof of block N is
-   * not good: …".
+   * invalid: …".
    */
   enum Flaw {
     TRUST_EXPIRED(
-        "the last proven block is older than chain.trusting-days; write a newer one, from a source"
-            + " that you trust, into chain.trusted-block and restart"),
-    OTHER_CHAIN("it is of another chain"),
-    NOT_NEWER("it is not newer than the last proven one"),
+        "the last verified block is older than chain.trusting-days; set chain.trusted-block to a"
+            + " newer block from a source that you trust, and restart"),
+    OTHER_CHAIN("it belongs to another chain"),
+    NOT_NEWER("it is not newer than the last verified block"),
     FROM_THE_FUTURE("its time is in the future; check this machine's clock"),
     OTHER_COMMIT("its signatures are for another block"),
-    OTHER_HASH("its hash is not that of chain.trusted-block"),
-    OTHER_VALIDATORS("its validators are not those that the header names"),
-    UNSOUND_VALIDATORS("its validators can't be counted"),
-    UNEXPECTED_VALIDATORS("its validators are not those that the block before it named"),
-    TOO_LITTLE_POWER("validators with two thirds of the power or less have signed it");
+    OTHER_HASH("its hash does not match chain.trusted-block"),
+    OTHER_VALIDATORS("its validator set does not match the header's validators hash"),
+    UNSOUND_VALIDATORS("its validator set is malformed or does not match the number of votes"),
+    UNEXPECTED_VALIDATORS(
+        "its validator set differs from the one that the previous block announced"),
+    TOO_LITTLE_POWER("it is signed by 2/3 of the voting power or less");
 
     private final String message;
 

@@ -24,7 +24,7 @@ final class CorruptedResponsePropertyTest {
             block.header().head());
       }
     } catch (IOException malformed) {
-      assertTrue(malformed.getMessage().contains("answer"), malformed.getMessage());
+      assertTrue(malformed.getMessage().contains("response"), malformed.getMessage());
     }
   }
 }

@@ -57,10 +57,10 @@ final class LightClientTest {
     FakeSource source = new FakeSource(height -> FIXED_MEMBERS);
     LightClient client = client(folder, 4_000, 1, source, source);
     assertEquals(Optional.empty(), client.objection(source.head(4_000)));
-    assertEquals(2, source.headerRequests(), "the trusted one and this one");
+    assertEquals(2, source.headerRequests(), "the trusted block and the requested block");
     assertEquals(1, source.validatorSetRequests());
     assertEquals(Optional.empty(), client.objection(source.head(4_000)));
-    assertEquals(2, source.headerRequests(), "it is remembered");
+    assertEquals(2, source.headerRequests(), "the verified block is cached");
   }
 
   @Test
@@ -109,7 +109,7 @@ final class LightClientTest {
     int requestsBefore = honest.headerRequests();
     client.objection(honest.head(101));
     assertEquals(
-        requestsBefore + 1, honest.headerRequests(), "the one that proved it is asked first");
+        requestsBefore + 1, honest.headerRequests(), "the last successful source is queried first");
     ChainUnavailableException e =
         assertThrows(
             ChainUnavailableException.class,
@@ -117,7 +117,7 @@ final class LightClientTest {
                 client(folder.resolve("b"), 200, 1, honest, unreachable, byzantine)
                     .objection(honest.head(100)));
     assertTrue(e.getMessage().contains("unreachable"), e.getMessage());
-    assertTrue(e.getMessage().contains("is not good"), e.getMessage());
+    assertTrue(e.getMessage().contains("is invalid"), e.getMessage());
   }
 
   @Test
@@ -140,7 +140,8 @@ final class LightClientTest {
     AtomicLong now = new AtomicLong(100);
     LightClient client = client(folder, now::get, 1, source, source);
     client.objection(source.head(100));
-    assertFalse(Files.exists(folder.resolve("proven-block")), "a short look leaves no trace");
+    assertFalse(
+        Files.exists(folder.resolve("proven-block")), "no block is saved within the first hour");
     now.set(4_500);
     client.objection(source.head(4_500));
     LightClient restarted = client(folder, 9_000, 1, source, source);
