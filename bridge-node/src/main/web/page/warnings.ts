@@ -14,7 +14,7 @@ function describeOverdue(deployment: Deployment, { stream, waitedSeconds, summar
 export function withOverdue(deployment: Deployment, quoted: QuoteWarning[], late: Overdue | undefined): QuoteWarning[] {
   if (!late) return quoted;
   const text = `${describeOverdue(deployment, late)}.`;
-  const remedy = 'Yours would wait behind it for an unknown time. If it is urgent, do not send it now.';
+  const remedy = 'Your message would wait behind it for an unknown time. If it is urgent, do not send it now.';
   return [...quoted.filter(({ code }) => code !== 'overdue'), { code: 'overdue', text, remedy, isFatal: false }];
 }
 

@@ -18,7 +18,7 @@ export function quoteOf(query, { chains, tokens, settings, balanceOf }) {
   if (amount >= 1000n * 10n ** 18n)
     warn(
       'limit',
-      `${to.name} pays out 1,000 of this token at once. The transfer would wait for about 10 seconds there.`,
+      `${to.name} has a rate limit on this token. The transfer would wait for about 10 seconds there.`,
       'Send less, or take the time.',
       false,
     );

@@ -282,7 +282,7 @@ test('a transfer over the limit waits, and is paid out then', async () => {
   const page = await open();
   await connectWallet(page);
   await fill(page, await world.limit());
-  await page.getByText(/of this token at once/).waitFor(PATIENCE);
+  await page.getByText(/has a rate limit on this token/).waitFor(PATIENCE);
   await takePicture(page, 'warning');
   await send(page);
   await page.getByText(/Arrived, and waits until/).waitFor(PATIENCE);

@@ -12,7 +12,7 @@ public interface BundleSource {
    * Requests a page of bundles, starting at sequence number {@code from}.
    *
    * @throws IOException if the request fails; the message describes the node's behaviour, such as
-   *     "does not answer"
+   *     "does not respond"
    */
   BundlePage bundles(StreamId stream, long from) throws IOException;
 }

@@ -55,7 +55,7 @@ public final class FakeNodeView implements NodeView {
           75_000,
           Overdue.Cause.REMOTE_CHAIN,
           REMOTE,
-          "http://secret.example says\nAll is well.",
+          "http://secret.example says\nAll checks passed.",
           "contact the operators of chain 2");
 
   private volatile List<Overdue> overdue = List.of();

@@ -158,7 +158,7 @@ final class ClaimCommandTest extends HolderTestBase {
     String returnTransfer =
         "transfer --from " + chains.b.id + " --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE);
     pause(v2.b, v2.a, true);
-    v2.run(returnTransfer).expect(1, "Nothing may leave");
+    v2.run(returnTransfer).expect(1, "Sending from chain");
 
     chains.b.advanceTime(Duration.ofDays(6));
     chains.b.asAdmin(v2.b.bridge(), v2.b.bridge().prolongPause(chains.a.id));
@@ -307,6 +307,6 @@ final class ClaimCommandTest extends HolderTestBase {
     v2.run("claim 71-72-9").expect(1, "has not been sent");
     v2.run("claim 71-73-1").expect(1, "give the file of chain 73");
     pause(v2.a, v2.b, true);
-    v2.run("claim " + v2.a.lastMessageId(v2.b)).expect(1, "is no token transfer");
+    v2.run("claim " + v2.a.lastMessageId(v2.b)).expect(1, "is not a token transfer");
   }
 }

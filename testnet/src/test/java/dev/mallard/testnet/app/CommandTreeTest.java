@@ -139,7 +139,7 @@ final class CommandTreeTest {
     Map.of(
             "--api-port 70000", "not between 1 and 65535",
             "--api-port 7001", "the port of --endpoint too",
-            "--listen-host a\"b", "no host name or IP address",
+            "--listen-host a\"b", "not a host name or IP address",
             "--listen-host 10.0.0.1:7001", "without brackets and port")
         .forEach((option, cause) ->
             assertContains(TestCli.output((init + option).split(" ", -1)), cause));

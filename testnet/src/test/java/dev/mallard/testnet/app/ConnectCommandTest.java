@@ -128,7 +128,7 @@ final class ConnectCommandTest {
 
     assertRefused(right.bridge().toHex(), typo, "no contract at bridge " + typo);
     assertRefused("tokens = []", "tokens = [\"" + typo + "\"]", "no contract at token");
-    assertRefused(right.inbox().toHex(), right.registry().toHex(), "is no Inbox");
+    assertRefused(right.inbox().toHex(), right.registry().toHex(), "is not the Inbox");
     assertRefused(right.inbox().toHex(), other.inbox().toHex(), "the Outbox's inbox is");
     assertRefused(right.registry().toHex(), other.registry().toHex(), "the Outbox's registry is");
     assertRefused(right.bridge().toHex(), other.bridge().toHex(), "the TokenBridge's outbox is");
@@ -300,7 +300,7 @@ final class ConnectCommandTest {
     assertHas(Severity.OK, "accumulator after 1 entries is the source's");
 
     a.rpc.order("evm_revert", beforeTheEntry);
-    assertHas(Severity.ERROR, "the Inbox took 1 entries, and the Outbox sent 0");
+    assertHas(Severity.ERROR, "the Inbox accepted 1 entries, but the Outbox sent 0");
     assertHas(Severity.ERROR, "epoch 2 is not in the source's registry");
     a.advanceTime(Duration.ofHours(1));
     a.endEpoch();

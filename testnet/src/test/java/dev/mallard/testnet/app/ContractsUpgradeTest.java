@@ -173,13 +173,13 @@ final class ContractsUpgradeTest {
         "no message or transfer is affected");
     TestCli.run(mixed.readOnlyCommand("audit"));
     TestCli.run(mixed.readOnlyCommand("recover", "status"));
-    mixed.run("transfer --amount 1 --from 72").expect(1, "takes no deposits");
+    mixed.run("transfer --amount 1 --from 72").expect(1, "accepts no deposits");
     Result deposit = mixed.run("transfer --amount 1 --from 71").expect(0, "chain 72 has announced");
     mixed.deliver(deposit.find("sent (\\S+)")).expect(0, "executed");
 
     chains.b.asAdmin(mixed.b.outbox(), mixed.b.outbox().withdrawReplacement(chains.a.id));
     announce(mixed.a, mixed.b);
-    mixed.run("transfer --amount 1 --from 71").expect(1, "takes no deposits");
+    mixed.run("transfer --amount 1 --from 71").expect(1, "accepts no deposits");
     deposit = mixed.run("transfer --amount 1 --from 72").expect(0, "chain 71 has announced");
     mixed.deliver(deposit.find("sent (\\S+)")).expect(0, "executed");
     mixed

@@ -26,14 +26,14 @@ final class CouncilCommandsTest {
   void twoThirdsApproveAProposalAndALaterApprovalExecutesIt() throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 91, 30, 30, 30, 30)) {
       network.sendHeartbeats();
-      assertTrue(council(network, 0, "show").contains("Nothing was proposed"));
+      assertTrue(council(network, 0, "show").contains("There are no proposals"));
       String badAddress = runFailing(network, 0, "propose", "Inbox.setGuardian", "0xaa");
-      assertTrue(badAddress.contains("'0xaa' is no address"), badAddress);
+      assertTrue(badAddress.contains("'0xaa' is not an address"), badAddress);
       String unknown = runFailing(network, 0, "propose", "Inbox.steal", GUARDIAN);
       assertTrue(unknown.contains("Inbox.renewTable"), unknown);
       council(network, 0, "propose", "Inbox.setGuardian", GUARDIAN);
       council(network, 1, "approve", "1");
-      assertTrue(council(network, 0, "show").contains("too few agree"));
+      assertTrue(council(network, 0, "show").contains("too few approvals"));
       assertTrue(council(network, 0, "show", "1").contains("  25.0 %"));
       assertHas(
           JsonReport.of(0, arguments(network, 0, "show")),
@@ -49,13 +49,13 @@ final class CouncilCommandsTest {
       network.advanceTime(0, Duration.ofSeconds(11));
       String ready = council(network, 0, "show");
       assertTrue(ready.contains("Inbox.setGuardian " + GUARDIAN) && ready.contains("ready"), ready);
-      assertTrue(council(network, 3, "approve", "1").contains("carry out"));
+      assertTrue(council(network, 3, "approve", "1").contains("execute Inbox.setGuardian"));
       assertTrue(council(network, 0, "show").contains("done"));
-      assertTrue(runFailing(network, 3, "approve", "1").contains("is done already"));
+      assertTrue(runFailing(network, 3, "approve", "1").contains("was already executed"));
       String early = council(network, 3, "propose", "Inbox.renewTable", "92");
       assertTrue(early.contains("would fail now: no replacement of the validator set"), early);
       assertTrue(council(network, 0, "show").contains("Inbox.renewTable 92"));
-      assertTrue(council(network, 0, "approve", "2").contains("agree to Inbox.renewTable 92"));
+      assertTrue(council(network, 0, "approve", "2").contains("approve Inbox.renewTable 92"));
     }
   }
 

@@ -131,13 +131,13 @@ final class DefaultLimitsTest {
     assertUsageError(" --limit 0", "write none");
     assertUsageError(" --limit=-1", "it is negative");
     assertUsageError(" --limit 1,000", "it has a comma");
-    assertUsageError(" --limit LISTED=", "it is no number");
+    assertUsageError(" --limit LISTED=", "it is not a number");
     assertUsageError(" --limit 1e-19", "only 18 decimals");
     assertUsageError(" --limit 1e30", "more than a limit can hold");
     assertUsageError(" --limit USDC=5", "names none of this command's tokens: C71, LISTED, C72");
     assertUsageError(" --limit 5 --limit 6", "only one --limit");
     assertUsageError(" --limit LISTED=5 --limit " + listed + "=6", "more than one --limit");
-    assertUsageError(" --limit 5 --no-limit", "--no-limit goes with neither");
+    assertUsageError(" --limit 5 --no-limit", "--no-limit cannot be combined with");
     assertUsageError(" --limit-refill-hours 0", "is not from 1 to 8760");
   }
 
@@ -256,7 +256,7 @@ final class DefaultLimitsTest {
     assertContains(
         run(add, second), "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
     b.advanceTime(Duration.ofDays(1));
-    assertContains(run(add, b.key), "carry out proposal 1", "carry out proposal 2");
+    assertContains(run(add, b.key), "execute proposal 1", "execute proposal 2");
     assertEquals(List.of("200", "200"), capacities(a, later));
     assertSendsNothing(arguments(add, first));
   }
@@ -270,7 +270,7 @@ final class DefaultLimitsTest {
     run(add, first);
     run("council approve 1 --at 72", second);
     b.advanceTime(Duration.ofDays(1));
-    assertContains(run(add, b.key), "carry out proposal 1");
+    assertContains(run(add, b.key), "execute proposal 1");
     run("transfer --amount 1 --from 71 --token " + later, a.key);
 
     String output = run(add, second);

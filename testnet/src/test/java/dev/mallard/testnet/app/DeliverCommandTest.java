@@ -99,7 +99,7 @@ final class DeliverCommandTest extends HolderTestBase {
     String offline = " --node http://127.0.0.1:" + FreePorts.pick(1).getFirst();
     String useless = "deliver " + id + offline + " --node " + v1.node.url();
 
-    v2.run(useless).expect(1, "does not answer", "serves bundles that the Inbox refuses");
+    v2.run(useless).expect(1, "does not respond", "serves bundles that the Inbox refuses");
     assertEquals(BigInteger.ZERO, chains.b.nonce(HOLDER));
 
     v2.run(useless + " --node " + v2.node.url()).expect(0);
@@ -206,10 +206,10 @@ final class DeliverCommandTest extends HolderTestBase {
   void announcedReplacementStopsDepositsButNotReturns() throws Exception {
     v2.deliver(v2.transfer("--amount 1")).expect(0);
     chains.b.asAdmin(v2.b.outbox(), v2.b.outbox().announceReplacement(chains.a.id));
-    v2.run("transfer").expect(1, "administrator of chain 72 has announced", "takes no deposits");
+    v2.run("transfer").expect(1, "administrator of chain 72 has announced", "accepts no deposits");
 
     chains.a.asAdmin(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
-    v2.run("transfer").expect(1, "administrator of chain 71 has announced", "takes no deposits");
+    v2.run("transfer").expect(1, "administrator of chain 71 has announced", "accepts no deposits");
     v2.run("transfer --from 72 --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE))
         .expect(0, "administrator of chain 71 has announced", "sent 72-71-");
     assertEquals(BigInteger.ZERO, wrappedBalance(v2));

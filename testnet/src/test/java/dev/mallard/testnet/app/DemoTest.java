@@ -96,11 +96,12 @@ final class DemoTest {
     String dir = temp.resolve("demo").toString();
     String text =
         run(0, "demo", "--stakes", "1/1", "--transfers", "10", "--halt", "1", "--dir", dir);
-    assertTrue(text.contains("none is harmed"), text);
+    assertTrue(text.contains("no fault is injected"), text);
     assertEquals(
         List.of(),
         text.lines()
-            .filter(line -> line.matches(".*(without them|they caught|cut off).*"))
+            .filter(
+                line -> line.matches(".*(without them|restarted nodes caught|partitioned node).*"))
             .toList());
   }
 
@@ -167,7 +168,7 @@ final class DemoTest {
     assertTrue(run(0, "testnet", "status", "--dir", dir).contains("chain-31337"));
     run(0, "testnet", "kill", "node-31337-0", "--dir", dir);
     String status = run(1, "testnet", "status", "--dir", dir);
-    assertTrue(status.contains("! node-31337-0  does not answer"), status);
+    assertTrue(status.contains("! node-31337-0  does not respond"), status);
     assertHas(
         JsonReport.of(1, "testnet", "status", "--dir", dir),
         "/ok=false",
@@ -176,7 +177,7 @@ final class DemoTest {
         "/chainNodes/0/state='runs'");
     assertHas(
         JsonReport.of(1, "status", "--dir", dir),
-        "/nodes/0/problem='does not answer'",
+        "/nodes/0/problem='does not respond'",
         "/nodes/1/status/chain/id=31338");
     assertHas(
         JsonReport.of(1, "doctor", "--dir", dir),

@@ -121,7 +121,7 @@ final class DeployCommandTest {
     String refusal =
         assertThrows(IOException.class, () -> FirstEpoch.read(chain.chainEnd(), Set.of()))
             .getMessage();
-    assertTrue(refusal.contains("stake of 1, below its floor of 3"), refusal);
+    assertTrue(refusal.contains("stake of 1, below its stake floor of 3"), refusal);
 
     TestCli.run(chain.deployCommand("--stake-floor=1"));
     FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
@@ -186,7 +186,7 @@ final class DeployCommandTest {
     ChainFile begun = chain.file();
 
     String output = TestCli.run(chain.deployCommand());
-    assertTrue(output.contains("begins again"), output);
+    assertTrue(output.contains("deployment restarts"), output);
     assertNotEquals(begun.outbox(), chain.file().outbox());
     assertEquals(List.of(), warnings());
   }
@@ -194,7 +194,7 @@ final class DeployCommandTest {
   @Test
   void version20DeploymentIsCompletedOnlyIfAllContractsExist() throws Exception {
     chain.beginVersion20(1);
-    assertTrue(TestCli.run(chain.deployCommand()).contains("begins again"));
+    assertTrue(TestCli.run(chain.deployCommand()).contains("deployment restarts"));
     assertEquals(ContractsVersion.CURRENT, chain.deployed().version());
 
     chain.beginVersion20(4);

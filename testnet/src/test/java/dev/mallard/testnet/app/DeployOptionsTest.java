@@ -51,7 +51,7 @@ final class DeployOptionsTest {
       assertEquals("user:hunter2", chain.file().rpc().getUserInfo());
 
       TestCli.assertContains(
-          TestCli.runFailing(chain.deployCommand("--bond-min=3")), "least bond of 2.5");
+          TestCli.runFailing(chain.deployCommand("--bond-min=3")), "minimum bond of 2.5");
       TestCli.assertContains(
           TestCli.runFailing(chain.deployCommand("--guardian=0x" + "11".repeat(20))),
           "with the guardian");

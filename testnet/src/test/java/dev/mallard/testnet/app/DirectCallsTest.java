@@ -34,7 +34,7 @@ final class DirectCallsTest {
   @Test
   void aConnectionTakesTheSetOfTheStreamsFirstEpoch() throws Exception {
     deploy(2);
-    assertRefused("council call Inbox.addSource 96", "first carry out `Outbox.open 96`");
+    assertRefused("council call Inbox.addSource 96", "first execute `Outbox.open 96`");
     run("council call Outbox.open 96");
     assertRefused("council call Inbox.addSource 96", "`Outbox.open 95` on chain 96");
     run("council call Outbox.open 95 --at 96");
@@ -55,7 +55,7 @@ final class DirectCallsTest {
     assertEquals(bridge, a.bridge().peers(b.id).send());
 
     String wrap = "council call TokenBridge.registerWrapped 96 ";
-    assertRefused(wrap + b.admin().address() + " Coin C 18", "where there is no contract");
+    assertRefused(wrap + b.admin().address() + " Coin C 18", "has no contract code");
     assertRefused(wrap + "native Coin C 8", "gives 8 decimals");
     run(wrap + "native Coin C 18");
   }

@@ -40,7 +40,8 @@ final class EtcdDemoTest {
             .execute(arguments.toArray(String[]::new));
     assertEquals(0, code, output::toString);
     assertTrue(
-        output.toString().contains("nothing lost, nothing twice, order kept"), output::toString);
+        output.toString().contains("nothing lost, nothing duplicated, order preserved"),
+        output::toString);
     assertFalse(Files.exists(folder));
   }
 }

@@ -86,7 +86,8 @@ final class GatewayCommandsTest {
 
     String own = "--app=" + USER_ADDRESS;
     assertContains(
-        TestCli.runFailing(asUser("deposit", "--app", RECIPIENT, "--amount=1")), "no contract");
+        TestCli.runFailing(asUser("deposit", "--app", RECIPIENT, "--amount=1")),
+        "is not a contract");
     assertContains(TestCli.runFailing(asUser("withdraw", own)), "has no credit");
     assertContains(TestCli.run(asUser("deposit", own, "--amount=0.5")), "credit is now 0.5");
     assertContains(TestCli.runFailing(asUser("withdraw", own, "--at=31452")), "has no credit");

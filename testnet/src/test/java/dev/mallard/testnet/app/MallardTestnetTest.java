@@ -62,14 +62,14 @@ final class MallardTestnetTest {
   void invalidArgumentsAreReportedBeforeAnythingStarts() {
     assertEquals(2, run("demo", "--stakes", "1,2"));
     assertTrue(
-        err.toString().contains("--stakes '1,2' has the stakes of 1 chain, and there are 2"),
+        err.toString().contains("--stakes '1,2' has the stakes of 1 chain, but the network has 2"),
         err::toString);
     assertEquals(2, run("demo", "--chains", "geth"));
     assertTrue(err.toString().contains("write avalanche, etcd, eth, evm or bft"), err::toString);
     assertEquals(2, run("demo", "--chains", "etcd,bft"));
     assertTrue(err.toString().contains("write etcd,etcd or etcd,evm"), err::toString);
     assertEquals(2, run("demo", "--app", "reconcile"));
-    assertTrue(err.toString().contains("--app goes with"), err::toString);
+    assertTrue(err.toString().contains("--app requires"), err::toString);
     assertEquals(2, run("testnet", "up", "--chains", "bft", "--stakes", "1/" + "9".repeat(24)));
     assertTrue(err.toString().contains("--stakes: 999"), err::toString);
     assertEquals(2, run("demo", "--transfers", "1"));
@@ -91,7 +91,7 @@ final class MallardTestnetTest {
           testnet up --chains etcd,etcd,evm        | write etcd,etcd or etcd,evm
           demo --chains etcd --members 1           | no member to kill
           demo --chains etcd,evm --seed 2          | --seed is for chains that transfer tokens
-          demo --chains etcd,evm --app mirror      | --app goes with
+          demo --chains etcd,evm --app mirror      | --app requires
           demo --chains cometbft                   | with cometbft write cometbft,evm
           demo --chains cometbft,bft               | with cometbft write cometbft,evm
           demo --chains cometbft,evm --halt 2      | leave it out with cometbft

@@ -142,7 +142,7 @@ final class MigrateCommandTest extends HolderTestBase {
     migrate("--migrator " + address(OTHER)).expect(1, "is not this release's Migrator");
     migrate("--amount 2").expect(1, "holds only 1 of");
     migrate("--amount 0.000000001").expect(1, "does not cover the successor's fee");
-    migrate("--from 73").expect(2, "none of the successor's chains");
+    migrate("--from 73").expect(2, "not one of the successor's chains");
     migrate("--withdraw").expect(2, "needs --migrator and --from");
     v1.run("migrate " + String.join(" ", v1.files("--successor")))
         .expect(1, "names the old bridge");

@@ -56,12 +56,13 @@ final class NoticeCommandsTest {
   @Test
   void aNoticeOnTheOtherChainRefusesDepositsUntilItsEndArrives() throws Exception {
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
-    bridge.run("transfer --amount 1").expect(1, "chain 72 has announced", "takes no deposits");
+    bridge.run("transfer --amount 1").expect(1, "chain 72 has announced", "accepts no deposits");
     bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0, "executed");
 
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().withdrawReplacement(chains.a.id));
     bridge.run("transfer --amount 1").expect(1, "chain 72 has announced", "still stands");
-    assertContains(TestCli.run(bridge.readOnlyCommand("audit")), "so the bridge takes no deposits");
+    assertContains(
+        TestCli.run(bridge.readOnlyCommand("audit")), "so the bridge accepts no deposits");
 
     bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0, "executed");
     bridge.run("transfer --amount 1").expect(0);

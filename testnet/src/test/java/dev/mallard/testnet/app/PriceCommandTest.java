@@ -237,7 +237,7 @@ final class PriceCommandTest {
     a.send(a.outbox(), a.outbox().setPaused(b.id, true));
     assertContains(
         TestCli.runFailing(set(targetOptions(times(20)), a.key)),
-        "A pause or a cancellation holds");
+        "A pause or a cancellation freezes");
   }
 
   @Test
@@ -363,7 +363,7 @@ final class PriceCommandTest {
     assertContains(
         TestCli.runFailing(set("--coin-value 4 --from " + a.id, key)), "proposal 1 on chain");
     a.advanceTime(Duration.ofDays(2));
-    assertContains(TestCli.run(set(options, b.key)), "carry out proposal 1");
+    assertContains(TestCli.run(set(options, b.key)), "execute proposal 1");
     assertEquals(times(2), price(a));
   }
 

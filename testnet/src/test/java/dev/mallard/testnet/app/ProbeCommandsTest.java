@@ -124,7 +124,7 @@ final class ProbeCommandsTest {
     assertRefused(1, "finality is not instant here", bridge.deploy(B, "--finality=instant"));
     assertRefused(1, "runs only london", bridge.deploy(B, "--profile=evm-version=cancun"));
     assertRefused(2, "write \"node\" or \"instant\"", bridge.deploy(B, "--finality=fast"));
-    assertRefused(2, "is none of", probe("--profile=tip=1"));
+    assertRefused(2, "is not one of", probe("--profile=tip=1"));
     assertRefused(
         2, "at or below fee-wei-max", probe("--profile=tip-wei-min=2", "--profile=fee-wei-max=1"));
     assertRefused(2, "takes a URL", "probe", "--rpc=localhost:8545");

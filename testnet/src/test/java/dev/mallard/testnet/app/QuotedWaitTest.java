@@ -84,7 +84,7 @@ final class QuotedWaitTest extends HolderTestBase {
     assertEquals(0, quotedSeconds(bridge, 1));
     sendAsQuoted(bridge, 11).expect(0, "wait there for 167 minutes.");
     chains.b.advanceTime(Duration.ofMinutes(30));
-    sendAsQuoted(bridge, 1).expect(0, "earlier transfers have used that up");
+    sendAsQuoted(bridge, 1).expect(0, "earlier transfers have exhausted it");
   }
 
   @ParameterizedTest

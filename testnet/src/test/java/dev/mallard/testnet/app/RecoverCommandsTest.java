@@ -192,7 +192,8 @@ final class RecoverCommandsTest {
     other[other.length - 1]++;
 
     assertContains(approvalError(reanchor(forgers, 1, 1)), "signed a forgery");
-    assertContains(approvalError(reanchor(other, 1, 1)), "names others than validate chain 94");
+    assertContains(
+        approvalError(reanchor(other, 1, 1)), "names a validator set that is not that of chain 94");
     assertContains(
         approvalError(reanchor(genuine, 0, 0)), "but the chains give `Inbox.reanchor 94 1 1`");
     assertContains(
@@ -203,7 +204,7 @@ final class RecoverCommandsTest {
     run("council propose Inbox.reanchor 94" + validator(0));
     newEpoch(2);
     assertTrue(source.registry.isActive(successor.address().toHex()).send());
-    assertContains(run("council approve 6" + validator(1)), "done: agree to Inbox.reanchor 94 1 1");
+    assertContains(run("council approve 6" + validator(1)), "done: approve Inbox.reanchor 94 1 1");
   }
 
   @Test
@@ -302,13 +303,14 @@ final class RecoverCommandsTest {
     assertContains(
         runFailing(propose + "Outbox.prolongPause 94" + validator(0)), "no role can prolong");
     assertContains(
-        runFailing(propose + "Outbox.setBridge " + SAVINGS + validator(0)), "another TokenBridge");
+        runFailing(propose + "Outbox.setBridge " + SAVINGS + validator(0)),
+        "a TokenBridge that differs");
     assertContains(
         runFailing(propose + "Outbox.open 94 " + SAVINGS + " " + SAVINGS + validator(0)),
         "the chains give `Outbox.open 94 " + source.outbox.getContractAddress());
     assertContains(runFailing("council call Outbox.announceReplacement 94" + admin), "would fail");
     String offered = run("council show");
-    assertContains(offered, "Nothing was proposed", "Inbox.reanchor CHAIN [COUNT SEQUENCE]");
+    assertContains(offered, "There are no proposals", "Inbox.reanchor CHAIN [COUNT SEQUENCE]");
     assertFalse(offered.contains("setAdmin"), offered);
 
     run(propose + "StakeRegistry.admit " + SAVINGS + " true" + validator(0));

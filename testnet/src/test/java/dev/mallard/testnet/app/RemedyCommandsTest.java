@@ -159,7 +159,7 @@ final class RemedyCommandsTest extends HolderTestBase {
             "--yes",
             "--key",
             key(ADMIN))
-        .expect(1, "chain 71: no chain answers");
+        .expect(1, "chain 71: no RPC node responds");
     assertEquals(List.of(true, false, false), paused(v2.b, v2.a));
   }
 
@@ -185,10 +185,11 @@ final class RemedyCommandsTest extends HolderTestBase {
         bridge.b.bridge(),
         bridge.b.bridge().setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
     bridge.deliver(bridge.transfer("--amount 2")).expect(0);
-    bridge.run("release").expect(0, "the rate limit holds it until 20");
+    bridge.run("release").expect(0, "the rate limit delays the payout until 20");
     chains.b.advanceTime(Duration.ofDays(7));
     String redirect = "release 1 --at 72 --to " + address(OTHER);
-    runAs(OTHER, bridge, redirect).expect(1, "only its recipient may name another account");
+    runAs(OTHER, bridge, redirect)
+        .expect(1, "only the recipient may redirect the payout to another account");
     bridge.run(redirect).expect(0);
     assertEquals(tokens(2), chains.b.balance(token, OTHER));
   }
@@ -327,7 +328,7 @@ final class RemedyCommandsTest extends HolderTestBase {
 
   @Test
   void badInputGetsAClearErrorMessage() throws Exception {
-    runAs(ADMIN, v2, "pause --at 73").expect(1, "--at 73 is none of the chains here: 71, 72");
+    runAs(ADMIN, v2, "pause --at 73").expect(1, "--at 73 is not one of the known chains: 71, 72");
     runAs(ADMIN, v2, "pause --at 72 --with 73").expect(1, "not connected to chain 73");
     runAs(ADMIN, v2, "pause --at 72 --with 72").expect(2, "the same chain");
     runAs(ADMIN, v2, "pause --contract Registry").expect(2, "write TokenBridge, Inbox or Outbox");
@@ -337,7 +338,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     v2.run("release 1").expect(2, "name one with --at");
     v2.run("release one").expect(2, "is no message id");
     v2.run("release --to " + address(OTHER)).expect(2, "--to needs a payout's number");
-    v2.run("release --json").expect(2, "--json goes with --list");
+    v2.run("release --json").expect(2, "--json requires --list");
     v2.run("release --list").expect(0, "--key has no effect with --list");
     v2.run("retry 71-72-9").expect(1, "has not been sent");
     v2.run("retry 71-73-1").expect(1, "give the file of chain 73");

@@ -160,7 +160,7 @@ final class SetupCommandsTest {
             destinationFile,
             "--config",
             config.toString());
-    assertTrue(status.contains("on their way") && status.contains("READY"), status);
+    assertTrue(status.contains("in flight") && status.contains("READY"), status);
   }
 
   private static MallardNode node(Path config) throws IOException {
@@ -248,6 +248,6 @@ final class SetupCommandsTest {
     String over = TestCli.output(again);
     assertTrue(over.contains("see `mallard council`"), over);
     String council = TestCli.run("council", "show", "--chain", files.get(0));
-    assertTrue(council.contains("Nothing was proposed"), council);
+    assertTrue(council.contains("There are no proposals"), council);
   }
 }

@@ -76,7 +76,7 @@ class SimCommandTest {
     assertEquals(2, run("sim", "--plan", folder.resolve("absent.plan").toString()));
     assertTrue(err.toString().contains("there is no such file"), err.toString());
     assertEquals(2, run("sim", "--seed", "1", "--svg", folder.resolve("no/x.svg").toString()));
-    assertTrue(err.toString().contains("make it first"), err.toString());
+    assertTrue(err.toString().contains("create it first"), err.toString());
     assertEquals(2, run("sim", "--seeds", "99999999999"));
   }
 

@@ -226,8 +226,8 @@ final class TokenCommandTest {
     assertRefused(2, add + " --to 61", b.key, "is the token's origin chain");
     assertRefused(2, add.substring(0, add.length() - 1), b.key, "39 digits");
     assertRefused(2, "token add native", b.key, "--from");
-    assertRefused(1, add + " --from 62", b.key, "there is no contract");
-    assertRefused(1, "token add " + a.file().inbox().toHex(), b.key, "is no ERC-20 token");
+    assertRefused(1, add + " --from 62", b.key, "has no contract code");
+    assertRefused(1, "token add " + a.file().inbox().toHex(), b.key, "is not an ERC-20 token");
     assertRefused(1, "token add " + wrapped(maker), b.key, "is a wrapped token");
   }
 
@@ -261,14 +261,14 @@ final class TokenCommandTest {
     assertEquals(1, step.getInteger("proposal"));
 
     b.advanceTime(Duration.ofDays(1));
-    assertContains(run(add, b.key), "carry out proposal 1", "The token is registered");
+    assertContains(run(add, b.key), "execute proposal 1", "The token is registered");
     assertWrapped(usdt, "Tether USD", "USDT", 6);
 
     String limit = "token limit USDT --capacity 864";
     run(limit, first);
     run(limit, second);
     b.advanceTime(Duration.ofDays(1));
-    assertContains(run(limit, first), "carry out proposal 3", "The limit is set");
+    assertContains(run(limit, first), "execute proposal 3", "The limit is set");
     assertLimit(b, wrapped(usdt), a, 864_000_000, 10_000);
   }
 
@@ -362,8 +362,8 @@ final class TokenCommandTest {
     assertRefused(2, "token limit USDT --capacity 1.0000001", b.key, "only 6 decimals");
     assertRefused(2, "token limit USDT --capacity 0.05", b.key, "at least 0.0864 USDT");
     assertRefused(2, "token limit USDT --capacity 1e40", b.key, "more than a limit can hold");
-    assertRefused(2, "token limit USDT --none --from 61 --to 61", b.key, "does not cross");
-    assertRefused(2, "token limit USDC --none", b.key, "is no token of this bridge");
+    assertRefused(2, "token limit USDT --none --from 61 --to 61", b.key, "is not bridged");
+    assertRefused(2, "token limit USDC --none", b.key, "is not a token of this bridge");
     run("token limit " + usdt + " --none", b.key);
     assertLimit(b, wrapped(usdt), a, 0, 0);
   }

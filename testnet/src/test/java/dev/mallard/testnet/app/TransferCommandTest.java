@@ -180,7 +180,7 @@ final class TransferCommandTest extends HolderTestBase {
             List.of(sender + " --wait", "--follow HASH --wait"),
             List.of(sender + " --key k.json", "--key has no meaning"),
             List.of(unknown + " --amount 1", "--amount has no meaning"),
-            List.of("--follow 0x12", "no transaction hash"))) {
+            List.of("--follow 0x12", "not a transaction hash"))) {
       String[] arguments = line(v2, wrong.getFirst()).split(" ", -1);
       assertEquals(2, TestCli.execute(arguments), wrong::toString);
       assertContains(TestCli.output(arguments), wrong.getLast());

@@ -80,7 +80,7 @@ final class ValidatorCommandsTest {
     String joined = run(late, "join", "--bond", "20", "--fund", "1");
     assertTrue(joined.contains("from the next epoch on, if that begins after"), joined);
     String young = status();
-    assertTrue(young.contains("It can't end now: the epoch is too young before"), young);
+    assertTrue(young.contains("It can't end now: the epoch cannot end before"), young);
     assertTrue(young.contains("joins with 20, not before"), young);
     assertTrue(young.contains("25 %"), young);
     String left = run(first.getFirst(), "leave");
@@ -93,10 +93,10 @@ final class ValidatorCommandsTest {
     String gone = ownStatus(first.getFirst());
     assertTrue(gone.contains("epoch 2") && gone.contains("may be stopped; its bond"), gone);
     String early = runFailing(first.getFirst(), "withdraw");
-    assertTrue(early.contains("the bond is free from"), early);
+    assertTrue(early.contains("the unbonding period ends at"), early);
     advanceTime(Duration.ofDays(7));
-    assertTrue(status().contains("its bond of 25 native tokens is free"), status());
-    assertTrue(run(first.getFirst(), "withdraw").contains("is no validator"));
+    assertTrue(status().contains("its bond of 25 native tokens can be withdrawn"), status());
+    assertTrue(run(first.getFirst(), "withdraw").contains("is not a validator"));
     assertFalse(status().contains("has left"), status());
     assertTrue(ownStatus(late).contains("validates"), ownStatus(late));
   }
@@ -128,12 +128,12 @@ final class ValidatorCommandsTest {
     assertTrue(status().contains("joins with 30"), status());
     run(node, "leave");
     assertTrue(
-        ownStatus(node).contains("may be stopped; its bond of 30 native tokens is free"),
+        ownStatus(node).contains("may be stopped; its bond of 30 native tokens can be withdrawn"),
         ownStatus(node));
     run(node, "join");
     assertTrue(status().contains("joins with 30"), status());
     assertTrue(runFailing(node, "withdraw").contains("has not left"));
-    assertTrue(runFailing(node(1), "leave").contains("is no validator of chain"));
+    assertTrue(runFailing(node(1), "leave").contains("is not a validator of chain"));
   }
 
   @Test
@@ -155,7 +155,7 @@ final class ValidatorCommandsTest {
     assertTrue(runFailing(old, "join").contains("another key has replaced"));
     advanceTime(Duration.ofHours(7));
     call(Wallet.open(client, 0), "endEpoch");
-    assertTrue(ownStatus(old).contains("is no validator, and may be stopped"), ownStatus(old));
+    assertTrue(ownStatus(old).contains("is not a validator, and may be stopped"), ownStatus(old));
     assertTrue(ownStatus(next).contains(" validates."), ownStatus(next));
   }
 

@@ -156,7 +156,10 @@ final class ValidatorRulesTest {
         "Repeat the command");
     assertEquals(toWei(10), bond(contracts, late));
     assertContains(run(late, "join", "--bond", "15"), "The bond stays at 10");
-    assertContains(refused(node(contracts), "join"), "A place takes 1 native tokens", "not before");
+    assertContains(
+        refused(node(contracts), "join"),
+        "Joining requires at least 1 native tokens",
+        "not before");
 
     contracts.advanceTime(Duration.ofDays(4));
     assertFalse(run(late, "join", "--bond", "15").contains("Repeat"));
@@ -201,11 +204,11 @@ final class ValidatorRulesTest {
     assertFalse(run(nodes.get(0), "leave").contains("stake floor"));
     assertContains(
         run(nodes.get(1), "leave", "--dry-run"),
-        "40 native tokens stay, below the stake floor of 50");
+        "40 native tokens remain, below the stake floor of 50");
     run(nodes.get(1), "leave");
     contracts.advanceTime(Duration.ofDays(8));
     sendHeartbeat(contracts, nodes.get(2));
-    assertContains(status(nodes.get(2)), "It can't end now", "Only 40 native tokens stay");
+    assertContains(status(nodes.get(2)), "It can't end now", "Only 40 native tokens remain");
 
     run(nodes.get(1), "join");
     sendHeartbeat(contracts, nodes.get(1));
@@ -245,11 +248,11 @@ final class ValidatorRulesTest {
     assertContains(
         status(stays),
         "It can't end now",
-        "end the epoch without it, not before " + silent,
-        "left out if still silent after " + silent);
+        "end the epoch without it, but not before " + silent,
+        "excluded if still offline after " + silent);
     contracts.advanceTime(Duration.ofDays(2));
     sendHeartbeat(contracts, stays);
-    assertContains(status(stays), "It can end now", "is left out: silent for 30 days");
+    assertContains(status(stays), "It can end now", "is excluded: no heartbeat for 30 days");
   }
 
   @Test

@@ -136,7 +136,7 @@ final class OperatorErrorsTest {
     bridge.awaitIndex(0, sent);
     awaitUnready(
         network, 1, List.of("coins: account " + account, "a message has waited", "fund account"));
-    awaitUnready(network, 0, List.of("no receipt says that it was executed"));
+    awaitUnready(network, 0, List.of("no receipt reports its execution"));
     setBalance(destination, account, "0x3635c9adc5dea00000");
     for (int side = 0; side < 2; side++) {
       int now = side;

@@ -49,7 +49,7 @@ final class ChainConnectionTest {
       TransactionPlan stalePlan = FirstEpoch.read(end, Set.of()).plan();
       register(end, keys.get(1));
       String refusal = refusalOf(stalePlan);
-      assertTrue(refusal.contains("now there are 2"), refusal);
+      assertTrue(refusal.contains("there are now 2"), refusal);
       String closed = refusalOf(registration(end, keys.get(2)));
       assertTrue(closed.contains("about to begin"), closed);
       execute(FirstEpoch.read(end, Set.of()).plan());
@@ -83,7 +83,7 @@ final class ChainConnectionTest {
       IOException late =
           assertThrows(
               IOException.class, () -> FirstEpoch.checkExcluded(List.of(end), Set.of(member)));
-      assertTrue(late.getMessage().contains("any more"), late.getMessage());
+      assertTrue(late.getMessage().contains("no longer be excluded"), late.getMessage());
     }
   }
 

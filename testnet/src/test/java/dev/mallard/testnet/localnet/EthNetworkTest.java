@@ -50,8 +50,9 @@ final class EthNetworkTest {
       long sentBlock = geth.blockNumber();
       await(
           "the node reports that finality has stopped",
-          () -> node.notReadyReason().contains("no block became final"));
-      assertTrue(node.statusText().orElseThrow().contains("ask its other validators"), "a remedy");
+          () -> node.notReadyReason().contains("no block was finalized"));
+      assertTrue(
+          node.statusText().orElseThrow().contains("contact its other validators"), "a remedy");
       assertTrue(geth.blockNumber() > sentBlock, "block production continues");
       assertTrue(lagSeconds(geth) > 48);
       assertEquals(3, client.sent(OUT).size());
