@@ -7,6 +7,7 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTables;
+import dev.mallard.stake.internal.Backoff;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -448,7 +449,7 @@ public final class Certifier {
     if (resendMillis == RESEND_MILLIS_MAX) {
       renew(out);
     }
-    resendMillis = Math.min(2 * resendMillis, RESEND_MILLIS_MAX);
+    resendMillis = Backoff.next(resendMillis, RESEND_MILLIS_MAX);
     resendAtMillis = nowMillis + resendMillis;
   }
 

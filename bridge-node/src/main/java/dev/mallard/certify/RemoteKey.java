@@ -4,6 +4,7 @@ import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.internal.Backoff;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -156,7 +157,7 @@ public final class RemoteKey implements BridgeSigner {
     String reason = failed.getMessage() == null ? "no response" : failed.getMessage();
     String port = signer.getPort() < 0 ? "" : ":" + signer.getPort();
     String message = "the signer at " + signer.getHost() + port + ": " + reason;
-    long pause = Math.clamp(2 * state.pauseNanos(), PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
+    long pause = Backoff.next(state.pauseNanos(), PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
     state = new SignerState(Optional.of(message), pause, System.nanoTime());
     return new SignerUnavailableException(message, failed);
   }

@@ -2,6 +2,7 @@ package dev.mallard.deliver;
 
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.internal.Backoff;
 import java.util.Optional;
 import java.util.Set;
 
@@ -407,7 +408,7 @@ public final class DeliveryPlan {
     pending = 0;
     sent = 0;
     failures++;
-    notBeforeBlock = block + Math.min(BACKOFF_BLOCKS_MAX, 1 << Math.min(failures, 10));
+    notBeforeBlock = block + Backoff.delay(1, failures, BACKOFF_BLOCKS_MAX);
   }
 
   // --- Queries ---

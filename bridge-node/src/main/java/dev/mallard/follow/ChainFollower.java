@@ -3,6 +3,7 @@ package dev.mallard.follow;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.stake.internal.Backoff;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,7 @@ public final class ChainFollower {
       // Debug level suffices: the health check logs a lasting failure, and the recovery from it.
       LOG.debug("chain {}: poll failed, attempt {}: {}", chain.rsm(), failures, e.getMessage());
       listener.onUnavailable(String.valueOf(e.getMessage()));
-      return Math.min(BACKOFF_MILLIS_MAX, pollMillis << Math.min(failures, DOUBLINGS_MAX));
+      return Backoff.delay(pollMillis, Math.min(failures, DOUBLINGS_MAX), BACKOFF_MILLIS_MAX);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.mallard.limit;
 
+import dev.mallard.stake.internal.Backoff;
 import java.util.Map;
 
 /**
@@ -46,7 +47,7 @@ public final class LogThrottle<S> {
     } else {
       boolean hasSubsided = nowMillis - line.loggedAtMillis >= 2 * line.pauseMillis;
       line.pauseMillis =
-          hasSubsided ? PAUSE_MILLIS : Math.min(PAUSE_MILLIS_MAX, 2 * line.pauseMillis);
+          hasSubsided ? PAUSE_MILLIS : Backoff.next(line.pauseMillis, PAUSE_MILLIS_MAX);
     }
     long events = line.suppressed + 1;
     line.loggedAtMillis = nowMillis;

@@ -44,7 +44,7 @@ final class HostResolver {
   /** Starts resolving a host, and repeats the lookup for as long as a peer uses the host. */
   void track(String host) {
     if (tracked.add(host)) {
-      refresh(host, new Backoff(RETRY_MILLIS_MIN, REFRESH_MILLIS, new SplittableRandom()));
+      refresh(host, new JitteredBackoff(RETRY_MILLIS_MIN, REFRESH_MILLIS, new SplittableRandom()));
     }
   }
 
@@ -52,7 +52,7 @@ final class HostResolver {
    * Resolves a host and schedules the next lookup. If the lookup fails, the previous addresses stay
    * in effect.
    */
-  private void refresh(String host, Backoff backoff) {
+  private void refresh(String host, JitteredBackoff backoff) {
     if (!isWanted.test(host)) {
       tracked.remove(host);
       onResolved.accept(host, List.of());
@@ -66,13 +66,13 @@ final class HostResolver {
     }
   }
 
-  private void scheduleRefresh(String host, Backoff backoff, long millis) {
+  private void scheduleRefresh(String host, JitteredBackoff backoff, long millis) {
     if (!closed) {
       var _ = vertx.setTimer(millis, ignored -> refresh(host, backoff));
     }
   }
 
-  private void resolve(String name, Backoff backoff) {
+  private void resolve(String name, JitteredBackoff backoff) {
     VertxInternals.resolveAll(
         vertx,
         name,

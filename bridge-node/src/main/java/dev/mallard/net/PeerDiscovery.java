@@ -46,8 +46,8 @@ final class PeerDiscovery {
 
   /** The back-off between discovery connections to one address. */
   private static final class VisitBackoff {
-    private final Backoff backoff =
-        new Backoff(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX, new SplittableRandom());
+    private final JitteredBackoff backoff =
+        new JitteredBackoff(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX, new SplittableRandom());
     private boolean isVisiting;
     private long untilNanos = System.nanoTime();
   }

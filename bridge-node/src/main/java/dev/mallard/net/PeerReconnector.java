@@ -30,7 +30,7 @@ final class PeerReconnector {
   private final KnownPeer peer;
   private final EndpointDialer dialer;
   private final Context context;
-  private final Backoff backoff;
+  private final JitteredBackoff backoff;
   private final int stableMillis;
   private boolean isDialing;
   private boolean closed;
@@ -40,7 +40,8 @@ final class PeerReconnector {
     this.peer = peer;
     this.dialer = dialer;
     this.context = context;
-    this.backoff = new Backoff(retry.millisMin(), retry.millisMax(), new SplittableRandom());
+    this.backoff =
+        new JitteredBackoff(retry.millisMin(), retry.millisMax(), new SplittableRandom());
     this.stableMillis = retry.stableMillis();
   }
 

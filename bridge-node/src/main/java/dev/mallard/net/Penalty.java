@@ -2,6 +2,7 @@ package dev.mallard.net;
 
 import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.limit.TokenBucket;
+import dev.mallard.stake.internal.Backoff;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -57,7 +58,7 @@ final class Penalty {
       return false;
     }
     boolean isReset = banNanos == 0 || nowNanos - startNanos > banNanos + nanosMax;
-    banNanos = isReset ? nanosMin : Math.min(nanosMax, 2 * banNanos);
+    banNanos = isReset ? nanosMin : Backoff.next(banNanos, nanosMax);
     startNanos = nowNanos;
     return true;
   }

@@ -14,6 +14,7 @@ import dev.mallard.metrics.StoreSamples;
 import dev.mallard.metrics.TrafficMetrics;
 import dev.mallard.net.PeerTraffic;
 import dev.mallard.stake.StreamId;
+import dev.mallard.stake.internal.Backoff;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.BridgeStore;
@@ -255,8 +256,8 @@ public final class MallardNode implements AutoCloseable {
         return;
       }
       pause =
-          Math.min(
-              2 * pause, Math.min(RETRY_MILLIS_MAX, RETRY_POLLS_MAX * config.chain().pollMillis()));
+          Backoff.next(
+              pause, Math.min(RETRY_MILLIS_MAX, RETRY_POLLS_MAX * config.chain().pollMillis()));
     }
   }
 

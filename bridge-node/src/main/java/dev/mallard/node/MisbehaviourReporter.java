@@ -6,6 +6,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.LieReport;
 import dev.mallard.chain.SignedStatement;
 import dev.mallard.stake.StreamId;
+import dev.mallard.stake.internal.Backoff;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreException;
@@ -105,7 +106,7 @@ final class MisbehaviourReporter {
           evidence.replica().key(),
           failed.getMessage(),
           entry.pauseSeconds);
-      entry.pauseSeconds = Math.min(PAUSE_SECONDS_MAX, 2 * entry.pauseSeconds);
+      entry.pauseSeconds = Backoff.next(entry.pauseSeconds, PAUSE_SECONDS_MAX);
     }
   }
 

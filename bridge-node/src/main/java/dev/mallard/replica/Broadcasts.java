@@ -5,6 +5,7 @@ import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.stake.internal.Backoff;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.wire.PeerMessage;
@@ -44,7 +45,7 @@ final class Broadcasts {
 
     void onSent(List<Long> sent) {
       sent.forEach(sequences::remove);
-      backoffTicks = sent.isEmpty() ? Math.min(2 * backoffTicks, BACKOFF_TICKS_MAX) : 1;
+      backoffTicks = sent.isEmpty() ? Backoff.next(backoffTicks, BACKOFF_TICKS_MAX) : 1;
       ticksLeft = backoffTicks;
       isInFlight = false;
     }

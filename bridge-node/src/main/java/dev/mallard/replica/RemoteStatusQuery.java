@@ -9,6 +9,7 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
+import dev.mallard.stake.internal.Backoff;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageOutcome;
 import dev.mallard.store.index.MessageRecord;
@@ -215,7 +216,7 @@ public final class RemoteStatusQuery {
       return List.of();
     }
     request.retryAtMillis = now + request.timeoutMillis;
-    request.timeoutMillis = Math.min(2 * request.timeoutMillis, TIMEOUT_MILLIS_MAX);
+    request.timeoutMillis = Backoff.next(request.timeoutMillis, TIMEOUT_MILLIS_MAX);
     return topology.remoteTable().replicas();
   }
 

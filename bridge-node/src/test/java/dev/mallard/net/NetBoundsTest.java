@@ -95,7 +95,7 @@ class NetBoundsTest {
 
   @Test
   void backOffDoublesUpToItsMaximumAndKeepsHalfAtLeast() {
-    Backoff backoff = new Backoff(100, 1000, new Random(1));
+    JitteredBackoff backoff = new JitteredBackoff(100, 1000, new Random(1));
     for (int full : new int[] {100, 200, 400, 800, 1000, 1000}) {
       int millis = backoff.nextMillis();
       assertTrue(millis >= full / 2 && millis <= full, full + " gave " + millis);

@@ -1,6 +1,7 @@
 package dev.mallard.c3b.ack;
 
 import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.stake.internal.Backoff;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.IntConsumer;
@@ -152,7 +153,7 @@ public final class AckSchedule {
     long sinceStep = now - lastStepAt;
     if (owed == 0 && isOutstanding && sinceStep >= sweepGapMillis) {
       owed = sources;
-      sweepGapMillis = Math.min(2 * sweepGapMillis, heartbeatMillis);
+      sweepGapMillis = Backoff.next(sweepGapMillis, heartbeatMillis);
     }
     if (owed > 0 && (isUrgent() || sinceStep >= ackIntervalMillis)) {
       lastStepAt = now;
@@ -186,7 +187,7 @@ public final class AckSchedule {
       } else if (now - requestedAt[i] >= ackIntervalMillis
           && now - sentAt[i] >= responseGapMillis[i]) {
         requesting.clear(i);
-        responseGapMillis[i] = Math.min(2 * responseGapMillis[i], heartbeatMillis);
+        responseGapMillis[i] = Backoff.next(responseGapMillis[i], heartbeatMillis);
         send(i, now, sendAck);
       }
     }

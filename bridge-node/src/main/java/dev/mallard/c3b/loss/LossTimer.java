@@ -1,5 +1,7 @@
 package dev.mallard.c3b.loss;
 
+import dev.mallard.stake.internal.Backoff;
+
 /**
  * Estimates how long a destination replica may take to acknowledge a bundle before the bundle
  * counts as overdue ([LOSS-1]). As in TCP's retransmission timer (RFC 6298), the timeout is the
@@ -82,6 +84,6 @@ final class LossTimer {
                 Math.max(QUICK_FACTOR * quick.millis(), INITIAL_TIMEOUT_FACTOR * initialMillis))
             : initialMillis;
     long base = Math.clamp(measured, minMillis, maxMillis);
-    return Math.min(base << Math.min(round / ROUNDS_PER_DOUBLING, DOUBLINGS_MAX), maxMillis);
+    return Backoff.delay(base, Math.min(round / ROUNDS_PER_DOUBLING, DOUBLINGS_MAX), maxMillis);
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.c3b.receive;
 
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.internal.Backoff;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -205,7 +206,7 @@ public final class FetchPlan {
     }
     requests.removeIf(request -> isFulfilled(request, isMissing));
     if (requests.removeIf(request -> now >= request.expiresAt())) {
-      timeoutMillis = Math.min(2 * timeoutMillis, timeoutMillisMax);
+      timeoutMillis = Backoff.next(timeoutMillis, timeoutMillisMax);
     }
   }
 

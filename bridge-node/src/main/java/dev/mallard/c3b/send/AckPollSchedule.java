@@ -2,6 +2,7 @@ package dev.mallard.c3b.send;
 
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.base.StepClock;
+import dev.mallard.stake.internal.Backoff;
 import java.util.function.Function;
 
 /**
@@ -62,7 +63,7 @@ public final class AckPollSchedule {
     }
     polledAt = now;
     if (++polls >= POLLS_BEFORE_BACKOFF) {
-      gapMillis = Math.min(2 * gapMillis, gapMillisMax);
+      gapMillis = Backoff.next(gapMillis, gapMillisMax);
     }
     return wanted;
   }

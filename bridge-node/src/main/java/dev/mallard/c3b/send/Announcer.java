@@ -1,6 +1,7 @@
 package dev.mallard.c3b.send;
 
 import dev.mallard.c3b.base.StepClock;
+import dev.mallard.stake.internal.Backoff;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
@@ -78,7 +79,7 @@ public final class Announcer {
     if (owed == 0 && isOutstanding && now - silentSince >= sweepGapMillis) {
       owed = receivers;
       silentSince = now;
-      sweepGapMillis = Math.min(2 * sweepGapMillis, gapMillisMax);
+      sweepGapMillis = Backoff.next(sweepGapMillis, gapMillisMax);
     }
     for (int sent = 0; owed > 0 && sent < stepReplicas; owed--) {
       int replica = next;
@@ -97,7 +98,7 @@ public final class Announcer {
   public void respondToLagging(int replica, long now, IntConsumer announce) {
     if (now - respondedAt[replica] >= responseGapMillis[replica]) {
       respondedAt[replica] = now;
-      responseGapMillis[replica] = Math.min(2 * responseGapMillis[replica], gapMillisMax);
+      responseGapMillis[replica] = Backoff.next(responseGapMillis[replica], gapMillisMax);
       announce.accept(replica);
     }
   }

@@ -1,6 +1,7 @@
 package dev.mallard.c3b.send;
 
 import dev.mallard.c3b.schedule.SendPair;
+import dev.mallard.stake.internal.Backoff;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -118,7 +119,7 @@ public final class ResendTurn {
   }
 
   private long intervalMillis(long lap) {
-    return Math.min(timeoutMillis << Math.min(lap - 1, DOUBLINGS_MAX), timeoutMillisMax);
+    return Backoff.delay(timeoutMillis, Math.min(lap - 1, DOUBLINGS_MAX), timeoutMillisMax);
   }
 
   private long ownPositionAfter(long last) {

@@ -7,6 +7,7 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.internal.Backoff;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -169,7 +170,7 @@ final class RegistryDuties implements ValidatorDuties {
       boolean isDone = last.get().success();
       endableSince = isDone ? endableSince : 0;
       backoffSeconds =
-          isDone ? 0 : Math.clamp(2 * backoffSeconds, BACKOFF_SECONDS_MIN, BACKOFF_SECONDS_MAX);
+          isDone ? 0 : Backoff.next(backoffSeconds, BACKOFF_SECONDS_MIN, BACKOFF_SECONDS_MAX);
     }
   }
 

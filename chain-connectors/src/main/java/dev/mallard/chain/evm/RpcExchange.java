@@ -2,6 +2,7 @@ package dev.mallard.chain.evm;
 
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.stake.internal.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,7 +111,7 @@ final class RpcExchange {
         }
         return List.copyOf(responses.values());
       }
-      RpcThrottle.pause(timer, RETRY_PAUSE.multipliedBy(1L << attempt));
+      RpcThrottle.pause(timer, Backoff.delay(RETRY_PAUSE, attempt));
     }
   }
 

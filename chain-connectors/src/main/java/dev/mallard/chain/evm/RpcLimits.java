@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.stake.internal.Backoff;
 import java.time.Duration;
 
 /**
@@ -53,7 +54,7 @@ public record RpcLimits(
 
   /** Returns the back-off after the given number of earlier consecutive failures. */
   Duration backoff(int failures) {
-    Duration pause = backoffMin.multipliedBy(1L << Math.min(failures, DOUBLINGS_MAX));
+    Duration pause = Backoff.delay(backoffMin, Math.min(failures, DOUBLINGS_MAX));
     return pause.compareTo(backoffMax) < 0 ? pause : backoffMax;
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.stake.internal.Backoff;
 import java.time.Duration;
 import java.util.function.Predicate;
 
@@ -45,7 +46,7 @@ final class RpcRetry {
           throw fault;
         }
       }
-      RpcThrottle.pause(BACKOFF_MIN.multipliedBy(1L << retry));
+      RpcThrottle.pause(Backoff.delay(BACKOFF_MIN, retry));
     }
     return requests.run();
   }

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.stake.internal.Backoff;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -69,7 +70,7 @@ final class RpcThrottle {
     // Concurrent requests are refused together, and count only once.
     boolean isNew = now - openAtNanos >= 0;
     limitedInARow += isNew ? 1 : 0;
-    long backoff = BACKOFF_MILLIS_MIN << Math.clamp(limitedInARow - 1L, 0, DOUBLINGS_MAX);
+    long backoff = Backoff.delay(BACKOFF_MILLIS_MIN, Math.min(limitedInARow - 1, DOUBLINGS_MAX));
     long millis = Math.clamp(retryAfter.toMillis(), backoff, PAUSE_MILLIS_MAX);
     openAtNanos = now + Math.max(openAtNanos - now, TimeUnit.MILLISECONDS.toNanos(millis));
     reason = why;

@@ -53,12 +53,13 @@ final class ArchitectureTest {
   void coreAndStakeArePure() {
     classes()
         .that()
-        .resideInAnyPackage("dev.mallard.c3b..", "dev.mallard.stake")
+        .resideInAnyPackage("dev.mallard.c3b..", "dev.mallard.stake", "dev.mallard.stake.internal")
         .should()
         .onlyDependOnClassesThat(
             resideInAnyPackage(
                 "dev.mallard.c3b..",
                 "dev.mallard.stake",
+                "dev.mallard.stake.internal",
                 "java.lang",
                 "java.lang.annotation",
                 "java.lang.invoke",
@@ -76,7 +77,7 @@ final class ArchitectureTest {
   void coreAndStakeHaveNoThreadClockOrRandomness() {
     noClasses()
         .that()
-        .resideInAnyPackage("dev.mallard.c3b..", "dev.mallard.stake")
+        .resideInAnyPackage("dev.mallard.c3b..", "dev.mallard.stake", "dev.mallard.stake.internal")
         .should()
         .dependOnClassesThat()
         .haveFullyQualifiedName("java.util.Random")

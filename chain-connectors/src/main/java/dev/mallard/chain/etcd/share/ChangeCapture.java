@@ -3,6 +3,7 @@ package dev.mallard.chain.etcd.share;
 import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.ledger.LinkState;
+import dev.mallard.stake.internal.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,8 +135,8 @@ final class ChangeCapture implements AutoCloseable {
         }
         snapshotMillis = now;
         snapshotBackoffMillis =
-            Math.clamp(
-                2 * snapshotBackoffMillis,
+            Backoff.next(
+                snapshotBackoffMillis,
                 HEARTBEAT_INTERVAL.toMillis(),
                 SNAPSHOT_BACKOFF_MAX.toMillis());
       }

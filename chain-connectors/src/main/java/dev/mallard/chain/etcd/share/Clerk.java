@@ -9,6 +9,7 @@ import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerPruner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.internal.Backoff;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
@@ -213,7 +214,7 @@ public final class Clerk implements AutoCloseable {
             Thread.currentThread(),
             e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString());
         LockSupport.parkNanos(backoffNanos);
-        backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX.toNanos());
+        backoffNanos = Backoff.next(backoffNanos, BACKOFF_MAX.toNanos());
       }
     }
     failures.remove(Thread.currentThread());

@@ -28,6 +28,7 @@ import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.StreamId;
+import dev.mallard.stake.internal.Backoff;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.StoreIdentity;
@@ -157,7 +158,7 @@ public final class NodeProcess {
   private void connectWithRetries() {
     for (int pause = POLL_MILLIS / 2;
         replica == null;
-        pause = Math.min(2 * pause, START_RETRY_MILLIS_MAX)) {
+        pause = Backoff.next(pause, START_RETRY_MILLIS_MAX)) {
       try {
         connect();
       } catch (IOException e) {

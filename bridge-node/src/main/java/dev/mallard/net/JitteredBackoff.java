@@ -1,18 +1,19 @@
 package dev.mallard.net;
 
+import dev.mallard.stake.internal.Backoff;
 import java.util.random.RandomGenerator;
 
 /**
  * Exponential back-off with jitter. Delays double up to a maximum, and each is shortened by a
  * random amount so that peers do not retry in step. Not thread-safe.
  */
-final class Backoff {
+final class JitteredBackoff {
   private final int millisMin;
   private final int millisMax;
   private final RandomGenerator random;
   private int millis;
 
-  Backoff(int millisMin, int millisMax, RandomGenerator random) {
+  JitteredBackoff(int millisMin, int millisMax, RandomGenerator random) {
     this.millisMin = millisMin;
     this.millisMax = millisMax;
     this.random = random;
@@ -25,7 +26,7 @@ final class Backoff {
    */
   int nextMillis() {
     int full = millis;
-    millis = (int) Math.min(millisMax, 2L * millis);
+    millis = Backoff.next(millis, millisMax);
     return full - random.nextInt(full / 2 + 1);
   }
 
