@@ -142,6 +142,17 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <id>test-fixtures</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>../chain-connectors/src/testFixtures/java</source>
+              </sources>
+            </configuration>
+          </execution>
           <!-- Each sets a property to true if there is nothing to do; what follows is skipped then. -->
           <execution>
             <id>are-web-packages-there</id>

@@ -4,14 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.api.http.EventLimits;
 import dev.mallard.api.http.SingleRequestConnection;
 import dev.mallard.api.query.IndexReads;
+import dev.mallard.net.LogLines;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -31,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 
 @Tag("G-4")
 final class HostileClientTest {
@@ -247,46 +244,24 @@ final class HostileClientTest {
       })
   void aMalformedUrlIsAClientErrorAndIsNotLogged(String target) throws Exception {
     try (RestFixture rest = startWithLowLimits();
-        LogProbe log = new LogProbe()) {
+        LogLines log = new LogLines(Logger.ROOT_LOGGER_NAME)) {
       String response = rest.raw("GET " + target + " HTTP/1.1\r\n" + HOST + "\r\n");
       assertTrue(status(response) == 400 || status(response) == 404, response);
-      assertEquals(List.of(), log.lines());
+      assertEquals(List.of(), log.written());
     }
   }
 
   @Test
   void aClientDisconnectIsNotLogged() throws Exception {
     try (RestFixture rest = startWithLowLimits();
-        LogProbe log = new LogProbe()) {
+        LogLines log = new LogLines(Logger.ROOT_LOGGER_NAME)) {
       for (String start : List.of("", "GET", "GET / HTTP/1.1\r\n", "GET / HTTP/1.1\r\n\r\n")) {
         try (Socket socket = rest.connect()) {
           write(socket, start);
         }
         assertEquals(200, rest.get("/health/live").statusCode());
       }
-      assertEquals(List.of(), log.lines());
-    }
-  }
-
-  /** Captures log events until it is closed. */
-  private static final class LogProbe implements AutoCloseable {
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-    private final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-
-    LogProbe() {
-      log.start();
-      root.addAppender(log);
-    }
-
-    List<ILoggingEvent> lines() {
-      return log.list.stream()
-          .filter(line -> line.getLevel().isGreaterOrEqual(Level.INFO))
-          .toList();
-    }
-
-    @Override
-    public void close() {
-      root.detachAppender(log);
+      assertEquals(List.of(), log.written());
     }
   }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.net.TestPorts;
+import dev.mallard.fixture.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,11 +1,11 @@
 package dev.mallard.app;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.net.TestPorts;
-import dev.mallard.node.Await;
+import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -136,7 +136,7 @@ final class TarballIT {
     Path log = folder.resolve("log");
     Process node = start(log, "run", "--config=etc/node.toml");
     try {
-      Await.until("a start", () -> !node.isAlive() || text(log).contains("REST on"));
+      waitFor("a start", () -> !node.isAlive() || text(log).contains("REST on"));
       assertEquals(200, live(restPort), () -> text(log));
       assertTrue(
           Files.isDirectory(folder.resolve("state")), "the data folder is the one given to init");

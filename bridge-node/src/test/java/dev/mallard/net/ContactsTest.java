@@ -1,5 +1,6 @@
 package dev.mallard.net;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static dev.mallard.net.NetworkFixture.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,6 +10,7 @@ import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.Contact;
 import dev.mallard.certify.ContactDigest;
 import dev.mallard.certify.SignedContact;
+import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.wire.PeerMessage;
 import io.netty.channel.Channel;
@@ -53,7 +55,7 @@ class ContactsTest {
 
     PeerNetworkTest.awaitAllConnected(networks);
     networks.forEach(network ->
-        Eventually.holds(
+        waitFor(
             () -> network.statuses().toString(),
             () -> !network.needsDiscovery(NetworkFixture.RSM)));
   }
@@ -106,13 +108,13 @@ class ContactsTest {
 
     try (RawPeer byzantine = fixture.authenticatedPeer(0, 1)) {
       byzantine.send(List.of(new PeerMessage.ContactsMessage(List.of(forged))));
-      Eventually.holds(
+      waitFor(
           () -> network.statuses().toString(),
           () -> NetworkFixture.faults(network).containsKey(PeerFault.BAD_SIGNATURE));
     }
 
     fixture.start(3, new FakeListener());
-    Eventually.holds(() -> network.statuses().toString(), () -> network.isConnected(id(3)));
+    waitFor(() -> network.statuses().toString(), () -> network.isConnected(id(3)));
   }
 
   /**
@@ -127,7 +129,7 @@ class ContactsTest {
     PeerNetwork network = fixture.start(1, new FakeListener());
     try (RawPeer peer = fixture.authenticatedPeer(0, 1)) {
       peer.send(List.of(new PeerMessage.ContactsMessage(List.of(genuine))));
-      Eventually.holds(
+      waitFor(
           () -> network.statuses().toString(),
           () ->
               network.statuses().stream()
@@ -138,7 +140,7 @@ class ContactsTest {
     late.bootstrap(NetworkFixture.RSM, List.of(fixture.endpoint(1)));
     NetworkFixture.start(late);
 
-    Eventually.holds(() -> network.statuses().toString(), () -> network.isConnected(id(3)));
+    waitFor(() -> network.statuses().toString(), () -> network.isConnected(id(3)));
     assertEquals(fixture.endpoint(3).toString(), network.statuses().getLast().endpoint());
     assertTrue(NetworkFixture.faults(network).isEmpty());
   }
@@ -149,13 +151,13 @@ class ContactsTest {
     FakeListener listener = new FakeListener();
     PeerNetwork misled = fixture.start(1, listener);
     fixture.start(3, new FakeListener());
-    Eventually.holds(() -> misled.statuses().toString(), () -> misled.isConnected(id(3)));
+    waitFor(() -> misled.statuses().toString(), () -> misled.isConnected(id(3)));
     SignedContact claim = AddressBookTest.contact(0, 0, "localhost", fixture.port(3), 1);
 
     try (RawPeer relay = fixture.authenticatedPeer(2, 1)) {
       relay.send(List.of(new PeerMessage.ContactsMessage(List.of(claim))));
       int before = fixture.sockets().size();
-      Eventually.holds(
+      waitFor(
           "replica 1 opens and closes a discovery connection to the claimed address",
           () -> {
             List<Channel> since = fixture.sockets().subList(before, fixture.sockets().size());
@@ -174,7 +176,7 @@ class ContactsTest {
     try (RawPeer byzantine = fixture.authenticatedPeer(0, 1)) {
       SignedContact claim = AddressBookTest.contact(0, 0, NetworkFixture.HOST, fixture.port(3), 1);
       byzantine.send(List.of(new PeerMessage.ContactsMessage(List.of(claim))));
-      Eventually.holds(
+      waitFor(
           () -> seeker.statuses().toString(),
           () -> seeker.statuses().getFirst().endpoint().equals(fixture.endpoint(3).toString()));
     }
@@ -182,6 +184,6 @@ class ContactsTest {
 
     NetworkFixture.start(fixture.networkWithoutAddresses(3, new FakeListener()));
 
-    Eventually.holds(() -> seeker.statuses().toString(), () -> seeker.isConnected(id(3)));
+    waitFor(() -> seeker.statuses().toString(), () -> seeker.isConnected(id(3)));
   }
 }

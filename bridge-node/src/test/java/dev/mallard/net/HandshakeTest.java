@@ -1,5 +1,6 @@
 package dev.mallard.net;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static dev.mallard.net.NetworkFixture.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -48,7 +49,7 @@ class HandshakeTest {
       networks[i] = fixture.start(i, listeners[i]);
     }
 
-    Eventually.holds(
+    waitFor(
         () -> networks[0].statuses().toString(),
         () ->
             networks[0].isConnected(id(1))
@@ -90,7 +91,7 @@ class HandshakeTest {
         misled.awaitClosed();
       }
       peer.send(List.of(NetworkFixture.messages(1).bundle(1, 10)));
-      Eventually.holds("the existing connection still delivers", () -> listener.count() == 1);
+      waitFor("the existing connection still delivers", () -> listener.count() == 1);
     }
 
     assertTrue(error(network, 0).isEmpty() || !error(network, 0).contains("expects validator"));
@@ -112,7 +113,7 @@ class HandshakeTest {
     }
 
     try (RawPeer _ = fixture.authenticatedPeer(0, 1)) {
-      Eventually.holds("up", () -> listener.events().contains("up " + id(0)));
+      waitFor("up", () -> listener.events().contains("up " + id(0)));
     }
   }
 
@@ -123,7 +124,7 @@ class HandshakeTest {
     PeerNetwork caller = fixture.start(0, listener);
     PeerNetwork copied = fixture.start(1, new FakeListener());
     String reason = "unexpected node at this address";
-    Eventually.holds(
+    waitFor(
         () -> caller.statuses().toString(),
         () -> caller.isConnected(id(1)) && error(caller, 3).contains(reason));
     copied.close();
@@ -146,7 +147,7 @@ class HandshakeTest {
             fixture.options(2, NetworkFixture.limits(), NetworkFixture.signsFor(2)),
             new FakeListener());
 
-    Eventually.holds(
+    waitFor(
         () -> one.statuses() + " " + other.statuses(),
         () ->
             error(one, 2).contains("wrong chain.inbox or remote.inbox")
@@ -182,13 +183,13 @@ class HandshakeTest {
     PeerNetwork one =
         fixture.start(fixture.options(0, NetworkFixture.limits(), more), new FakeListener());
     fixture.start(1, listener);
-    Eventually.holds(() -> one.statuses().toString(), () -> one.isConnected(id(1)));
+    waitFor(() -> one.statuses().toString(), () -> one.isConnected(id(1)));
 
     StreamId sharedStream = new StreamId(NetworkFixture.RSM, NetworkFixture.OTHER_RSM);
     StreamId unsharedStream = new StreamId(NetworkFixture.RSM, new RsmId(9));
     assertFalse(one.send(id(1), new PeerMessage.AnnounceMessage(unsharedStream, 1, 0)));
     assertTrue(one.send(id(1), new PeerMessage.AnnounceMessage(sharedStream, 1, 0)));
-    Eventually.holds("only the shared stream's message arrives", () -> listener.count() == 1);
+    waitFor("only the shared stream's message arrives", () -> listener.count() == 1);
   }
 
   private static String error(PeerNetwork network, int number) {

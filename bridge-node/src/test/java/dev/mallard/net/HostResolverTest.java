@@ -1,7 +1,9 @@
 package dev.mallard.net;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.fixture.TestPorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
@@ -52,18 +54,18 @@ class HostResolverTest {
     resolver.track("2001:db8:0:0:0:0:0:1");
     assertEquals(Map.of("2001:db8:0:0:0:0:0:1", List.of("2001:db8:0:0:0:0:0:1")), found);
     resolver.track("here.example");
-    Eventually.holds(found::toString, () -> List.of("192.0.2.1").equals(found.get("here.example")));
+    waitFor(found::toString, () -> List.of("192.0.2.1").equals(found.get("here.example")));
   }
 
   @Test
   void aNameThatIsNotKnownYetIsLookedUpAgain() throws IOException {
     resolver.track("late.example");
     resolver.track("here.example");
-    Eventually.holds(found::toString, () -> found.containsKey("here.example"));
+    waitFor(found::toString, () -> found.containsKey("here.example"));
 
     Files.writeString(names, "192.0.2.2 late.example\n");
 
-    Eventually.holds(found::toString, () -> List.of("192.0.2.2").equals(found.get("late.example")));
+    waitFor(found::toString, () -> List.of("192.0.2.2").equals(found.get("late.example")));
   }
 
   @Test

@@ -10,11 +10,18 @@ import org.slf4j.LoggerFactory;
 /** Captures the lines that a class logs at level INFO and above. */
 public final class LogLines implements AutoCloseable {
   private final Logger logger;
+  private final Level levelBefore;
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
 
   /** Starts capturing the given class's log, and keeps it off the console until {@link #close}. */
   public LogLines(Class<?> writer) {
-    logger = (Logger) LoggerFactory.getLogger(writer);
+    this(writer.getName());
+  }
+
+  /** Starts capturing the named logger and the loggers below it. */
+  public LogLines(String loggerName) {
+    logger = (Logger) LoggerFactory.getLogger(loggerName);
+    levelBefore = logger.getLevel();
     lines.start();
     logger.setLevel(Level.INFO);
     logger.setAdditive(false);
@@ -32,6 +39,6 @@ public final class LogLines implements AutoCloseable {
   public void close() {
     logger.detachAppender(lines);
     logger.setAdditive(true);
-    logger.setLevel(null);
+    logger.setLevel(levelBefore);
   }
 }

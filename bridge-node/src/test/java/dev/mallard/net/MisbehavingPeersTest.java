@@ -1,5 +1,6 @@
 package dev.mallard.net;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static dev.mallard.net.NetworkFixture.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -85,11 +86,11 @@ class MisbehavingPeersTest {
       cut.sendBytes(new byte[] {0, 0, 1, 0, 4, 0, 0});
     }
 
-    Eventually.holds("gone", () -> listener.events().contains("down " + id(0)));
+    waitFor("gone", () -> listener.events().contains("down " + id(0)));
     assertEquals(0, listener.count());
     assertEquals(Map.of(), NetworkFixture.faults(network));
     fixture.start(0, new FakeListener());
-    Eventually.holds("back", () -> network.isConnected(id(0)));
+    waitFor("back", () -> network.isConnected(id(0)));
   }
 
   @Test
@@ -100,12 +101,12 @@ class MisbehavingPeersTest {
         RawPeer newer = authenticatedPeer()) {
       older.awaitClosed();
       newer.send(List.of(NetworkFixture.messages(1).bundle(1, 100)));
-      Eventually.holds("the newer connection delivers", () -> listener.count() == 1);
+      waitFor("the newer connection delivers", () -> listener.count() == 1);
       assertTrue(network.isConnected(id(0)));
     }
 
     String peer = id(0).toString();
-    Eventually.holds("gone", () -> !network.isConnected(id(0)));
+    waitFor("gone", () -> !network.isConnected(id(0)));
     assertEquals(
         List.of("up " + peer, "down " + peer, "up " + peer, "down " + peer), listener.events());
   }
@@ -119,16 +120,16 @@ class MisbehavingPeersTest {
     PeerMessage large = NetworkFixture.messages(1).bundle(1, 1 << 20);
 
     try (RawPeer _ = authenticatedPeer()) {
-      Eventually.holds("connected", () -> network.isConnected(id(0)));
+      waitFor("connected", () -> network.isConnected(id(0)));
       Channel socket = fixture.sockets().getFirst();
-      Eventually.holds(
+      waitFor(
           "the socket's write buffer is full",
           () -> {
             network.send(id(0), large);
             return !socket.isWritable();
           });
       try (RawPeer _ = authenticatedPeer()) {
-        Eventually.holds("the older one is closed", () -> !socket.isOpen());
+        waitFor("the older one is closed", () -> !socket.isOpen());
         assertTrue(network.isConnected(id(0)));
       }
     }
@@ -193,16 +194,16 @@ class MisbehavingPeersTest {
       for (int i = 0; i < 9; i++) {
         byzantinePeers.add(many.authenticatedPeer(i, 10));
       }
-      Eventually.holds("all connected", () -> connected(network) == 9);
+      waitFor("all connected", () -> connected(network) == 9);
 
       byte[] almostAll = ByteBuffer.allocate(4 << 20).putInt(0, 4 << 20).array();
       for (RawPeer byzantine : byzantinePeers) {
         byzantine.sendBytes(almostAll);
       }
 
-      Eventually.holds("one peer was evicted", () -> connected(network) == 8);
+      waitFor("one peer was evicted", () -> connected(network) == 8);
       many.start(9, new FakeListener());
-      Eventually.holds("an honest one connected", () -> network.isConnected(id(9)));
+      waitFor("an honest one connected", () -> network.isConnected(id(9)));
       assertEquals(9, connected(network));
       for (RawPeer faulty : byzantinePeers) {
         faulty.close();
@@ -223,7 +224,7 @@ class MisbehavingPeersTest {
       PeerNetwork network = many.start(6, lenient, listener);
       FakeListener honestListener = new FakeListener();
       PeerNetwork honest = many.start(5, honestListener);
-      Eventually.holds("honest one connected", () -> honest.isConnected(id(6)));
+      waitFor("honest one connected", () -> honest.isConnected(id(6)));
       Random random = new Random(99);
 
       for (int connection = 0; connection < 100; connection++) {
@@ -239,12 +240,12 @@ class MisbehavingPeersTest {
         }
       }
 
-      Eventually.holds(
+      waitFor(
           "faults", () -> NetworkFixture.faults(network).values().stream().anyMatch(n -> n >= 100));
       assertEquals(Set.of(PeerFault.BAD_FRAME), NetworkFixture.faults(network).keySet());
       PeerMessage message = NetworkFixture.messages(1).bundle(1, 1000);
       assertTrue(network.send(id(5), message));
-      Eventually.holds("honest one served", () -> honestListener.count() == 1);
+      waitFor("honest one served", () -> honestListener.count() == 1);
       assertEquals(List.of("up " + id(6)), honestListener.events());
     }
   }
@@ -276,13 +277,13 @@ class MisbehavingPeersTest {
       for (int i = 0; i < 5; i++) {
         misbehaving.send(many);
       }
-      Eventually.holds("half of it", () -> listener.count() == 5000);
+      waitFor("half of it", () -> listener.count() == 5000);
     }
     try (RawPeer offender = authenticatedPeer()) {
       for (int i = 0; i < 5; i++) {
         offender.send(many);
       }
-      Eventually.holds(
+      waitFor(
           "all of it",
           () -> {
             int read = listener.count();
@@ -320,7 +321,7 @@ class MisbehavingPeersTest {
     try (RawPeer misbehaving = authenticatedPeer()) {
       misbehaving.send(Collections.nCopies(burst, new PeerMessage.Ping()));
       misbehaving.sendByteByByte(List.of(bundle));
-      Eventually.holds("arrived", () -> listener.count() == 1);
+      waitFor("arrived", () -> listener.count() == 1);
     }
 
     double seconds = (double) (System.nanoTime() - startNanos) / TimeUnit.SECONDS.toNanos(1);
@@ -336,7 +337,7 @@ class MisbehavingPeersTest {
     PeerNetwork network = fixture.start(1, listener);
 
     try (RawPeer byzantine = authenticatedPeer()) {
-      Eventually.holds("up", () -> network.isConnected(id(0)));
+      waitFor("up", () -> network.isConnected(id(0)));
       for (int i = 0; i < 1000; i++) {
         network.onFault(id(0), PeerFault.OUTSIDE_WINDOW);
       }
@@ -356,7 +357,7 @@ class MisbehavingPeersTest {
     }
     assertEquals(List.of("up " + id(0), "down " + id(0)), listener.events());
     try (RawPeer _ = awaitAuthenticated(fixture, 0, 1)) {
-      Eventually.holds("reconnected after the ban", () -> network.isConnected(id(0)));
+      waitFor("reconnected after the ban", () -> network.isConnected(id(0)));
     }
   }
 
@@ -366,19 +367,19 @@ class MisbehavingPeersTest {
     PeerNetwork network = fixture.start(1, listener);
     FakeListener otherListener = new FakeListener();
     fixture.start(2, otherListener);
-    Eventually.holds("other connected", () -> network.isConnected(id(2)));
+    waitFor("other connected", () -> network.isConnected(id(2)));
     PeerMessage bundle = NetworkFixture.messages(5).bundle(1, 100_000);
     long queueMax = NetworkFixture.limits().outboundBytes(2);
 
     try (RawPeer stalled = authenticatedPeer()) {
-      Eventually.holds("non-reading peer connected", () -> network.isConnected(id(0)));
+      waitFor("non-reading peer connected", () -> network.isConnected(id(0)));
       int accepted = 0;
       for (int i = 0; i < 1000; i++) {
         accepted += network.send(id(0), bundle) ? 1 : 0;
         assertTrue(status(network).queuedBytes() <= queueMax);
         int arrived = i + 1;
         assertTrue(network.send(id(2), bundle));
-        Eventually.holds("the other one is served", () -> otherListener.count() == arrived);
+        waitFor("the other one is served", () -> otherListener.count() == arrived);
       }
       assertTrue(accepted < 1000, "accepted " + accepted);
       assertEquals(1000 - accepted, status(network).dropped());
@@ -386,7 +387,7 @@ class MisbehavingPeersTest {
       stalled.sendBytes(new byte[0]);
     }
 
-    Eventually.holds("gone", () -> !network.isConnected(id(0)));
+    waitFor("gone", () -> !network.isConnected(id(0)));
     assertEquals(0, status(network).queuedBytes());
   }
 
@@ -396,7 +397,7 @@ class MisbehavingPeersTest {
     listener.hold();
     PeerNetwork receiver = fixture.start(1, listener);
     PeerNetwork sender = fixture.start(0, new FakeListener());
-    Eventually.holds("connected", () -> sender.isConnected(id(1)));
+    waitFor("connected", () -> sender.isConnected(id(1)));
     PeerMessages random = NetworkFixture.messages(6);
     PeerMessage bundle = random.bundle(1, 60_000);
     int accepted = 0;
@@ -406,7 +407,7 @@ class MisbehavingPeersTest {
     while (sender.send(id(1), bundle)) {
       accepted++;
     }
-    Eventually.holds("the limit is reached", () -> listener.count() * sizeBytes > inboundMax);
+    waitFor("the limit is reached", () -> listener.count() * sizeBytes > inboundMax);
     // The receiver's reads have freed capacity, so fill the sender's queue again.
     while (sender.send(id(1), bundle)) {
       accepted++;
@@ -415,7 +416,7 @@ class MisbehavingPeersTest {
     assertTrue(listener.count() * sizeBytes <= inboundMax + sizeBytes + 100);
     listener.release();
     int all = accepted;
-    Eventually.holds(() -> listener.count() + " of " + all, () -> listener.count() == all);
+    waitFor(() -> listener.count() + " of " + all, () -> listener.count() == all);
     assertTrue(receiver.isConnected(id(0)));
     assertEquals(List.of("up " + id(0)), listener.events());
   }
@@ -425,7 +426,7 @@ class MisbehavingPeersTest {
   void aSenderFasterThanItsSocketNeverGetsFarAhead() {
     fixture.start(1, listener);
     PeerNetwork sender = fixture.start(0, new FakeListener());
-    Eventually.holds("connected", () -> sender.isConnected(id(1)));
+    waitFor("connected", () -> sender.isConnected(id(1)));
     PeerMessage bundle = NetworkFixture.messages(6).bundle(1, 50_000);
     int all = 4000;
     // The bound covers the queue, the data in flight and both kernel buffers, and is well below the
@@ -433,12 +434,12 @@ class MisbehavingPeersTest {
     int aheadMax = (32 << 20) / MessageSize.bytes(bundle);
 
     for (int sent = 0; sent < all; sent++) {
-      Eventually.holds("taken", () -> sender.send(id(1), bundle));
+      waitFor("taken", () -> sender.send(id(1), bundle));
       int ahead = sent - listener.count();
       assertTrue(ahead <= aheadMax, ahead + " ahead of the receiver");
     }
 
-    Eventually.holds("all arrived", () -> listener.count() == all);
+    waitFor("all arrived", () -> listener.count() == all);
   }
 
   private RawPeer authenticatedPeer() throws IOException {
@@ -448,7 +449,7 @@ class MisbehavingPeersTest {
   /** Retries the handshake until the peer's ban has ended. */
   private static RawPeer awaitAuthenticated(NetworkFixture fixture, int from, int to) {
     RawPeer[] peer = new RawPeer[1];
-    Eventually.holds(
+    waitFor(
         "the ban has ended",
         () -> {
           try {
@@ -462,7 +463,7 @@ class MisbehavingPeersTest {
   }
 
   private void assertFault(PeerNetwork network, PeerFault fault) {
-    Eventually.holds("disconnected", () -> !network.isConnected(id(0)));
+    waitFor("disconnected", () -> !network.isConnected(id(0)));
     assertEquals(Map.of(fault, 1L), NetworkFixture.faults(network));
     assertEquals(0, listener.count());
     assertFalse(network.isConnected(id(0)));

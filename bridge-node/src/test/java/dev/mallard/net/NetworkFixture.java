@@ -6,6 +6,7 @@ import dev.mallard.certify.Protection;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.certify.Validators;
+import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.ReplicaId;

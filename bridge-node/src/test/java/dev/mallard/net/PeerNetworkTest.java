@@ -1,5 +1,6 @@
 package dev.mallard.net;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static dev.mallard.net.NetworkFixture.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -53,7 +54,7 @@ class PeerNetworkTest {
     NetworkFixture.start(first);
     NetworkFixture.start(second);
 
-    Eventually.holds(
+    waitFor(
         () -> first.statuses() + " " + second.statuses(),
         () -> first.isConnected(id(1)) && second.isConnected(id(0)));
   }
@@ -80,8 +81,7 @@ class PeerNetworkTest {
       }
     }
 
-    Eventually.holds(
-        "all messages arrived", () -> listeners.stream().allMatch(l -> l.count() == 2 * 400));
+    waitFor("all messages arrived", () -> listeners.stream().allMatch(l -> l.count() == 2 * 400));
     for (int to = 0; to < 3; to++) {
       for (int from = 0; from < 3; from++) {
         if (from != to) {
@@ -106,12 +106,12 @@ class PeerNetworkTest {
     FakeListener listener = new FakeListener();
     PeerNetwork sender = fixture.start(0, new FakeListener());
     fixture.start(1, listener);
-    Eventually.holds("connected", () -> sender.isConnected(id(1)));
+    waitFor("connected", () -> sender.isConnected(id(1)));
     PeerMessage bundle = NetworkFixture.messages(3).bundle(1, 2 << 20);
 
     assertTrue(sender.send(id(1), bundle));
 
-    Eventually.holds("arrived", () -> listener.count() == 1);
+    waitFor("arrived", () -> listener.count() == 1);
     assertEquals(List.of(bundle), listener.messages(id(0)));
   }
 
@@ -121,18 +121,18 @@ class PeerNetworkTest {
     FakeListener listener = new FakeListener();
     PeerNetwork network = fixture.start(staying, listener);
     PeerNetwork before = fixture.start(restarting, new FakeListener());
-    Eventually.holds("connected", () -> network.isConnected(id(restarting)));
+    waitFor("connected", () -> network.isConnected(id(restarting)));
 
     before.close();
-    Eventually.holds("gone", () -> !network.isConnected(id(restarting)));
+    waitFor("gone", () -> !network.isConnected(id(restarting)));
     assertFalse(network.send(id(restarting), NetworkFixture.messages(1).bundle(1, 10)));
     FakeListener back = new FakeListener();
     fixture.start(restarting, back);
-    Eventually.holds("back", () -> network.isConnected(id(restarting)));
+    waitFor("back", () -> network.isConnected(id(restarting)));
     PeerMessage message = NetworkFixture.messages(1).bundle(2, 10);
     assertTrue(network.send(id(restarting), message));
 
-    Eventually.holds("arrived", () -> back.count() == 1);
+    waitFor("arrived", () -> back.count() == 1);
     assertEquals(List.of(message), back.messages(id(staying)));
     String peer = id(restarting).toString();
     assertEquals(List.of("up " + peer, "down " + peer, "up " + peer), listener.events());
@@ -148,7 +148,7 @@ class PeerNetworkTest {
 
     memberNetwork.addPeers(fixture.table(NetworkFixture.RSM));
     memberNetwork.addRegistryEndpoints(fixture.registry(NetworkFixture.RSM));
-    Eventually.holds(
+    waitFor(
         () -> memberNetwork.statuses().toString(),
         () -> memberNetwork.isConnected(id(newcomer)) && newcomerNetwork.isConnected(id(member)));
   }
@@ -163,7 +163,7 @@ class PeerNetworkTest {
     FakeListener listener = new FakeListener();
     PeerNetwork network = fixture.start(0, listener);
     PeerNetwork sender = fixture.start(1, new FakeListener());
-    Eventually.holds("connected", () -> sender.isConnected(id(0)) && network.isConnected(id(1)));
+    waitFor("connected", () -> sender.isConnected(id(0)) && network.isConnected(id(1)));
 
     network.addPeers(NetworkFixture.validatorSet(2, 40));
     assertCertificateArrives(listener, sender);
@@ -181,7 +181,7 @@ class PeerNetworkTest {
     network.addPeers(NetworkFixture.validatorSet(2, 40));
     network.addPeers(NetworkFixture.validatorSet(3, 2));
     PeerNetwork sender = fixture.start(1, new FakeListener());
-    Eventually.holds("connected", () -> sender.isConnected(id(0)) && network.isConnected(id(1)));
+    waitFor("connected", () -> sender.isConnected(id(0)) && network.isConnected(id(1)));
 
     assertCertificateArrives(listener, sender);
   }
@@ -207,7 +207,7 @@ class PeerNetworkTest {
 
       int before = left.connections();
       int presentBefore = present.connections();
-      Eventually.holds("dialed", () -> present.connections() >= presentBefore + 20);
+      waitFor("dialed", () -> present.connections() >= presentBefore + 20);
       assertTrue(
           left.connections() <= before + 2, () -> before + " calls, then " + left.connections());
     }
@@ -280,7 +280,7 @@ class PeerNetworkTest {
             new Certificate(
                 attestation, last, List.of(new Signature(Bytes.wrap(new byte[Signature.BYTES])))));
     assertTrue(sender.send(id(0), message));
-    Eventually.holds("arrived", () -> listener.messages(id(1)).equals(List.of(message)));
+    waitFor("arrived", () -> listener.messages(id(1)).equals(List.of(message)));
   }
 
   @Test
@@ -304,12 +304,11 @@ class PeerNetworkTest {
     FakeListener listener = new FakeListener();
     PeerNetwork first = fixture.start(0, shortTimeouts(), listener);
     fixture.start(1, shortTimeouts(), new FakeListener());
-    Eventually.holds("connected", () -> first.isConnected(id(1)));
+    waitFor("connected", () -> first.isConnected(id(1)));
     long up = first.statuses().getFirst().lastSeenMillis();
 
     // Wait for twice the silence timeout, during which only pings are sent.
-    Eventually.holds(
-        "seen long after", () -> first.statuses().getFirst().lastSeenMillis() > up + 600);
+    waitFor("seen long after", () -> first.statuses().getFirst().lastSeenMillis() > up + 600);
     assertEquals(List.of("up " + id(1)), listener.events());
     assertEquals(0, listener.count());
   }
@@ -335,7 +334,7 @@ class PeerNetworkTest {
   }
 
   static void awaitAllConnected(List<PeerNetwork> networks) {
-    Eventually.holds(
+    waitFor(
         () -> networks.stream().map(PeerNetwork::statuses).toList().toString(),
         () ->
             networks.stream()

@@ -1,5 +1,6 @@
 package dev.mallard.net;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static dev.mallard.net.NetworkFixture.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -106,10 +107,10 @@ class UnauthenticatedClientsTest {
     for (int i = 0; i < 40; i++) {
       silent.add(RawPeer.from("127.0.0." + (2 + i % 4), fixture.port(1)));
     }
-    Eventually.holds("the older half was evicted", () -> network.refusedConnections() >= 20);
+    waitFor("the older half was evicted", () -> network.refusedConnections() >= 20);
 
     PeerNetwork honest = fixture.start(0, new FakeListener());
-    Eventually.holds(() -> honest.statuses().toString(), () -> honest.isConnected(id(1)));
+    waitFor(() -> honest.statuses().toString(), () -> honest.isConnected(id(1)));
     assertEquals(
         21,
         network.refusedConnections(),
@@ -141,7 +142,7 @@ class UnauthenticatedClientsTest {
   }
 
   private void assertRefused(PeerNetwork network) {
-    Eventually.holds("refused", () -> network.refusedConnections() >= 1);
+    waitFor("refused", () -> network.refusedConnections() >= 1);
     assertFalse(network.isConnected(id(0)));
     assertEquals(List.of(), listener.events());
     assertEquals(Map.of(), NetworkFixture.faults(network));

@@ -1,5 +1,6 @@
 package dev.mallard.net;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static dev.mallard.net.NetworkFixture.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -47,8 +48,8 @@ class WireVersionTest {
     assertEquals(WireFormat.VERSION_MAX, network.wireVersion(id(0)));
     assertEquals(WireFormat.VERSION_MIN, network.wireVersion(id(2)), "not connected");
     assertEquals(Release.version(), status().release());
-    Eventually.holds("the other agrees", () -> other.send(id(1), OF_VERSION_10));
-    Eventually.holds("it arrives", () -> listener.count() == 1);
+    waitFor("the other agrees", () -> other.send(id(1), OF_VERSION_10));
+    waitFor("it arrives", () -> listener.count() == 1);
   }
 
   @Test
@@ -96,7 +97,7 @@ class WireVersionTest {
       future.awaitClosed();
     }
 
-    Eventually.holds(
+    waitFor(
         () -> status().toString(),
         () -> status().lastError().contains("99.0.0 with wire versions 200 to 201"));
     assertEquals(0, status().wireVersion());
@@ -105,7 +106,7 @@ class WireVersionTest {
   }
 
   private void awaitVersion(int version) {
-    Eventually.holds(() -> status().toString(), () -> status().wireVersion() == version);
+    waitFor(() -> status().toString(), () -> status().wireVersion() == version);
   }
 
   private PeerStatus status() {

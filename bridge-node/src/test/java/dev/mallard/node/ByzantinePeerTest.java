@@ -1,12 +1,9 @@
 package dev.mallard.node;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.bundle.BuiltBundle;
 import dev.mallard.bundle.BundleBuilder;
@@ -25,23 +22,21 @@ import dev.mallard.certify.SigningDomain;
 import dev.mallard.certify.Validators;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BundleLimits;
-import dev.mallard.chain.Delivery;
-import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.KeccakAccumulator;
-import dev.mallard.chain.Submission;
-import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.deliver.DeliveryLimits;
+import dev.mallard.fixture.TestPorts;
+import dev.mallard.net.LogLines;
 import dev.mallard.net.NetLimits;
 import dev.mallard.net.PeerListener;
 import dev.mallard.net.PeerNetwork;
 import dev.mallard.net.PeerNetworkOptions;
-import dev.mallard.net.TestPorts;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
 import dev.mallard.replica.StreamMemory;
 import dev.mallard.replica.Topology;
+import dev.mallard.replica.UnusedSubmitter;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -72,11 +67,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tests that a Byzantine validator costs a replica little work. The validator has valid keys and
@@ -107,25 +100,14 @@ class ByzantinePeerTest {
   private final CountingScheme scheme = new CountingScheme();
   private final ThreadWorkers workers = new ThreadWorkers("test", 2, 8192);
   private final AtomicInteger disconnects = new AtomicInteger();
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-  private final Logger logger = (Logger) LoggerFactory.getLogger("dev.mallard");
+  private final LogLines log = new LogLines("dev.mallard");
   private final Map<ReplicaId, Endpoint> endpoints = new HashMap<>();
 
   @TempDir private Path folder;
 
-  @BeforeEach
-  void listen() {
-    log.start();
-    logger.setLevel(Level.INFO);
-    logger.setAdditive(false);
-    logger.addAppender(log);
-  }
-
   @AfterEach
   void close() throws IOException {
-    logger.detachAppender(log);
-    logger.setAdditive(true);
-    logger.setLevel(null);
+    log.close();
     workers.close();
     Blocking.await(vertx.close());
   }
@@ -188,18 +170,18 @@ class ByzantinePeerTest {
         replica.start();
         Blocking.await(attacker.start());
         Blocking.await(network.start());
-        Await.until("connected", () -> attacker.isConnected(victim));
+        waitFor("connected", () -> attacker.isConnected(victim));
         long startNanos = System.nanoTime();
         flood(attacker, victim, invalidMessages);
-        Await.until("the peer is banned", () -> disconnects.get() > 0);
-        Await.until("the worker queue is empty", () -> workers.queuedTasks() == 0);
+        waitFor("the peer is banned", () -> disconnects.get() > 0);
+        waitFor("the worker queue is empty", () -> workers.queuedTasks() == 0);
         long seconds = 1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
 
         assertEquals("", replica.source().status().halted());
         assertEquals("", replica.destination().status().halted());
         int verified = scheme.recoveries.get();
         assertTrue(verified <= INVALID_MESSAGES_MAX + seconds, verified + " in " + seconds + " s");
-        assertTrue(log.list.size() <= 10, log.list::toString);
+        assertTrue(log.written().size() <= 10, () -> log.written().toString());
       }
     }
   }
@@ -276,7 +258,7 @@ class ByzantinePeerTest {
             network,
             store,
             store.messages(),
-            new NoSubmitter(),
+            new UnusedSubmitter(),
             Validators.key(1),
             scheme,
             () -> {},
@@ -295,18 +277,6 @@ class ByzantinePeerTest {
     @Override
     public void onDisconnected(ReplicaId peer) {
       disconnects.incrementAndGet();
-    }
-  }
-
-  private static final class NoSubmitter implements DeliverySubmitter {
-    @Override
-    public Submission submit(Delivery delivery) {
-      throw new AssertionError("nothing is held, so nothing is submitted");
-    }
-
-    @Override
-    public SubmissionStatus check(Submission.Sent submission) {
-      throw new AssertionError("nothing was submitted");
     }
   }
 

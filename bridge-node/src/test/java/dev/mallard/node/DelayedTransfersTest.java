@@ -1,5 +1,6 @@
 package dev.mallard.node;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,7 +50,7 @@ class DelayedTransfersTest {
       assertFalse(delays.isAnyOpen());
       delays.onDelayed(new MessageId(IN, 7), DELAY);
       assertTrue(delays.isAnyOpen());
-      Await.until("the delay is stored", () -> delayedCount(store) == 1);
+      waitFor("the delay is stored", () -> delayedCount(store) == 1);
     }
     try (BridgeStore store = open()) {
       DelayedTransfers delays = new DelayedTransfers(store.messages(), BOTH, true);
@@ -57,7 +58,7 @@ class DelayedTransfersTest {
       assertTrue(delays.isAnyOpen(), "delay 6 belongs to another stream");
       delays.onEnded(5, TransferDelay.State.RELEASED);
       assertFalse(delays.isAnyOpen());
-      Await.until("the release is stored", () -> delayedCount(store) == 0);
+      waitFor("the release is stored", () -> delayedCount(store) == 0);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.mallard.node;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -110,35 +111,35 @@ class FollowerThreadTest {
   void readingResumesAfterAnOutage() {
     chain.isUnreachable = true;
     follower.start();
-    Await.until("the outage is reported", () -> listener.unavailable.get() > 1);
+    waitFor("the outage is reported", () -> listener.unavailable.get() > 1);
     chain.isUnreachable = false;
-    Await.until("read", () -> listener.readTo == chain.finalized);
+    waitFor("read", () -> listener.readTo == chain.finalized);
     chain.isUnreachable = true;
     int before = listener.unavailable.get();
     chain.advance(10);
-    Await.until("the second outage is reported", () -> listener.unavailable.get() > before);
+    waitFor("the second outage is reported", () -> listener.unavailable.get() > before);
     chain.isUnreachable = false;
-    Await.until("the new blocks are read", () -> listener.readTo == chain.finalized);
+    waitFor("the new blocks are read", () -> listener.readTo == chain.finalized);
   }
 
   @Test
   void anErrorInAConnectorDoesNotStopTheFollower() {
     chain.injectedError = new StackOverflowError("wanted by the test");
     follower.start();
-    Await.until("the error is reported", () -> listener.unavailable.get() > 0);
+    waitFor("the error is reported", () -> listener.unavailable.get() > 0);
     chain.injectedError = null;
     follower.wake();
-    Await.until("read", () -> listener.readTo == chain.finalized);
+    waitFor("read", () -> listener.readTo == chain.finalized);
   }
 
   @Test
   void theInboxIsFollowedWhileTheOutboxIsUnreachable() {
     chain.isOutboxUnreachable = true;
     follower.start();
-    Await.until("the Inbox is reported", () -> listener.inboxUpdates.get() > 0);
+    waitFor("the Inbox is reported", () -> listener.inboxUpdates.get() > 0);
     int before = listener.inboxUpdates.get();
     chain.advance(1);
-    Await.until("the Inbox is reported again", () -> listener.inboxUpdates.get() > before);
+    waitFor("the Inbox is reported again", () -> listener.inboxUpdates.get() > before);
     assertEquals(0, listener.readTo);
   }
 
@@ -146,11 +147,11 @@ class FollowerThreadTest {
   void theOutboxIsReadWhileTheInboxIsUnreachable() {
     chain.isInboxUnreachable = true;
     follower.start();
-    Await.until("read", () -> listener.readTo == chain.finalized);
+    waitFor("read", () -> listener.readTo == chain.finalized);
     assertEquals(0, listener.inboxUpdates.get());
     assertTrue(listener.unavailable.get() > 0);
     chain.isInboxUnreachable = false;
-    Await.until("the Inbox is reported", () -> listener.inboxUpdates.get() > 0);
+    waitFor("the Inbox is reported", () -> listener.inboxUpdates.get() > 0);
   }
 
   @Test
@@ -158,11 +159,11 @@ class FollowerThreadTest {
   void readingPausesUnderBackpressureAndResumesWhenWoken() {
     listener.isWanted = false;
     follower.start();
-    Await.until("the chain is polled", () -> listener.inboxUpdates.get() > 0);
+    waitFor("the chain is polled", () -> listener.inboxUpdates.get() > 0);
     assertEquals(0, listener.readTo);
     listener.isWanted = true;
     follower.wake();
-    Await.until("read", () -> listener.readTo == chain.finalized);
+    waitFor("read", () -> listener.readTo == chain.finalized);
   }
 
   @Test
@@ -171,34 +172,33 @@ class FollowerThreadTest {
     OutboxCursor cursor = new OutboxCursor(new BlockRef(500, Blocks.hash(500)), 0, Hash32.ZERO);
     try (FollowerThread restarted = follower(Optional.of(cursor), 0)) {
       restarted.start();
-      Await.until("the reset is reported", () -> listener.behind == 500);
+      waitFor("the reset is reported", () -> listener.behind == 500);
       assertEquals(0, listener.readTo);
       chain.advance(401);
-      Await.until("the new blocks are read", () -> listener.readTo == 501);
+      waitFor("the new blocks are read", () -> listener.readTo == 501);
     }
   }
 
   @Test
   void recoveryFromAnOutageIsReportedWithoutANewBlock() {
     follower.start();
-    Await.until("a poll succeeds", () -> listener.responses.get() > 0);
+    waitFor("a poll succeeds", () -> listener.responses.get() > 0);
     chain.isUnreachable = true;
-    Await.until("the outage is reported", () -> listener.unavailable.get() > 1);
+    waitFor("the outage is reported", () -> listener.unavailable.get() > 1);
     int before = listener.responses.get();
     chain.isUnreachable = false;
-    Await.until(
-        "a poll succeeds again, without a new block", () -> listener.responses.get() > before);
+    waitFor("a poll succeeds again, without a new block", () -> listener.responses.get() > before);
   }
 
   @Test
   void aLostHeadNotificationDelaysReadingByAFewPollsOnly() {
     follower.start();
-    Await.until("read", () -> listener.readTo == chain.finalized);
+    waitFor("read", () -> listener.readTo == chain.finalized);
     chain.advance(1);
     chain.headListener.run();
-    Await.until("the new blocks are read", () -> listener.readTo == chain.finalized);
+    waitFor("the new blocks are read", () -> listener.readTo == chain.finalized);
     chain.advance(1);
-    Await.until(
+    waitFor(
         "the new block is read without a notification", () -> listener.readTo == chain.finalized);
   }
 
@@ -207,13 +207,13 @@ class FollowerThreadTest {
     chain.finalized = 100_000;
     try (FollowerThread restarted = follower(Optional.empty(), 99_700)) {
       restarted.start();
-      Await.until("events are read", () -> !chain.eventsFrom.isEmpty());
+      waitFor("events are read", () -> !chain.eventsFrom.isEmpty());
       assertEquals(99_700, chain.eventsFrom.peek());
     }
     chain.eventsFrom.clear();
     try (FollowerThread longOffline = follower(Optional.empty(), 7)) {
       longOffline.start();
-      Await.until("events are read", () -> !chain.eventsFrom.isEmpty());
+      waitFor("events are read", () -> !chain.eventsFrom.isEmpty());
       assertEquals(
           chain.finalized - LinkFollower.EVENT_CATCHUP_BLOCKS_MAX, chain.eventsFrom.peek());
     }
@@ -223,9 +223,9 @@ class FollowerThreadTest {
   void eventsAreReadOnceMoreWhenTheirBlocksAreFinal() {
     chain.deliveredIn = chain.finalized + 2;
     follower.start();
-    Await.until("both heads are read", () -> chain.eventsFrom.size() == 2);
+    waitFor("both heads are read", () -> chain.eventsFrom.size() == 2);
     chain.advance(2);
-    Await.until("read again", () -> chain.eventsFrom.size() == 3);
+    waitFor("read again", () -> chain.eventsFrom.size() == 3);
     assertEquals(List.of(100L, 101L, 101L), List.copyOf(chain.eventsFrom));
   }
 
@@ -237,10 +237,10 @@ class FollowerThreadTest {
   void everyBlockIsReadWhileEventsAreAwaited() {
     listener.isAwaiting = true;
     follower.start();
-    Await.until("read", () -> listener.readTo == chain.finalized);
+    waitFor("read", () -> listener.readTo == chain.finalized);
     int before = chain.eventsFrom.size();
     chain.advance(1);
-    Await.until("events are read without a delivery", () -> chain.eventsFrom.size() > before);
+    waitFor("events are read without a delivery", () -> chain.eventsFrom.size() > before);
   }
 
   @Test
@@ -250,10 +250,10 @@ class FollowerThreadTest {
         new OutboxRead.FinalityBroken(
             new BlockRef(5, Blocks.hash(5)), new BlockRef(5, Blocks.hash(55)));
     follower.start();
-    Await.until("the violation is reported", () -> listener.finalityViolations.get() == 1);
+    waitFor("the violation is reported", () -> listener.finalityViolations.get() == 1);
     int before = listener.inboxUpdates.get();
     chain.advance(1);
-    Await.until("followed", () -> listener.inboxUpdates.get() > before);
+    waitFor("followed", () -> listener.inboxUpdates.get() > before);
     assertEquals(1, listener.finalityViolations.get());
   }
 }

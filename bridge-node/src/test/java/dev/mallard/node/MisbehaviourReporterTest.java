@@ -1,5 +1,6 @@
 package dev.mallard.node;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bundle.Blocks;
@@ -83,7 +84,7 @@ final class MisbehaviourReporterTest {
 
     chain.reportStage = LieReport.Stage.BOND_LOST;
     reporter.proceed(0);
-    Await.until("settled evidence", this::isSettled);
+    waitFor("settled evidence", this::isSettled);
     close();
     open();
     reporter.proceed(0);
@@ -102,6 +103,6 @@ final class MisbehaviourReporterTest {
     chain.reportStage = LieReport.Stage.NO_LIE;
     seconds += 3_600;
     reporter.proceed(0);
-    Await.until("settled evidence", this::isSettled);
+    waitFor("settled evidence", this::isSettled);
   }
 }

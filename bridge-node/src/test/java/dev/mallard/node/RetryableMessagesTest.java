@@ -1,5 +1,6 @@
 package dev.mallard.node;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -54,7 +55,7 @@ class RetryableMessagesTest {
       retryable.onAnswerUnhandled(7, 12, 0);
       assertTrue(retryable.isAnyOpen(DAY));
       assertFalse(retryable.isAnyOpen(DAY + 1), "tracking must end, because it reads every block");
-      Await.until("the unhandled receipt is stored", () -> untaken(store).equals(Map.of(7L, 12L)));
+      waitFor("the unhandled receipt is stored", () -> untaken(store).equals(Map.of(7L, 12L)));
     }
     try (BridgeStore store = open()) {
       RetryableMessages kept = new RetryableMessages(store.messages(), IN, 0);
@@ -62,7 +63,7 @@ class RetryableMessagesTest {
       assertTrue(kept.isAnyOpen(0), "a reorg may still undo the retry");
       kept.onRetryFinalized(12);
       assertFalse(kept.isAnyOpen(0));
-      Await.until("the retry is stored", () -> untaken(store).isEmpty());
+      waitFor("the retry is stored", () -> untaken(store).isEmpty());
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.node;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,12 +25,8 @@ import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
-import dev.mallard.chain.Delivery;
-import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
-import dev.mallard.chain.Submission;
-import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.BridgeReplica;
@@ -40,6 +37,7 @@ import dev.mallard.replica.SharedBytes;
 import dev.mallard.replica.SourceStatus;
 import dev.mallard.replica.StreamMemory;
 import dev.mallard.replica.Topology;
+import dev.mallard.replica.UnusedSubmitter;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
@@ -154,7 +152,7 @@ class SourceStreamTest {
                   new RecordingTransport(),
                   store,
                   store.messages(),
-                  new NoSubmitter(),
+                  new UnusedSubmitter(),
                   key,
                   scheme,
                   () -> {},
@@ -182,24 +180,12 @@ class SourceStreamTest {
           local.replica(0),
           List.of(new PeerMessage.QuackMessage(ack.epoch(), proof)),
           done::incrementAndGet);
-      Await.until("the quack is processed", () -> done.get() > before);
+      waitFor("the quack is processed", () -> done.get() > before);
     }
 
     @Override
     public void close() {
       replica.close();
-    }
-  }
-
-  private static final class NoSubmitter implements DeliverySubmitter {
-    @Override
-    public Submission submit(Delivery delivery) {
-      throw new AssertionError("nothing is held, so nothing is submitted");
-    }
-
-    @Override
-    public SubmissionStatus check(Submission.Sent submission) {
-      throw new AssertionError("nothing was submitted");
     }
   }
 
@@ -265,10 +251,10 @@ class SourceStreamTest {
       source.replica.source().onOutbox(reading(bundles));
       for (long quacked = 0; quacked < bundles; quacked += WINDOW) {
         long windowEnd = quacked + WINDOW;
-        Await.until("a window crosses: " + source.status(), () -> bundlesSent() == windowEnd);
+        waitFor("a window crosses: " + source.status(), () -> bundlesSent() == windowEnd);
         source.onAck(ack(windowEnd));
       }
-      Await.until("all is quacked", () -> source.status().quacked() == bundles);
+      waitFor("all is quacked", () -> source.status().quacked() == bundles);
       assertEquals("", source.status().halted());
       assertEquals(5, done.get());
       assertTrue(source.replica.source().isReadWanted());
@@ -282,14 +268,14 @@ class SourceStreamTest {
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
       source.replica.source().onOutbox(reading(6, 200_000));
-      Await.until("reading pauses", () -> !source.replica.source().isReadWanted());
-      Await.until("certified", () -> source.status().certified() == 6);
+      waitFor("reading pauses", () -> !source.replica.source().isReadWanted());
+      waitFor("certified", () -> source.status().certified() == 6);
     }
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
-      Await.until("reading pauses again", () -> !source.replica.source().isReadWanted());
+      waitFor("reading pauses again", () -> !source.replica.source().isReadWanted());
       source.onAck(ack(6));
-      Await.until("reading resumes", () -> source.replica.source().isReadWanted());
+      waitFor("reading resumes", () -> source.replica.source().isReadWanted());
     }
   }
 
@@ -303,12 +289,12 @@ class SourceStreamTest {
         RunningReplica source = new RunningReplica(store, new StreamMemory(outgoing, outgoing))) {
       assertTrue(source.replica.source().isReadWanted());
       source.replica.source().onOutbox(reading(3, 2_000));
-      Await.until("crossed", () -> bundlesSent() == 3);
+      waitFor("crossed", () -> bundlesSent() == 3);
       assertFalse(source.replica.source().isReadWanted());
 
       source.onAck(ack(3));
 
-      Await.until("reading resumes", () -> source.replica.source().isReadWanted());
+      waitFor("reading resumes", () -> source.replica.source().isReadWanted());
       assertTrue(other.hasCapacity(3_000), "all shared memory was released");
     }
   }
@@ -321,10 +307,10 @@ class SourceStreamTest {
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
       source.replica.source().onOutbox(reading(3));
-      Await.until("crossed", () -> bundlesSent() == 3);
+      waitFor("crossed", () -> bundlesSent() == 3);
       var _ = remotes.add(new EpochStart(table(STREAM.destination(), second, next), 1));
-      Await.until("the new validator gets a message", () -> recipients.contains(next.address()));
-      Await.until(
+      waitFor("the new validator gets a message", () -> recipients.contains(next.address()));
+      waitFor(
           "quacked",
           () -> {
             // The ack is repeated, as nodes do, because the stream may not know the new validator
@@ -341,15 +327,15 @@ class SourceStreamTest {
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
       source.replica.source().onOutbox(reading(3));
-      Await.until("crossed", () -> bundlesSent() == 3);
+      waitFor("crossed", () -> bundlesSent() == 3);
     }
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
       RecoveredSource recovered = source.replica.recovered();
       assertEquals(3, recovered.lastSequence());
-      Await.until("certified again", () -> source.status().certified() == 3);
+      waitFor("certified again", () -> source.status().certified() == 3);
       source.onAck(ack(3));
-      Await.until("quacked", () -> source.status().quacked() == 3);
+      waitFor("quacked", () -> source.status().quacked() == 3);
     }
   }
 
@@ -363,9 +349,9 @@ class SourceStreamTest {
     }
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
-      Await.until("a window: " + source.status(), () -> source.status().certified() >= WINDOW);
+      waitFor("a window: " + source.status(), () -> source.status().certified() >= WINDOW);
       source.onAck(ack(2 * WINDOW));
-      Await.until("the rest: " + source.status(), () -> source.status().certified() == bundles);
+      waitFor("the rest: " + source.status(), () -> source.status().certified() == bundles);
       assertEquals("", source.status().halted());
     }
   }
@@ -395,13 +381,13 @@ class SourceStreamTest {
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
       source.replica.source().onOutbox(reading(3));
-      Await.until("crossed", () -> bundlesSent() == 3);
+      waitFor("crossed", () -> bundlesSent() == 3);
     }
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
-      Await.until("certified again", () -> source.status().certified() == 3);
+      waitFor("certified again", () -> source.status().certified() == 3);
       source.replica.source().onOutbox(readingAfter(3));
-      Await.until("the new one crosses", () -> bundlesSent() > 3);
+      waitFor("the new one crosses", () -> bundlesSent() > 3);
       assertEquals(4, bundlesSent());
     }
   }
@@ -422,16 +408,16 @@ class SourceStreamTest {
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
       source.onAck(ack(5));
-      Await.until("quacked", () -> source.status().quacked() == 5);
+      waitFor("quacked", () -> source.status().quacked() == 5);
     }
     try (BridgeStore store = open(folder);
         RunningReplica source = new RunningReplica(store)) {
       RecoveredSource recovered = source.replica.recovered();
       assertEquals(5, recovered.quacked());
       source.replica.source().onOutbox(reading(7));
-      Await.until("two more cross", () -> bundlesSent() == 2);
+      waitFor("two more cross", () -> bundlesSent() == 2);
       assertEquals("", source.status().halted());
-      Await.until("all bundles are certified", () -> source.status().certified() == 7);
+      waitFor("all bundles are certified", () -> source.status().certified() == 7);
     }
   }
 
@@ -442,7 +428,7 @@ class SourceStreamTest {
         RunningReplica source = new RunningReplica(store)) {
       SignedAck forged = new SignedAck(STREAM, Epoch.FIRST, 6, ack(5).signature());
       source.onAck(forged);
-      Await.until("done", () -> done.get() == 1);
+      waitFor("done", () -> done.get() == 1);
       assertEquals(List.of(PeerFault.BAD_SIGNATURE), List.copyOf(faults));
       assertEquals(0, source.status().quacked());
     }
@@ -456,9 +442,9 @@ class SourceStreamTest {
           .replica
           .source()
           .onFinalityBroken(new BlockRef(9, Blocks.hash(9)), new BlockRef(9, Blocks.hash(99)));
-      Await.until("halted", () -> source.status().halted().contains("replaced"));
+      waitFor("halted", () -> source.status().halted().contains("replaced"));
       source.onAck(ack(1));
-      Await.until("done", () -> done.get() == 1);
+      waitFor("done", () -> done.get() == 1);
       assertEquals(0, source.status().quacked());
     }
   }
@@ -473,7 +459,7 @@ class SourceStreamTest {
       assertEquals(List.of(PeerFault.BAD_SIGNATURE, PeerFault.BAD_SIGNATURE), List.copyOf(faults));
       source.onQuack(5, ack(remoteKey, Epoch.FIRST.next(), 5));
       source.onQuack(2, ack(2));
-      Await.until("the valid quack counts", () -> source.status().quacked() == 2);
+      waitFor("the valid quack counts", () -> source.status().quacked() == 2);
       assertEquals(2, faults.size(), "a peer may be an epoch ahead");
     }
   }
@@ -487,7 +473,7 @@ class SourceStreamTest {
       source.replica.source().onAcksWithdrawn();
       source.onQuack(5, ack(5));
       source.onAck(ack(2));
-      Await.until("the direct ack counts", () -> source.status().quacked() == 2);
+      waitFor("the direct ack counts", () -> source.status().quacked() == 2);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.node;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -45,13 +46,13 @@ class ThreadLoopTest {
   void anIdleLoopStopsTickingUntilWorkComes() {
     idle.set(true);
     loop.start(new CountingHandler());
-    Await.until("the first tick", () -> ticks.get() == 1);
+    waitFor("the first tick", () -> ticks.get() == 1);
     loop.post(() -> {
       steps.incrementAndGet();
       assertEquals(1, ticks.get());
       idle.set(false);
     });
-    Await.until("ticking resumes", () -> ticks.get() > 2 && steps.get() == 1);
+    waitFor("ticking resumes", () -> ticks.get() > 2 && steps.get() == 1);
   }
 
   @AfterEach
@@ -67,7 +68,7 @@ class ThreadLoopTest {
     assertFalse(loop.offer(steps::incrementAndGet, done::incrementAndGet));
     assertEquals(0, done.get());
     loop.start(new CountingHandler());
-    Await.until("three steps done", () -> steps.get() == 3 && done.get() == 3);
+    waitFor("three steps done", () -> steps.get() == 3 && done.get() == 3);
     assertTrue(loop.offer(steps::incrementAndGet, done::incrementAndGet));
   }
 
@@ -82,8 +83,8 @@ class ThreadLoopTest {
     assertTrue(loop.offer(steps::incrementAndGet, done::incrementAndGet));
     assertTrue(loop.offer(steps::incrementAndGet, done::incrementAndGet));
     loop.start(new CountingHandler());
-    Await.until("halted", () -> halts.get() == 1);
-    Await.until("all done callbacks have run", () -> done.get() == 3);
+    waitFor("halted", () -> halts.get() == 1);
+    waitFor("all done callbacks have run", () -> done.get() == 3);
     assertEquals(0, steps.get());
     assertFalse(loop.offer(steps::incrementAndGet, done::incrementAndGet));
     assertTrue(loop.isHalted());
@@ -94,20 +95,20 @@ class ThreadLoopTest {
   void aHaltInTheVeryFirstStepIsFollowedByNoTick() {
     loop.post(() -> loop.halt(new IllegalStateException("sick at once, says the test")));
     loop.start(new CountingHandler());
-    Await.until("the halt is reported", () -> halts.get() == 1);
+    waitFor("the halt is reported", () -> halts.get() == 1);
     assertEquals(0, ticks.get());
   }
 
   @Test
   void aHaltFromAnotherThreadEndsTicksAndIsReportedOnTheLoop() {
     loop.start(new CountingHandler());
-    Await.until("it ticks", () -> ticks.get() > 2);
+    waitFor("it ticks", () -> ticks.get() > 2);
     loop.halt(new IllegalStateException("the disk is sick, says the test"));
     loop.halt(new IllegalStateException("said twice"));
-    Await.until("the halt is reported", () -> halts.get() == 1);
+    waitFor("the halt is reported", () -> halts.get() == 1);
     int last = ticks.get();
     Thread thread = haltedOn.get();
-    Await.until("the loop's thread ends", () -> thread != null && !thread.isAlive());
+    waitFor("the loop's thread ends", () -> thread != null && !thread.isAlive());
     assertEquals(last, ticks.get());
     assertEquals("loop-under-test", String.valueOf(thread == null ? null : thread.getName()));
     assertEquals(1, halts.get());

@@ -1,5 +1,6 @@
 package dev.mallard.node;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,7 +19,7 @@ class ThreadWorkersTest {
               },
               failed::incrementAndGet));
       assertTrue(workers.offer(worked::incrementAndGet, failed::incrementAndGet));
-      Await.until("both ended", () -> failed.get() == 1 && worked.get() == 1);
+      waitFor("both ended", () -> failed.get() == 1 && worked.get() == 1);
     }
   }
 }

@@ -29,12 +29,8 @@ import dev.mallard.certify.Validators;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
-import dev.mallard.chain.Delivery;
-import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
-import dev.mallard.chain.Submission;
-import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.BridgeAddress;
@@ -107,7 +103,7 @@ class PeerRouterTest {
                 transport,
                 journal,
                 new NoIndex(),
-                new NoSubmitter(),
+                new UnusedSubmitter(),
                 signer,
                 scheme,
                 readerWoken::incrementAndGet,
@@ -154,18 +150,6 @@ class PeerRouterTest {
         throw new SignerUnavailableException("away, as the test wants it", new IOException());
       }
       return key.sign(text);
-    }
-  }
-
-  private static final class NoSubmitter implements DeliverySubmitter {
-    @Override
-    public Submission submit(Delivery delivery) {
-      throw new AssertionError("nothing is held, so nothing is submitted");
-    }
-
-    @Override
-    public SubmissionStatus check(Submission.Sent submission) {
-      throw new AssertionError("nothing was submitted");
     }
   }
 

@@ -10,7 +10,6 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
-import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
@@ -18,8 +17,6 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
-import dev.mallard.chain.Submission;
-import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -179,17 +176,7 @@ public final class PrunedChain implements ChainConnector, ValidatorList {
 
   @Override
   public DeliverySubmitter submitter(StreamId incoming) {
-    return new DeliverySubmitter() {
-      @Override
-      public Submission submit(Delivery delivery) {
-        throw new AssertionError("nothing is due");
-      }
-
-      @Override
-      public SubmissionStatus check(Submission.Sent submission) {
-        throw new AssertionError("nothing was submitted");
-      }
-    };
+    return new UnusedSubmitter();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.mallard.store;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static dev.mallard.store.StoreFixtures.IN;
 import static dev.mallard.store.StoreFixtures.OUT;
 import static dev.mallard.store.StoreFixtures.await;
@@ -339,7 +340,7 @@ class BridgeStoreTest {
       await(future);
     }
     assertEquals(accepted.size(), store.loadDestination(IN).held().size());
-    StoreFixtures.eventually("the queue has capacity again", () -> store.hasCapacity(1_000));
+    waitFor("the queue has capacity again", () -> store.hasCapacity(1_000));
     assertFalse(store.hasCapacity(d.journalQueueBytesMax() + 1));
     assertTrue(store.failure().isEmpty());
   }

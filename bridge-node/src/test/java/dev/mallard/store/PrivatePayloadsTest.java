@@ -1,10 +1,10 @@
 package dev.mallard.store;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static dev.mallard.store.StoreFixtures.ENTRIES;
 import static dev.mallard.store.StoreFixtures.IN;
 import static dev.mallard.store.StoreFixtures.OUT;
 import static dev.mallard.store.StoreFixtures.await;
-import static dev.mallard.store.StoreFixtures.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -127,15 +127,15 @@ class PrivatePayloadsTest {
     PayloadEraser eraser = erase();
 
     eraser.onReceipted(OUT, 3 * ENTRIES - 1);
-    eventually("bodies 1 and 2 are erased", () -> !isOnDisk(1) && !isOnDisk(2));
+    waitFor("bodies 1 and 2 are erased", () -> !isOnDisk(1) && !isOnDisk(2));
     assertTrue(store.readHeaderIfContiguous(OUT, 3, 4).isPresent());
 
     eraser.onReceipted(OUT, 4 * ENTRIES);
-    eventually("body 3 is erased", () -> !isOnDisk(3));
+    waitFor("body 3 is erased", () -> !isOnDisk(3));
     assertEquals(secret(4), store.loadSource(OUT).outbound().getFirst().body());
 
     quack(4);
-    eventually("body 4 is erased", () -> !isOnDisk(4));
+    waitFor("body 4 is erased", () -> !isOnDisk(4));
   }
 
   @Test
@@ -144,10 +144,10 @@ class PrivatePayloadsTest {
     build(2);
     quack(2);
     erase().onReceipted(OUT, 2 * ENTRIES);
-    eventually("the bodies are erased", () -> !isOnDisk(1) && !isOnDisk(2));
+    waitFor("the bodies are erased", () -> !isOnDisk(1) && !isOnDisk(2));
 
     build(1);
-    eventually("body 1 is erased again", () -> !isOnDisk(1));
+    waitFor("body 1 is erased again", () -> !isOnDisk(1));
 
     assertEquals(Optional.of(StoreFixtures.attestation(OUT, 1)), store.readAttested(OUT, 1));
     Attestation other =
@@ -155,7 +155,7 @@ class PrivatePayloadsTest {
     assertInstanceOf(
         ConflictingWriteException.class,
         StoreFixtures.failureOf(store.commit(List.of(new StoreWrite.HighWater(other)))));
-    eventually("the contradiction is kept", () -> store.contradiction().isPresent());
+    waitFor("the contradiction is kept", () -> store.contradiction().isPresent());
   }
 
   @Test
@@ -165,11 +165,11 @@ class PrivatePayloadsTest {
     assertTrue(isOnDisk(1));
 
     erase().retain(IN, 0);
-    eventually("executed bundles are erased", () -> !isOnDisk(1) && !isOnDisk(2_999));
+    waitFor("executed bundles are erased", () -> !isOnDisk(1) && !isOnDisk(2_999));
     assertEquals(List.of(StoreFixtures.header(IN, 3_000)), store.loadDestination(IN).held());
 
     receive(3_001, 3_001, 3_001);
-    eventually("the rest is erased", () -> !isOnDisk(3_000) && !isOnDisk(3_001));
+    waitFor("the rest is erased", () -> !isOnDisk(3_000) && !isOnDisk(3_001));
     reopen();
     assertEquals(
         new RecoveredDestination(3_001, 3_001 * ENTRIES, List.of()), store.loadDestination(IN));
@@ -181,7 +181,7 @@ class PrivatePayloadsTest {
 
     erase().retain(IN, 1);
 
-    eventually("bundle 1 is erased", () -> !isOnDisk(1));
+    waitFor("bundle 1 is erased", () -> !isOnDisk(1));
     assertTrue(store.readInbound(IN, 2).isPresent());
   }
 

@@ -28,7 +28,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -167,19 +166,5 @@ public final class StoreFixtures {
       return e.getCause();
     }
     throw new AssertionError("the commit succeeded");
-  }
-
-  public interface Condition {
-    boolean holds() throws Exception;
-  }
-
-  public static void eventually(String description, Condition condition) throws Exception {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    while (!condition.holds()) {
-      if (System.nanoTime() > deadline) {
-        throw new AssertionError("never happened: " + description);
-      }
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,8 +20,7 @@ import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.net.TestPorts;
-import dev.mallard.node.Await;
+import dev.mallard.fixture.TestPorts;
 import dev.mallard.node.MallardNode;
 import dev.mallard.node.NodeEnvironment;
 import dev.mallard.provider.LedgerChain;
@@ -60,7 +60,7 @@ final class PluginFamilyTest {
         };
     try (MallardNode node = MallardNode.start(config, environment)) {
       assertEquals(List.of("start"), calls);
-      Await.until(
+      waitFor(
           "its health check",
           () ->
               node.view().status().health().stream().anyMatch(row -> row.detail().equals("lags")));

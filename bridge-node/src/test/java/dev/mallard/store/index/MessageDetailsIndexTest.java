@@ -1,9 +1,9 @@
 package dev.mallard.store.index;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static dev.mallard.store.StoreFixtures.IN;
 import static dev.mallard.store.StoreFixtures.OUT;
 import static dev.mallard.store.StoreFixtures.address;
-import static dev.mallard.store.StoreFixtures.eventually;
 import static dev.mallard.store.StoreFixtures.hash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -120,7 +120,7 @@ class MessageDetailsIndexTest {
   }
 
   private void awaitMessage(StreamId stream, long message) throws Exception {
-    eventually("the update is indexed", () -> index.find(stream, message).isPresent());
+    waitFor("the update is indexed", () -> index.find(stream, message).isPresent());
   }
 
   private boolean has(StreamId stream, Predicate<MessageRecord> predicate) throws StoreException {
@@ -192,13 +192,13 @@ class MessageDetailsIndexTest {
     addTransfer(IN, 1, BOB, ALICE);
     index.onOutcomes(IN, 1, List.of(Outcome.FAILED), MessageStage.EXECUTED, hash(70), 9_999);
     index.onFailure(IN, 1, Bytes.of(1, 2, 3, 4));
-    eventually("it is executed", () -> has(IN, message -> message.status().outcome().isPresent()));
+    waitFor("it is executed", () -> has(IN, message -> message.status().outcome().isPresent()));
     assertEquals(List.of(atSource(hash(1), 7, Optional.empty())), index.facts(OUT, 1));
     assertEquals(List.of(), index.facts(IN, 1), "its block is not finalized");
     assertEquals(List.of(), index.facts(IN, 2), "the message is unknown");
 
     index.onFinal(IN, 1, List.of(Outcome.FAILED), MessageStage.EXECUTED, hash(71), 8_000);
-    eventually("it is final", () -> !index.facts(IN, 1).isEmpty());
+    waitFor("it is final", () -> !index.facts(IN, 1).isEmpty());
     assertEquals(List.of(failed(hash(71), 8, Bytes.of(1, 2, 3, 4))), index.facts(IN, 1));
     assertEquals(
         Optional.of(hash(71)),
@@ -214,7 +214,7 @@ class MessageDetailsIndexTest {
     index.onFact(IN, 1, MessageStage.SENT, atSource(hash(80), 5, Optional.empty()));
     index.onFact(OUT, 1, MessageStage.EXECUTED, failed(hash(81), 6, Bytes.of(9)));
     index.onOutcomes(OUT, 1, List.of(Outcome.EXPIRED), MessageStage.RECEIPT, hash(82), 9_000);
-    eventually(
+    waitFor(
         "its receipt is there",
         () -> has(OUT, message -> message.status().receiptTransaction().isPresent()));
     close();
@@ -239,7 +239,7 @@ class MessageDetailsIndexTest {
     index.onOutcomes(IN, 1, List.of(Outcome.EXECUTED), MessageStage.EXECUTED, hash(70), 9_000);
     TransferDelay falseDelay = new TransferDelay(7, TransferDelay.State.CANCELLED, 0);
     index.onFact(IN, 1, MessageStage.RECEIPT, atSource(hash(80), 5, Optional.of(falseDelay)));
-    eventually(
+    waitFor(
         "its receipt is there",
         () -> has(IN, message -> message.status().has(MessageStage.RECEIPT)));
     assertEquals(Optional.empty(), find(IN, 1).status().delay());
@@ -252,7 +252,7 @@ class MessageDetailsIndexTest {
     addTransfer(OUT, 1, ALICE, BOB);
     index.onFact(OUT, 1, MessageStage.EXECUTED, executed(hash(81), 6, Optional.empty()));
     index.onFact(OUT, 1, MessageStage.EXECUTED, executed(hash(82), 7, Optional.empty()));
-    eventually("the last one is listed", () -> countOf(hash(82)) == 1);
+    waitFor("the last one is listed", () -> countOf(hash(82)) == 1);
     assertEquals(0, countOf(hash(81)));
   }
 
@@ -279,17 +279,17 @@ class MessageDetailsIndexTest {
     index.onEntries(IN, 1, 1, List.of(retryableEntry()), List.of());
     index.onOutcomes(IN, 1, List.of(Outcome.FAILED), MessageStage.EXECUTED, hash(70), 9_000);
     index.onFinal(IN, 1, List.of(Outcome.FAILED), MessageStage.EXECUTED, hash(70), 8_000);
-    eventually("its failure is final", () -> !index.facts(IN, 1).isEmpty());
+    waitFor("its failure is final", () -> !index.facts(IN, 1).isEmpty());
     assertTrue(index.isRetryable(IN, 1));
     index.onRetried(IN, 1, hash(71), 20_000, false);
-    eventually(
+    waitFor(
         "the retry is indexed",
         () -> has(IN, m -> m.status().outcome().equals(Optional.of(Outcome.EXECUTED))));
     assertEquals(Optional.of(hash(71)), find(IN, 1).status().deliveryTransaction());
     assertEquals(
         hash(70), index.facts(IN, 1).getFirst().transaction(), "the retry is not finalized");
     index.onRetried(IN, 1, hash(71), 20_000, true);
-    eventually("that is final", () -> index.facts(IN, 1).getFirst().transaction().equals(hash(71)));
+    waitFor("that is final", () -> index.facts(IN, 1).getFirst().transaction().equals(hash(71)));
   }
 
   /** The source's nodes repeat their request, because a retry can change the outcome. */
@@ -298,7 +298,7 @@ class MessageDetailsIndexTest {
     addTransfer(OUT, 1, ALICE, BOB);
     index.onFact(OUT, 1, MessageStage.EXECUTED, failed(hash(81), 6, Bytes.of(9)));
     index.onFact(OUT, 1, MessageStage.EXECUTED, executed(hash(82), 7, Optional.empty()));
-    eventually(
+    waitFor(
         "the retry is indexed",
         () -> has(OUT, m -> m.status().outcome().equals(Optional.of(Outcome.EXECUTED))));
   }
@@ -308,10 +308,10 @@ class MessageDetailsIndexTest {
   void aRetriedMessageIsShownAsExecutedAtTheSourceDespiteItsReceipt() throws Exception {
     index.onEntries(OUT, 1, 1, List.of(retryableEntry()), List.of(hash(1)));
     index.onOutcomes(OUT, 1, List.of(Outcome.FAILED), MessageStage.RECEIPT, hash(82), 9_000);
-    eventually(
+    waitFor(
         "it failed", () -> has(OUT, m -> m.status().outcome().equals(Optional.of(Outcome.FAILED))));
     index.onFact(OUT, 1, MessageStage.EXECUTED, executed(hash(81), 6, Optional.empty()));
-    eventually(
+    waitFor(
         "the retry is indexed",
         () -> has(OUT, m -> m.status().outcome().equals(Optional.of(Outcome.EXECUTED))));
   }
@@ -324,9 +324,9 @@ class MessageDetailsIndexTest {
     TransferDelay other = new TransferDelay(12, TransferDelay.State.PAUSE, 0);
     index.onDelay(IN, 1, one, false);
     index.onDelay(IN, 2, other, false);
-    eventually("they wait", () -> index.delayed(IN, false).size() == 2);
+    waitFor("they wait", () -> index.delayed(IN, false).size() == 2);
     index.onDelay(IN, 1, one.ended(TransferDelay.State.RELEASED), false);
-    eventually("one is paid", () -> index.delayed(IN, false).size() == 1);
+    waitFor("one is paid", () -> index.delayed(IN, false).size() == 1);
     close();
     open();
     assertEquals(Map.of(2L, other), index.delayed(IN, false));
@@ -345,7 +345,7 @@ class MessageDetailsIndexTest {
     index.onDelay(IN, 1, delay.ended(TransferDelay.State.RELEASED), false);
     index.onDelay(IN, 1, delay, true);
     index.onFinal(IN, 1, List.of(Outcome.EXECUTED), MessageStage.EXECUTED, hash(70), 8_000);
-    eventually("it is final", () -> !index.facts(IN, 1).isEmpty());
+    waitFor("it is final", () -> !index.facts(IN, 1).isEmpty());
     EntryFact fact = executed(hash(70), 8, Optional.of(delay));
     assertEquals(List.of(fact), index.facts(IN, 1));
     assertEquals(Optional.empty(), find(IN, 1).delayedOn(), "the destination has seen the release");
@@ -353,12 +353,12 @@ class MessageDetailsIndexTest {
     addTransfer(OUT, 1, ALICE, BOB);
     index.onOutcomes(OUT, 1, List.of(Outcome.EXECUTED), MessageStage.RECEIPT, hash(71), 9_000);
     index.onFact(OUT, 1, MessageStage.EXECUTED, fact);
-    eventually("the update is indexed", () -> has(OUT, message -> message.delayedOn().isPresent()));
+    waitFor("the update is indexed", () -> has(OUT, message -> message.delayedOn().isPresent()));
     assertEquals(Optional.of(OUT.destination()), find(OUT, 1).delayedOn());
     assertEquals(Map.of(), index.delayed(OUT, false), "the payout is not on the local chain");
     TransferDelay paid = delay.ended(TransferDelay.State.RELEASED);
     index.onFact(OUT, 1, MessageStage.EXECUTED, executed(hash(70), 8, Optional.of(paid)));
-    eventually("they are paid", () -> has(OUT, message -> message.delayedOn().isEmpty()));
+    waitFor("they are paid", () -> has(OUT, message -> message.delayedOn().isEmpty()));
   }
 
   @Test
@@ -370,14 +370,14 @@ class MessageDetailsIndexTest {
     index.onDelay(OUT, 1, delay, true);
     index.onFinal(OUT, 1, List.of(Outcome.FAILED), MessageStage.RECEIPT, hash(72), 9_000);
     index.onFinal(OUT, 1, List.of(Outcome.FAILED), MessageStage.RECEIPT, hash(73), 9_500);
-    eventually("both are final", () -> index.facts(OUT, 1).size() == 2);
+    waitFor("both are final", () -> index.facts(OUT, 1).size() == 2);
     EntryFact receipt = atSource(hash(72), 9, Optional.of(delay));
     assertEquals(List.of(atSource(hash(1), 7, Optional.empty()), receipt), index.facts(OUT, 1));
 
     addTransfer(IN, 1, BOB, ALICE);
     index.onOutcomes(IN, 1, List.of(Outcome.FAILED), MessageStage.EXECUTED, hash(70), 9_000);
     index.onFact(IN, 1, MessageStage.RECEIPT, receipt);
-    eventually("the update is indexed", () -> has(IN, message -> message.delayedOn().isPresent()));
+    waitFor("the update is indexed", () -> has(IN, message -> message.delayedOn().isPresent()));
     MessageRecord refused = find(IN, 1);
     assertEquals(Optional.of(IN.source()), refused.delayedOn());
     assertEquals(Optional.of(hash(72)), refused.status().receiptTransaction());
@@ -392,15 +392,13 @@ class MessageDetailsIndexTest {
     addTransfer(OUT, 1, ALICE, BOB);
     index.onOutcomes(OUT, 1, List.of(Outcome.FAILED), MessageStage.RECEIPT, hash(72), 9_000);
     index.onAnswer(OUT, 1, 12);
-    eventually(
-        "the update is indexed", () -> has(OUT, m -> m.status().untakenAnswer().isPresent()));
+    waitFor("the update is indexed", () -> has(OUT, m -> m.status().untakenAnswer().isPresent()));
     assertEquals(Optional.of(new MessageId(IN, 12)), find(OUT, 1).status().untakenAnswer());
     close();
     open();
     assertEquals(Map.of(1L, 12L), index.untakenAnswers(OUT));
     index.onAnswer(OUT, 1, 0);
-    eventually(
-        "the response is handled", () -> has(OUT, m -> m.status().untakenAnswer().isEmpty()));
+    waitFor("the response is handled", () -> has(OUT, m -> m.status().untakenAnswer().isEmpty()));
     assertEquals(Map.of(), index.untakenAnswers(OUT));
   }
 

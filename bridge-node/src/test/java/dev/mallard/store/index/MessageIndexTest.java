@@ -1,8 +1,8 @@
 package dev.mallard.store.index;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static dev.mallard.store.StoreFixtures.IN;
 import static dev.mallard.store.StoreFixtures.OUT;
-import static dev.mallard.store.StoreFixtures.eventually;
 import static dev.mallard.store.StoreFixtures.hash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -101,7 +101,7 @@ class MessageIndexTest {
   }
 
   private void awaitStage(StreamId stream, long index, MessageStage stage) throws Exception {
-    eventually(
+    waitFor(
         "message " + index + " is " + stage,
         () -> index().find(stream, index).map(m -> m.status().has(stage)).orElse(false));
   }
@@ -144,7 +144,7 @@ class MessageIndexTest {
     OutboxEntry entry =
         new OutboxEntry(index, sender(0), recipient, 50_000, 0, 0, BigInteger.ONE, Bytes.EMPTY);
     index().onEntries(stream, 4, 2, List.of(entry), List.of());
-    eventually("the message is indexed", () -> index().find(stream, index).isPresent());
+    waitFor("the message is indexed", () -> index().find(stream, index).isPresent());
   }
 
   @Test
@@ -293,14 +293,14 @@ class MessageIndexTest {
     for (long first = 1; first <= 5_001; first += 100) {
       addMessages(OUT, first, first + 99);
     }
-    eventually(
+    waitFor(
         "the oldest are pruned",
         () -> index().find(OUT, 5_100).isPresent() && index().find(OUT, 4_100).isEmpty());
     assertEquals(descending(5_100, 4_101), indices(ALL, 200));
     close();
     open();
     addMessages(OUT, 5_101, 5_101);
-    eventually("one in, one out", () -> index().find(OUT, 4_101).isEmpty());
+    waitFor("one in, one out", () -> index().find(OUT, 4_101).isEmpty());
     assertEquals(descending(5_101, 4_102), indices(ALL, 200));
     MessageQuery ofSender =
         new MessageQuery(
@@ -358,7 +358,7 @@ class MessageIndexTest {
     List<Outcome> many = Collections.nCopies(65_530, Outcome.EXECUTED);
     index().onOutcomes(OUT, 1, many, MessageStage.RECEIPT, hash(1), 5);
     addMessages(OUT, 1, 1);
-    eventually("indexing continues", () -> index().find(OUT, 1).isPresent());
+    waitFor("indexing continues", () -> index().find(OUT, 1).isPresent());
     assertEquals(Optional.empty(), store.indexFailure());
   }
 
@@ -368,7 +368,7 @@ class MessageIndexTest {
     addMessages(OUT, 1, 20_001);
     assertEquals(20_001, store.metrics().get(StoreMetrics.Counter.INDEX_LOST_MESSAGES));
     addMessages(OUT, 1, 1);
-    eventually("indexing continues", () -> index().find(OUT, 1).isPresent());
+    waitFor("indexing continues", () -> index().find(OUT, 1).isPresent());
   }
 
   @Test
@@ -398,7 +398,7 @@ class MessageIndexTest {
     addMessages(OUT, 1, 5);
     index().onStage(OUT, 2, 3, MessageStage.QUACKED, 9);
     index().onFailure(OUT, 4, Bytes.EMPTY);
-    eventually("all three changes are reported", () -> readable.size() == 3);
+    waitFor("all three changes are reported", () -> readable.size() == 3);
     assertEquals(
         List.of(
             new MessageIndex.Change(OUT, 1, 5),

@@ -1,10 +1,10 @@
 package dev.mallard.store.kv;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.store.StoreFixtures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +75,7 @@ class DrainingThreadTest {
               thread.close();
               interrupted.complete(Thread.currentThread().isInterrupted());
             });
-    StoreFixtures.eventually("closing", () -> thread.withLock(thread::isClosing));
+    waitFor("closing", () -> thread.withLock(thread::isClosing));
     resume.countDown();
     closer.join();
     assertTrue(interrupted.join());

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.GoModule;
-import dev.mallard.chain.TestPorts;
 import dev.mallard.chain.kit.Eventually;
+import dev.mallard.fixture.TestPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.chain.TestPorts;
 import dev.mallard.chain.kit.Eventually;
+import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.net.ConnectException;

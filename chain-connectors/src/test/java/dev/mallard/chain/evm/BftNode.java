@@ -2,8 +2,8 @@ package dev.mallard.chain.evm;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.GoModule;
-import dev.mallard.chain.TestPorts;
 import dev.mallard.chain.kit.Eventually;
+import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;

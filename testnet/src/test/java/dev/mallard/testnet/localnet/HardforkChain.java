@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet;
 
+import static dev.mallard.fixture.Waiter.waitIgnoringExceptions;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.SignatureSchemes;
@@ -215,17 +215,7 @@ final class HardforkChain implements AutoCloseable {
   }
 
   static void await(String description, Callable<Boolean> condition) {
-    assertTrue(
-        Await.until(
-            Duration.ofMinutes(2),
-            () -> {
-              try {
-                return condition.call();
-              } catch (Exception notYet) {
-                return false;
-              }
-            }),
-        description);
+    waitIgnoringExceptions(Duration.ofMinutes(2), Await.POLL, () -> description, condition);
   }
 
   @Override

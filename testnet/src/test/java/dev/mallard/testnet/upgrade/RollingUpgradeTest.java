@@ -1,5 +1,6 @@
 package dev.mallard.testnet.upgrade;
 
+import static dev.mallard.fixture.Waiter.waitIgnoringExceptions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,7 +14,6 @@ import dev.mallard.testnet.demo.StreamEvidence;
 import dev.mallard.testnet.demo.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.demo.SupplyEvidence;
 import dev.mallard.testnet.demo.TokenBridgeClient;
-import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkState;
@@ -203,14 +203,6 @@ final class RollingUpgradeTest {
   }
 
   private static void await(String description, Callable<Boolean> condition) {
-    assertTrue(Await.until(TIMEOUT, Duration.ofMillis(250), () -> holds(condition)), description);
-  }
-
-  private static boolean holds(Callable<Boolean> condition) {
-    try {
-      return condition.call();
-    } catch (Exception notYet) {
-      return false;
-    }
+    waitIgnoringExceptions(TIMEOUT, Duration.ofMillis(250), () -> description, condition);
   }
 }
