@@ -277,11 +277,6 @@
       </dependency>
       <dependency>
         <groupId>io.consensys.tuweni</groupId>
-        <artifactId>tuweni-units</artifactId>
-        <version>${tuweni.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.consensys.tuweni</groupId>
         <artifactId>tuweni-rlp</artifactId>
         <version>${tuweni.version}</version>
       </dependency>

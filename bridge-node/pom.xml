@@ -89,10 +89,6 @@
     </dependency>
     <dependency>
       <groupId>io.consensys.tuweni</groupId>
-      <artifactId>tuweni-units</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.consensys.tuweni</groupId>
       <artifactId>tuweni-rlp</artifactId>
     </dependency>
     <dependency>

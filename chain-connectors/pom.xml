@@ -39,10 +39,6 @@
       <artifactId>tuweni-bytes</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.consensys.tuweni</groupId>
-      <artifactId>tuweni-units</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>
