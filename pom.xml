@@ -65,54 +65,37 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <kafka.version>4.4.0</kafka.version>
-    <jackson-annotations.version>2.21</jackson-annotations.version>
+    <jackson.version>3.2.3</jackson.version>
     <kotlin.version>2.3.10</kotlin.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <prometheus.version>1.4.3</prometheus.version>
-    <logback.version>1.5.18</logback.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <secp256k1.version>0.23.0</secp256k1.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <tcnative.version>2.0.75.Final</tcnative.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <tuweni.version>2.7.2</tuweni.version>
-    <vertx.version>5.0.10</vertx.version>
-    <vertx-grpc.version>5.0.7</vertx-grpc.version>
-    <web3j.version>6.0.0</web3j.version>
+    <vertx.version>5.2.3</vertx.version>
+    <web3j.version>6.1.0</web3j.version>
     <web3j-codegen.version>5.0.2</web3j-codegen.version>
 
     <!-- tests -->
-    <archunit.version>1.4.1</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <awaitility.version>4.4.0</awaitility.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <junit.version>5.13.4</junit.version>
+    <junit.version>6.1.3</junit.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- web3j 6 needs JsonSerializeAs, which the Vert.x BOM's 2.18 doesn't have. -->
+      <!-- Before the Vert.x BOM, whose Jackson is older than the one that web3j is built with. -->
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-annotations</artifactId>
-        <version>${jackson-annotations.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-tcnative-classes</artifactId>
-        <version>${tcnative.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-tcnative-boringssl-static</artifactId>
-        <version>${tcnative.version}</version>
-        <classifier>linux-x86_64</classifier>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-tcnative-boringssl-static</artifactId>
-        <version>${tcnative.version}</version>
-        <classifier>linux-aarch_64</classifier>
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId>
@@ -194,25 +177,18 @@
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
-        <artifactId>vertx-grpc-client</artifactId>
-        <version>${vertx-grpc.version}</version>
-        <exclusions>
-          <!-- Declared, but never called. -->
-          <exclusion>
-            <groupId>com.google.guava</groupId>
-            <artifactId>guava</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc-common</artifactId>
-        <version>${vertx-grpc.version}</version>
+        <version>${vertx.version}</version>
         <exclusions>
           <!-- The full runtime and its JSON printer; protobuf-javalite has classes of the same names. -->
           <exclusion>
             <groupId>com.google.protobuf</groupId>
             <artifactId>*</artifactId>
+          </exclusion>
+          <!-- Declared, but never called. -->
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>guava</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
@@ -273,6 +249,12 @@
       <dependency>
         <groupId>io.consensys.tuweni</groupId>
         <artifactId>tuweni-bytes</artifactId>
+        <version>${tuweni.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Only web3j uses it. This keeps it at the version of the other Tuweni jars. -->
+        <groupId>io.consensys.tuweni</groupId>
+        <artifactId>tuweni-units</artifactId>
         <version>${tuweni.version}</version>
       </dependency>
       <dependency>

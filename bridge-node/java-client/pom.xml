@@ -24,8 +24,6 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <!-- the one that web3j brings to the nodes -->
-      <version>3.1.0</version>
     </dependency>
     <dependency>
       <!-- Only to compile: it marks what was generated. -->

@@ -8,7 +8,7 @@
   </appender>
   <logger name="dev.mallard" level="${MALLARD_LOG_LEVEL:-INFO}"/>
   <!-- Warns of each connection to etcd that closes; the failed call tells the cause. -->
-  <logger name="io.vertx.core.http.impl.HttpClientConnectionInternal" level="OFF"/>
+  <logger name="io.vertx.core.http.impl.HttpClientConnection" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>
   </root>

@@ -16,7 +16,7 @@ import io.netty.channel.socket.InternetProtocolFamily;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.TcpConfig;
 import io.vertx.core.spi.transport.Transport;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +47,8 @@ final class SingleThreadTransport implements Transport, io.vertx.core.transport.
    * body for each client that reads it slowly.
    */
   @Override
-  public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
-    Transport.super.configure(options, domainSocket, bootstrap);
+  public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap bootstrap) {
+    Transport.super.configure(config, domainSocket, bootstrap);
     bootstrap
         .childOption(ChannelOption.ALLOCATOR, UnpooledByteBufAllocator.DEFAULT)
         .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES));
@@ -70,8 +70,8 @@ final class SingleThreadTransport implements Transport, io.vertx.core.transport.
   }
 
   @Override
-  public DatagramChannel datagramChannel() {
-    return new NioDatagramChannel();
+  public ChannelFactory<? extends DatagramChannel> datagramChannelFactory() {
+    return NioDatagramChannel::new;
   }
 
   @Override

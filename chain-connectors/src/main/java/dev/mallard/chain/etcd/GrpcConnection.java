@@ -85,6 +85,8 @@ final class GrpcConnection {
     this.agent = agent;
     this.http = http;
     this.grpc = new SizeLimitedClient(http);
+    // Vert.x applies the client's option for this window only to pooled connections.
+    http.setWindowSize(CONNECTION_WINDOW_BYTES);
     http.exceptionHandler(_ -> retire()).shutdownHandler(_ -> retire()).closeHandler(_ -> close());
     scheduleKeepAlive();
   }
@@ -137,8 +139,7 @@ final class GrpcConnection {
             .setHttp2ClearTextUpgrade(false)
             .setConnectTimeout((int) CONNECT_TIMEOUT.toMillis())
             .setInitialSettings(
-                new Http2Settings().setInitialWindowSize(CALL_WINDOW_BYTES).setPushEnabled(false))
-            .setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES);
+                new Http2Settings().setInitialWindowSize(CALL_WINDOW_BYTES).setPushEnabled(false));
     tls.ifPresent(config ->
         options
             .setSsl(true)

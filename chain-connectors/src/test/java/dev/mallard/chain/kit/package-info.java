@@ -4,7 +4,7 @@
  *
  * <ol>
  *   <li>Depend on {@code dev.mallard:chain-connectors}, type {@code test-jar}, scope {@code test},
- *       and on JUnit 5.
+ *       and on JUnit 6.
  *   <li>Implement {@link dev.mallard.chain.kit.ChainUnderTest}, which starts your chain, sends
  *       entries and finalizes blocks.
  *   <li>Extend {@link dev.mallard.chain.kit.ConnectorKit} and return your implementation from
