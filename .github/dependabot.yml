@@ -1,0 +1,60 @@
+# Each ecosystem gets one pull request a month for its minor and patch updates, because a CI run takes about an hour.
+version: 2
+updates:
+  - package-ecosystem: maven
+    directories:
+      - / # with all its modules
+      - /chain-connectors/examples/jdbc-ledger
+      - /config/fuzz
+      - /config/interfaces
+      - /testnet/src/main/kafka
+    schedule:
+      interval: monthly
+    groups:
+      maven:
+        update-types: [minor, patch]
+
+  - package-ecosystem: npm
+    directories:
+      - /bridge-node/src/main/web
+      - /bridge-node/src/main/web/client
+      - /config
+      - /contracts-abi
+      - /contracts-abi/src/main/npm
+      - /testnet/src/main/lodestar
+    schedule:
+      interval: monthly
+    groups:
+      npm:
+        update-types: [minor, patch]
+        # These change the contracts' bytecode, so each needs its own review and a new compiled.json.br.
+        exclude-patterns: [solc, '@openzeppelin/contracts']
+
+  - package-ecosystem: gomod
+    directories:
+      - /testnet/src/main/abci
+      - /testnet/src/main/avalanche
+      - /testnet/src/main/chain
+      - /testnet/src/main/etcd
+      - /testnet/src/main/geth
+    schedule:
+      interval: monthly
+    groups:
+      go:
+        update-types: [minor, patch]
+
+  - package-ecosystem: pip
+    directory: /config/slither
+    schedule:
+      interval: monthly
+    groups:
+      slither:
+        update-types: [minor, patch]
+
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly
+    groups:
+      actions:
+        patterns: ['*']
