@@ -271,6 +271,13 @@
         <groupId>io.consensys.tuweni</groupId>
         <artifactId>tuweni-toml</artifactId>
         <version>${tuweni.version}</version>
+        <exclusions>
+          <!-- The generator of the TOML parser, which needs only antlr4-runtime to run. -->
+          <exclusion>
+            <groupId>org.antlr</groupId>
+            <artifactId>antlr4</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
 
       <dependency>

@@ -312,6 +312,44 @@
                   </filesets>
                 </configuration>
               </execution>
+              <execution>
+                <!-- An offline build makes no SBOM, and must not package that of an earlier build. -->
+                <id>remove-old-sbom</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/sbom</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <outputDirectory>${project.build.directory}/sbom</outputDirectory>
+                  <outputName>sbom.cdx</outputName>
+                  <outputFormat>json</outputFormat>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -429,6 +467,8 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
+                  <!-- Not with the properties below, which accept only strings. -->
+                  <argLine>-Dmallard.offline=${session.offline}</argLine>
                   <systemPropertyVariables>
                     <mallard.tarball>${project.build.directory}/mallard-${project.version}-linux-x64.tar.gz</mallard.tarball>
                     <mallard.version>${project.version}</mallard.version>

@@ -43,17 +43,16 @@
       <directory>${project.build.directory}/rocksdbjni</directory>
       <outputDirectory>lib/rocksdbjni</outputDirectory>
     </fileSet>
+    <fileSet>
+      <!-- Absent after an offline build. -->
+      <directory>${project.build.directory}/sbom</directory>
+      <outputDirectory>/</outputDirectory>
+    </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <excludes>
-        <!-- The tools that made the TOML parser; it runs without them. -->
-        <exclude>com.ibm.icu:icu4j</exclude>
-        <exclude>org.antlr:antlr4</exclude>
-        <exclude>org.antlr:antlr-runtime</exclude>
-        <exclude>org.antlr:ST4</exclude>
-        <exclude>org.abego.treelayout:*</exclude>
         <exclude>org.rocksdb:rocksdbjni</exclude>
         <exclude>fr.acinq.secp256k1:secp256k1-kmp-jni-jvm-linux</exclude>
         <exclude>io.netty:netty-tcnative-boringssl-static</exclude>

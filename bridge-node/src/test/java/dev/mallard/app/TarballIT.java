@@ -8,6 +8,7 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -177,6 +178,37 @@ final class TarballIT {
     version.environment().put("JAVA_HOME", arm.toString());
     assertEquals(78, version.start().waitFor());
     assertTrue(text(arm.resolve("output")).contains("needs Java 25"));
+  }
+
+  /** The CycloneDX plugin does not run offline, and a stale SBOM would be worse than none. */
+  @Test
+  void bothPackagesListEveryJarInAnSbomUnlessBuiltOffline(@TempDir Path arm) throws Exception {
+    unpack(System.getProperty("mallard.tarball").replace("-x64.tar", "-arm64.tar"), arm);
+    boolean isOnline = !Boolean.getBoolean("mallard.offline");
+    for (Path home : List.of(folder.resolve("with a space"), arm)) {
+      Path file = home.resolve("sbom.cdx.json");
+      assertEquals(isOnline, Files.exists(file), file::toString);
+      if (isOnline) {
+        JsonObject sbom = new JsonObject(Files.readString(file));
+        assertEquals("CycloneDX", sbom.getString("bomFormat"));
+        assertEquals(List.of(), jarsMissingFrom(sbom, home.resolve("lib")));
+      }
+    }
+  }
+
+  private static List<String> jarsMissingFrom(JsonObject sbom, Path lib) throws IOException {
+    List<String> listed =
+        Stream.concat(
+                Stream.of(sbom.getJsonObject("metadata").getJsonObject("component")),
+                sbom.getJsonArray("components").stream().map(JsonObject.class::cast))
+            .map(component -> component.getString("name") + "-" + component.getString("version"))
+            .toList();
+    try (Stream<Path> files = Files.list(lib)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.endsWith(".jar") && listed.stream().noneMatch(name::startsWith))
+          .toList();
+    }
   }
 
   private static void unpack(String archive, Path into) throws Exception {
