@@ -39,10 +39,10 @@ final class AdmissionGate {
      * The time from which one connection from this address is admitted even if the shared rate is
      * used up.
      */
-    private long turnNanos;
+    private long guaranteedFromNanos;
 
-    Origin(long turnNanos) {
-      this.turnNanos = turnNanos;
+    Origin(long guaranteedFromNanos) {
+      this.guaranteedFromNanos = guaranteedFromNanos;
     }
   }
 
@@ -141,12 +141,12 @@ final class AdmissionGate {
    * lasts as long as the rate needs to serve every address once.
    */
   private boolean tryAdmitKnown(Origin known, long nowNanos) {
-    if (nowNanos - known.turnNanos >= 0) {
+    if (nowNanos - known.guaranteedFromNanos >= 0) {
       var _ = knownRate.reserveNanos(1, nowNanos);
     } else if (!knownRate.tryAcquire(1, nowNanos)) {
       return false;
     }
-    known.turnNanos =
+    known.guaranteedFromNanos =
         nowNanos + knownOrigins.size() * TimeUnit.SECONDS.toNanos(1) / limits.perSecond();
     return true;
   }

@@ -9,7 +9,7 @@ record ConnectionContext(
     AddressBook contacts,
     ContactGossip gossip,
     Consumer<Runnable> blocking,
-    Consumer<KnownPeer> onVisit,
+    Consumer<KnownPeer> onDiscoveryConnection,
     NetLimits limits,
     PeerListener listener,
     TrafficCounter traffic,

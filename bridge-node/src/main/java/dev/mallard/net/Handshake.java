@@ -45,8 +45,8 @@ record Handshake(
    */
   Optional<ReplicaId> recoverSender(Hello hello, Hash32 senderTlsKey) {
     return scheme
-        .recover(IntroductionDigest.of(hello.said(), senderTlsKey), hello.signature())
-        .map(signer -> new ReplicaId(hello.said().rsm(), signer));
+        .recover(IntroductionDigest.of(hello.introduction(), senderTlsKey), hello.signature())
+        .map(signer -> new ReplicaId(hello.introduction().rsm(), signer));
   }
 
   /**

@@ -190,7 +190,8 @@ final class KnownPeer {
    * Adopts the highest wire version that both nodes support. Returns an error text for the operator
    * if there is no such version.
    */
-  synchronized Optional<String> onOffer(PeerConnection from, PeerMessage.VersionOffer offer) {
+  synchronized Optional<String> onVersionOffer(
+      PeerConnection from, PeerMessage.VersionOffer offer) {
     PeerMessage.VersionOffer own = PeerMessage.VersionOffer.own();
     OptionalInt common = own.highestInCommon(offer);
     if (connection == from) {

@@ -322,7 +322,7 @@ final class PeerConnection implements FrameReader.Sink {
    */
   private void onHello(PeerMessage.Hello hello) {
     Handshake handshake = context.handshake();
-    Introduction introduction = hello.said();
+    Introduction introduction = hello.introduction();
     Optional<KnownPeer> sender =
         handshake.recoverSender(hello, tlsKey).flatMap(context.peers()::find);
     if (sender.isEmpty() || (peer != null && peer != sender.get())) {
@@ -355,7 +355,7 @@ final class PeerConnection implements FrameReader.Sink {
       state = State.VISIT;
       knownPeer().onSeen();
       writer.sendDirectly(context.contacts().allMessages());
-      context.onVisit().accept(knownPeer());
+      context.onDiscoveryConnection().accept(knownPeer());
     } else {
       onUp(handshake.agreedChains(introduction));
     }
@@ -428,7 +428,7 @@ final class PeerConnection implements FrameReader.Sink {
       switch (message) {
         case PeerMessage.Ping ping -> {}
         case PeerMessage.VersionOffer offer -> {
-          Optional<String> problem = knownPeer().onOffer(this, offer);
+          Optional<String> problem = knownPeer().onVersionOffer(this, offer);
           if (problem.isPresent()) {
             close(problem.get());
             return;

@@ -59,7 +59,8 @@ public final class PeerProbe {
    * @param isCompatible whether that node signs for the same Inboxes as this node, on both its own
    *     chain and this node's chain
    */
-  public record Answer(ReplicaId replica, List<SigningDomain> signsFor, boolean isCompatible) {}
+  public record ProbeResult(
+      ReplicaId replica, List<SigningDomain> signsFor, boolean isCompatible) {}
 
   /**
    * Connects to the endpoint, exchanges Hellos and returns the identity of the node that answers.
@@ -67,7 +68,7 @@ public final class PeerProbe {
    * @param rsm the chain whose validator is expected at the endpoint
    * @throws IOException if the endpoint does not answer, or does not answer as a bridge node
    */
-  public Answer probe(Endpoint endpoint, RsmId rsm) throws IOException {
+  public ProbeResult probe(Endpoint endpoint, RsmId rsm) throws IOException {
     try (Socket plain = new Socket()) {
       plain.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), TIMEOUT_MILLIS);
       plain.setSoTimeout(TIMEOUT_MILLIS);
@@ -82,7 +83,7 @@ public final class PeerProbe {
             codec.encode(List.of(handshake.hello(Introduction.anyValidator(rsm)))).parts()) {
           socket.getOutputStream().write(part);
         }
-        return readAnswer(socket);
+        return readResponse(socket);
       }
     } catch (UnknownHostException unknown) {
       throw new IOException("its host name does not resolve", unknown);
@@ -94,7 +95,7 @@ public final class PeerProbe {
     }
   }
 
-  private Answer readAnswer(SSLSocket socket) throws IOException {
+  private ProbeResult readResponse(SSLSocket socket) throws IOException {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     int length = in.readInt();
     if (length < 0 || length > codec.limits().helloFrameBytesMax()) {
@@ -114,9 +115,9 @@ public final class PeerProbe {
                 .orElseThrow(() -> new IOException("its Hello has an invalid signature"));
         boolean isCompatible =
             handshake
-                .agreedChains(hello.said())
+                .agreedChains(hello.introduction())
                 .containsAll(List.of(handshake.self().rsm(), replica.rsm()));
-        yield new Answer(replica, hello.said().signsFor(), isCompatible);
+        yield new ProbeResult(replica, hello.introduction().signsFor(), isCompatible);
       }
       case PeerMessage.ForeignHello(int protocol) ->
           throw new IOException(

@@ -49,11 +49,13 @@ final class Penalty {
    * immediately. Returns false while the peer is already banned.
    */
   boolean onFault(PeerFault fault, long nowNanos) {
-    if (fault.isLie()) {
+    if (fault.provesMisbehaviour()) {
       suspectUntilNanos = nowNanos + SUSPECT_NANOS;
     }
     int weight =
-        fault == PeerFault.BAD_FRAME ? FAULTS_MAX + 1 : fault.isLie() ? MISBEHAVIOUR_PENALTY : 1;
+        fault == PeerFault.BAD_FRAME
+            ? FAULTS_MAX + 1
+            : fault.provesMisbehaviour() ? MISBEHAVIOUR_PENALTY : 1;
     if (remainingNanos(nowNanos) > 0 || faultAllowance.tryAcquire(weight, nowNanos)) {
       return false;
     }

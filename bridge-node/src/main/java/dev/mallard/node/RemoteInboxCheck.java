@@ -28,14 +28,14 @@ final class RemoteInboxCheck {
    * Returns a failing check if enough stake signs for another Inbox, and otherwise empty.
    *
    * @param configured the signing domain that {@code remote.inbox} configures
-   * @param witnesses the local or remote validator set by whose stakes the peers are weighted
+   * @param attesters the local or remote validator set by whose stakes the peers are weighted
    */
   static Optional<Health> problem(
-      SigningDomain configured, StakeTable witnesses, List<PeerStatus> peers) {
-    Quorum quorum = new Quorum(witnesses);
+      SigningDomain configured, StakeTable attesters, List<PeerStatus> peers) {
+    Quorum quorum = new Quorum(attesters);
     Map<BridgeAddress, StakeTally> others = new HashMap<>();
     for (PeerStatus peer : peers) {
-      OptionalInt index = witnesses.indexOf(peer.id());
+      OptionalInt index = attesters.indexOf(peer.id());
       if (index.isPresent()) {
         peer.signsFor().stream()
             .filter(domain -> domain.chain().equals(configured.chain()))
@@ -50,10 +50,10 @@ final class RemoteInboxCheck {
     return others.entrySet().stream()
         .filter(other -> other.getValue().reaches(quorum.announcement()))
         .findFirst()
-        .map(other -> problem(configured, other.getKey(), witnesses.rsm()));
+        .map(other -> problem(configured, other.getKey(), attesters.rsm()));
   }
 
-  private static Health problem(SigningDomain configured, BridgeAddress other, RsmId witnesses) {
+  private static Health problem(SigningDomain configured, BridgeAddress other, RsmId attesters) {
     SigningDomain ledger = SigningDomain.ofLedger(configured.chain());
     boolean isLedger =
         Stream.of(Protection.values())
@@ -62,13 +62,13 @@ final class RemoteInboxCheck {
       if (isLedger && theirs.handshakeDomain(ledger).inbox().equals(other)) {
         return Health.failing(
             "net.protection",
-            "validators of chain " + witnesses + " have \"" + theirs.configName() + "\"",
+            "validators of chain " + attesters + " have \"" + theirs.configName() + "\"",
             "set the same net.protection on all nodes, then restart");
       }
     }
     return Health.failing(
         "remote.inbox of " + configured.chain(),
-        configured.inbox() + ", but validators of chain " + witnesses + " sign for " + other,
+        configured.inbox() + ", but validators of chain " + attesters + " sign for " + other,
         "write inbox = \""
             + other
             + "\" below its [[remote]] if their operators confirm it, then restart");

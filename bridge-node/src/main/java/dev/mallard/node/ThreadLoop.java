@@ -31,7 +31,7 @@ public final class ThreadLoop implements StreamLoop {
   private final AtomicReference<@Nullable Throwable> haltCause = new AtomicReference<>();
   private final Thread thread;
   private volatile boolean closed;
-  private @Nullable Handler driven;
+  private @Nullable Handler loopHandler;
 
   /**
    * A task for the loop.
@@ -49,8 +49,8 @@ public final class ThreadLoop implements StreamLoop {
   }
 
   @Override
-  public void start(Handler toDrive) {
-    driven = toDrive;
+  public void start(Handler newHandler) {
+    loopHandler = newHandler;
     thread.start();
   }
 
@@ -103,24 +103,24 @@ public final class ThreadLoop implements StreamLoop {
   }
 
   private void run() {
-    Handler drives = Objects.requireNonNull(driven);
+    Handler activeHandler = Objects.requireNonNull(loopHandler);
     try {
       @Nullable Work first =
           queue.poll(); // The stream's recovered state must precede its first tick.
       if (first != null) {
         run(first);
       }
-      long lastTick = isEnded() ? nowMillis() : tick(drives);
+      long lastTick = isEnded() ? nowMillis() : tick(activeHandler);
       while (!isEnded()) {
-        long wait = lastTick + tickMillis(drives) - nowMillis();
+        long wait = lastTick + tickMillis(activeHandler) - nowMillis();
         @Nullable Work work = wait > 0 ? queue.poll(wait, TimeUnit.MILLISECONDS) : queue.poll();
         if (work != null && !isEnded()) {
           run(work);
         } else if (work != null) {
           work.done().run();
         }
-        if (nowMillis() - lastTick >= tickMillis(drives) && !isEnded()) {
-          lastTick = tick(drives);
+        if (nowMillis() - lastTick >= tickMillis(activeHandler) && !isEnded()) {
+          lastTick = tick(activeHandler);
         }
       }
     } catch (InterruptedException e) {
@@ -129,17 +129,17 @@ public final class ThreadLoop implements StreamLoop {
       halt(e);
     }
     drainIfEnded();
-    notifyHalt(drives);
+    notifyHalt(activeHandler);
   }
 
-  private long tick(Handler drives) {
+  private long tick(Handler activeHandler) {
     long now = nowMillis();
-    drives.onTick(now);
+    activeHandler.onTick(now);
     return now;
   }
 
-  private int tickMillis(Handler drives) {
-    return drives.isIdle() ? limits.idleTickMillis() : limits.tickMillis();
+  private int tickMillis(Handler activeHandler) {
+    return activeHandler.isIdle() ? limits.idleTickMillis() : limits.tickMillis();
   }
 
   private static void noOp() {}
@@ -167,10 +167,10 @@ public final class ThreadLoop implements StreamLoop {
     }
   }
 
-  private void notifyHalt(Handler drives) {
+  private void notifyHalt(Handler activeHandler) {
     @Nullable Throwable cause = haltCause.get();
     if (cause != null) {
-      drives.onHalt(cause);
+      activeHandler.onHalt(cause);
     }
   }
 

@@ -109,7 +109,7 @@ final class Broadcasts {
       if (!waiting.isInFlight && --waiting.ticksLeft <= 0) {
         List<Long> sequences = List.copyOf(waiting.sequences);
         waiting.isInFlight =
-            workers.offer(() -> send(peer, sequences), () -> onShown(peer, List.of()));
+            workers.offer(() -> send(peer, sequences), () -> postSent(peer, List.of()));
       }
     });
   }
@@ -124,10 +124,10 @@ final class Broadcasts {
     } catch (StoreException unreadable) {
       sent = sequences.size(); // The peer will fetch these bundles, possibly from other replicas.
     }
-    onShown(peer, sequences.subList(0, sent));
+    postSent(peer, sequences.subList(0, sent));
   }
 
-  private void onShown(ReplicaId peer, List<Long> sequences) {
+  private void postSent(ReplicaId peer, List<Long> sequences) {
     loop.post(() -> {
       Backlog backlog = backlogs.get(peer);
       if (backlog != null) {

@@ -35,7 +35,7 @@ public final class CheckpointSync implements OutboxRecovery {
   private long attemptMillis;
   private long readDueMillis = Long.MIN_VALUE;
   private long requestDueMillis = Long.MIN_VALUE;
-  private String obstacle = "";
+  private String noCheckpointReason = "";
   private volatile String problem = "";
 
   /**
@@ -98,7 +98,7 @@ public final class CheckpointSync implements OutboxRecovery {
       }
     } catch (IOException e) {
       replay = null;
-      obstacle =
+      noCheckpointReason =
           "the checkpoint received from a peer is not confirmed by this chain: " + e.getMessage();
     }
     long now = loop.nowMillis();
@@ -114,7 +114,7 @@ public final class CheckpointSync implements OutboxRecovery {
             + " ("
             + reason
             + "), and has no checkpoint: "
-            + obstacle;
+            + noCheckpointReason;
     return Optional.empty();
   }
 
@@ -134,14 +134,15 @@ public final class CheckpointSync implements OutboxRecovery {
       replay = running;
     }
     Checkpoint checkpoint = running.checkpoint();
-    obstacle = "bundle " + checkpoint.header().sequence() + " awaits finality or verification";
+    noCheckpointReason =
+        "bundle " + checkpoint.header().sequence() + " awaits finality or verification";
     Optional<OutboxCursor> cursor = running.step(finalized);
     cursor.ifPresent(after -> source.onCheckpoint(checkpoint, after));
     return cursor;
   }
 
   private Optional<Checkpoint> choose(long count, BlockHead finalized) throws IOException {
-    obstacle =
+    noCheckpointReason =
         isBehindDestination()
             ? "no node of the other chain has sent a valid one"
             : "the other chain's nodes have acknowledged no later bundle";
@@ -153,6 +154,7 @@ public final class CheckpointSync implements OutboxRecovery {
     // An idle chain's last block is old, and the local clock may be slow, so the later time is
     // used.
     long seconds = Math.max(loop.wallMillis() / 1000, finalized.timestampSeconds());
-    return trust.choose(offers, Instant.ofEpochSecond(seconds), reason -> obstacle = reason);
+    return trust.choose(
+        offers, Instant.ofEpochSecond(seconds), reason -> noCheckpointReason = reason);
   }
 }

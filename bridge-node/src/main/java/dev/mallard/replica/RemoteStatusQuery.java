@@ -55,7 +55,7 @@ public final class RemoteStatusQuery {
    * The maximum number of answered requests whose next retry time is kept; the newest are kept
    * ([G-4]).
    */
-  private static final int ANSWERED_MAX = 1_024;
+  private static final int COMPLETED_MAX = 1_024;
 
   /**
    * How long a request stays pending after a client last read its message. This is long enough for
@@ -86,7 +86,7 @@ public final class RemoteStatusQuery {
    * The requests that have been answered. They may be repeated, because the status can still
    * change: tokens may be delayed, or a receipt outstanding.
    */
-  private final Map<MessageId, Request> answered = BoundedMap.fifo(ANSWERED_MAX);
+  private final Map<MessageId, Request> completed = BoundedMap.fifo(COMPLETED_MAX);
 
   /**
    * The number of requests from each replica in the current second, including those that this
@@ -185,7 +185,7 @@ public final class RemoteStatusQuery {
 
   private synchronized Map<MessageId, List<ReplicaId>> register(MessageId message) {
     long now = clockMillis.getAsLong();
-    Request before = answered.get(message);
+    Request before = completed.get(message);
     Request request = before == null ? pending.getOrDefault(message, new Request()) : before;
     request.readAtMillis = now;
     if (before == null) {
@@ -193,7 +193,7 @@ public final class RemoteStatusQuery {
     }
     List<ReplicaId> replicas = recipientsIfDue(request, now);
     if (!replicas.isEmpty()) {
-      answered.remove(message);
+      completed.remove(message);
       pending.put(message, request);
     }
     return Map.of(message, replicas);
@@ -234,7 +234,7 @@ public final class RemoteStatusQuery {
       if (isCorroborated(response.facts(), request)) {
         request.responses.clear();
         pending.remove(message);
-        answered.put(message, request);
+        completed.put(message, request);
         if (stages.equals(AT_DESTINATION)) {
           executedTo = Math.max(executedTo, response.index());
         }

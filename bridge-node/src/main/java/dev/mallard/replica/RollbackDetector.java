@@ -70,14 +70,14 @@ final class RollbackDetector {
         reports.entrySet().stream()
             .filter(report -> report.getValue().value() < frontier)
             .filter(reported -> reported.getValue().atMillis() >= reportedSinceMillis)
-            .sorted(Comparator.comparingLong(said -> said.getValue().value()))
+            .sorted(Comparator.comparingLong(entry -> entry.getValue().value()))
             .toList();
     Quorum quorum = new Quorum(table);
     StakeTally tally = quorum.newTally();
-    for (Map.Entry<ReplicaId, Report> said : below) {
-      table.indexOf(said.getKey()).ifPresent(tally::add);
+    for (Map.Entry<ReplicaId, Report> entry : below) {
+      table.indexOf(entry.getKey()).ifPresent(tally::add);
       if (tally.reaches(quorum.certificate())) {
-        return OptionalLong.of(said.getValue().value());
+        return OptionalLong.of(entry.getValue().value());
       }
     }
     return OptionalLong.empty();

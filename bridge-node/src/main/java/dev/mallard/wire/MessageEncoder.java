@@ -60,7 +60,7 @@ final class MessageEncoder {
   }
 
   private static void writeHello(PeerMessage.Hello hello, WireWriter out) {
-    Introduction introduction = hello.said();
+    Introduction introduction = hello.introduction();
     out.i32(WireFormat.MAGIC).u8(WireFormat.VERSION_MIN);
     out.rsm(introduction.rsm())
         .rsm(introduction.called().rsm())

@@ -49,7 +49,7 @@ public final class MessageSize {
   public static int bytes(PeerMessage message) {
     return switch (message) {
       case PeerMessage.Hello hello ->
-          HELLO_FIXED_BYTES + hello.said().signsFor().size() * CHAIN_ADDRESS_BYTES;
+          HELLO_FIXED_BYTES + hello.introduction().signsFor().size() * CHAIN_ADDRESS_BYTES;
       case PeerMessage.ForeignHello hello -> FOREIGN_HELLO_BYTES;
       case PeerMessage.AttestationMessage attestation ->
           WireFormat.MESSAGE_PREFIX_BYTES + AttestationLayout.BYTES + Signature.BYTES;

@@ -52,7 +52,7 @@ public sealed interface PeerMessage {
    *
    * @param signature the sender's bridge key's signature over the {@code IntroductionDigest}
    */
-  record Hello(Introduction said, Signature signature) implements PeerMessage {}
+  record Hello(Introduction introduction, Signature signature) implements PeerMessage {}
 
   /** A Hello of an unsupported wire version, of which only the version number can be read. */
   record ForeignHello(int protocol) implements PeerMessage {}

@@ -76,17 +76,17 @@ public final class ConfigFolder {
 
   static NodeConfig validConfig(ConfigResult reading) {
     return switch (reading) {
-      case ConfigResult.Valid sound -> sound.config();
-      case ConfigResult.Invalid unsound -> throw new AssertionError(unsound.errors());
+      case ConfigResult.Valid valid -> valid.config();
+      case ConfigResult.Invalid invalid -> throw new AssertionError(invalid.errors());
     };
   }
 
   /** Returns the error messages of a reading; none if the configuration is valid. */
   static List<String> errors(ConfigResult reading) {
     return switch (reading) {
-      case ConfigResult.Valid sound -> List.of();
-      case ConfigResult.Invalid unsound ->
-          unsound.errors().stream().map(Object::toString).collect(Collectors.toList());
+      case ConfigResult.Valid valid -> List.of();
+      case ConfigResult.Invalid invalid ->
+          invalid.errors().stream().map(Object::toString).collect(Collectors.toList());
     };
   }
 }

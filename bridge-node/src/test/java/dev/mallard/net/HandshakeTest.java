@@ -164,8 +164,8 @@ class HandshakeTest {
 
     try (RawPeer old = RawPeer.tls(fixture.port(1), fixture.identity(0))) {
       old.send(List.of(new PeerMessage.ForeignHello(2)));
-      byte[] answer = old.readFrame();
-      assertEquals(WireFormat.VERSION_MIN, answer[answer.length - 1]);
+      byte[] response = old.readFrame();
+      assertEquals(WireFormat.VERSION_MIN, response[response.length - 1]);
       old.awaitClosed();
     }
 

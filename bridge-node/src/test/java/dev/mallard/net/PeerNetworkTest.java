@@ -219,10 +219,10 @@ class PeerNetworkTest {
     private final AtomicInteger connections = new AtomicInteger();
 
     CountingServer() throws IOException {
-      Thread.ofVirtual().start(this::answer);
+      Thread.ofVirtual().start(this::acceptLoop);
     }
 
-    private void answer() {
+    private void acceptLoop() {
       try {
         while (true) {
           socket.accept().close();

@@ -18,7 +18,7 @@ final class SuspicionTest {
     Penalty penalty = new Penalty(NetLimits.defaults().retry(), START);
     assertFalse(penalty.isSuspect(START));
     penalty.onFault(fault, START);
-    assertEquals(fault.isLie(), penalty.isSuspect(START + Penalty.SUSPECT_NANOS - 1));
+    assertEquals(fault.provesMisbehaviour(), penalty.isSuspect(START + Penalty.SUSPECT_NANOS - 1));
     assertFalse(penalty.isSuspect(START + Penalty.SUSPECT_NANOS));
   }
 }

@@ -74,8 +74,8 @@ class DeliveryRunnerTest {
   private static final class ScriptedSubmitter implements DeliverySubmitter {
     private final List<Long> submitted = new ArrayList<>();
     private Epoch certifiedIn = Epoch.FIRST;
-    private Answer<Submission> onSubmit = () -> new Submission.Sent(Blocks.hash(1), 1);
-    private Answer<SubmissionStatus> onCheck = ScriptedSubmitter::pending;
+    private ScriptedResponse<Submission> onSubmit = () -> new Submission.Sent(Blocks.hash(1), 1);
+    private ScriptedResponse<SubmissionStatus> onCheck = ScriptedSubmitter::pending;
 
     private static SubmissionStatus pending() {
       return new SubmissionStatus.Pending(new Submission.Sent(Blocks.hash(2), 1));
@@ -94,7 +94,7 @@ class DeliveryRunnerTest {
     }
   }
 
-  private interface Answer<T> {
+  private interface ScriptedResponse<T> {
     T get() throws ChainUnavailableException;
   }
 
@@ -198,7 +198,7 @@ class DeliveryRunnerTest {
   @Test
   @Tag("DLV-2")
   void everyKindOfSubmissionFailureIsReportedAndRetried() {
-    List<Answer<Submission>> failures =
+    List<ScriptedResponse<Submission>> failures =
         List.of(
             () -> {
               throw new ChainUnavailableException("away, as the test wants it");
@@ -210,7 +210,7 @@ class DeliveryRunnerTest {
             () -> {
               throw new NoClassDefFoundError("a bug of another kind");
             });
-    for (Answer<Submission> failure : failures) {
+    for (ScriptedResponse<Submission> failure : failures) {
       DeliveryRunnerTest fresh = new DeliveryRunnerTest();
       fresh.chain.onSubmit = failure;
       fresh.hold();
@@ -356,14 +356,14 @@ class DeliveryRunnerTest {
   @Test
   @Tag("DLV-2")
   void aTransactionIsReplacedAfterARevertADropOrAnInternalError() {
-    List<Answer<SubmissionStatus>> ends =
+    List<ScriptedResponse<SubmissionStatus>> ends =
         List.of(
             () -> mined(false),
             SubmissionStatus.Dropped::new,
             () -> {
               throw new IllegalStateException("a bug, as the test wants it");
             });
-    for (Answer<SubmissionStatus> end : ends) {
+    for (ScriptedResponse<SubmissionStatus> end : ends) {
       DeliveryRunnerTest fresh = new DeliveryRunnerTest();
       fresh.hold();
       fresh.chain.onCheck = end;

@@ -68,9 +68,9 @@ public final class CheckCommand extends BaseCommand {
       code = isLive ? show(rows) : ExitCode.OK;
     }
     List<Mistake> errors =
-        reading instanceof ConfigResult.Invalid unsound ? unsound.errors() : List.of();
+        reading instanceof ConfigResult.Invalid invalid ? invalid.errors() : List.of();
     List<String> warnings =
-        reading instanceof ConfigResult.Valid sound ? sound.warnings() : List.of();
+        reading instanceof ConfigResult.Valid valid ? valid.warnings() : List.of();
     json.print(new Report(code == ExitCode.OK, options.file().toString(), errors, warnings, rows));
     return code;
   }

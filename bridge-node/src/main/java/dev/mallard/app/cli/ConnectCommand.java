@@ -263,16 +263,16 @@ public final class ConnectCommand extends BaseCommand {
     Function<Side, BigInteger> wei =
         side -> side.here().equals(left) ? price.onFirst() : price.onSecond();
     List<String> last = new ArrayList<>();
-    for (Side turn : sides) { // This also rejects a bad price before any stage runs.
-      for (String step : turn.connection().lastSteps(turn.there(), wei.apply(turn))) {
-        last.add("  - on chain " + turn.here().file().id() + ", " + step);
+    for (Side current : sides) { // This also rejects a bad price before any stage runs.
+      for (String step : current.connection().lastSteps(current.there(), wei.apply(current))) {
+        last.add("  - on chain " + current.here().file().id() + ", " + step);
       }
     }
     for (int round = 0; round < ROUNDS_MAX; round++) {
       List<TransactionPlan> plans = new ArrayList<>();
-      for (Side turn : sides) {
-        awaitOpening(turn);
-        plans.add(turn.connection().plan(turn.there(), wei.apply(turn)));
+      for (Side current : sides) {
+        awaitOpening(current);
+        plans.add(current.connection().plan(current.there(), wei.apply(current)));
       }
       List<Step> steps = plans.stream().flatMap(plan -> plan.steps().stream()).toList();
       TransactionOptions.Result end = options.execute(plans);

@@ -121,7 +121,7 @@ public final class KeyCommand extends CommandGroup {
       name = "import",
       description = "Write a keystore for an existing key.",
       mixinStandardHelpOptions = true)
-  int adopt(@Mixin NewKeystore keystore, @Mixin Source source, @Mixin JsonOption json)
+  int importKey(@Mixin NewKeystore keystore, @Mixin Source source, @Mixin JsonOption json)
       throws IOException {
     require(
         source.hex == null || source.keystore == null,

@@ -62,7 +62,7 @@ record PeerChecks(PeerProbe probe) {
     }
     Endpoint endpoint = target.endpoint().get();
     try {
-      PeerProbe.Answer response = probe.probe(endpoint, target.rsm());
+      PeerProbe.ProbeResult response = probe.probe(endpoint, target.rsm());
       if (!response.replica().rsm().equals(target.rsm())
           || !target.key().map(response.replica().key()::equals).orElse(true)) {
         return CheckRow.fail(

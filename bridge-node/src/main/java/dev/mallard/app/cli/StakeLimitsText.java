@@ -54,7 +54,7 @@ final class StakeLimitsText {
             ? "Admission: once the first epoch has begun, the administrator admits each new owner."
             : "Admission: not needed.");
     outlook
-        .endWithoutSilent()
+        .endWithoutOfflineValidators()
         .ifPresent(time ->
             lines.add(
                 "At least 1/3 of the stake sends no heartbeats. The other validators can end the"

@@ -24,8 +24,8 @@ public interface Terminal {
       }
 
       @Override
-      public Optional<String> askSecret(String question) {
-        return console.map(there -> there.readPassword("%s", question)).map(String::new);
+      public Optional<String> askSecret(String prompt) {
+        return console.map(tty -> tty.readPassword("%s", prompt)).map(String::new);
       }
     };
   }

@@ -124,9 +124,9 @@ public final class ValidatorCommand extends CommandGroup {
   }
 
   /** Refuses to register a key that could be slashed because it was used in another deployment. */
-  private void requireUnused(ValidatorContext context, BridgeAddress key, boolean isVouchedFor)
+  private void requireUnused(ValidatorContext context, BridgeAddress key, boolean isDeclaredUnused)
       throws IOException {
-    if (!isVouchedFor && !context.registration(key).isRegistered()) {
+    if (!isDeclaredUnused && !context.registration(key).isRegistered()) {
       new KeyReuse(context.chain(), context.contracts().registry(), err()::println)
           .requireSafe(key);
     }

@@ -60,7 +60,7 @@ record ValidatorJson(
         outlook.hasStakingModule(),
         outlook.epoch() > 0 ? Optional.of(started) : Optional.empty(),
         outlook.limits().map(ValidatorJson::limits),
-        outlook.endWithoutSilent(),
+        outlook.endWithoutOfflineValidators(),
         outlook.members().stream().map(one -> validator(outlook, one)).toList(),
         outlook.formerKeys().stream().map(one -> validator(outlook, one)).toList(),
         outlook.version().weaknesses());

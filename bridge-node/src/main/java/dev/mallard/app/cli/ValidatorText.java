@@ -171,7 +171,7 @@ final class ValidatorText {
    */
   List<String> advice(BridgeAddress key, long held) {
     Member own = outlook.member(key).orElseThrow();
-    return Stream.concat(duty(own, held).stream(), liability(own).stream()).toList();
+    return Stream.concat(membershipAdvice(own, held).stream(), liability(own).stream()).toList();
   }
 
   /**
@@ -197,7 +197,7 @@ final class ValidatorText {
                 + ": keep it secret.");
   }
 
-  private List<String> duty(Member own, long held) {
+  private List<String> membershipAdvice(Member own, long held) {
     String node = "The node of " + own.key().toHex();
     if (own.isSlashed() && outlook.hasStakingModule()) {
       return List.of(

@@ -33,7 +33,7 @@ public enum PeerFault {
    * Returns whether this fault proves misbehaviour, because no delay, message loss or restart can
    * make a correct peer cause it.
    */
-  public boolean isLie() {
+  public boolean provesMisbehaviour() {
     return switch (this) {
       case UNKNOWN_STREAM, UNKNOWN_EPOCH, OUTSIDE_WINDOW, BROKEN_CONTINUITY, FLOOD -> false;
       case BROKEN_HASH_CHAIN, BAD_CERTIFICATE, BAD_SIGNATURE, BAD_FRAME, EQUIVOCATION -> true;

@@ -36,15 +36,15 @@ public final class SlotRing {
     long[] credit = new long[active.length];
     int[] order = new int[quantum];
     for (int turn = 0; turn < quantum; turn++) {
-      int richest = 0;
+      int mostCredit = 0;
       for (int i = 0; i < active.length; i++) {
         credit[i] += slots[active[i]];
-        if (credit[i] > credit[richest]) {
-          richest = i;
+        if (credit[i] > credit[mostCredit]) {
+          mostCredit = i;
         }
       }
-      credit[richest] -= quantum;
-      order[turn] = active[richest];
+      credit[mostCredit] -= quantum;
+      order[turn] = active[mostCredit];
     }
     return order;
   }

@@ -67,12 +67,12 @@ public final class FirstEpoch {
     }
     FirstEpoch epoch = new FirstEpoch(deployment, candidates);
     if (!candidates.isEmpty() && deployment.version().has(STAKE_LIMITS)) {
-      epoch.requireFloor();
+      epoch.requireStakeFloor();
     }
     return epoch;
   }
 
-  private void requireFloor() throws IOException {
+  private void requireStakeFloor() throws IOException {
     BigInteger floor = callView(registry.stakeFloor());
     if (totalStake().compareTo(floor) < 0) {
       throw new IOException(

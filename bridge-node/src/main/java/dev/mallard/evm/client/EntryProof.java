@@ -45,12 +45,12 @@ public final class EntryProof {
             + " was sent"
             + (transactions == 1 ? "" : ", in up to " + transactions + " transactions"),
         transactions * TRANSACTION_GAS + later * ENTRY_GAS,
-        () -> isNoted(index),
-        () -> noteBackTo(index));
+        () -> isRecorded(index),
+        () -> recordBackTo(index));
   }
 
-  private void noteBackTo(long index) throws IOException {
-    long noted = lowestNoted(index);
+  private void recordBackTo(long index) throws IOException {
+    long noted = lowestRecordedCount(index);
     List<Sent> entries = noted == index ? List.of() : readEntries(index, noted);
     while (noted > index) {
       int to = Math.toIntExact(noted - index);
@@ -69,17 +69,17 @@ public final class EntryProof {
    * Returns the entry count whose accumulator an earlier run of this proof recorded last. If there
    * is none, records the current accumulator in the registry and returns its entry count.
    */
-  private long lowestNoted(long index) throws IOException {
+  private long lowestRecordedCount(long index) throws IOException {
     long before = count();
     for (long at = index; at <= before; at += STEP_ENTRIES) {
-      if (isNoted(at)) {
+      if (isRecorded(at)) {
         return at;
       }
     }
     deployment.transaction(registry, registry.noteAcc(destination)).execute();
     long after = count();
     for (long at = before; at <= after; at++) {
-      if (isNoted(at)) {
+      if (isRecorded(at)) {
         return at;
       }
     }
@@ -114,7 +114,7 @@ public final class EntryProof {
     return callView(deployment.outbox().stream(destination)).component1().longValueExact();
   }
 
-  private boolean isNoted(long count) throws IOException {
+  private boolean isRecorded(long count) throws IOException {
     byte[] acc = callView(registry.accAt(destination, BigInteger.valueOf(count)));
     return !Hash32.of(acc).equals(Hash32.ZERO);
   }

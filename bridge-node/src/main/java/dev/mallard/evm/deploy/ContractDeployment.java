@@ -208,7 +208,7 @@ public record ContractDeployment(
               () ->
                   callView(registry.growthSeconds()).equals(growth)
                       && callView(registry.needsAdmission()) == safeguards.needsAdmission()
-                      && hasFloor(registry)));
+                      && hasStakeFloor(registry)));
     }
     steps.add(
         setting(
@@ -223,7 +223,7 @@ public record ContractDeployment(
    * Returns whether the registry has the configured stake floor. A higher floor also counts once
    * the first epoch has begun, because epochs raise it.
    */
-  private boolean hasFloor(StakeRegistry registry) throws IOException {
+  private boolean hasStakeFloor(StakeRegistry registry) throws IOException {
     int order = callView(registry.stakeFloor()).compareTo(safeguards.stakeFloor());
     return order == 0 || (order > 0 && callView(registry.epoch()).signum() > 0);
   }

@@ -31,7 +31,7 @@ record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd)
   /**
    * Simulates {@code endEpoch}, and returns why it fails, or empty if it would succeed.
    *
-   * @param excludesSilent whether this version of the contracts stops counting validators after a
+   * @param excludesOffline whether this version of the contracts stops counting validators after a
    *     long time without a heartbeat
    */
   static Optional<String> find(
@@ -40,7 +40,7 @@ record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd)
       List<Member> members,
       Instant startedAt,
       Instant now,
-      boolean excludesSilent)
+      boolean excludesOffline)
       throws IOException {
     try {
       String _ =
@@ -62,7 +62,9 @@ record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd)
               .filter(member -> member.isListed() && !member.hasRecentHeartbeat())
               .toList();
       List<Member> excluded =
-          offline.stream().filter(one -> excludesSilent && now.isAfter(one.silentAfter())).toList();
+          offline.stream()
+              .filter(one -> excludesOffline && now.isAfter(one.silentAfter()))
+              .toList();
       Instant latestEnd =
           startedAt.plusSeconds(callView(registry.epochSecondsMax()).longValueExact());
       return Optional.of(

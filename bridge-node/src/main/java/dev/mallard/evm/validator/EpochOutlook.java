@@ -263,7 +263,7 @@ public record EpochOutlook(
    * version 1, and where the validators with a heartbeat have at most half of the stake, or where
    * the remaining stake would be below the registry's minimum total stake.
    */
-  public Optional<Instant> endWithoutSilent() {
+  public Optional<Instant> endWithoutOfflineValidators() {
     List<Member> listed = members.stream().filter(Member::isListed).toList();
     BigInteger onlineStake =
         sum(listed.stream().filter(Member::hasRecentHeartbeat).map(Member::bonded));

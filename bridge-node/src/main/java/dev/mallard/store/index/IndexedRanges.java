@@ -17,15 +17,15 @@ final class IndexedRanges {
   /** Maps the first index of each range to its last index. Ranges neither overlap nor adjoin. */
   private final TreeMap<Long, Long> ranges = new TreeMap<>();
 
-  private long floor;
+  private long exactAbove;
 
   /**
    * Creates an empty cache.
    *
-   * @param floor the highest message index that the stored records cover
+   * @param exactAbove the highest message index that the stored records cover
    */
-  IndexedRanges(long floor) {
-    this.floor = floor;
+  IndexedRanges(long exactAbove) {
+    this.exactAbove = exactAbove;
   }
 
   /**
@@ -33,7 +33,7 @@ final class IndexedRanges {
    * caller must query the database.
    */
   boolean isExactFrom(long first) {
-    return first > floor;
+    return first > exactAbove;
   }
 
   boolean contains(long index) {
@@ -73,7 +73,7 @@ final class IndexedRanges {
     }
     ranges.put(first, last);
     if (ranges.size() > RANGES_MAX) {
-      floor = Math.max(floor, ranges.pollFirstEntry().getValue());
+      exactAbove = Math.max(exactAbove, ranges.pollFirstEntry().getValue());
     }
   }
 }

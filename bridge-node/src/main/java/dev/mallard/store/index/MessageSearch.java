@@ -296,7 +296,7 @@ final class MessageSearch {
   private static Optional<MessageId> untakenAnswers(StreamId stream, long index, StageTable stages)
       throws StoreException {
     return stages
-        .find(stream, StageTable.UNTAKEN_ANSWER, index)
+        .find(stream, StageTable.UNHANDLED_RESPONSE, index)
         .filter(answer -> answer.note().getLong(0) != 0)
         .map(answer -> new MessageId(stream.reverse(), answer.note().getLong(0)));
   }
@@ -376,7 +376,7 @@ final class MessageSearch {
    */
   Map<Long, Long> untakenAnswers(StreamId stream) throws StoreException {
     return newest(
-        new StageTable.StreamKind(stream, StageTable.UNTAKEN_ANSWER),
+        new StageTable.StreamKind(stream, StageTable.UNHANDLED_RESPONSE),
         range -> Optional.of(range.note().getLong(0)).filter(entry -> entry != 0));
   }
 

@@ -158,7 +158,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   @Override
   public void onAnswer(StreamId stream, long index, long entry) {
     enqueueNote(
-        stream, StageTable.UNTAKEN_ANSWER, StageRange.note(index, Bytes.ofUnsignedLong(entry)));
+        stream, StageTable.UNHANDLED_RESPONSE, StageRange.note(index, Bytes.ofUnsignedLong(entry)));
   }
 
   @Override

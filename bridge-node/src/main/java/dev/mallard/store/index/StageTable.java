@@ -42,10 +42,10 @@ final class StageTable {
   static final int FINAL_RECEIPT = 14;
 
   /** The record kind for responses that a message's sender failed to handle. */
-  static final int UNTAKEN_ANSWER = 15;
+  static final int UNHANDLED_RESPONSE = 15;
 
   /** The number of record kinds, which are numbered from 1. */
-  static final int KINDS = UNTAKEN_ANSWER;
+  static final int KINDS = UNHANDLED_RESPONSE;
 
   /** The maximum number of records that one scan loads into the cache. */
   private static final int CHUNK = 64;

@@ -40,7 +40,7 @@ final class SchedulePropertyTest {
 
   @Property(tries = 300)
   @Tag("SCHED-1")
-  void noPrefixStraysFarFromTheExactShare(
+  void everyPrefixOfTheRingIsCloseToTheExactShare(
       @ForAll("tables") StakeTable table, @ForAll @IntRange(min = 1, max = 64) int quantum) {
     SlotRing ring = new SlotRing(table, quantum);
     int[] total = new int[table.size()];

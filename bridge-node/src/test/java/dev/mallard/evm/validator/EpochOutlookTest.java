@@ -64,16 +64,20 @@ final class EpochOutlookTest {
   }
 
   @Test
-  void onlyAsManySilentValidatorsAreWaitedForAsAreNeeded() {
+  void onlyAsManyOfflineValidatorsAreWaitedForAsAreNeeded() {
     Member[] members = {member(60, 30), member(20, 9), member(10, 2), member(10, 5)};
-    assertEquals(Optional.of(after(5)), outlook(50, 0, members).endWithoutSilent());
-    assertEquals(Optional.empty(), outlook(81, 0, members).endWithoutSilent());
+    assertEquals(Optional.of(after(5)), outlook(50, 0, members).endWithoutOfflineValidators());
+    assertEquals(Optional.empty(), outlook(81, 0, members).endWithoutOfflineValidators());
   }
 
   @Test
-  void noWaitIsReportedIfUnderAThirdOrHalfOfTheStakeIsSilent() {
-    assertEquals(Optional.empty(), outlook(1, 0, member(67, 30), member(33, 2)).endWithoutSilent());
-    assertEquals(Optional.empty(), outlook(1, 0, member(50, 30), member(50, 2)).endWithoutSilent());
+  void noWaitIsReportedIfUnderAThirdOrHalfOfTheStakeIsOffline() {
+    assertEquals(
+        Optional.empty(),
+        outlook(1, 0, member(67, 30), member(33, 2)).endWithoutOfflineValidators());
+    assertEquals(
+        Optional.empty(),
+        outlook(1, 0, member(50, 30), member(50, 2)).endWithoutOfflineValidators());
   }
 
   @Test

@@ -37,12 +37,12 @@ record AccountState(GasPrice price, long mined, long pending, BigInteger balance
     calls.add(RpcCall.nonce(account, "latest"));
     calls.add(RpcCall.nonce(account, "pending"));
     calls.add(new RpcCall("eth_getBalance", List.of(account.toHex(), "latest")));
-    List<RpcResponse> answers = endpoint.send(calls);
+    List<RpcResponse> responses = endpoint.send(calls);
     return new AccountState(
-        GasPrice.read(endpoint, answers.subList(0, 2)),
-        answers.get(2).object("the nonce").asNumber(),
-        answers.get(3).object("the pending nonce").asNumber(),
-        answers.get(4).object("the balance").asQuantity());
+        GasPrice.read(endpoint, responses.subList(0, 2)),
+        responses.get(2).object("the nonce").asNumber(),
+        responses.get(3).object("the pending nonce").asNumber(),
+        responses.get(4).object("the balance").asQuantity());
   }
 
   long block() {

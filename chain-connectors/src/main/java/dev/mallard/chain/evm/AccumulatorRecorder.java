@@ -87,14 +87,14 @@ final class AccumulatorRecorder {
         candidateCounts.isEmpty()
             ? countsIn(endpoint, lastCall.orElseThrow().block())
             : candidateCounts;
-    List<RpcResponse> answers =
+    List<RpcResponse> responses =
         endpoint.send(
             counts.stream()
                 .map(at ->
                     RpcCall.view(registry, REGISTRY.accAt(id(destination), unsigned(at)), "latest"))
                 .toList());
     for (int i = 0; i < counts.size(); i++) {
-      Hash32 acc = answers.get(i).abi("the recorded accumulator").hash(0);
+      Hash32 acc = responses.get(i).abi("the recorded accumulator").hash(0);
       if (!acc.equals(Hash32.ZERO)) {
         return Optional.of(new OutboxLogs.StreamState(counts.get(i), acc));
       }
@@ -109,14 +109,14 @@ final class AccumulatorRecorder {
   private List<Long> countsIn(RpcEndpoint endpoint, BlockRef block) throws EndpointFaultException {
     BridgeAddress outbox = history.outbox();
     var stream = BridgeAbi.stream(destination);
-    List<RpcResponse> answers =
+    List<RpcResponse> responses =
         endpoint.send(
             List.of(
                 RpcCall.view(outbox, stream, RpcCall.quantity(block.number() - 1)),
                 RpcCall.view(outbox, stream, block)));
     return LongStream.rangeClosed(
-            OutboxLogs.parseState(answers.getFirst(), outbox).count(),
-            OutboxLogs.parseState(answers.getLast(), outbox).count())
+            OutboxLogs.parseState(responses.getFirst(), outbox).count(),
+            OutboxLogs.parseState(responses.getLast(), outbox).count())
         .boxed()
         .toList();
   }

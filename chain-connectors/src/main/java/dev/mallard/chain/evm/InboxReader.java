@@ -149,13 +149,13 @@ final class InboxReader {
   private StakeTable stakeTable(RsmId source, Epoch epoch, RpcResponse response)
       throws EndpointFaultException {
     if (response instanceof RpcResponse.Failure failure && !failure.data().isEmpty()) {
-      throw noTable(source, epoch, failure.errorName());
+      throw noValidatorSet(source, epoch, failure.errorName());
     }
     AbiReader words = words(response);
     List<AbiReader> keys = words.array(0);
     List<AbiReader> stakes = words.array(1);
     if (keys.isEmpty() || keys.size() != stakes.size()) {
-      throw noTable(source, epoch, keys.size() + " keys, " + stakes.size() + " stakes");
+      throw noValidatorSet(source, epoch, keys.size() + " keys, " + stakes.size() + " stakes");
     }
     try {
       List<Validator> validators = new ArrayList<>(keys.size());
@@ -171,7 +171,7 @@ final class InboxReader {
     }
   }
 
-  private EndpointFaultException noTable(RsmId source, Epoch epoch, String reason) {
+  private EndpointFaultException noValidatorSet(RsmId source, Epoch epoch, String reason) {
     return new EndpointFaultException(
         "the Inbox "
             + inbox

@@ -62,7 +62,7 @@ final class NonceQueue {
   private final InstantSource clock;
   private final SendingHealth health;
   private final TransactionLookup lookup;
-  private final StreamBudgets shares = new StreamBudgets();
+  private final StreamBudgets budgets = new StreamBudgets();
 
   /**
    * The tracked transactions, sorted by nonce. Some may be mined already without having been
@@ -136,7 +136,7 @@ final class NonceQueue {
    * balance.
    */
   synchronized void connect(StreamId stream) {
-    shares.connect(stream);
+    budgets.connect(stream);
   }
 
   SendingHealth health() {
@@ -249,7 +249,7 @@ final class NonceQueue {
     }
     Map<Long, Offer> done = offers.headMap(minedCount);
     for (Offer offer : done.values()) {
-      offer.call().stream().ifPresent(stream -> shares.onMined(stream, cost(offer)));
+      offer.call().stream().ifPresent(stream -> budgets.onMined(stream, cost(offer)));
     }
     done.clear();
     return state;
@@ -409,7 +409,7 @@ final class NonceQueue {
     List<PendingDelivery> own =
         before.stream().filter(delivery -> belongsTo(delivery, stream.get())).toList();
     BigInteger largestDeliveryCost = largestDelivery(state.price());
-    return shares.allows(
+    return budgets.allows(
             stream.get(), cost(offer).add(cost(own)), left, state.balance(), largestDeliveryCost)
         ? Optional.empty()
         : Optional.of(

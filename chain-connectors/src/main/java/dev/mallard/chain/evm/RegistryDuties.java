@@ -114,7 +114,7 @@ final class RegistryDuties implements ValidatorDuties {
       boolean _ = calls.send(HEARTBEAT, "a heartbeat");
       return;
     }
-    if (noteLosses(now / SLICE_SECONDS, turnsAhead)) {
+    if (recordLosses(now / SLICE_SECONDS, turnsAhead)) {
       return;
     }
     if (calls.estimateGas(END_EPOCH).isEmpty()) {
@@ -180,7 +180,7 @@ final class RegistryDuties implements ValidatorDuties {
    * different slice of the list, and covers all of it within an hour. The registry rejects the call
    * if no stake was lost, and on chains where validators bond in the registry.
    */
-  private boolean noteLosses(long minute, int turnsAhead) throws ChainUnavailableException {
+  private boolean recordLosses(long minute, int turnsAhead) throws ChainUnavailableException {
     if (minute == lastCheckedMinute) {
       return false;
     }

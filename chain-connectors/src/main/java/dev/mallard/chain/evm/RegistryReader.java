@@ -151,9 +151,9 @@ public final class RegistryReader implements ValidatorList {
   private Registry registry(RpcEndpoint endpoint, BlockRef finalized, long epoch)
       throws EndpointFaultException {
     var table = REGISTRY.table(unsigned(epoch));
-    RegistryTableResponse answer = RegistryTableResponse.decode(call(endpoint, table, finalized));
+    RegistryTableResponse response = RegistryTableResponse.decode(call(endpoint, table, finalized));
     try {
-      return Registry.of(chain, new Epoch(epoch), answer.entries(), answer.faultModel());
+      return Registry.of(chain, new Epoch(epoch), response.entries(), response.faultModel());
     } catch (IllegalArgumentException unsound) {
       throw new EndpointFaultException("invalid validator set: " + unsound.getMessage(), unsound);
     }

@@ -57,7 +57,7 @@ final class RegistryReport implements LieReport {
   private final HeadReader heads;
   private final AccumulatorHistory history;
   private final RegistryCalls calls;
-  private final AccumulatorRecorder notes;
+  private final AccumulatorRecorder recorder;
   private final InstantSource clock;
   private final ChainClock chainClock;
   private final BridgeAddress signer;
@@ -92,7 +92,7 @@ final class RegistryReport implements LieReport {
     this.heads = heads;
     this.history = history;
     this.calls = calls;
-    this.notes = new AccumulatorRecorder(history, calls.registry(), STEP_ENTRIES);
+    this.recorder = new AccumulatorRecorder(history, calls.registry(), STEP_ENTRIES);
     this.clock = clock;
     this.chainClock = chainClock;
     this.signer = signer;
@@ -240,7 +240,7 @@ final class RegistryReport implements LieReport {
       // The stream has reached the count meanwhile, in a block that is not final yet.
       return Stage.OPEN;
     }
-    Optional<String> step = notes.nextCall(evidence.count(), block, calls.mined());
+    Optional<String> step = recorder.nextCall(evidence.count(), block, calls.mined());
     if (step.isEmpty()) {
       accs.clear();
       throw new ChainUnavailableException(

@@ -190,7 +190,7 @@ final class TransactionSender {
 
   private Optional<Fees> reducedFees(Fees refused, GasPrice price) {
     return Optional.of(policy.suggestMinimal(price.baseFee(), price.tip()))
-        .filter(lean -> lean.feePerGas().compareTo(refused.feePerGas()) < 0);
+        .filter(minimal -> minimal.feePerGas().compareTo(refused.feePerGas()) < 0);
   }
 
   private Optional<Fees> asLegacy(GasPrice price) {

@@ -68,16 +68,16 @@ final class BundleLimitsTest {
           List.of(
               response -> response.put("result", "0x"),
               reply -> reply.putNull("result"),
-              answer -> answer.put("result", "0x" + "00".repeat(128)),
-              answer -> {
-                answer.remove("result");
-                answer.putObject("error").put("code", 3).put("message", "execution reverted");
+              rpcResponse -> rpcResponse.put("result", "0x" + "00".repeat(128)),
+              rpcResponse -> {
+                rpcResponse.remove("result");
+                rpcResponse.putObject("error").put("code", 3).put("message", "execution reverted");
               });
       for (Consumer<ObjectNode> fault : faults) {
         for (Set<String> methods : List.of(Set.of("eth_call"), Set.of("eth_call", "eth_getCode"))) {
-          rpc.inject((method, params, answer) -> {
+          rpc.inject((method, params, rpcResponse) -> {
             if (methods.contains(method)) {
-              fault.accept(answer);
+              fault.accept(rpcResponse);
             }
           });
           assertThrows(ChainUnavailableException.class, () -> read(rpc, contracts));

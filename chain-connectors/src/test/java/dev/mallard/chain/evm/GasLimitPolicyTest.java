@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class GasLimitPolicyTest {
   private static final long ALLOWED = 8_000_000;
 
-  private final GasLimitPolicy choice = new GasLimitPolicy(12_000_000);
+  private final GasLimitPolicy policy = new GasLimitPolicy(12_000_000);
   private long next = 1;
 
   /**
@@ -18,8 +18,8 @@ final class GasLimitPolicyTest {
    */
   private int countFullGasDeliveries() {
     int count = 0;
-    while (choice.limit(next, 800_000, ALLOWED) == ALLOWED) {
-      choice.onSent(next);
+    while (policy.limit(next, 800_000, ALLOWED) == ALLOWED) {
+      policy.onSent(next);
       count++;
       next++;
     }
@@ -27,16 +27,16 @@ final class GasLimitPolicyTest {
   }
 
   private void failDelivery() {
-    choice.onSent(next);
-    choice.onFailed(next);
+    policy.onSent(next);
+    policy.onFailed(next);
   }
 
   @Test
   void aMarginOfAnEighthIsAddedUpToTheAllowance() {
-    assertEquals(900_000, choice.limit(1, 800_000, ALLOWED));
-    assertEquals(850_000, choice.limit(1, 800_000, 850_000));
-    assertEquals(12_000_000, choice.limit(1, 11_500_000, 50_000_000));
-    assertEquals(13_000_000, choice.limit(1, 13_000_000, 50_000_000), "it does not fit");
+    assertEquals(900_000, policy.limit(1, 800_000, ALLOWED));
+    assertEquals(850_000, policy.limit(1, 800_000, 850_000));
+    assertEquals(12_000_000, policy.limit(1, 11_500_000, 50_000_000));
+    assertEquals(13_000_000, policy.limit(1, 13_000_000, 50_000_000), "it does not fit");
   }
 
   @Test
@@ -47,7 +47,7 @@ final class GasLimitPolicyTest {
     failDelivery();
     assertEquals(32, countFullGasDeliveries());
     for (int i = 0; i < 40; i++) {
-      choice.onSent(next);
+      policy.onSent(next);
     }
     failDelivery();
     assertEquals(16, countFullGasDeliveries(), "the count resets after many successful deliveries");
@@ -59,8 +59,8 @@ final class GasLimitPolicyTest {
    */
   @Test
   void aFailureIsRememberedAfterAThirdPartyDeliversPartOfIt() {
-    choice.onSent(50);
-    choice.onFailed(1);
-    assertEquals(ALLOWED, choice.limit(20, 800_000, ALLOWED));
+    policy.onSent(50);
+    policy.onFailed(1);
+    assertEquals(ALLOWED, policy.limit(20, 800_000, ALLOWED));
   }
 }

@@ -57,20 +57,21 @@ final class PrunedHistoryTest {
     archive = bridge.connectorWithDefaultLimits(anvil.url());
   }
 
-  private void prune(long horizon, String refusal, boolean isHeaderKept) {
+  private void prune(long oldestRetained, String refusal, boolean isHeaderKept) {
     proxy.inject((method, params, response) -> {
-      if (method.equals("eth_getLogs") && isBefore(params.get(0).path("fromBlock"), horizon)) {
+      if (method.equals("eth_getLogs")
+          && isBefore(params.get(0).path("fromBlock"), oldestRetained)) {
         if (refusal.isEmpty()) {
           ((ArrayNode) response.get("result"))
-              .removeIf(log -> isBefore(log.get("blockNumber"), horizon));
+              .removeIf(log -> isBefore(log.get("blockNumber"), oldestRetained));
         } else {
           refuse(response, refusal);
         }
-      } else if (method.equals("eth_getCode") && isBefore(params.get(1), horizon)) {
+      } else if (method.equals("eth_getCode") && isBefore(params.get(1), oldestRetained)) {
         refuse(response, "missing trie node");
       } else if (!isHeaderKept
           && method.equals("eth_getBlockByNumber")
-          && isBefore(params.get(0), horizon)) {
+          && isBefore(params.get(0), oldestRetained)) {
         if (refusal.isEmpty()) {
           response.putNull("result");
         } else {
@@ -80,10 +81,10 @@ final class PrunedHistoryTest {
     });
   }
 
-  private static boolean isBefore(JsonNode block, long horizon) {
+  private static boolean isBefore(JsonNode block, long oldestRetained) {
     return block.isString()
         && block.stringValue().startsWith("0x")
-        && Long.decode(block.stringValue()) < horizon;
+        && Long.decode(block.stringValue()) < oldestRetained;
   }
 
   private static void refuse(ObjectNode response, String message) {
@@ -112,10 +113,10 @@ final class PrunedHistoryTest {
   void aCursorOlderThanTheHistoryContinuesIfNoEntryIsPruned() throws Exception {
     sendLater(1);
     OutboxCursor stored = readFromArchive().next();
-    long horizon = sendLater(2);
+    long oldestRetained = sendLater(2);
     for (String refusal : REFUSALS) {
       for (boolean isHeaderKept : List.of(true, false)) {
-        prune(horizon, refusal, isHeaderKept);
+        prune(oldestRetained, refusal, isHeaderKept);
         assertEquals(read(archive, stored), read(chain, stored), refusal);
       }
     }
@@ -126,9 +127,9 @@ final class PrunedHistoryTest {
     anvil.mine(10);
     prune(anvil.blockNumber() - 3, "", false);
     assertEquals(readFromArchive().next(), chain.start(stream));
-    long horizon = sendLater(2);
+    long oldestRetained = sendLater(2);
     for (String refusal : REFUSALS) {
-      prune(horizon, refusal, false);
+      prune(oldestRetained, refusal, false);
       assertEquals(readFromArchive(), read(chain, chain.start(stream)), refusal);
     }
   }
@@ -137,9 +138,9 @@ final class PrunedHistoryTest {
   void prunedEntriesAreNeverSkippedAndASecondEndpointSuppliesThem() throws Exception {
     OutboxCursor start = archive.start(stream);
     sendLater(1);
-    long horizon = sendLater(2);
+    long oldestRetained = sendLater(2);
     for (String refusal : REFUSALS) {
-      prune(horizon, refusal, false);
+      prune(oldestRetained, refusal, false);
       assertThrows(ChainUnavailableException.class, () -> chain.start(stream));
       if (refusal.isEmpty()) {
         assertInstanceOf(OutboxRead.Suspect.class, read(chain, start));
@@ -169,7 +170,7 @@ final class PrunedHistoryTest {
 
   @Test
   void resumesInsideABlockAndAfterAPrunedOne() throws Exception {
-    long horizon = sendLater(3);
+    long oldestRetained = sendLater(3);
     OutboxRead.Progress all = readFromArchive();
     BlockRef block = all.blocks().getFirst().block().ref();
     List<OutboxEntry> entries = all.blocks().getFirst().entries();
@@ -177,7 +178,7 @@ final class PrunedHistoryTest {
     Hash32 last = all.next().acc();
     BlockHead head = chain.heads().finalized();
 
-    prune(horizon, REFUSALS.getFirst(), false);
+    prune(oldestRetained, REFUSALS.getFirst(), false);
     OutboxRead.Progress rest =
         (OutboxRead.Progress) read(chain, chain.resume(stream, block, 1, first, head));
     assertEquals(entries.subList(1, 3), rest.blocks().getFirst().entries());
@@ -185,9 +186,9 @@ final class PrunedHistoryTest {
         OutboxRead.Suspect.class, read(chain, chain.resume(stream, block, 1, last, head)));
     assertThrows(
         ChainUnavailableException.class,
-        () -> chain.resume(stream, new BlockRef(horizon, first), 3, last, head));
+        () -> chain.resume(stream, new BlockRef(oldestRetained, first), 3, last, head));
 
-    prune(horizon + 1, REFUSALS.getFirst(), false);
+    prune(oldestRetained + 1, REFUSALS.getFirst(), false);
     assertEquals(all.next(), chain.resume(stream, block, 3, last, head));
     assertThrows(
         ChainUnavailableException.class, () -> chain.resume(stream, block, 1, first, head));

@@ -31,9 +31,9 @@ record NetworkStatus(
    */
   static NetworkStatus of(LocalNetwork network, Duration sample) {
     Map<String, Double> cpu = sample.isZero() ? Map.of() : measure(network.state().nodes(), sample);
-    NodeMonitor watch = new NodeMonitor(network);
-    watch.refresh();
-    return new NetworkStatus(network, ChainNodeStatus.of(network.state()), watch.nodes(), cpu);
+    NodeMonitor monitor = new NodeMonitor(network);
+    monitor.refresh();
+    return new NetworkStatus(network, ChainNodeStatus.of(network.state()), monitor.nodes(), cpu);
   }
 
   private static Map<String, Double> measure(List<NetworkState.Node> nodes, Duration time) {

@@ -86,7 +86,7 @@ final class AttackChannel {
 
   /** Returns the number of bundles built so far on the stream, as the nodes last reported it. */
   long builtBundles(StreamId stream) {
-    return context.watch().counts(stream.toString()).count();
+    return context.monitor().counts(stream.toString()).count();
   }
 
   /**

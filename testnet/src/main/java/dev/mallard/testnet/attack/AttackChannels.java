@@ -66,7 +66,7 @@ final class AttackChannels {
     channels.stream()
         .filter(channel ->
             channel.attacker() == attacker && channel.victim().key().equals(connection.caller()))
-        .forEach(lane -> lane.onAccepted(connection));
+        .forEach(matching -> matching.onAccepted(connection));
   }
 
   void closeBlocked() throws IOException {

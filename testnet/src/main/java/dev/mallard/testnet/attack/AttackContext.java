@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class AttackContext implements AutoCloseable {
   private final LocalNetwork network;
-  private final NodeMonitor watch;
+  private final NodeMonitor monitor;
   private final List<ByzantineValidator> attackers;
   private final CountDownLatch over = new CountDownLatch(1);
   private final Progress progress;
@@ -34,15 +34,15 @@ final class AttackContext implements AutoCloseable {
   /**
    * Creates a context without starting any attack.
    *
-   * @param watch the view of the nodes' status, which the caller refreshes periodically
+   * @param monitor the view of the nodes' status, which the caller refreshes periodically
    */
   AttackContext(
       LocalNetwork network,
-      NodeMonitor watch,
+      NodeMonitor monitor,
       List<ByzantineValidator> attackers,
       Progress progress) {
     this.network = network;
-    this.watch = watch;
+    this.monitor = monitor;
     this.attackers = List.copyOf(attackers);
     this.progress = progress;
     this.channels = new AttackChannels(this);
@@ -63,8 +63,8 @@ final class AttackContext implements AutoCloseable {
   }
 
   /** Returns the nodes' most recently reported status. */
-  NodeMonitor watch() {
-    return watch;
+  NodeMonitor monitor() {
+    return monitor;
   }
 
   List<ByzantineValidator> attackers() {

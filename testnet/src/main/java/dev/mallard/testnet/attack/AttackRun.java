@@ -40,7 +40,7 @@ public final class AttackRun implements AutoCloseable {
   private final LocalNetwork network;
   private final Progress progress;
   private final Duration timeout;
-  private final NodeMonitor watch;
+  private final NodeMonitor monitor;
   private final HonestTraffic traffic;
   private final List<ByzantineValidator> attackers = new ArrayList<>();
   private Latencies baseline = new Latencies(0, 0, 0, 0);
@@ -54,7 +54,7 @@ public final class AttackRun implements AutoCloseable {
     this.network = network;
     this.progress = progress;
     this.timeout = timeout;
-    this.watch = new NodeMonitor(network);
+    this.monitor = new NodeMonitor(network);
     this.traffic = HonestTraffic.start(network.state());
   }
 
@@ -105,7 +105,7 @@ public final class AttackRun implements AutoCloseable {
     long begin = System.currentTimeMillis();
     long beginNanos = System.nanoTime();
     double cpuBefore = ownCpuSeconds();
-    try (AttackContext context = new AttackContext(network, watch, attackers, progress)) {
+    try (AttackContext context = new AttackContext(network, monitor, attackers, progress)) {
       honest().forEach(watched -> meters.add(new NodeMeter(current(watched))));
       if (withByzantine) {
         context.channels().open();
@@ -150,7 +150,7 @@ public final class AttackRun implements AutoCloseable {
   }
 
   private List<NodeMonitor.MonitoredNode> honest() {
-    return watch.nodes().stream()
+    return monitor.nodes().stream()
         .filter(
             watched -> attackers.stream().noneMatch(attacker -> attacker.replaces(watched.node())))
         .toList();
@@ -162,7 +162,7 @@ public final class AttackRun implements AutoCloseable {
   }
 
   private void poll(AttackContext context, List<NodeMeter> meters) throws IOException {
-    watch.refresh();
+    monitor.refresh();
     List<NodeMonitor.MonitoredNode> nodes = honest();
     for (int i = 0; i < meters.size(); i++) {
       meters.get(i).sample(nodes.get(i).isReachable());
@@ -171,7 +171,7 @@ public final class AttackRun implements AutoCloseable {
   }
 
   private boolean isHealthy() {
-    watch.refresh();
+    monitor.refresh();
     return honest().stream().allMatch(AttackRun::isHealthy);
   }
 
@@ -190,7 +190,7 @@ public final class AttackRun implements AutoCloseable {
    * @return whether all honest nodes are ready afterwards and transfers arrive
    */
   private boolean repair() throws IOException {
-    watch.refresh();
+    monitor.refresh();
     for (NodeMonitor.MonitoredNode watched : honest()) {
       if (!isHealthy(watched)) {
         restart(watched);
@@ -232,11 +232,11 @@ public final class AttackRun implements AutoCloseable {
     }
     progress.onStep(
         "restarting the stopped nodes while unauthenticated clients flood all peer ports");
-    try (AttackContext flood = new AttackContext(network, watch, List.of(), progress)) {
+    try (AttackContext flood = new AttackContext(network, monitor, List.of(), progress)) {
       UnauthenticatedAttacks.flood(
           flood, honest().stream().map(NodeMonitor.MonitoredNode::node).toList());
       boolean isRecovered = repair();
-      for (NodeMonitor.MonitoredNode watched : watch.nodes()) {
+      for (NodeMonitor.MonitoredNode watched : monitor.nodes()) {
         if (!honest().contains(watched)) {
           // Commands need every process of the network, even a slashed validator's.
           restart(watched);

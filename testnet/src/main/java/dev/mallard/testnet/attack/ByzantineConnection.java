@@ -66,7 +66,8 @@ final class ByzantineConnection implements Closeable {
     ByzantineConnection connection = secure(context, attacker, accepted, false);
     PeerMessage.Hello hello = connection.readHello();
     connection.caller = ByzantineValidator.signer(hello, connection.peerTlsKeyHash());
-    connection.send(List.of(attacker.hello(new ReplicaId(hello.said().rsm(), connection.caller))));
+    connection.send(
+        List.of(attacker.hello(new ReplicaId(hello.introduction().rsm(), connection.caller))));
     return connection.startReading();
   }
 

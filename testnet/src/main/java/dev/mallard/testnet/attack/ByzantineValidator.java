@@ -151,7 +151,7 @@ final class ByzantineValidator {
   /** Recovers the address of the bridge key that signed a Hello. */
   static BridgeAddress signer(PeerMessage.Hello hello, Hash32 tlsKeyHash) throws IOException {
     return SCHEME
-        .recover(IntroductionDigest.of(hello.said(), tlsKeyHash), hello.signature())
+        .recover(IntroductionDigest.of(hello.introduction(), tlsKeyHash), hello.signature())
         .orElseThrow(() -> new IOException("a Hello with an invalid signature"));
   }
 

@@ -46,7 +46,7 @@ public final class BenchPage {
     report.answers().stream()
         .filter(result -> !result.rows().isEmpty())
         .findFirst()
-        .ifPresent(answer -> headline(page, answer));
+        .ifPresent(experiment -> headline(page, experiment));
     report.realPath().ifPresent(real -> list(page, "Two real chains", real.lines()));
     if (!report.crashes().isEmpty()) {
       list(
@@ -62,13 +62,13 @@ public final class BenchPage {
     }
     BenchPlots.of(report)
         .forEach((name, picture) -> page.append("<figure>").append(picture).append("</figure>\n"));
-    for (BenchReport.ExperimentResult answer : report.answers()) {
+    for (BenchReport.ExperimentResult experiment : report.answers()) {
       page.append("<details><summary>")
-          .append(Svg.escape(answer.title()))
+          .append(Svg.escape(experiment.title()))
           .append("</summary>\n<p class=\"paper\">")
-          .append(Svg.escape(answer.paper().isEmpty() ? "" : "Picsou, " + answer.paper()))
+          .append(Svg.escape(experiment.paper().isEmpty() ? "" : "Picsou, " + experiment.paper()))
           .append("</p>\n");
-      answer.steps().forEach(step -> table(page, step, answer.rowsOf(step)));
+      experiment.steps().forEach(step -> table(page, step, experiment.rowsOf(step)));
       page.append("</details>\n");
     }
     return page.append("</html>\n").toString();

@@ -153,7 +153,7 @@ public final class DemoScript {
     await("all transfers settled", this::isSettled);
     outages.heal();
     await(
-        outages.hasCutOff()
+        outages.hasPartitionedNode()
             ? "the partitioned node caught up, and all nodes are ready"
             : "all nodes are ready",
         outages::hasRecovered);

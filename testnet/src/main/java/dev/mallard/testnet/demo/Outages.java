@@ -93,7 +93,7 @@ final class Outages {
   }
 
   /** Returns whether {@link #partition} has partitioned a node. */
-  boolean hasCutOff() {
+  boolean hasPartitionedNode() {
     return partition.isPresent();
   }
 

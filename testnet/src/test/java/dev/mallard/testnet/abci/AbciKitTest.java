@@ -103,23 +103,25 @@ final class AbciKitTest extends VerifyingConnectorKit {
                 (path, honestRpc) ->
                     replaceInProofs(honestRpc.fetch(path), "\"sent\":2", "\"sent\":0"),
             "another key's proof",
-                (path, truth) -> truth.fetch(path.replaceAll("(out/\\d+)/2", "$1/1")),
+                (path, realRpc) -> realRpc.fetch(path.replaceAll("(out/\\d+)/2", "$1/1")),
             "an old state",
-                (path, truth) -> truth.fetch(path.replaceAll("data=.*", "data=0x" + oldState)),
-            "no proof", (path, truth) -> truth.fetch(path.replace("prove=true", "prove=false")),
+                (path, realRpc) -> realRpc.fetch(path.replaceAll("data=.*", "data=0x" + oldState)),
+            "no proof", (path, realRpc) -> realRpc.fetch(path.replace("prove=true", "prove=false")),
             "null for a node",
-                (path, truth) ->
-                    truth.fetch(path).replaceAll("\"data\":\"[^\"]+\"", "\"data\":null"),
+                (path, realRpc) ->
+                    realRpc.fetch(path).replaceAll("\"data\":\"[^\"]+\"", "\"data\":null"),
             "null for a height",
-                (path, truth) -> truth.fetch(path).replaceAll("height\":\"\\d+\"", "height\":null"),
+                (path, realRpc) ->
+                    realRpc.fetch(path).replaceAll("height\":\"\\d+\"", "height\":null"),
             "null for a hash",
-                (path, truth) ->
-                    truth.fetch(path).replaceAll("app_hash\":\"\\w+\"", "app_hash\":null"),
+                (path, realRpc) ->
+                    realRpc.fetch(path).replaceAll("app_hash\":\"\\w+\"", "app_hash\":null"),
             "another app hash",
-                (path, truth) -> truth.fetch(path).replaceAll("(?<=app_hash\":\")\\w+", oldState),
+                (path, realRpc) ->
+                    realRpc.fetch(path).replaceAll("(?<=app_hash\":\")\\w+", oldState),
             "more power",
-                (path, truth) ->
-                    truth.fetch(path).replace("voting_power\":\"", "voting_power\":\"9"));
+                (path, realRpc) ->
+                    realRpc.fetch(path).replace("voting_power\":\"", "voting_power\":\"9"));
     for (var fault : faults.entrySet()) {
       link.rpc().setInterceptor(fault.getValue());
       assertThrows(

@@ -81,7 +81,7 @@ final class ObservedMessages {
         case PeerMessage.AttestationMessage received ->
             onAttestation(received.signed().attestation());
         case PeerMessage.AckMessage reported -> onAck(reported.ack().cumulative(), reported.phi());
-        case PeerMessage.BundleMessage said -> onBundle(sender, said.bundle().header());
+        case PeerMessage.BundleMessage sentBundle -> onBundle(sender, sentBundle.bundle().header());
         default -> {
           // Other messages make no claim about durable state.
         }
@@ -185,7 +185,7 @@ final class ObservedMessages {
     try {
       return records.keySet().stream()
           .filter(sender -> sender.rsm().equals(source))
-          .mapToLong(speaker -> newest(speaker, StatementKind.ATTESTED))
+          .mapToLong(replica -> newest(replica, StatementKind.ATTESTED))
           .max()
           .orElse(0);
     } finally {

@@ -18,7 +18,7 @@ import java.util.Set;
 public final class CostCheck implements CampaignWorld.Observer {
 
   private static final long FEE_FLOOR = 500_000_000_000L;
-  private static final int FIRST_OFFERS_MAX = 10;
+  private static final int INITIAL_FEE_MULTIPLE_MAX = 10;
 
   /** How long an endpoint must have been free of faults to count as usable. */
   private static final long USABLE_MILLIS = 75_000;
@@ -35,9 +35,9 @@ public final class CostCheck implements CampaignWorld.Observer {
   private final CampaignWorld world;
   private final FaultHistory faults;
   private final Verdict verdict;
-  private final Map<Slot, Offer> offers = new HashMap<>();
+  private final Map<Slot, SentFee> sentFees = new HashMap<>();
   private final Map<CampaignNode, Integer> reverts = new HashMap<>();
-  private final long[] firstOfferMax = new long[2];
+  private final long[] initialFeeMax = new long[2];
 
   /** Identifies one delivery that one process submits under one nonce. */
   private record Slot(NodeProcess process, long nonce, long first, long last) {}
@@ -46,7 +46,7 @@ public final class CostCheck implements CampaignWorld.Observer {
    * The highest fee per gas with which a delivery has been sent so far, and the RPC endpoints to
    * which that transaction was sent.
    */
-  private record Offer(long fee, Set<Integer> endpoints) {}
+  private record SentFee(long fee, Set<Integer> endpoints) {}
 
   public CostCheck(CampaignWorld world, Verdict verdict) {
     this.world = world;
@@ -61,7 +61,7 @@ public final class CostCheck implements CampaignWorld.Observer {
     }
     ModelDelivery delivery = transaction.delivery().get();
     recordPrice(node.side());
-    long bound = Math.max(FEE_FLOOR, FIRST_OFFERS_MAX * firstOfferMax[node.side()]);
+    long bound = Math.max(FEE_FLOOR, INITIAL_FEE_MULTIPLE_MAX * initialFeeMax[node.side()]);
     verdict.require(
         transaction.fee() <= bound,
         Property.COST,
@@ -76,10 +76,11 @@ public final class CostCheck implements CampaignWorld.Observer {
     Slot slot =
         new Slot(
             node.process().orElseThrow(), transaction.nonce(), delivery.first(), delivery.last());
-    Offer before = offers.computeIfAbsent(slot, _ -> new Offer(transaction.fee(), new HashSet<>()));
+    SentFee before =
+        sentFees.computeIfAbsent(slot, _ -> new SentFee(transaction.fee(), new HashSet<>()));
     if (transaction.fee() > before.fee()) {
-      requireOfferedToAll(node, before);
-      offers.put(slot, new Offer(transaction.fee(), new HashSet<>(Set.of(endpoint))));
+      requireSentToAll(node, before);
+      sentFees.put(slot, new SentFee(transaction.fee(), new HashSet<>(Set.of(endpoint))));
     } else {
       before.endpoints().add(endpoint);
     }
@@ -87,10 +88,10 @@ public final class CostCheck implements CampaignWorld.Observer {
 
   private void recordPrice(int side) {
     ChainRules rules = world.chain(side).rules();
-    firstOfferMax[side] = Math.max(firstOfferMax[side], 2 * rules.baseFee() + rules.tipMin());
+    initialFeeMax[side] = Math.max(initialFeeMax[side], 2 * rules.baseFee() + rules.tipMin());
   }
 
-  private void requireOfferedToAll(CampaignNode node, Offer offer) {
+  private void requireSentToAll(CampaignNode node, SentFee offer) {
     for (int i = 0; i < node.endpoints().size(); i++) {
       int position = i;
       boolean isUsable = !faults.had(node.endpoints().get(i), USABLE_MILLIS, fault -> true);

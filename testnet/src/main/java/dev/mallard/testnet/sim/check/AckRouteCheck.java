@@ -36,7 +36,7 @@ final class AckRouteCheck extends PairCheck {
     if (message instanceof PeerMessage.AckMessage
         && now() > connectedBy + 2 * SimReplica.IDLE_TICK_MILLIS) {
       acks[link]++;
-    } else if (message instanceof PeerMessage.QuackMessage quack && plan.isSteady()) {
+    } else if (message instanceof PeerMessage.QuackMessage quack && plan.hasFixedValidators()) {
       long quacked = quack.proof().quacked();
       StakeTable signers = plan.table(1 - from.side());
       check(
@@ -102,7 +102,7 @@ final class AckRouteCheck extends PairCheck {
             .count();
     long heartbeats = now() / plan.c3b().heartbeatMillis() + 1;
     plan.nodesOf(1 - side)
-        .filter(from -> !wasBehind.get(from) && !plan.isReleased(from, to))
+        .filter(from -> !wasBehind.get(from) && !plan.usesOlderWireVersion(from, to))
         .forEach(from -> {
           long sent = acks[from * nodes + to];
           long limit = 2 + 2 * collected + requests[from * nodes + to] + heartbeats;

@@ -37,7 +37,7 @@ final class CollectorCheck extends PairCheck {
   private record Sent(long atMillis, BitSet to) {}
 
   private final List<CollectorOrder> orders;
-  private final boolean isSteady;
+  private final boolean hasFixedValidators;
 
   /**
    * Whether all connections stay up. Otherwise, a peer that reconnects gets the attestation
@@ -61,7 +61,7 @@ final class CollectorCheck extends PairCheck {
   CollectorCheck(ChainPair pair) {
     super(pair);
     this.orders = orders(plan);
-    this.isSteady = plan.isSteady();
+    this.hasFixedValidators = plan.hasFixedValidators();
     this.isConnected =
         plan.faults().isEmpty()
             && plan.byzantine().values().stream()
@@ -76,7 +76,7 @@ final class CollectorCheck extends PairCheck {
   }
 
   private boolean isChecked(SimReplica replica) {
-    return isSteady && plan.hasCollectors(replica.side());
+    return hasFixedValidators && plan.hasCollectors(replica.side());
   }
 
   @Override
@@ -105,7 +105,7 @@ final class CollectorCheck extends PairCheck {
     }
     if (plan.isFaultless() && sent.atMillis() > connectedBy && !widened.get(from.node())) {
       long collectors =
-          sent.to().stream().filter(peer -> !plan.isReleased(from.node(), peer)).count();
+          sent.to().stream().filter(peer -> !plan.usesOlderWireVersion(from.node(), peer)).count();
       check(
           Clause.CERT_4,
           collectors <= Collectors.FIRST_STAGE_SIZE,
@@ -131,7 +131,7 @@ final class CollectorCheck extends PairCheck {
         plan.nodeOf(from.side(), pair.schedule(from.side()).firstPair(key.sequence()).sender());
     BitSet reached = Objects.requireNonNull(attestations.get(key)).to();
     for (int peer : peers(from).toArray()) {
-      if (peer == sender || plan.isReleased(from.node(), peer)) {
+      if (peer == sender || plan.usesOlderWireVersion(from.node(), peer)) {
         check(
             Clause.CERT_4,
             reached.get(peer),
@@ -177,7 +177,8 @@ final class CollectorCheck extends PairCheck {
       check(
           Clause.CERT_4,
           peers(replica)
-              .allMatch(peer -> reached.get(peer) || plan.isReleased(replica.node(), peer)),
+              .allMatch(
+                  peer -> reached.get(peer) || plan.usesOlderWireVersion(replica.node(), peer)),
           () ->
               text(
                   "%s collects bundle %s and does not share the certificate",

@@ -101,7 +101,7 @@ final class CrossingCheck extends PairCheck {
     count(Clause.SCHED_5);
     check(
         Clause.SEND_1,
-        pairs.contains(ends) || isSubstitute || !plan.isSteady(),
+        pairs.contains(ends) || isSubstitute || !plan.hasFixedValidators(),
         () ->
             text(
                 "%s sends bundle %s to %s, but this pair is not in the bundle's schedule",
@@ -117,7 +117,7 @@ final class CrossingCheck extends PairCheck {
                 + message.quacked());
     Sends counts = sendsOf(from.side(), sequence);
     counts.crossings++;
-    if (plan.isSteady()) {
+    if (plan.hasFixedValidators()) {
       onRepeat(from, sequence, ends, counts, isSubstitute);
     }
   }

@@ -54,7 +54,7 @@ final class RelayCheck extends PairCheck {
     this.orders = CollectorCheck.orders(plan);
     this.isLossless =
         plan.faults().isEmpty()
-            && plan.isAllTaken()
+            && plan.isLosslessAndUnthrottled()
             && plan.byzantine().values().stream()
                 .noneMatch(misbehaviours -> misbehaviours.contains(Misbehaviour.FLOODS));
   }
@@ -114,7 +114,7 @@ final class RelayCheck extends PairCheck {
             .anyMatch(peer ->
                 peer != to.node()
                     && pair.replica(peer).isHonest()
-                    && !plan.isReleased(to.node(), peer))) {
+                    && !plan.usesOlderWireVersion(to.node(), peer))) {
       unrelayed.put(statement, now());
     }
   }
@@ -132,7 +132,8 @@ final class RelayCheck extends PairCheck {
     boolean wasConnected = now() > connectedBy + GRACE_MILLIS;
     if (isChecked(replica) && wasConnected && !relayed.contains(own)) {
       plan.nodesOf(replica.side())
-          .filter(peer -> pair.replica(peer).isHonest() && !plan.isReleased(replica.node(), peer))
+          .filter(peer ->
+              pair.replica(peer).isHonest() && !plan.usesOlderWireVersion(replica.node(), peer))
           .forEach(peer -> expectedEvidence.putIfAbsent(new Evidence(peer, byzantine), now()));
     }
   }

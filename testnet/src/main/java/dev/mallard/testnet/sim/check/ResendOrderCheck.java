@@ -79,7 +79,7 @@ final class ResendOrderCheck extends PairCheck {
         && plan.sideOf(to) != from.side()
         // top(), the sender's highest certified bundle, is 0 in a bundle served on request.
         && bundle.top() > 0
-        && plan.isSteady()) {
+        && plan.hasFixedValidators()) {
       onCrossing(from, to, bundle.bundle().header().sequence());
     }
   }
@@ -100,7 +100,7 @@ final class ResendOrderCheck extends PairCheck {
     }
     progress.round = nextRound(progress.round, position, pairs.size());
     long elapsedMillis = now - progress.inFlightSince;
-    if (plan.hasCollectors(from.side()) && !plan.isReleased(from.node(), from.node())) {
+    if (plan.hasCollectors(from.side()) && !plan.usesOlderWireVersion(from.node(), from.node())) {
       long round = progress.round;
       check(
           Clause.LOSS_3,

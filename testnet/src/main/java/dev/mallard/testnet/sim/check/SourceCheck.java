@@ -62,7 +62,7 @@ final class SourceCheck extends PairCheck {
     boolean isHeld =
         q <= pair.contracts(remote).inboxFinalized().sequence()
             || plan.nodesOf(remote)
-                .filter(node -> pair.replica(node).isHonest() && !plan.isLostForEver(node))
+                .filter(node -> pair.replica(node).isHonest() && !plan.isPermanentlyCrashed(node))
                 .anyMatch(node -> receivers.heldOf(node).upTo() >= q);
     check(
         Clause.QUACK_1,
@@ -71,7 +71,7 @@ final class SourceCheck extends PairCheck {
     count(Clause.GC_1);
     check(
         Clause.QUACK_2,
-        !plan.isSteady() // After an epoch change, the acks briefly span two epochs.
+        !plan.hasFixedValidators() // After an epoch change, the acks briefly span two epochs.
             || new QuackCertificate(frontier.stream(), q, frontier.acks())
                 .isValid(plan.table(remote), pair.ackDigest(replica.side()), pair.world().scheme),
         () -> replica.name() + " cannot show why it drops up to " + q);

@@ -99,7 +99,7 @@ final class ChainMutants {
   }
 
   /** Returns a mutant that treats every RPC response as complete, even if logs are missing. */
-  static Mutant trustingReader() {
+  static Mutant ignoringMissingLogs() {
     return Replacing.chain((node, original) -> node.trustingConnector());
   }
 

@@ -262,7 +262,9 @@ public final class Mutants {
             "the latest block is treated as finalized",
             ChainMutants.latestAsFinalized()),
         new NamedMutant(
-            "logs-believed", "logs that an RPC omits go undetected", ChainMutants.trustingReader()),
+            "logs-believed",
+            "logs that an RPC omits go undetected",
+            ChainMutants.ignoringMissingLogs()),
         new NamedMutant(
             "never-takes-over",
             "no replica takes over another's delivery turn",

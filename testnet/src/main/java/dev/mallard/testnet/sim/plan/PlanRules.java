@@ -53,7 +53,7 @@ public final class PlanRules {
       return subject + " have stake " + byzantine + ", at most r = " + model.r();
     }
     BigInteger failing =
-        stake(plan, table, plan.nodesOf(side).filter(isByzantine.or(plan::isLostForEver)));
+        stake(plan, table, plan.nodesOf(side).filter(isByzantine.or(plan::isPermanentlyCrashed)));
     subject += " and permanently crashed replicas";
     return failing.compareTo(model.u().units()) <= 0
         ? ""

@@ -103,7 +103,7 @@ public record SimPlan(
   }
 
   /** Returns whether two nodes use the older, released wire version, which has no collectors. */
-  public boolean isReleased(int node, int other) {
+  public boolean usesOlderWireVersion(int node, int other) {
     return wireVersion(node, other) < WireFormat.VERSION_LINEAR;
   }
 
@@ -146,7 +146,7 @@ public record SimPlan(
   }
 
   /** Returns whether the plan has no validator set change. */
-  public boolean isSteady() {
+  public boolean hasFixedValidators() {
     return faults.stream().noneMatch(Fault.NewEpoch.class::isInstance);
   }
 
@@ -199,7 +199,7 @@ public record SimPlan(
   }
 
   /** Returns whether a node crashes permanently during the run. */
-  public boolean isLostForEver(int node) {
+  public boolean isPermanentlyCrashed(int node) {
     return faults.stream()
         .anyMatch(
             f -> f instanceof Fault.Crash crash && crash.node() == node && f.to() == Fault.FOREVER);
@@ -230,19 +230,19 @@ public record SimPlan(
    * and no journal backpressure.
    */
   public boolean isFaultless() {
-    return faults.isEmpty() && byzantine.isEmpty() && isAllTaken();
+    return faults.isEmpty() && byzantine.isEmpty() && isLosslessAndUnthrottled();
   }
 
   /**
    * Returns whether the network neither loses nor duplicates messages, and the journal queue is too
    * large to reject bundles.
    */
-  public boolean isAllTaken() {
+  public boolean isLosslessAndUnthrottled() {
     return net.isFaultless() && machine.journalCommits() == MachinePlan.JOURNAL_COMMITS_MAX;
   }
 
   /** Returns whether a side's chain has no reorgs and no transaction pool faults. */
-  public boolean isCalm(int side) {
+  public boolean hasFaultFreeChain(int side) {
     ChainProfile chain = chain(side);
     return chain.equals(chain.withoutFaults());
   }

@@ -88,7 +88,7 @@ final class ChainCheck implements ChainObserver {
     SimPlan plan = pair.plan();
     check(
         Clause.DLV_2,
-        !plan.isFaultless() || !plan.isCalm(side) || !plan.isTakeoverTimeoutSafe(side),
+        !plan.isFaultless() || !plan.hasFaultFreeChain(side) || !plan.isTakeoverTimeoutSafe(side),
         () ->
             plan.nameOf(node) + " pays for a delivery that reverts in a fault-free run: " + reason);
   }

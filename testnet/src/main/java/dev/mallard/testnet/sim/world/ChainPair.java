@@ -327,7 +327,7 @@ public final class ChainPair {
    */
   public boolean isLossless() {
     return plan.faults().isEmpty()
-        && plan.isAllTaken()
+        && plan.isLosslessAndUnthrottled()
         && plan.byzantine().values().stream().allMatch(Misbehaviour.HARMLESS::containsAll);
   }
 }

@@ -145,15 +145,16 @@ final class Forgery {
       case PeerMessage.AckMessage m -> {
         Epoch epoch = random.nextBoolean() ? m.ack().epoch() : new Epoch(7);
         long cumulative = m.ack().cumulative() + 1 + random.nextInt(20);
-        SignedAck said = Altered.of(m.ack(), Map.of("epoch", epoch, "cumulative", cumulative));
-        yield Altered.of(m, "ack", said);
+        SignedAck statement = Altered.of(m.ack(), Map.of("epoch", epoch, "cumulative", cumulative));
+        yield Altered.of(m, "ack", statement);
       }
       case PeerMessage.AttestationMessage m -> {
-        Attestation said = m.signed().attestation();
-        long sequence = said.sequence() + random.nextInt(3);
-        long count = said.count() + random.nextInt(3);
+        Attestation statement = m.signed().attestation();
+        long sequence = statement.sequence() + random.nextInt(3);
+        long count = statement.count() + random.nextInt(3);
         Attestation other =
-            Altered.of(said, Map.of("sequence", sequence, "count", count, "acc", randomHash()));
+            Altered.of(
+                statement, Map.of("sequence", sequence, "count", count, "acc", randomHash()));
         yield Altered.of(m, "signed", Altered.of(m.signed(), "attestation", other));
       }
       case PeerMessage.AnnounceMessage m -> Altered.of(m, "stream", m.stream().reverse());

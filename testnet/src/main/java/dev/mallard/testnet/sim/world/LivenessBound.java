@@ -29,8 +29,8 @@ final class LivenessBound {
             .mapToLong(pair -> Math.max(oneWay(pair, 0), oneWay(pair, 1)))
             .max()
             .orElse(0);
-    boolean isSteady = pairs.stream().allMatch(pair -> pair.plan().isSteady());
-    return (isSteady ? 2 : 4) * oneWay + 3L * ChainFollower.BACKOFF_MILLIS_MAX;
+    boolean hasFixedValidators = pairs.stream().allMatch(pair -> pair.plan().hasFixedValidators());
+    return (hasFixedValidators ? 2 : 4) * oneWay + 3L * ChainFollower.BACKOFF_MILLIS_MAX;
   }
 
   private static long oneWay(ChainPair pair, int side) {

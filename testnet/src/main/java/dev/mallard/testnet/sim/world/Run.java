@@ -76,7 +76,7 @@ public final class Run {
     world.log("all faults are over");
     world.network.heal();
     for (SimNode node : world.nodes) {
-      if (!plan.isLostForEver(node.number())) {
+      if (!plan.isPermanentlyCrashed(node.number())) {
         world.chain(node.side()).faults(node.index()).heal();
         node.disk().freeSpace();
         node.disk().failReads(0);
@@ -107,7 +107,7 @@ public final class Run {
   private static boolean mustCatchUp(SimReplica replica) {
     return replica.isHonest()
         && !replica.process().hasLeft()
-        && !replica.pair().plan().isLostForEver(replica.node());
+        && !replica.pair().plan().isPermanentlyCrashed(replica.node());
   }
 
   private static boolean isSettled(ChainPair pair, SimReplica replica) {

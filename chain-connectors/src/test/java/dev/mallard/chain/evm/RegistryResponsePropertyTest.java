@@ -8,7 +8,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-class RegistryAnswerPropertyTest {
+class RegistryResponsePropertyTest {
 
   @Property(tries = 2000)
   void aCorruptResponseDecodesOrCausesAnEndpointFault(

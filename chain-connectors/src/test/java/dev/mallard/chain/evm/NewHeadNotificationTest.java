@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class HeadNoticeTest {
+final class NewHeadNotificationTest {
   private static final String HASH = "0x" + "ab".repeat(32);
 
   @Test
