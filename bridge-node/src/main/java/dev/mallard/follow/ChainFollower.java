@@ -79,7 +79,7 @@ public final class ChainFollower {
       // Debug level suffices: the health check logs a lasting failure, and the recovery from it.
       LOG.debug("chain {}: poll failed, attempt {}: {}", chain.rsm(), failures, e.getMessage());
       listener.onUnavailable(String.valueOf(e.getMessage()));
-      return Backoff.delay(pollMillis, Math.min(failures, DOUBLINGS_MAX), BACKOFF_MILLIS_MAX);
+      return (int) Backoff.delay(pollMillis, Math.min(failures, DOUBLINGS_MAX), BACKOFF_MILLIS_MAX);
     }
   }
 
