@@ -177,6 +177,18 @@
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
+        <artifactId>vertx-grpc-client</artifactId>
+        <version>${vertx.version}</version>
+        <exclusions>
+          <!-- Both gRPC artifacts declare it, and neither calls it. -->
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>guava</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc-common</artifactId>
         <version>${vertx.version}</version>
         <exclusions>
@@ -185,7 +197,6 @@
             <groupId>com.google.protobuf</groupId>
             <artifactId>*</artifactId>
           </exclusion>
-          <!-- Declared, but never called. -->
           <exclusion>
             <groupId>com.google.guava</groupId>
             <artifactId>guava</artifactId>
