@@ -26,8 +26,8 @@ export function quoteOf(query, { chains, tokens, settings, balanceOf }) {
   if (chains.some(({ registry }) => registry === recipient))
     warn(
       'recipient-is-a-contract',
-      `${recipient} is a contract, and isn't told that tokens have come.`,
-      'Make sure that it can pass them on.',
+      `${recipient} is a contract, and is not notified when tokens arrive.`,
+      'Make sure that it can transfer them.',
       false,
     );
   if (settings.isHalfAway)

@@ -226,9 +226,7 @@ public final class CouncilCommand extends CommandGroup {
               paramLabel = "NO",
               description = "The proposal's number, as listed by `mallard council show`.")
           long id,
-      @Option(
-              names = "--not",
-              description = "Vote against the proposal, or withdraw an earlier approval.")
+      @Option(names = "--not", description = "Withdraw an earlier approval of the proposal.")
           boolean isRefused,
       @Mixin ChainSelection at,
       @Mixin TransactionOptions options)

@@ -107,7 +107,7 @@ class SimCommandTest {
     assertEquals(2, run("demo", "--json", folder.toString()));
     Path binary = Files.write(folder.resolve("binary.plan"), new byte[] {(byte) 0xff, 0, 1});
     assertEquals(2, run("sim", "--plan", binary.toString()));
-    assertTrue(err.toString().contains("binary.plan: is no text"), err::toString);
+    assertTrue(err.toString().contains("binary.plan: is not UTF-8 text"), err::toString);
   }
 
   @Test
