@@ -22,7 +22,7 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Writes a jar that contains only the signatures that japicmp compares, so that it is small enough
- * to commit.
+ * to commit. Packages named {@code internal} are not part of the API, and are left out.
  */
 final class ApiJar {
   private static final LocalDateTime FIXED_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
@@ -46,7 +46,8 @@ final class ApiJar {
       out.setLevel(Deflater.NO_COMPRESSION);
       for (ClassModel model : classes) {
         String name = model.thisClass().asInternalName();
-        if (isVisible(model.flags()) && isNestedInInternalType(name, byName)) {
+        if (name.contains("/internal/")
+            || (isVisible(model.flags()) && isNestedInInternalType(name, byName))) {
           continue;
         }
         ZipEntry entry = new ZipEntry(name + ".class");
