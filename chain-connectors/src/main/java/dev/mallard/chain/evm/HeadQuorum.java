@@ -68,8 +68,9 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
   }
 
   /**
-   * Returns the view with the highest head (latest or finalized, as {@code kind} selects) that a
-   * quorum of endpoints has on its chain, or empty if there is none from {@code numberMin} up.
+   * Returns the view with the highest head that a quorum of endpoints confirms, or empty if no
+   * confirmed head is at block {@code numberMin} or later. {@code kind} selects the latest or the
+   * finalized head.
    */
   private Optional<HeadView> highest(Function<ChainHeads, BlockHead> kind, long numberMin) {
     ToLongFunction<HeadView> number = view -> kind.apply(view.heads()).ref().number();

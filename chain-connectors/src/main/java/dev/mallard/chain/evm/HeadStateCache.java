@@ -72,8 +72,9 @@ final class HeadStateCache {
   }
 
   /**
-   * Returns the query for the block that the latest notification named. It is empty if there was no
-   * notification, if no stream has been read yet, or if notifications are being ignored.
+   * Returns the query for the block that the latest new-head notification named. It is empty if
+   * there was no notification, if no stream has been read yet, or if notifications are being
+   * ignored.
    */
   synchronized Optional<Query> prefetchQuery() {
     return watched.isEmpty() || notifiedBlock == null || unknownInARow >= UNKNOWN_MAX

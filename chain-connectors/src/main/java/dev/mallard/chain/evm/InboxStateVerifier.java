@@ -124,8 +124,8 @@ final class InboxStateVerifier {
   }
 
   /**
-   * Fails if the last confirmed delivery is in blocks {@code from..to}, but the given events have
-   * none from its block.
+   * Detects missing logs: fails if the last verified delivery is in blocks {@code from..to}, but
+   * none of the given events is from that delivery's block.
    */
   void requireLastDelivery(RsmId source, List<InboxEvent> events, long from, long to)
       throws EndpointFaultException {

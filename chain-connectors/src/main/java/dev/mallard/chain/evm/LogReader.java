@@ -22,8 +22,9 @@ final class LogReader {
   /**
    * Creates a reader that starts with the widest allowed range.
    *
-   * @param confirmsRefusals whether a refused range is requested again before it counts as too
-   *     wide, since an outage may have ended between that request and the one for a single block
+   * @param confirmsRefusals whether to retry a refused range once before it counts as too wide.
+   *     After a refusal the reader probes the endpoint with a single block, but the probe may also
+   *     succeed because an outage has just ended
    */
   LogReader(int rangeBlocksMax, boolean confirmsRefusals) {
     this.rangeBlocks = new AdaptiveLimit(rangeBlocksMax);

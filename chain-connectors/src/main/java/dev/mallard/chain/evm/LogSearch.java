@@ -11,7 +11,10 @@ import org.web3j.protocol.core.methods.response.Log;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** A command's query for logs, split by the endpoint's {@link LogReader}. */
+/**
+ * A log search for CLI commands. The endpoint's {@link LogReader} splits it into block ranges that
+ * the endpoint accepts.
+ */
 public final class LogSearch {
   private final RpcEndpoint endpoint;
   private final BiFunction<Long, Long, RpcCall> callForRange;

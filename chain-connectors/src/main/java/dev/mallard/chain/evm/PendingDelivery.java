@@ -42,7 +42,7 @@ final class PendingDelivery {
   void onOffered(SenderAccount.Signed signed) {
     hashes.add(signed.hash());
     if (hashes.size() > TRANSACTIONS_MAX) {
-      // The first hash is kept too, because callers that have not checked since then identify the
+      // Never evict the current hash, or the first one, because callers may still identify the
       // delivery by it.
       hashes.stream()
           .skip(1)

@@ -75,7 +75,7 @@ final class LedgerSubmitter implements DeliverySubmitter {
   /**
    * Returns the entries to store in the block. Receipts are stored only if they newly confirm sent
    * entries, because a Byzantine source could otherwise fill the ledger with them. Other entries
-   * are stored only if there is no recipient.
+   * are stored only if this submitter has no {@link Recipient} to execute them.
    */
   private List<OutboxEntry> entriesToStore(List<OutboxEntry> entries, LinkState link) {
     List<OutboxEntry> stored = new ArrayList<>();

@@ -122,8 +122,9 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
   }
 
   /**
-   * Returns the rules to store when these replace {@code before}. If only a contract's gas differs,
-   * the term is kept, so that the contract does not receive the keys again.
+   * Returns the rules to store when these replace {@code before}. If both share the same keys with
+   * the same contract, the old {@link #term} is kept, because a new term would send the contract a
+   * snapshot of all shared keys again.
    */
   Rules replacing(Rules before) {
     boolean isSame =

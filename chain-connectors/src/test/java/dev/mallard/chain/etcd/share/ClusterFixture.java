@@ -79,7 +79,10 @@ final class ClusterFixture implements AutoCloseable {
     upgrade();
   }
 
-  /** Registers this cluster's node with support for digests. */
+  /**
+   * Registers this cluster's node as able to read version 2 blocks, which may hold a payload's
+   * digest instead of the payload.
+   */
   void upgrade() throws IOException {
     new EtcdMembers(sharing.ledger(), ledgerClient)
         .register(

@@ -20,7 +20,10 @@ import dev.mallard.testnet.sim.world.FinalizedBundles;
  * not depend on measurements by the code under test.
  */
 final class AckRateBound {
-  /** The maximum number of steps in a sweep, as in {@code AckSchedule}. */
+  /**
+   * The maximum number of steps in a sweep (one ack to every source replica), as in {@code
+   * AckSchedule}.
+   */
   private static final int SWEEP_STEPS_MAX = 8;
 
   private final int sources;

@@ -224,7 +224,7 @@ final class Forgery {
     }
     BuiltBundle real = pair.bundles(self.side()).bundle(1 + random.nextLong(count));
     if (real == null || real.header().epoch().equals(epoch)) {
-      return Optional.empty(); // All replicas already have the bundles of an ended epoch.
+      return Optional.empty(); // A forgery must claim another epoch than the real bundle's.
     }
     List<OutboxEntry> entries = withRaisedGasLimit(real.entries());
     Hash32 acc = accAfter(real.header().stream(), real.header().accBefore(), entries);
@@ -263,8 +263,8 @@ final class Forgery {
   }
 
   /**
-   * Returns the delivery with an altered entry, certified by all validators of another epoch of its
-   * source.
+   * Returns the delivery with an altered entry, certified by third parties or by the source's
+   * validators of an ended epoch. A delivery that is not the Inbox's next is returned unchanged.
    */
   Delivery ofAnotherEpoch(Delivery delivery) {
     InboxState inbox = pair.contracts(self.side()).inboxLatest();
