@@ -163,7 +163,7 @@ final class CommandsTest {
     assertEquals(ExitCode.CONFIG, run.exitCode());
     assertTrue(run.err().contains("2 errors"), run.err());
     assertTrue(run.err().contains("api.chain-files = " + wrong), run.err());
-    assertTrue(run.err().contains("0b03, and remote.inbox in this configuration is 0x"), run.err());
+    assertTrue(run.err().contains("0b03, but remote.inbox in this configuration is 0x"), run.err());
     assertTrue(run.err().contains("outbox = (nothing)"), run.err());
     assertTrue(chainFiles(other).err().contains("file of chain 31337 too"));
     assertTrue(chainFiles(own, "gone.toml").err().contains("chain files that this user may read"));
