@@ -99,7 +99,7 @@ public final class Diagnosis {
     String role =
         node.stake().isEmpty() || node.stake().equals("0")
             ? "It is not a validator now: `mallard validator status` says whether it may be"
-                  + " stopped."
+                + " stopped."
             : String.format(
                 Locale.ROOT,
                 "It validates chain %d in epoch %d, with %s of %s stake.",

@@ -344,7 +344,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     String remedy =
         error instanceof BindException
             ? "is in use or does not belong to this machine; stop the process that uses it, or"
-                  + " listen on another address"
+                + " listen on another address"
             : "cannot be used: " + TlsFailure.reason(error);
     return new IOException("cannot listen for peers: address " + address + " " + remedy, error);
   }

@@ -243,9 +243,9 @@ final class ChainStatus {
                     + now.truncatedTo(ChronoUnit.SECONDS),
                 end.isAfter(now)
                     ? "ask operators of that chain why its epoch does not end, and check whether"
-                          + " messages arrive"
+                        + " messages arrive"
                     : "this chain's council must register the current validator set: `mallard"
-                          + " council propose Inbox.renewTable "
+                        + " council propose Inbox.renewTable "
                         + remote
                         + "`"));
   }

@@ -55,7 +55,7 @@ final class LinkHealth {
           stream.certified() < stream.built()
               ? "start the listed nodes of this chain"
               : "the other chain's nodes do not acknowledge: see /v1/peers, and ask their"
-                    + " operators";
+                  + " operators";
       return waiting(stream.stream(), unackedMillis, stream.waitsOn(), remedy);
     }
     if (stream.halted().isEmpty() && reported.isTooLong(unreportedMillis)) {
@@ -81,7 +81,7 @@ final class LinkHealth {
       String remedy =
           stream.held() > stream.executed()
               ? "fix the reported error; if it is always another replica's turn to deliver, check"
-                    + " the accounts that pay for deliveries, and whether the Inbox is paused"
+                  + " the accounts that pay for deliveries, and whether the Inbox is paused"
               : "the nodes that hold it do not respond: see /v1/peers";
       return waiting(stream.stream(), waited, stream.waitsOn(), remedy);
     }
@@ -178,7 +178,7 @@ final class LinkHealth {
   static String haltRemedy(String halted) {
     return halted.startsWith(SourceStatus.REORG)
         ? "compare that block with other validators' chain nodes. If the RPC is wrong, correct it;"
-              + " on an EVM chain the stream then resumes, elsewhere restart. Keep the data folder"
+            + " on an EVM chain the stream then resumes, elsewhere restart. Keep the data folder"
         : "see the log for the cause and fix it, then restart; keep the data folder";
   }
 }

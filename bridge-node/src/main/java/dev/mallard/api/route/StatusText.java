@@ -56,8 +56,8 @@ final class StatusText {
         readiness(status)
             + (node.stake().equals("0")
                 ? "\n"
-                      + "This node is not an active validator: `mallard validator status` shows"
-                      + " whether it can be stopped"
+                    + "This node is not an active validator: `mallard validator status` shows"
+                    + " whether it can be stopped"
                 : ""));
   }
 

@@ -189,7 +189,7 @@ public final class MirrorCommand extends CommandGroup {
         "",
         bump.isKubernetes()
             ? "Warning: start no Kubernetes API server yet. This cluster needs a revision bump"
-                  + " first."
+                + " first."
             : "Warning: if any client resumes a watch, this cluster needs a revision bump first.",
         "Its revisions are not the former primary's, so such a watch would miss changes silently.",
         "  1. Stop this cluster's nodes.",

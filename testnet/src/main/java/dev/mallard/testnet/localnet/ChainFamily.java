@@ -120,7 +120,7 @@ public enum ChainFamily {
 
   private static String usageHint() {
     return "write avalanche, etcd, eth, evm or bft for two chains of that kind, or list the kinds"
-               + " of 2 to "
+        + " of 2 to "
         + NetworkPlan.CHAINS_MAX
         + " chains, as in bft,bft,evm; or cometbft,evm";
   }

@@ -52,7 +52,7 @@ public record Capacity(EtcdStatus status) {
               "etcd has raised the alarm " + String.join(", ", status.alarms()) + "; " + this,
               hasNoSpaceAlarm()
                   ? "compact and defragment it or raise --quota-backend-bytes, then run `etcdctl"
-                        + " alarm disarm`"
+                      + " alarm disarm`"
                   : "see `etcdctl alarm list`"));
     }
     return isNearlyFull() || !isUseWithin(USE_PERCENT_HEALTHY, 0)
